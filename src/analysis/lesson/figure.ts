@@ -195,6 +195,8 @@ export interface Graph {
     readonly note?: string
     readonly tone?: Tone
     readonly at?: Place
+    /** It is not drawn, but keeps its room, so that nothing moves when it appears. */
+    readonly hidden?: boolean
     /** Selecting the node selects this record. */
     readonly record?: RecordIndex | undefined
     /** The machines in this state. Give an empty list too, so that the nodes stay in place. */

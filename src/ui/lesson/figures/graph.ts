@@ -206,7 +206,7 @@ export function drawGraph(canvas: Canvas, graph: Graph): void {
   )
   const routes = routesOf(canvas, byId, graph.edges, outlines)
   drawRoutes(canvas, routes)
-  for (const node of nodes) {
+  for (const node of nodes.filter(({ hidden }) => !hidden)) {
     const content = contentOf(node)
     const matches = [
       ...matchesFor(canvas, content),
