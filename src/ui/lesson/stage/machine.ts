@@ -1,5 +1,6 @@
 /** One machine on the stage: its shape, its name and its state. */
 import { NONE } from '../../../trace/record.ts'
+import type { MachineSet } from '../../../trace/stage-plan.ts'
 import { type CardView, cardView } from '../machines/card-view.ts'
 import type { Moment } from '../moment.ts'
 import { boxAround, centreOf, grown, type Listed, type Sketch } from '../sketch.ts'
@@ -11,6 +12,10 @@ import type { PlacedMachine } from './layout.ts'
 import { nameOf, ringTimerOf } from './slots.ts'
 import { stateOf } from './state.ts'
 
+/** A disk that takes its colour from its own state survives its machine's crash. */
+const showsCrash = ({ part, shape, colour }: MachineSet, { status }: CardView): boolean =>
+  status?.power === 'crash' && !(part && shape === 'server' && colour)
+
 function drawState(
   sketch: Sketch,
   moment: Moment,
@@ -20,7 +25,7 @@ function drawState(
 ): void {
   for (const { thing, box, isInside } of slot.things) {
     // The state that gives a machine its colour also tells of its crash.
-    const tellsCrash = view.status?.power === 'crash' && thing.state === slot.set.colour
+    const tellsCrash = showsCrash(slot.set, view) && thing.state === slot.set.colour
     const state = stateOf(moment, view, tellsCrash ? 'status' : thing.state)
     if (!state) continue
     const before = sketch.highlights.length
@@ -41,17 +46,10 @@ function drawState(
   }
 }
 
-export function drawShape(
-  sketch: Sketch,
-  moment: Moment,
-  machine: PlacedMachine,
-  view: CardView,
-): void {
+function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view: CardView): void {
   const { node, box, slot } = machine
   const { shape = 'node', colour = 'status', crowd } = slot.set
-  // A disk that takes its colour from its own state survives its machine's crash.
-  const isDisk = slot.set.part !== undefined && shape === 'server'
-  const isDown = view.status?.power === 'crash' && !(isDisk && colour !== 'status')
+  const isDown = showsCrash(slot.set, view)
   const tone = isDown ? 'crashed' : (stateOf(moment, view, colour)?.values.at(-1)?.tone ?? 'plain')
   const timer = crowd ? undefined : ringTimerOf(slot.set)
   const part = timer && stateOf(moment, view, timer.state)?.part
@@ -98,15 +96,27 @@ function stageWords(moment: Moment, { node, slot }: PlacedMachine, view: CardVie
 }
 
 /** Returns all of its state in words, including what the stage does not draw. */
-export function drawMachine(sketch: Sketch, moment: Moment, machine: PlacedMachine): Listed {
+export function drawMachine(
+  sketch: Sketch,
+  moment: Moment,
+  machine: PlacedMachine,
+  parts: readonly PlacedMachine[],
+): Listed {
   const { node, box, slot } = machine
   const { model } = moment
   const view = cardView(moment, node)
-  const description = [view.description, ...stageWords(moment, machine, view)].join(', ')
+  const shapes = [machine, ...parts.filter((part) => part.node === node)]
+  const description = [
+    view.description,
+    ...shapes.flatMap((each) => stageWords(moment, each, view)),
+  ].join(', ')
   const entity = node.host === NONE ? undefined : model.trace.nameOf(node.host)
   if (entity) sketch.targets.push({ type: 'machine', entity, label: view.title, description, box })
   const before = sketch.highlights.length
-  const draw = (): void => sketch.layer(node.id, () => drawShape(sketch, moment, machine, view))
+  const draw = (): void =>
+    sketch.layer(node.id, () => {
+      for (const each of shapes) drawShape(sketch, moment, each, view)
+    })
   if (model.cards.includes(node)) draw()
   else sketch.muted(draw)
   // A highlight of state that has no box of its own goes to the whole machine.

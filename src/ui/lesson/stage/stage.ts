@@ -3,7 +3,6 @@
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
-import { cardView } from '../machines/card-view.ts'
 import { networkTitle, patternsOf } from '../machines/topology.ts'
 import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
@@ -20,7 +19,7 @@ import { textWidth } from '../text.ts'
 import { drawGroups } from './groups.ts'
 import { TYPE } from './kit.ts'
 import { layOutStage, type StageLayout } from './layout.ts'
-import { drawMachine, drawShape } from './machine.ts'
+import { drawMachine } from './machine.ts'
 import { drawMessages, drawRoute } from './messages.ts'
 import { drawHeadings, drawPartitions } from './outlines.ts'
 import { routeOf } from './routes.ts'
@@ -122,9 +121,8 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
     sketch.rect(grown(body, 2), { stroke: 'line-strong' }, 10)
   const background = sketch.shapes.length
   const states = [...layout.machines.values()].map((machine) =>
-    drawMachine(sketch, moment, machine),
+    drawMachine(sketch, moment, machine, layout.parts),
   )
-  for (const part of layout.parts) drawShape(sketch, moment, part, cardView(moment, part.node))
   drawPartitions(sketch, moment, layout)
   if (hasNetwork) drawMessages(sketch, moment, layout, background)
   drawStateMark(sketch, layout, states)
