@@ -57,6 +57,10 @@ export const machineSet: Schema<MachineSet> = objectOf({
   pointsTo: optional(label, 'The state that names the machines to which each has an arrow.'),
   sets: optional(label, 'A figure of type `sets`, whose last two sets are outlined around them.'),
   optional: optional(yesOrNo, 'Draws one only if it sends, fails, or is named by the step.'),
+  background: optional(
+    yesOrNo,
+    'Draws one only if it fails, or is named by the step, even though it sends.',
+  ),
 })
 
 export const stagePlan: Schema<StagePlan> = objectOf({

@@ -53,6 +53,7 @@ export interface MachineSet {
   readonly pointsTo?: string
   readonly sets?: string
   readonly optional?: boolean
+  readonly background?: boolean
 }
 
 /** What a protocol's `on_stage` gave after the handler at a record. It lies beside the trace, so it moves no link. */

@@ -92,7 +92,7 @@ export const cornerOf = (shape: MachineShape, { width, height }: Box): number =>
   shape === 'node' && Math.abs(width - height) < 1 ? width / 2 : 10
 
 /** A crashed machine is grey with a broken outline, unlike a running one in any tone, such as one that has aborted. */
-const CRASHED: Paint = { fill: 'line', stroke: 'loss', dashed: true, weight: 3 }
+const CRASHED: Paint = { fill: 'sunken', stroke: 'loss', dashed: true, weight: 3 }
 
 function paintOf(tone: Tone): Paint {
   const { ink: _ink, ...paint } = TONES[tone]

@@ -39,7 +39,7 @@ function edgeTowards({ slot: { body, set } }: PlacedMachine, start: Point, targe
         Math.abs((body.x + (dx > 0 ? body.width : 0) - start[0]) / dx),
         Math.abs((body.y + (dy > 0 ? body.height : 0) - start[1]) / dy),
       )
-  return along(start, target, Math.min(0.5, part))
+  return along(start, target, Math.min(1, part))
 }
 
 /** The open end of a queue that stands to the left or right of a machine. */

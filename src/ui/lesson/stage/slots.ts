@@ -57,10 +57,14 @@ export const withHeading = (box: Box, side: Side, height = HEADING): Box => ({
   height: box.height + height,
 })
 
-const isInvolved = ({ traffic, outages, partitions }: LessonModel, node: LessonNode): boolean =>
+const isInvolved = (
+  { traffic, outages, partitions }: LessonModel,
+  node: LessonNode,
+  set: MachineSet,
+): boolean =>
   outages.some(({ host }) => host === node.host) ||
   partitions.some(({ isolated }) => isolated?.includes(node.host)) ||
-  traffic.all.some((item) => item.node === node)
+  (!set.background && traffic.all.some((item) => item.node === node))
 
 /** Each machine belongs to the first set that names it. `named` are the machines that the step asks for. */
 export function actorsOf(model: LessonModel, plan: StagePlan, named: readonly string[]): Actor[] {
@@ -73,7 +77,10 @@ export function actorsOf(model: LessonModel, plan: StagePlan, named: readonly st
         model.cards.filter((node) => matches(node.name) && (set.part || rest.delete(node))),
       )
     const nodes = own.filter(
-      (node) => !set.optional || named.includes(node.name) || isInvolved(model, node),
+      (node) =>
+        !(set.optional || set.background) ||
+        named.includes(node.name) ||
+        isInvolved(model, node, set),
     )
     const parts = set.crowd && nodes.length > 0 ? [nodes] : nodes.map((node) => [node])
     return parts.map((part) => ({

@@ -81,6 +81,14 @@ on_stage(Peer, next=lambda p: "P3" if p.log else None)`
   expect([5, 21].map(hasArrow)).toEqual([false, true])
 })
 
+test('a machine in the background is drawn only if it fails or the step names it', async () => {
+  const { document } = load('stage("ring", [{"names": ["P1"], "background": True}])')
+  const at = await stageOf(document)
+  const crashed = await stageOf(document, [{ time: 15e6, action: 'crash', target: 'P1' }])
+  const stages = [at(21), at(21, { show: { machines: ['P1'] } }), crashed(21)]
+  expect(stages.map((each) => textsOf(each).includes('P1'))).toEqual([false, true, true])
+})
+
 test('a timer drains with the time', async () => {
   const at = await stageOf(load(RING).document)
   const left = (ms) => at(ms).sketch.shapes.find(({ fill }) => fill === 'timer')?.box.width
@@ -126,7 +134,7 @@ test.each(MACHINE_SHAPES)(
     const bodyOf = (name) =>
       sketch.shapes.find(({ layer, weight, fill }) => layer === name && fill && weight >= 2)
     expect([bodyOf('P1').fill, !!bodyOf('P1').dashed]).toEqual(['loss-tint', false])
-    expect([bodyOf('P2').fill, bodyOf('P2').dashed]).toEqual(['line', true])
+    expect([bodyOf('P2').fill, bodyOf('P2').dashed]).toEqual(['sunken', true])
   },
 )
 
