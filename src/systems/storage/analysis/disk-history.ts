@@ -3,6 +3,8 @@ import type { Chip, FigureSource, RecordIndex } from '../../../analysis/api.ts'
 import { chipText, chipTone, countWhile, NONE, pushTo } from '../../../analysis/api.ts'
 
 const ROWS_SHOWN = 10
+/** As wide as the longest label, so that the columns stay in place. */
+const BLANK_LABEL = ' '.repeat(27)
 
 interface Row {
   readonly index: RecordIndex
@@ -41,8 +43,28 @@ export class DiskHistory {
     pushTo(this.columns, column, { index: index === 0 ? -1 : index, chip })
   }
 
+  /** The same table with blank rows for what is to come, so that it keeps its size as it fills. */
+  sheet(title: string, columns: readonly string[], length: number, since?: number): FigureSource {
+    const source = this.figure(title, columns, since, length)
+    const blank = () => ({ label: BLANK_LABEL, cells: columns.map(() => '') })
+    return (now) => {
+      const table = source(now)
+      if (table.type !== 'table') return table
+      // A write gets its row when it has had an effect, or has been interrupted.
+      const rows = table.rows.filter(
+        ({ label, cells }) => label.endsWith('crash') || !cells.map(chipTone).includes('pending'),
+      )
+      return { ...table, rows: Array.from({ length }, (_, i) => rows[i] ?? blank()) }
+    }
+  }
+
   /** With `since`, one row stands for all that happened before that record. */
-  figure(title: string, columns: readonly string[], since = Infinity): FigureSource {
+  figure(
+    title: string,
+    columns: readonly string[],
+    since = Infinity,
+    most = ROWS_SHOWN,
+  ): FigureSource {
     const recent: Row[] = [
       { index: since, label: 'before', end: 0 },
       ...this.rows.filter(({ index }) => index > since),
@@ -56,7 +78,7 @@ export class DiskHistory {
       title,
       columns,
       rows: now
-        .past(now.prefix <= since ? this.rows : recent, ROWS_SHOWN)
+        .past(now.prefix <= since ? this.rows : recent, most)
         .map(({ index, label, end, target, crash = now.prefix }, i, rows) => ({
           label: crash < now.prefix ? `${label}, crash` : label,
           cells: columns.map((column) => {

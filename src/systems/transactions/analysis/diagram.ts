@@ -55,7 +55,7 @@ export function describeLogs(lesson: Lesson, withIds = true, onCards = true): vo
     const chips = log.entries.map(
       (text, i): Chip => ({ text, tone: i < log.durable ? 'plain' : 'pending' }),
     )
-    if (onCards) lesson.row(record, host, 'Log', chips, { durable: true })
+    lesson.row(record, host, 'Log', chips, { durable: true, stageOnly: !onCards })
   }
 }
 
@@ -154,8 +154,14 @@ function describeWaiters(lesson: Lesson): void {
           index > since.index &&
           index < (until?.index ?? trace.length),
       )
-    if (name === hostName(trace, since.waiter))
-      lesson.span(since, end ?? until, since.waiter, 'blocked', { tone: 'timer' })
+    if (name !== hostName(trace, since.waiter)) return
+    lesson.span(since, end ?? until, since.waiter, 'blocked', { tone: 'timer' })
+    const show = (at: LessonRecord, text: string, tone: Tone): void =>
+      lesson.row(at, name, 'Read', [{ text, tone }], { stageOnly: true })
+    show(since, 'blocked', 'timer')
+    if (end) show(end, 'failed', 'loss')
+    else if (until?.type === 'lockGranted') show(until, 'served', 'reply')
+    else if (until) show(until, '', 'plain')
   }
   for (const record of lesson.records(
     'lockAwaited',

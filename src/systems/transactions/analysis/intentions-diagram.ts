@@ -7,6 +7,8 @@ import { DiskHistory } from '../../storage/analysis/disk-history.ts'
 import { describeWork, type FlagState } from './intentions-work.ts'
 import { keepAlivesOf } from './keep-alives.ts'
 
+/** Enough for a transfer and two recoveries. */
+const SHEET_ROWS = 11
 const REQUESTS: ByCode<string> = {
   'begin transaction': 'BEGIN',
   'commit transaction': 'COMMIT',
@@ -71,6 +73,7 @@ function describePages(lesson: Lesson): void {
   const history = historyOf(lesson, first)
   const accounts = new Set<string>()
   const flags: FlagState[] = []
+  const totals = totalOf(lesson)
   let opening = 0
   const rows: { index: number; label: string; cells: Chip[] }[] = []
   const hosts = new Map<string, Map<string, Map<EntityId, BlockChange>>>()
@@ -116,10 +119,13 @@ function describePages(lesson: Lesson): void {
       total += Number(balance.replace('−', '-'))
     }
     if (change.since === 0) opening = total
-    history.set(change.since, 'Total', {
+    const sum: Chip = {
       text: Number.isNaN(total) ? '?' : `${total}`,
       tone: total === opening ? 'plain' : 'loss',
-    })
+    }
+    history.set(change.since, 'Total', sum)
+    for (const label of totals)
+      lesson.row(change.since, first, label, [sum], { durable: true, stageOnly: true })
   }
   lesson.work((work) => describeWork(lesson, work, flags))
   lesson.figure('pages', ({ past }) => ({
@@ -130,8 +136,12 @@ function describePages(lesson: Lesson): void {
       cells: past(rows).findLast((row) => row.label === label)?.cells ?? [],
     })),
   }))
-  const columns = ['List', 'Flag', ...accounts, ...totalOf(lesson)]
+  const columns = ['List', 'Flag', ...accounts, ...totals]
   lesson.figure('history', history.figure('Stable storage after each write', columns))
+  lesson.figure(
+    'writes',
+    history.sheet('The accounts after each write', [...accounts, ...totals], SHEET_ROWS),
+  )
 }
 
 /** An entry counts as applied once both copies are written, but a crash between them has changed the account already. */

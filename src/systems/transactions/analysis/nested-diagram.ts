@@ -1,6 +1,6 @@
 /** Nested transactions in the Lesson view: the transaction tree, and who holds each lock. */
 
-import type { EntityId, Figure, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
+import type { EntityId, Figure, Graph, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { callsOf, hostName, listed, userNames } from '../../../analysis/api.ts'
 import { describeBranches, describeLogs, describeMessages, describePhases } from './diagram.ts'
 import { describeTripWork, isWithin, topOf } from './nested-work.ts'
@@ -9,7 +9,7 @@ const parentOf = (path: string): string => path.replace(/\.\d+$/, '')
 /** Enough for the two latest attempts. */
 const RECORDS_SHOWN = 64
 const TONES: Readonly<Record<string, Tone>> = {
-  committed: 'strong',
+  committed: 'reply',
   provisional: 'pending',
   tentative: 'pending',
   aborted: 'loss',
@@ -121,19 +121,44 @@ function flatFigure(nodes: readonly TreeNode[]): Figure {
   }
 }
 
-function treeFigure(nodes: readonly TreeNode[]): Figure {
+function treeFigure(nodes: readonly TreeNode[]): Figure & Graph {
   return {
     type: 'graph',
     title: 'Transaction tree',
     layout: 'down',
     // A server's crash does not change a transaction that has ended.
     nodes: nodes.map((node) =>
-      node.tone === 'loss' || node.tone === 'strong' ? { ...node, machine: '' } : node,
+      node.tone === 'loss' || node.tone === 'reply' ? { ...node, machine: '' } : node,
     ),
     edges: nodes
       .filter(({ id, parent }) => id !== parent)
       .map(({ id, parent }) => ({ from: parent, to: id })),
   }
+}
+
+/**
+ * The tree with room for the nodes that are still to come. `columnOf` places a leaf in the order of the servers, and
+ * each parent is centred above its children.
+ */
+function pinnedTree(
+  nodes: readonly TreeNode[],
+  eventual: readonly TreeNode[],
+  columnOf: (id: string) => number,
+): Figure {
+  const placed: Graph['nodes'][number][] = []
+  let column = -1
+  const place = (node: TreeNode, depth: number): number => {
+    const xs = eventual
+      .filter((each) => each !== node && each.parent === node.id)
+      .map((each) => place(each, depth + 1))
+    if (xs.length === 0) column = Math.max(column + 1, columnOf(node.id))
+    const x = xs.length > 0 ? (Math.min(...xs) + Math.max(...xs)) / 2 : column
+    const present = nodes.find(({ id }) => id === node.id)
+    placed.push({ ...(present ?? node), machine: '', at: [x, depth], hidden: !present })
+    return x
+  }
+  for (const root of eventual.filter(({ id, parent }) => id === parent)) place(root, 0)
+  return { ...treeFigure(nodes), nodes: placed }
 }
 
 function describeServers(lesson: Lesson): void {
@@ -210,6 +235,8 @@ export function describeLesson(lesson: Lesson): void {
     return code === 'try again' ? 'LOCKED' : undefined
   })
   describeServers(lesson)
+  for (const server of lesson.processes('booking-server'))
+    lesson.row(0, server, 'Log', [], { durable: true, stageOnly: true })
   describeLogs(lesson, false, false)
   describeOutcomes(lesson)
   describePhases(lesson)
@@ -229,4 +256,15 @@ export function describeLesson(lesson: Lesson): void {
   )
   const draw = isNested ? treeFigure : flatFigure
   lesson.figure('tree', (now) => draw(nodesOf(now.past(changes, RECORDS_SHOWN), servers, named)))
+  const hosts = lesson.processes('booking-server').map((each) => hostName(lesson.trace, each))
+  lesson.figure('trip', (now) => {
+    const nodes = nodesOf(now.past(changes, RECORDS_SHOWN), servers, named)
+    if (!isNested) return flatFigure(nodes)
+    const begun = records.filter(
+      (each) => each.type === 'treeNodeBegun' && nodes.some(({ id }) => id === topOf(each.label)),
+    )
+    return pinnedTree(nodes, nodesOf(begun, servers, named), (id) =>
+      hosts.indexOf(servers.get(id) ?? ''),
+    )
+  })
 }

@@ -36,6 +36,35 @@ function describeResources(lesson: Lesson): void {
   }
 }
 
+/** Each machine's resources in one row, for the stage. They bear a transaction's id only if clean-up uses it. */
+function describeHoldings(lesson: Lesson, isTagged: boolean): void {
+  const hosts = new Map<string, Map<string, Chip>>()
+  const held = new Map<EntityId, string>()
+  for (const manager of lesson.processes('recovery-manager'))
+    lesson.row(0, manager, 'Resources', [], { stageOnly: true })
+  for (const record of lesson.records(
+    'resourceHeld',
+    'resourceReleased',
+    'processDestroyed',
+    'reboot',
+  )) {
+    const { type, entity, host } = record
+    const chips = hosts.get(host) ?? new Map<string, Chip>()
+    hosts.set(host, chips)
+    const resource = 'resource' in record ? record.resource : held.get(entity)
+    const show = (state: string, tone: Tone) =>
+      resource && chips.set(resource, { text: `${resource}: ${state}`, tone })
+    held.delete(entity)
+    if (type === 'reboot') chips.clear()
+    else if (type === 'resourceHeld') {
+      held.set(entity, record.resource)
+      show(isTagged ? `T${record.transaction}` : 'held', 'timer')
+    } else if (type === 'resourceReleased') show('free', 'reply')
+    else show('lost', 'muted')
+    lesson.row(record, host, 'Resources', [...chips.values()], { stageOnly: true })
+  }
+}
+
 interface TreeNode {
   readonly id: string
   readonly label: string
@@ -122,19 +151,26 @@ export function describeLesson(lesson: Lesson): void {
   const servers = new Map(
     lesson.records('sendOpen').map(({ entity, destination }) => [entity, destination]),
   )
+  const isTagged = Object.values(lesson.setup.programs ?? {}).every(
+    ({ args }) => args.cleanup !== 'off',
+  )
   describeMessages(lesson)
   lesson.nameMessages(
     ({ type, code, request, text, value, exchange, isRetransmission, arrivals }) => {
       if (isRetransmission && arrivals.every(({ lost }) => lost)) return null
       const server = servers.get(exchange) ?? -1
-      if (code === 'acquire resource' && server >= 0)
-        return `${trace.localName(server).replace(/#.*/, '').toUpperCase()} T${value}`
+      if (code === 'acquire resource' && server >= 0) {
+        const label = trace.localName(server).replace(/#.*/, '').toUpperCase()
+        // A stored step may name the request with its id, which the train still matches.
+        return isTagged ? `${label} T${value}` : { label, train: `${label} T${value}` }
+      }
       if (code === 'end transaction') return text === 'aborted' ? 'ABORT' : 'END'
       if (type === 'REPLY' && request === 'end transaction') return 'ACK'
       return code === 'decision request' ? 'PROBE' : undefined
     },
   )
   describeResources(lesson)
+  describeHoldings(lesson, isTagged)
   describeLogs(lesson, false)
   describeBranches(lesson)
   for (const record of lesson.records('ownerLost'))

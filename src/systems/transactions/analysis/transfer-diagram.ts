@@ -10,11 +10,13 @@ import {
   ITEMS,
   nameOf,
   type Store,
+  sumOf,
   type Value,
   type ValueText,
 } from './transfer-figures.ts'
 import { describeTransferWork } from './transfer-work.ts'
 
+const ON_DISK = { stageOnly: true, durable: true }
 const REQUESTS: ByCode<string> = {
   'begin transaction': 'BEGIN',
   'commit transaction': 'COMMIT',
@@ -158,9 +160,16 @@ function describeStores(lesson: Lesson, files: readonly number[]): void {
       cellOf(`${nameOf(item)} = ${text(item, value)}`, value, store),
     )
     lesson.row(index, where, store, chips, { durable: store === 'Disk' || store === 'Journal' })
+    if (store === 'Disk') lesson.row(index, where, 'Sum', [sumOf(values, text)], ON_DISK)
+    else if (store === 'Journal') lesson.row(index, where, store, chips, ON_DISK)
+    else lesson.row(index, where, 'In memory', chips, { stageOnly: true })
   }
-  for (const host of new Set(lesson.records('mounted').map(({ host }) => host)))
+  for (const host of new Set(lesson.records('mounted').map(({ host }) => host))) {
+    lesson.row(0, host, 'In memory', [], { stageOnly: true })
     describeDisk(lesson, host, files, hold)
+  }
+  const begin = lesson.packets.find(({ code }) => code === 'begin transaction')
+  for (const { to } of begin?.arrivals ?? []) lesson.row(0, to, 'Journal', [], ON_DISK)
   describeJournal(lesson, files, hold)
   describeBuffer(lesson, files, hold)
   addFigures(lesson, changes, text)

@@ -23,7 +23,7 @@ export function cellOf(text: string, value: Value, store: Store): Exclude<Chip, 
   return { text, tone: store === 'Disk' || store === 'Journal' ? 'strong' : 'pending' }
 }
 
-function sumOf(values: Contents['values'], text: ValueText): Exclude<Chip, string> {
+export function sumOf(values: Contents['values'], text: ValueText): Exclude<Chip, string> {
   const sum = (of: (item: number) => Value) => Number(text(0, of(0))) + Number(text(1, of(1)))
   const found = sum((item) => values.get(item) ?? 'old')
   return {
@@ -140,11 +140,28 @@ function statesFigure(
   }
 }
 
+/** The states from left to right, to fit under the stage. Writes in order reach only the top row. */
+function statesAcross(states: FigureSource, order: 'in order' | 'in any order'): FigureSource {
+  return (now) => {
+    const figure = states(now)
+    if (figure.type !== 'graph') return figure
+    const nodes = figure.nodes.map(({ at: [x, y] = [0, 0], ...node }): Graph['nodes'][number] => ({
+      ...node,
+      at: [y, x],
+      hidden: order === 'in order' && node.tone === 'muted' && node.id !== `${2 ** y - 1}`,
+    }))
+    return { ...figure, title: `States of the disk, if the writes reach it ${order}`, nodes }
+  }
+}
+
 export function addFigures(lesson: Lesson, changes: readonly Contents[], text: ValueText): void {
   const sorted = changes.toSorted((a, b) => a.index - b.index)
   const items = [...(sorted[0]?.values.keys() ?? [])]
   lesson.figure('stores', storesFigure(sorted, items, text))
   lesson.figure('history', historyFigure(sorted, items, text))
-  lesson.figure('states', statesFigure(sorted, items, text, 'all'))
+  const states = statesFigure(sorted, items, text, 'all')
+  lesson.figure('states', states)
+  lesson.figure('ordered-states', statesAcross(states, 'in order'))
+  lesson.figure('unordered-states', statesAcross(states, 'in any order'))
   lesson.figure('path', statesFigure(sorted, items, text, 'visited'))
 }

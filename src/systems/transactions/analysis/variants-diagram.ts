@@ -33,6 +33,23 @@ function describeLedger(lesson: Lesson, hosts: readonly string[]): void {
       all.filter(({ host }) => host === label || i === hosts.length),
     ),
   }))
+  const ends = lesson.records('logWritten', 'crash')
+  const completed = lesson.records('logForced').flatMap(({ host, index, sequence }) => {
+    const end = ends.find(
+      (each) =>
+        each.host === host &&
+        each.index > index &&
+        (each.type === 'crash' || each.sequence >= sequence),
+    )
+    return end?.type === 'logWritten' ? end : []
+  })
+  for (const host of hosts)
+    for (const [label, all] of [
+      ['Sent', messages],
+      ['Forced', completed],
+    ] as const)
+      for (const [count, at] of [0, ...all.filter((each) => each.host === host)].entries())
+        lesson.row(at, host, label, [`${count}`], { stageOnly: true, durable: true })
   lesson.figure('ledger', (now) => ({
     type: 'table',
     title: 'Cost of the commit protocol',
@@ -42,6 +59,25 @@ function describeLedger(lesson: Lesson, hosts: readonly string[]): void {
       cells: lists.map((list) => String(now.past(list).length)),
     })),
   }))
+}
+
+/** Whether each participant holds any lock, for the stage. */
+function describeLocks(lesson: Lesson): void {
+  const held = new Map<number, string>()
+  for (const record of lesson.records('change:lockHolder', 'crash')) {
+    if (record.type === 'crash') {
+      for (const [lock, host] of held) if (host === record.host) held.delete(lock)
+    } else if (record.after >= 0) held.set(record.entity, record.host)
+    else held.delete(record.entity)
+    const isHeld = [...held.values()].includes(record.host)
+    lesson.row(
+      record,
+      record.host,
+      'Locks',
+      [isHeld ? 'locked' : { text: 'free', tone: 'muted' }],
+      { stageOnly: true },
+    )
+  }
 }
 
 const LOG_ROWS = ['log PREPARED', 'log COMMIT']
@@ -108,6 +144,7 @@ export function describeLesson(lesson: Lesson): void {
   })
   describeLogs(lesson, lesson.records('commitBegun').length > 1)
   describeBranches(lesson)
+  describeLocks(lesson)
   describeLedger(lesson, [...hosts])
   describeLockTime(lesson, [...hosts][1] ?? '')
   const variant = String(

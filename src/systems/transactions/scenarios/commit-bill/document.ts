@@ -3,6 +3,7 @@ import { process } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const disk = { preset: 'constant', accessMs: parameter('forceMs') }
 const machine = { role: 'server', processor: 'camelot', buffers: 64 } as const
@@ -144,5 +145,6 @@ export const commitBill = scenarioDocument({
     { fault: 'crash', longestMs: 3000 },
     { fault: 'cut', longestMs: 3000 },
   ],
+  view: { stage },
   ...lesson,
 })

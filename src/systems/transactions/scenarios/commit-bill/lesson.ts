@@ -20,6 +20,7 @@ const TERMINATION = [
   'in doubt',
 ]
 const THREE_PHASE = { ...TWO, variant: 'three-phase' }
+const UNLOCKED = { ms: 830 }
 
 export const lesson: Lesson = {
   runs: [
@@ -44,10 +45,14 @@ export const lesson: Lesson = {
     step('presumed-abort', 'What does a commit cost?', {
       aliases: ['problem', 'update', 'early-page', 'prepare', 'read-only', 'ledger'],
       run: 'presumed-abort',
+      from: BEGUN,
       at: FORGOTTEN,
-      ...PROTOCOL,
-      text: 'With two participants, a commit takes {metric:messagesSent@presumed-abort} messages and {metric:forcedWrites@presumed-abort} **forced** log writes, each of which waits for the disk.\n\nThe ACKs only tell C that nobody will ask for the decision again, so that it may forget the transaction.',
-      highlight: ['ACK'],
+      text: 'A commit costs messages and **forced** log writes, which wait for the disk. Each machine counts its own. The ACKs only tell C that it may forget the transaction. The total is {metric:messagesSent@presumed-abort} messages and {metric:forcedWrites@presumed-abort} forced writes.',
+      ties: [
+        { sentence: 'The ACKs', at: { ms: 850.3 }, highlight: ['ACK'] },
+        { sentence: 'The total', at: FORGOTTEN, highlight: ['Sent', 'Forced'] },
+      ],
+      keywords: { ACKs: 'ACK' },
       suggestions: [
         {
           label: 'Let the participants only read',
@@ -62,34 +67,50 @@ export const lesson: Lesson = {
       ...PROTOCOL,
       compare: { run: 'abort', from: BEGUN, at: LAST_DECISION, place: 'below' },
       text: 'P2 votes NO. Under **presumed abort**, a transaction that C has no record of counts as aborted.\n\nSo an abort is neither forced nor acknowledged. It takes {metric:forcedWrites@abort} forced write instead of {metric:forcedWrites@basic}.',
+      ties: [{ sentence: 'So an', at: FORGOTTEN }],
+      keywords: { NO: 'NO', acknowledged: 'ACK' },
       highlight: ['log ABORT', 'ACK'],
     }),
     step('presume', 'Presumed commit', {
       aliases: ['collecting'],
       at: { kind: 'decided', entity: 'C/T*' },
       ...PROTOCOL,
-      text: 'Now a transaction that C has no record of counts as committed. C first forces COLLECTING, so that a crash during the vote does not look like a commit.',
+      compare: BASELINE,
+      text: 'Now a transaction that C has no record of counts as committed. So C first logs that it is COLLECTING votes, or a crash would look like a commit.',
       highlight: ['log COLLECTING'],
       ask: 'presumed-commit',
     }),
     step('delay', 'Delayed commit frees the locks sooner', {
       aliases: ['delayed', 'group', 'delayed-commit'],
       run: 'delayed',
-      at: FORGOTTEN,
-      ...PROTOCOL,
-      figures: ['lock-time'],
-      compare: { ...BASELINE, highlight: ['held'] },
-      text: 'A participant releases its locks without forcing COMMIT, and delays its ACK until the record is on disk. If it crashes first, C still knows the decision.\n\nSo P1’s lock is free one disk write sooner.',
-      highlight: ['held'],
+      historyFrom: BEGUN,
+      from: { ms: 812 },
+      at: UNLOCKED,
+      text: 'In Camelot, a participant does not force COMMIT. It frees its lock while the dashed record is still only in memory. A lock is held for {metric:lockHoldMs@delayed} instead of {metric:lockHoldMs@presumed-abort}.',
+      ties: [{ sentence: 'It frees', at: { ms: 827 }, highlight: ['Locks', 'unforced COMMIT'] }],
       suggestions: [{ label: 'Make the disk twice as slow', set: { forceMs: 30 } }],
+    }),
+    step.withoutButtons('late-ack', 'The ACK waits for the disk', {
+      run: 'delayed',
+      historyFrom: BEGUN,
+      from: UNLOCKED,
+      at: FORGOTTEN,
+      text: 'A crash could erase an unforced record, so C must remember the decision. A participant sends its ACK only after the record has reached the disk. This commit took {metric:forcedWrites@delayed} forced writes instead of {metric:forcedWrites@presumed-abort}.',
+      ties: [
+        { sentence: 'A participant', at: { ms: 950.3 }, highlight: ['ACK'] },
+        { sentence: 'This commit', at: FORGOTTEN, highlight: ['Forced'] },
+      ],
+      keywords: { ACK: 'ACK' },
     }),
     step('precommit', 'Three-phase commit adds a round', {
       run: 'three-phase',
+      historyFrom: BEGUN,
+      from: { ms: 790 },
       at: FORGOTTEN,
-      from: BEGUN,
-      show: { cards: false, messages: ['PREPARE', 'PRECOMMIT', 'COMMIT'] },
-      compare: BASELINE,
-      text: 'Before it commits, C sends PRECOMMIT, which tells the participants that every vote was YES.\n\nThat takes {metric:messagesSent@three-phase} messages instead of {metric:messagesSent@presumed-abort}. This is the **quorum variant**: without C, only a majority of the participants may decide.',
+      show: { messages: ['PREPARE', 'PRECOMMIT', 'COMMIT'] },
+      text: 'Before it commits, C sends PRECOMMIT, which tells the participants that every vote was YES. That makes {metric:messagesSent@three-phase} messages instead of {metric:messagesSent@presumed-abort}, and {metric:forcedWrites@three-phase} forced writes instead of {metric:forcedWrites@presumed-abort}.',
+      ties: [{ sentence: 'That makes', at: FORGOTTEN, highlight: ['Sent', 'Forced'] }],
+      keywords: { YES: 'YES' },
       highlight: ['PRECOMMIT'],
       suggestions: [
         {
@@ -101,15 +122,16 @@ export const lesson: Lesson = {
       ],
     }),
     step('end', 'What does the extra round buy?', {
-      from: { ms: 794 },
+      historyFrom: { ms: 794 },
+      from: { ms: 850 },
       at: { ms: 861 },
-      show: { cards: false },
-      text: 'Both participants have logged PRECOMMIT. C crashes and stays down.',
-      highlight: ['C: crashed'],
-      ask: 'three-phase',
+      formerlyAt: [LAST_DECISION],
+      text: 'Both participants log PRECOMMIT. Then C crashes, and stays down.',
+      keywords: { crashes: 'crashed' },
       suggestions: [
         { label: 'Crash P2 together with C', action: 'crash', target: 'P2', at: { kind: 'crash' } },
       ],
+      ask: 'three-phase',
     }),
   ],
   predictions: [
@@ -121,6 +143,7 @@ export const lesson: Lesson = {
         to: LAST_DECISION,
         compare: { ...BASELINE, highlight: ['ACK'] },
         highlight: ['unforced COMMIT'],
+        ties: [{ sentence: 'But C', at: LAST_DECISION }],
       },
       metric: 'messagesSent',
       choices: [
@@ -136,14 +159,18 @@ export const lesson: Lesson = {
       question: 'What do the participants do?',
       run: 'takeover',
       reveal: {
+        historyFrom: { kind: 'crash' },
         from: { kind: 'crash' },
-        to: LAST_DECISION,
+        to: { ms: 3560 },
         show: {
-          cards: false,
           messages: ['STATE?', 'PRECOMMIT', 'COMMIT', 'log COMMIT', 'in doubt'],
         },
         highlight: ['P*: log COMMIT'],
-        invariants: ['one-decision'],
+        ties: [
+          { sentence: 'P1 takes', at: { ms: 3449 } },
+          { sentence: 'P1 repeats', at: { ms: 3487 } },
+        ],
+        keywords: { asks: 'STATE?' },
       },
       metric: 'participantState',
       choices: [
@@ -152,7 +179,7 @@ export const lesson: Lesson = {
         answer('They commit without C', '=', 'committed'),
       ],
       because:
-        'P1 takes over and asks for P2’s state. Both are precommitted, so nobody can have aborted. As the new coordinator, P1 repeats the PRECOMMIT round and commits. The two are a majority; one alone would have to wait.',
+        'P1 takes over and asks for P2’s state. Both are precommitted, so nobody can have aborted. P1 repeats the PRECOMMIT round and commits. One alone, without a majority, would have to wait.',
     },
   ],
   invariants: ['log-before-page', 'one-decision'],
@@ -172,7 +199,7 @@ export const lesson: Lesson = {
     }),
     outcome('The participants decide without C', {
       when: WITHOUT_C,
-      show: { cards: false, messages: TERMINATION },
+      show: { messages: TERMINATION },
       witness: { ...LAST_DECISION, after: { kind: 'voted', where: { vote: 'yes' } } },
       text: 'One participant takes over and collects the others’ states. If one has logged PRECOMMIT, they commit. Otherwise a majority logs PREABORT, a promise not to commit, and they abort.',
     }),
@@ -185,9 +212,8 @@ export const lesson: Lesson = {
       ],
       witness: FORGOTTEN,
       figures: ['lock-time'],
-      show: { cards: false },
-      highlight: ['unforced'],
       text: 'Every forced write now takes {switch:forceMs}, so the lock is held longer. But it is still released before the participant’s COMMIT is written, which saves one such write.',
+      highlight: ['unforced'],
     }),
   ],
   takeaway: {

@@ -4,6 +4,7 @@ import { is, isNot, metric, parameter } from '../../../../document/shorthand.ts'
 import { COMMIT_PHASES, COMMIT_TOLERATES } from '../shared.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 /** Crash points, ms. The run has no randomness, so they are fixed. */
 const POINTS = {
@@ -126,5 +127,6 @@ export const coordinatorInDoubt = scenarioDocument({
     metric('decisionsDiffering', 'Machines that decided differently'),
     metric('recoveryMessages', 'Recovery messages'),
   ],
+  view: { stage },
   ...lesson,
 })

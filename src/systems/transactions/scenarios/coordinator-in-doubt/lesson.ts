@@ -5,8 +5,10 @@ import { restartInDoubt } from '../shared.ts'
 const PARALLEL = { fanOut: 'parallel' }
 const P1_KNOWS = { ...PARALLEL, crashPoint: 'after-one-decision' }
 const BEGUN = { kind: 'commitBegun' }
-const SITES = { machines: ['C', 'P*'] }
-const AT_P2 = { machines: ['C', 'P2', 'A', 'B'] }
+const SITES = { lanes: ['C', 'P*'] }
+const CRASH = { kind: 'crash' }
+const VOTED = { ms: 168 }
+const AT_P2 = { lanes: ['C', 'P2', 'A', 'B'] }
 const LAST_DECISION = { kind: 'decided', entity: 'P*', nth: -1 }
 const C_COMMITS = { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } }
 const RECOVERY_ENDS = { ...LAST_DECISION, after: { kind: 'reboot', entity: 'C' } }
@@ -39,7 +41,9 @@ export const lesson: Lesson = {
       overrides: { ...PARALLEL, crashPoint: 'after-force' },
     }),
     run('unilateral', 'Abort on timeout', { overrides: { ...P1_KNOWS, participant: 'impatient' } }),
-    run('peers', 'No peer knows', { overrides: { ...PARALLEL, participant: 'cooperative' } }),
+    run('peers', 'Cooperative termination', {
+      overrides: { ...PARALLEL, participant: 'cooperative' },
+    }),
     run('informed', 'P1 knows', { overrides: { ...P1_KNOWS, participant: 'cooperative' } }),
   ],
   story: [
@@ -49,8 +53,12 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: { ms: 181 },
       show: SITES,
-      text: 'In **two-phase commit**, only the coordinator C decides. Here it crashes after all three participants have voted YES.\n\nThey are **in doubt**: they keep x locked and may neither commit nor abort on their own.',
-      highlight: ['C: crashed', 'P*: Lock x'],
+      text: 'In **two-phase commit**, only the coordinator C decides. Each participant logs PREPARED on its disk and votes YES. Then C crashes. The participants are **in doubt**: they keep x locked, and may neither commit nor abort.',
+      ties: [
+        { sentence: 'Each participant', at: { kind: 'voted' }, highlight: ['P*: Log'] },
+        { sentence: 'Then C', at: CRASH, highlight: ['P*: Lock x'] },
+      ],
+      keywords: { YES: 'YES', crashes: 'crashed', 'in doubt': 'in doubt' },
     }),
     step('silence', 'The participants cannot guess', {
       ...TWINS,
@@ -63,51 +71,69 @@ export const lesson: Lesson = {
       from: { kind: 'crash' },
       at: { kind: 'change:lockWaiters', where: { after: 2 } },
       show: AT_P2,
-      text: 'Clients A and B want to read x at P2. P2 is running, but it gets no decision from C and must keep the lock. So both clients are **blocked** too.',
-      highlight: ['READ', 'P2: Waiting'],
-      invariants: ['in-doubt-holds-locks', 'transactions-terminate'],
+      text: 'P2 is running, but it must keep x locked. Client A wants to read x, and has to wait. So does B. One crash has **blocked** two clients that have nothing to do with the transaction.',
+      ties: [
+        { sentence: 'Client A', at: { kind: 'lockAwaited' } },
+        { sentence: 'So does', at: { kind: 'lockAwaited', nth: 2 }, highlight: ['P2: Waiting'] },
+      ],
+      keywords: { read: 'READ', blocked: 'blocked' },
+      invariants: ['in-doubt-holds-locks'],
       suggestions: [{ label: 'Restart C now', action: 'reboot', target: 'C' }],
     }),
     step('back', 'C’s log ends the wait', {
       aliases: ['whole'],
       run: 'before',
-      from: { kind: 'reboot' },
-      at: { kind: 'sendClose', entity: 'B.visitor/send1' },
-      show: AT_P2,
-      text: 'C restarts five seconds later. Its log has no COMMIT record, so it answers ABORTED (**presumed abort**).\n\nP2 releases x and answers the clients, which have waited up to {metric:lockWaitMs@before}.',
-      highlight: ['ABORTED', 'P2: Lock x'],
+      historyFrom: { ms: 4700 },
+      from: { ms: 5100 },
+      at: { ms: 5694 },
+      show: { ...AT_P2, messages: ['READ', 'DECISION?', 'in doubt', 'blocked', 'restart'] },
+      text: 'C is down for five seconds. After its restart it finds no COMMIT in its log, so it answers ABORTED (**presumed abort**). P2 releases x and serves the clients, which have waited up to {metric:lockWaitMs@before}.',
+      ties: [
+        { sentence: 'After its', at: { ms: 5646 } },
+        { sentence: 'P2 releases', at: { ms: 5685 }, highlight: ['P2: Lock x'] },
+      ],
+      keywords: { ABORTED: 'C: ABORTED' },
       suggestions: [],
-      invariants: ['transactions-terminate'],
     }),
     step('timeout', 'Why not just give up?', {
-      from: BEGUN,
+      historyFrom: VOTED,
+      from: VOTED,
       at: { ms: 225 },
       show: SITES,
-      text: 'Now C crashes while it sends COMMIT. Suppose that a participant in doubt aborts after a second, to free its locks.',
-      highlight: ['C: crashed'],
+      text: 'This time C logs COMMIT, and crashes while it sends the decision. Suppose that a participant in doubt aborts after a second, to free its lock.',
+      keywords: { crashes: 'crashed', 'in doubt': 'in doubt' },
       suggestions: [],
       ask: 'unilateral',
     }),
     step('end', 'Can the participants help each other?', {
       aliases: ['others'],
-      from: BEGUN,
+      historyFrom: BEGUN,
+      from: VOTED,
       at: { ms: 181 },
       show: SITES,
       text: 'In **cooperative termination**, a participant also asks its peers. C crashes after the votes and is down for five seconds.',
-      highlight: ['C: crashed'],
+      keywords: { crashes: 'crashed' },
       suggestions: [],
       ask: 'held',
     }),
     step('freed', 'One peer that knows is enough', {
       aliases: ['let-off', 'enough'],
       run: 'informed',
-      from: { ms: 1100 },
-      at: { kind: 'decided', entity: 'P3/T*' },
-      show: { ...SITES, messages: ['DECISION?', 'in doubt', 'log COMMIT'] },
-      text: 'In this run P1 learned the decision before C crashed, so its log has COMMIT. P2 and P3 ask P1, learn the decision and commit, while C is still down.',
-      highlight: ['COMMITTED', 'P1: Log'],
+      historyFrom: { ms: 170 },
+      from: { ms: 190 },
+      at: { ms: 1185 },
+      show: { ...SITES, messages: ['COMMIT', 'DECISION?', 'in doubt', 'log COMMIT'] },
+      text: 'Suppose instead that C’s COMMIT reaches P1. P2 and P3 get no answer from C, so they ask P1, which replies COMMITTED. Both commit and release x, while C is still down.',
+      ties: [
+        { sentence: 'P2 and P3', at: { ms: 1137 }, highlight: ['P1: Log'] },
+        {
+          sentence: 'Both commit',
+          at: { kind: 'decided', entity: 'P3/T*' },
+          highlight: ['P*: Lock x'],
+        },
+      ],
+      keywords: { COMMITTED: 'COMMITTED' },
       suggestions: [],
-      invariants: ['transactions-terminate'],
     }),
   ],
   predictions: [
@@ -116,9 +142,18 @@ export const lesson: Lesson = {
       question: 'How many participants end up contradicting C’s log?',
       run: 'unilateral',
       reveal: {
-        from: { ms: 189 },
+        historyFrom: { ms: 170 },
+        from: { ms: 225 },
         to: { ms: 1200 },
-        highlight: ['unilateral abort', 'P1: committed'],
+        show: { ...SITES, messages: ['COMMIT', 'log COMMIT', 'in doubt', 'unilateral abort'] },
+        ties: [
+          {
+            sentence: 'P2 and P3',
+            at: { kind: 'decided', entity: 'P3/T*' },
+            highlight: ['unilateral abort'],
+          },
+        ],
+        keywords: { committed: 'committed', abort: 'unilateral abort' },
       },
       metric: 'decisionsDiffering',
       choices: [
@@ -127,7 +162,7 @@ export const lesson: Lesson = {
         answer('All three of them', '=', 3),
       ],
       because:
-        'P1 has committed, while P2 and P3 time out and abort. A unilateral decision avoids blocking by giving up **atomicity**.',
+        'P1 has committed. P2 and P3 time out and abort. Deciding alone avoids blocking, but gives up **atomicity**.',
     },
     {
       id: 'held',
@@ -137,8 +172,8 @@ export const lesson: Lesson = {
         from: { ms: 1100 },
         to: { ms: 1500 },
         show: { ...SITES, messages: ['P1: DECISION?', 'in doubt'] },
-        highlight: ['UNDECIDED'],
-        invariants: ['transactions-terminate'],
+        ties: [{ sentence: 'P1 asks', at: { ms: 1145 }, highlight: ['UNDECIDED'] }],
+        keywords: { UNDECIDED: 'UNDECIDED' },
       },
       metric: 'inDoubtMs',
       choices: [
@@ -147,7 +182,7 @@ export const lesson: Lesson = {
         answer('Until C is running again', '>=', 5000),
       ],
       because:
-        'P1 asks its peers, as they all do, and both answer UNDECIDED. Three YES votes do not reveal whether C logged COMMIT, so cooperation does not help here.',
+        'P1 asks its peers, and both answer UNDECIDED. Three YES votes do not reveal whether C logged COMMIT, so all must wait.',
     },
   ],
   invariants: ['one-decision', 'in-doubt-holds-locks', 'transactions-terminate'],
@@ -176,7 +211,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'A YES vote can block',
-    picture: 'silence',
+    picture: 'queue',
     text: 'A participant that has voted YES must wait for the decision, holding its locks. Two-phase commit keeps agreement at the cost of availability.',
     today:
       'XA lets an operator force a “heuristic” decision. Spanner replicates the coordinator with Paxos.',

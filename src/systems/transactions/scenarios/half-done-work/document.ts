@@ -4,6 +4,7 @@ import { above, bound, faultWhen, is, metric, parameter } from '../../../../docu
 import type { ActionName } from '../../../../trace/kinds.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const NUMBERS = 2
 const RESTART_MS = 50
@@ -124,5 +125,6 @@ export const halfDoneWork = scenarioDocument({
     metric('recoveryMs', 'Recovery time', 'ms'),
     metric('balanceErrorUnits', 'Error in the sum of the balances', 'dollars'),
   ],
+  view: { stage },
   ...lesson,
 })

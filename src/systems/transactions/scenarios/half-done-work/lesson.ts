@@ -4,10 +4,9 @@ import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 const DIRECT = { atomic: 'off' }
 const BEGUN = { kind: 'workBegun' }
 const END = { kind: 'runEnd' }
-const STORES = { figures: ['sequence', 'stores'], show: { cards: false } }
 const STATES = { figures: ['states'], show: { cards: false } }
-const WRITES = { cards: false, messages: ['DEBIT', 'CREDIT', 'HISTORY', '* on disk'] }
-const COMMIT = { cards: false, messages: ['COMMIT', '* on disk', 'restart', 'redo *', 'recovered'] }
+const WRITES = { messages: ['DEBIT', 'CREDIT', 'HISTORY', '* on disk'] }
+const COMMIT = { messages: ['COMMIT', '* on disk', 'restart', 'redo *', 'recovered'] }
 const COMMITTED = { kind: 'intentionsKept' }
 const BEFORE = metricIs('recoveredState', '=', 'before')
 const AFTER = metricIs('recoveredState', '=', 'after')
@@ -17,6 +16,7 @@ const CRASH_F = {
   target: 'F',
   restartMs: 10,
 } as const
+const WRITTEN = { kind: 'change:value', entity: 'C.client/written' }
 
 export const lesson: Lesson = {
   runs: [
@@ -36,19 +36,26 @@ export const lesson: Lesson = {
       run: 'direct',
       from: BEGUN,
       at: { ms: 200 },
-      text: 'The client C moves $5 from account X to account Y. That takes three writes: a debit, a credit and a history entry.\n\nThe file server F crashes after the debit, and $5 has vanished. Nothing on the disk says that a transfer was in progress.',
-      ...STORES,
       show: WRITES,
-      highlight: ['crashed', '$195'],
+      text: 'C moves $5 from account X to account Y, which have $100 each. That takes three writes: a debit, a credit and a history entry. The debit reaches the disk. Then F crashes, and $5 has vanished.',
+      ties: [
+        { sentence: 'The debit', at: WRITTEN, highlight: ['X = 95'] },
+        { sentence: 'Then F', at: { kind: 'crash' }, highlight: ['Sum'] },
+      ],
+      keywords: { crashes: 'crashed' },
       suggestions: [{ label: 'Use a transaction', set: { atomic: 'on' } }],
     }),
     step('first-write', 'A crash can come after any write', {
       run: 'in-order',
+      from: BEGUN,
       at: { kind: 'workEnded' },
-      text: 'When the writes reach the disk in order, a crash can leave any of these four rows.\n\n**Atomicity** allows only the first and the last: all of the writes, or none.',
-      figures: ['history'],
-      show: { cards: false },
-      highlight: ['write debit', 'write credit'],
+      figures: ['ordered-states'],
+      text: 'Without a crash, each write takes the disk to a new state. Two states are half done, and a crash could leave either. **Atomicity** allows only the first and the last of the four: none of the writes, or all.',
+      ties: [
+        { sentence: 'Two states', at: { ...WRITTEN, nth: 2 } },
+        { sentence: 'Atomicity', at: { kind: 'workEnded' }, highlight: ['before', 'after'] },
+      ],
+      keywords: { 'half done': 'debit + credit' },
       suggestions: [
         {
           ...CRASH_F,
@@ -61,41 +68,47 @@ export const lesson: Lesson = {
       aliases: ['answered'],
       from: BEGUN,
       at: { kind: 'workEnded' },
-      text: 'With a **write-back** cache, F replies at once and later writes the blocks in any order.',
-      ...STORES,
-      highlight: ['Cache'],
-      ask: 'states',
+      formerlyAt: [END],
+      figures: ['ordered-states'],
+      text: 'Writes in order give the four states below. A **write-back** cache keeps the writes in memory, and later puts them on the disk in any order.',
+      highlight: ['In memory'],
       suggestions: [
         { ...CRASH_F, label: 'Crash F just after its last OK', at: { kind: 'workEnded' } },
       ],
+      ask: 'states',
     }),
     step('buffered', 'A transaction groups the writes', {
       run: 'no-crash',
       from: BEGUN,
       at: { kind: 'change:value', entity: 'C.client/written', nth: -1 },
-      text: 'C sends BEGIN and then its writes. F only collects them in memory.\n\nThe disk is unchanged, so a crash now would leave the state **before** the transfer.',
-      ...STORES,
-      highlight: ['BEGIN', 'Memory'],
+      text: 'Now C sends BEGIN before its writes. F only collects them in memory. The files are unchanged, so a crash would leave the state **before** the transfer.',
+      ties: [{ sentence: 'F only', at: WRITTEN, highlight: ['In memory'] }],
+      keywords: { BEGIN: 'BEGIN' },
     }),
     step('committed', 'One write commits them all', {
       run: 'no-crash',
+      historyFrom: BEGUN,
       from: { kind: 'change:value', entity: 'C.client/written', nth: -1 },
       at: { kind: 'workEnded' },
-      text: 'On COMMIT, F writes all the new values to a **journal**. It fits in one sector, which the disk writes atomically.\n\nThis write is the **commit point**. Only afterwards does F update the accounts.',
-      ...STORES,
-      highlight: ['journal on disk', 'Journal'],
+      text: 'C sends COMMIT. F writes all the new values to a **journal**. It fits in one sector, which the disk writes atomically. This write is the **commit point**. Only afterwards will F update the files.',
+      ties: [
+        { sentence: 'F writes', at: COMMITTED, highlight: ['Journal'] },
+        { sentence: 'This write', at: { kind: 'workEnded' }, highlight: ['journal on disk'] },
+      ],
+      keywords: { COMMIT: 'COMMIT' },
       suggestions: [CRASH_F, { label: 'Make the disk fail', action: 'wreck', target: 'F/disk' }],
     }),
     step('power', 'F crashes after the debit again', {
       aliases: ['processor', 'disk', 'recovered', 'looked', 'looked-in-vain'],
-      from: { kind: 'change:value', entity: 'C.client/written', nth: -1 },
+      historyFrom: { ...WRITTEN, nth: -1 },
+      from: { kind: 'workEnded' },
       at: { ms: 200 },
-      text: 'This time the transfer is a transaction. Once more, the accounts on the disk are $5 short.',
-      ...STORES,
       show: COMMIT,
-      highlight: ['crashed', '$195'],
-      ask: 'cut',
+      text: 'F starts to update the files, and crashes after the debit, when they are $5 short.',
+      keywords: { crashes: 'crashed' },
+      highlight: ['Sum'],
       suggestions: [{ ...CRASH_F, label: 'Crash F again during the redo', at: { ms: 290 } }],
+      ask: 'cut',
     }),
   ],
   predictions: [
@@ -103,6 +116,12 @@ export const lesson: Lesson = {
       id: 'states',
       question: 'How many different states can a crash now leave on the disk?',
       run: 'write-back',
+      reveal: {
+        from: { ms: 795 },
+        to: { ms: 820 },
+        figures: ['unordered-states'],
+        ties: [{ sentence: 'In this run', at: { ms: 813 }, highlight: ['credit', 'Sum'] }],
+      },
       metric: 'statesReachable',
       choices: [
         answer('Two states', '<=', 2),
@@ -110,13 +129,20 @@ export const lesson: Lesson = {
         answer('Eight states', '>=', 5),
       ],
       because:
-        'Each write can reach the disk without the others, which gives 2 × 2 × 2 = 8 states. Six are half done, and this run passes through the two red ones. The credit comes first, and a crash would create $5.',
-      reveal: { to: END, ...STATES, highlight: ['credit'] },
+        'Each write may or may not be on the disk: 2 × 2 × 2 = 8 states. In this run the credit comes first, so a crash would create $5.',
     },
     {
       id: 'cut',
       question: 'What do the accounts hold after F has recovered?',
       run: 'transaction',
+      reveal: {
+        to: { ms: 335 },
+        highlight: [],
+        ties: [
+          { sentence: 'Recovery', at: { ms: 262 }, highlight: ['Journal'] },
+          { sentence: 'The disk', at: { ms: 330 }, highlight: ['Sum'] },
+        ],
+      },
       metric: 'recoveredState',
       choices: [
         answer('X = 95 and Y = 105', '=', 'after'),
@@ -125,7 +151,6 @@ export const lesson: Lesson = {
       ],
       because:
         'Recovery finds the transfer in the journal and **redoes** every write. The disk holds the state **after** the transfer.',
-      reveal: { to: { ms: 335 }, highlight: ['redo *', '$200'] },
     },
   ],
   invariants: ['atomic-outcome', 'transaction-requests-finish'],
@@ -134,7 +159,6 @@ export const lesson: Lesson = {
     outcome('The accounts are lost', {
       when: [metricIs('recoveredState', '=', 'nothing-left')],
       witness: { kind: 'diskLost' },
-      ...STORES,
       text: 'The only disk has failed, and the journal with it. A transaction protects against crashes, not against a **media failure**.',
       lesson: 'stable-storage',
     }),
@@ -145,7 +169,6 @@ export const lesson: Lesson = {
         { occurs: { kind: 'workEnded', where: { outcome: 'done' } } },
       ],
       witness: { kind: 'crash', entity: 'F' },
-      ...STORES,
       text: 'F had replied OK, but the writes were only in its cache, which the crash has erased. Having none of the writes is atomic, but the transfer was not **durable**.',
     }),
     outcome('The transfer is half done', {
@@ -155,23 +178,20 @@ export const lesson: Lesson = {
         metricIs('recoveredState', '!=', 'after'),
       ],
       witness: { kind: 'violation', entity: 'atomic-outcome' },
-      ...STORES,
       text: 'The disk has some of the writes without the others, and nothing on it says how to finish the transfer.',
       lesson: 'intentions-list',
     }),
     outcome('Recovery redoes the transfer', {
       when: [AFTER, { occurs: { kind: 'intentionsReplayed', after: COMMITTED } }],
       witness: { kind: 'intentionsReplayed', nth: -1 },
-      ...STORES,
       show: { ...COMMIT, messages: ['DEBIT', ...COMMIT.messages] },
-      highlight: ['$200'],
+      highlight: ['Sum'],
       text: 'The crash came after the commit point. Recovery has copied the new values from the journal to the files, and then cleared the journal.',
     }),
     outcome('The transfer has no effect', {
       when: [BEFORE, { never: COMMITTED }],
       witness: { kind: 'workEnded' },
-      ...STORES,
-      highlight: ['$200'],
+      highlight: ['Sum'],
       text: 'None of the writes has reached the disk, so the files keep their old values. That is atomic too.',
     }),
   ],

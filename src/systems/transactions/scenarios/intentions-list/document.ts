@@ -11,6 +11,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const DISK_MS = 25
 const RESTART_MS = 50
@@ -137,5 +138,6 @@ export const intentionsList = scenarioDocument({
       tolerancePercent: 0,
     }),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -3,6 +3,7 @@ import { process } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, NOT_BY_HAND, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const SERVERS = [
   { name: 'A', label: 'airline', item: 'seats' },
@@ -110,5 +111,6 @@ export const nestedTransactions = scenarioDocument({
     { fault: 'crash', longestMs: 3000 },
     { fault: 'cut', longestMs: 3000 },
   ],
+  view: { stage },
   ...lesson,
 })

@@ -5,7 +5,10 @@ const PARALLEL = { fanOut: 'parallel' }
 const ABORTED = { kind: 'clientEnded', where: { outcome: 'aborted' } }
 const BOOKED = { kind: 'commitBegun' }
 const FORGOTTEN = { kind: 'forgotten' }
-const TREE = { figures: ['tree'] }
+const TREE = { figures: ['trip'] }
+const SEAT = { kind: 'tentativeWrite', entity: 'A.server' }
+const INHERITED = { kind: 'lockInherited' }
+const CHILD_COMMITS = { kind: 'clientEnded', where: { outcome: 'committed' } }
 const TRIP_BOOKED = { kind: 'tripEnded', where: { outcome: 'committed' } }
 const NO_COMMIT = { never: { kind: 'decided', where: { decision: 'commit' } } }
 const LAST_ABORT = { kind: 'change:branchState', where: { after: 'aborted' }, nth: -1 }
@@ -30,70 +33,101 @@ export const lesson: Lesson = {
     step('problem', 'One failure undoes all the work', {
       aliases: ['flat-aborts', 'flat'],
       run: 'flat',
-      at: FORGOTTEN,
+      from: { ms: 50 },
+      at: { ms: 722 },
       ...TREE,
-      text: 'In the transaction T1, W books a flight, a hotel and a car: all or none. Hotel B does not reply.\n\nA **flat** transaction cannot undo just that step. W must abort the whole trip, give up its seat, and book the flight again in a second transaction, T2, with hotel C.',
-      highlight: ['flight'],
+      text: 'In transaction T1, W books a flight, a hotel and a car: all or none. It gets a seat at A. But hotel B crashes. A **flat** transaction cannot undo just one step, so W must abort the whole trip and give up its seat.',
+      ties: [
+        { sentence: 'It gets', at: SEAT, highlight: ['A: Booked'] },
+        { sentence: 'But hotel', at: { kind: 'crash' } },
+        { sentence: 'A flat', at: { ms: 713 }, highlight: ['A: Booked'] },
+      ],
+      keywords: { crashes: 'crashed', abort: 'abort T1' },
       suggestions: [{ label: 'Use nested transactions', set: { nesting: 'on' } }],
-      show: { cards: false },
     }),
     step('child', 'A child books the flight', {
       run: 'smooth',
-      at: { kind: 'tentativeWrite', entity: 'A.server' },
+      from: { ms: 50 },
+      at: SEAT,
       ...TREE,
-      text: 'A **nested transaction** is a tree of **subtransactions**. In a new booking, the first child locks the seats at A and books one tentatively. A keeps the old value, so that it can undo the booking.',
-      highlight: ['T* at A', 'A: Lock', 'A: Booked'],
+      text: 'A **nested transaction** is a tree of **subtransactions**. Here is the same trip again. Its first child, T1.1, takes the lock at A and books a seat. The booking is tentative: A can still undo it.',
+      ties: [{ sentence: 'Its first', at: SEAT, highlight: ['T* at A', 'A: Lock', 'A: Booked'] }],
+      keywords: { books: 'BOOK' },
       suggestions: [{ label: 'Crash hotel B now', action: 'crash', target: 'B' }],
     }),
     step('inherit', 'The parent inherits the lock', {
       run: 'smooth',
-      from: { ms: 0 },
-      at: { kind: 'clientEnded', where: { outcome: 'committed' } },
-      figures: ['sequence', 'tree'],
-      show: { machines: ['W', 'A'] },
-      text: 'The child commits, but only **provisionally**. A logs nothing and passes the lock from T1.1 to its parent, T1.\n\nIts siblings, such as T1.2, may now see the seat; other transactions may not.',
-      highlight: ['SUBCOMMIT', 'A: Lock'],
-      invariants: ['locks-inherited'],
+      from: SEAT,
+      at: CHILD_COMMITS,
+      ...TREE,
+      text: 'T1.1 commits, but only **provisionally**: A’s log stays empty. The lock passes from T1.1 to its parent, T1. Other children, such as T1.2, may now see the seat; other transactions may not.',
+      ties: [
+        { sentence: 'The lock', at: INHERITED, highlight: ['A: Lock', 'T1 trip'] },
+        { sentence: 'Other children', at: CHILD_COMMITS, highlight: ['A: Lock', 'T1 trip'] },
+      ],
+      keywords: { commits: 'SUBCOMMIT' },
       suggestions: [RESTART_A, { label: 'Crash the client now', action: 'crash', target: 'W' }],
     }),
     step('child-aborts', 'Only the failed child aborts', {
       aliases: ['undo'],
       run: 'nested',
-      from: { ms: 0 },
+      from: CHILD_COMMITS,
       at: ABORTED,
-      show: { lanes: ['W', 'A', 'B'] },
-      text: 'This time hotel B has crashed, and the request times out. W aborts that one subtransaction. The parent is still active and keeps its seat at A.',
-      highlight: ['abort T*', 'A: Lock'],
+      ...TREE,
+      text: 'Hotel B crashes again, so T1.2 gets no reply. W aborts only that child, and starts another. The parent is still active, and keeps its seat at A.',
+      ties: [{ sentence: 'W aborts', at: ABORTED, highlight: ['T* hotel at B', 'A: Booked'] }],
+      keywords: { crashes: 'crashed', aborts: 'abort T*' },
     }),
     step.withoutButtons('alternative', 'The parent tries another hotel', {
       run: 'nested',
+      from: ABORTED,
       at: BOOKED,
       ...TREE,
-      text: 'A new child has booked hotel C, and the trip is complete. Every successful child is still provisional.',
-      highlight: ['T* hotel at C', 'C: Booked'],
+      text: 'T1.3 asks hotel C instead. It gets a room. T1.4 books the car. T1 now holds three locks, but nothing is in any log yet.',
+      ties: [
+        { sentence: 'It gets', at: { ...SEAT, entity: 'C.server' }, highlight: ['C: Booked'] },
+        {
+          sentence: 'T1.4',
+          at: { ...INHERITED, nth: 3 },
+          highlight: ['A: Lock', 'C: Lock', 'D: Lock'],
+        },
+      ],
     }),
     step.withoutButtons('top-commits', 'Only the top level runs two-phase commit', {
       aliases: ['result'],
       run: 'nested',
       from: BOOKED,
       at: FORGOTTEN,
-      show: { lanes: ['W', 'A', 'C', 'D'] },
-      text: 'One commit makes all the remaining bookings durable and releases their locks. B, which only an aborted child used, takes no part.',
-      highlight: ['W: log COMMIT'],
+      ...TREE,
+      text: 'W commits T1. B, which only an aborted child used, takes no part. A, C and D prepare and vote. Then they log COMMIT and release their locks. Only now are the children committed for good.',
+      ties: [
+        { sentence: 'A, C', at: { kind: 'voted', nth: 3 } },
+        {
+          sentence: 'Then they',
+          at: { kind: 'decided', nth: -1 },
+          highlight: ['A: Log', 'C: Log', 'D: Log'],
+        },
+      ],
+      keywords: { committed: 'committed' },
     }),
     step.withoutButtons('deeper', 'Children can have children', {
       run: 'deep',
+      from: { ms: 50 },
       at: BOOKED,
       ...TREE,
-      show: { machines: ['A'], network: false },
-      text: 'The same rules apply at every level. Here the outbound and the return flight are subtransactions of their own.\n\nBoth book at A, so they need the same lock. The second took it after their parent, T1.1, had inherited it from the first. By now it has passed up to T1.',
-      highlight: ['T* at A', 'A: Lock'],
+      text: 'In this trip each of two flights is a child of T1.1, and both need A’s lock. The first passes it up to T1.1. So the second may take it. When T1.1 commits, the lock passes up to T1.',
+      ties: [
+        { sentence: 'The first', at: INHERITED, highlight: ['A: Lock'] },
+        { sentence: 'So the', at: { ...SEAT, nth: 2 }, highlight: ['A: Lock'] },
+        { sentence: 'When T1.1', at: { ...INHERITED, nth: 3 }, highlight: ['A: Lock'] },
+      ],
     }),
     step('end', 'How final is a child’s commit?', {
       aliases: ['permanent'],
+      from: { ms: 150 },
       at: { kind: 'clientEnded', where: { outcome: 'committed' }, nth: 3 },
       ...TREE,
-      text: 'In this run all three children have committed. Now the traveller cancels, so the top level aborts.',
+      text: 'All three children of a trip commit. Then the traveller cancels, so T1 aborts.',
       highlight: ['A: Booked'],
       suggestions: [],
       ask: 'top-abort',
@@ -107,7 +141,9 @@ export const lesson: Lesson = {
       reveal: {
         to: { ms: 600 },
         highlight: ['T* flight at A', 'A: Booked'],
-        invariants: ['no-child-survives-top-abort'],
+        from: { ...CHILD_COMMITS, nth: 3 },
+        ties: [{ sentence: 'An abort', at: { ms: 185 } }],
+        keywords: { abort: 'abort T1' },
       },
       metric: 'recoveredState',
       choices: [
@@ -139,7 +175,7 @@ export const lesson: Lesson = {
         { occurs: { ...REFUSAL, after: { kind: 'reboot' } } },
       ],
       witness: { kind: 'decided', entity: 'W/T*', after: REFUSAL },
-      show: { cards: false, messages: ['PREPARE', 'ABORT', 'abort *', 'restart'] },
+      show: { messages: ['PREPARE', 'ABORT', 'abort *', 'restart'] },
       highlight: ['NO'],
       text: 'A child’s commit is not durable. The restarted server has lost its booking, so it votes NO. The top level aborts, and a new transaction later books the trip.',
     }),
@@ -168,13 +204,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'A failure stays in its subtree',
-    picture: {
-      run: 'flat',
-      at: FORGOTTEN,
-      ...TREE,
-      show: { cards: false },
-      compare: { run: 'nested', at: FORGOTTEN, place: 'below' },
-    },
+    picture: { run: 'nested', from: BOOKED, at: FORGOTTEN, ...TREE, highlight: ['T* hotel at B'] },
     text: 'A subtransaction can abort alone, but it commits only into its parent, which inherits its locks. Nothing is durable until the top level commits.',
     today: 'SQL savepoints are the serial case. Berkeley DB and LMDB nest transactions.',
     omits:

@@ -12,6 +12,7 @@ import {
 import type { ActionName } from '../../../../trace/kinds.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const machine = { processor: 'sun10', buffers: 16, disk: { preset: 'constant', accessMs: 15 } }
 const SERVERS = [
@@ -122,5 +123,6 @@ export const sweepAfterCrash = scenarioDocument({
     { fault: 'crash', longestMs: 3000 },
     { fault: 'cut', longestMs: 3000 },
   ],
+  view: { stage },
   ...lesson,
 })

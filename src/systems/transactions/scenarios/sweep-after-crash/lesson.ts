@@ -3,12 +3,13 @@ import { type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const START = { ms: 0 }
 const RELEASED = { kind: 'resourceReleased', nth: -1 }
-const COMMIT = { from: { kind: 'ownerCommits' }, figures: ['sequence'] }
 const ENDED = { kind: 'clientEnded' }
-const MESSAGES = ['PREPARE', 'END', 'log *', 'free window', 'free lock']
 const ALL_RELEASED = metricIs('resourcesLeaked', '=', 0)
 const SOME_HELD = metricIs('resourcesLeaked', '>', 0)
-const TREE = { figures: ['managers'], show: { cards: false } }
+const CRASH = { kind: 'crash' }
+const HELD = { kind: 'resourceHeld' }
+const A_IS_FREE = { ms: 2847 }
+const PROBES = { messages: ['PROBE', 'ABORT', 'abort'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -22,53 +23,82 @@ export const lesson: Lesson = {
       run: 'leak',
       from: START,
       at: { kind: 'runEnd' },
-      text: 'A program on W, known as T1, acquires a window, a lock and a file, and begins an update. Then W crashes.\n\nTo a server, a crashed client looks like an idle one. Without a clean-up mechanism, all five resources **leak**.',
-      highlight: ['held by *'],
+      text: 'A program on W takes a window and a lock at A. It opens a file at B, and starts an update at B and its replica R1. Then W crashes. To a server it just looks idle, so all five resources stay held: they **leak**.',
+      ties: [
+        { sentence: 'It opens', at: { ...HELD, nth: 3 } },
+        { sentence: 'Then W', at: CRASH, highlight: ['Resources'] },
+      ],
+      keywords: { crashes: 'crashed', held: 'Resources' },
     }),
     step('tag', 'Every request carries a transaction id', {
       run: 'commit',
       from: START,
       at: { ms: 150 },
-      text: 'QuickSilver runs every program in a transaction, and T1 is its id. A server tags what it hands out with that id.\n\nIt passes the id on when it calls another server, as B does to update its replica R1.',
-      show: { lanes: ['W', 'B', 'R1'], messages: ['UPDATE *'] },
-      highlight: ['UPDATE T1', 'B: Update', 'R1: Update'],
+      text: 'QuickSilver runs every program in a transaction, here T1. A server tags what it hands out with that id. It passes the id on when it calls another server, as B does with R1.',
+      ties: [
+        { sentence: 'A server', at: HELD, highlight: ['Resources'] },
+        { sentence: 'It passes', at: { ms: 57.6 }, highlight: ['UPDATE T1', 'R1: Resources'] },
+      ],
+      keywords: { tags: 'Resources', calls: 'UPDATE T1' },
       suggestions: [
         { label: 'Crash and reboot B now', action: 'crash', target: 'B', restartMs: 200 },
       ],
     }),
     step('tree', 'The managers form a tree', {
       run: 'commit',
+      historyFrom: START,
+      from: { ms: 150 },
       at: { ms: 200 },
-      ...TREE,
-      text: 'Each server registers with its node’s **transaction manager**, which knows only its neighbours in the tree.\n\nA server with recoverable state votes in **two-phase commit**. One with volatile state is only notified, at the vote or at the end: **one-phase commit**.',
-      highlight: ['Manager *'],
+      text: 'Each machine has a **transaction manager**, which knows the local servers that work for T1.\n\nThe requests have joined the managers in a tree: W is the parent of A and B, and B is the parent of R1. W knows nothing of R1.',
+      highlight: ['LOCK T1', 'UPDATE T1'],
     }),
     step.withoutButtons('links', 'What does a normal commit cost?', {
       aliases: ['protocols', 'commit'],
+      historyFrom: START,
+      from: { ms: 200 },
       at: { ms: 250 },
-      ...TREE,
-      text: 'W is about to commit. Managers talk to each other, not to remote servers.',
-      highlight: ['Manager A'],
+      text: 'When the program ends, the managers run **two-phase commit** along the tree. A has two servers, whose state is **volatile**: it needs no log.',
+      highlight: ['A: Resources'],
       ask: 'links',
     }),
     step.withoutButtons('detect', 'The managers notice a crash', {
       aliases: ['crash', 'partition'],
       run: 'crash',
-      from: { kind: 'crash' },
-      at: { kind: 'ownerLost' },
-      text: 'This time W crashes. Each manager probes its **superior** in the tree, and UNDECIDED means that the transaction goes on. A gets no reply and has not voted, so it **aborts** the transaction.\n\nThe servers need no timers of their own.',
-      highlight: ['PROBE', 'A: abort'],
+      from: { ms: 290 },
+      at: A_IS_FREE,
+      show: PROBES,
+      text: 'This time W crashes before it commits. Each manager sends a PROBE to its parent. B answers R1 that T1 is still UNDECIDED. A gets no answer, so it **aborts** T1 and frees what bears that id.',
+      ties: [
+        { sentence: 'Each manager', at: { ms: 2059 } },
+        {
+          sentence: 'A gets',
+          at: { kind: 'resourceReleased', nth: 2 },
+          highlight: ['A: Resources'],
+        },
+      ],
+      keywords: {
+        crashes: 'crashed',
+        PROBE: 'PROBE',
+        UNDECIDED: 'UNDECIDED',
+        frees: 'A: Resources',
+      },
+      highlight: ['PROBE', 'UNDECIDED'],
     }),
     step('sweep', 'The abort releases everything', {
       aliases: ['veto', 'blocked', 'moved', 'end', 'leak'],
       run: 'crash',
-      from: { kind: 'crash' },
-      at: RELEASED,
-      text: 'B times out too, and its ABORT travels down the tree. Every server releases what bears the id and discards any unfinished update.\n\nClean-up is complete {metric:cleanupMs@crash} after the crash.',
-      show: { messages: ['ABORT', 'timeout', 'abort', 'free *'] },
-      highlight: ['released', 'ABORT'],
+      historyFrom: { ms: 290 },
+      from: A_IS_FREE,
+      at: { ms: 2858 },
+      show: PROBES,
+      text: 'B gets no answer either, and aborts. Its ABORT travels down the tree to R1, which never talked to W. All five resources are free {metric:cleanupMs@crash} after the crash, and no server needed a timer of its own.',
+      ties: [
+        { sentence: 'Its ABORT', at: { ms: 2855 } },
+        { sentence: 'All five', at: RELEASED, highlight: ['Resources'] },
+      ],
+      keywords: { free: 'R1: Resources' },
+      highlight: ['B: ABORT'],
       suggestions: [{ label: 'Crash W during the commit', set: { failure: 'commit' } }],
-      invariants: ['nothing-bears-the-tid'],
     }),
   ],
   predictions: [
@@ -77,17 +107,15 @@ export const lesson: Lesson = {
       question: 'How many commit messages pass between W and A?',
       run: 'commit',
       reveal: {
-        ...COMMIT,
+        from: { kind: 'ownerCommits' },
         to: ENDED,
-        show: { cards: false, lanes: ['W', 'A'], messages: MESSAGES },
+        show: { messages: ['PREPARE', 'END'] },
         highlight: ['VOLATILE'],
-        compare: {
-          run: 'commit-at-b',
-          from: COMMIT.from,
-          at: ENDED,
-          show: { cards: false, lanes: ['W', 'B'], messages: MESSAGES },
-          place: 'below',
-        },
+        ties: [
+          { sentence: 'A’s manager', at: { ms: 540.3 } },
+          { sentence: 'END and', at: { ms: 596.4 } },
+        ],
+        keywords: { PREPARE: 'PREPARE', VOLATILE: 'VOLATILE', END: 'W: END', ACK: 'ACK' },
       },
       metric: 'fewestLinkMessages',
       choices: [
@@ -96,7 +124,7 @@ export const lesson: Lesson = {
         answer('None, since A logs nothing', '=', 0),
       ],
       because:
-        'Managers always use both phases, however many servers a node has. A’s state is volatile, so its vote needs no log record. B’s is recoverable, so B forces its log in each phase.',
+        'A’s manager answers PREPARE with one vote, VOLATILE. END and ACK follow. Its servers are only told the result: **one-phase commit**.',
     },
   ],
   invariants: ['nothing-bears-the-tid', 'one-decision'],
@@ -107,7 +135,6 @@ export const lesson: Lesson = {
       witness: RELEASED,
       figures: ['sequence'],
       show: {
-        cards: false,
         lanes: ['*'],
         messages: ['PREPARE', 'PROBE', 'ABORT', 'timeout', 'abort', 'restart', 'free *'],
       },
@@ -125,14 +152,14 @@ export const lesson: Lesson = {
         where: { result: 'noAnswer' },
         nth: 2,
       },
-      highlight: ['held by *'],
+      highlight: ['Resources'],
       text: 'A node that has voted YES may not abort alone. While its superior does not answer, its servers keep {metric:resourcesLeaked} of the resources.',
       lesson: 'coordinator-in-doubt',
     }),
   ],
   takeaway: {
     title: 'Transactions as the unit of clean-up',
-    picture: { run: 'crash', at: RELEASED, ...TREE },
+    picture: 'sweep',
     text: 'If every request carries a transaction id, one mechanism cleans up after any client. Servers with only volatile state take part without voting or logging.',
     today:
       'ZooKeeper sessions, etcd leases and Kubernetes owner references tie resources to an owner’s lifetime.',

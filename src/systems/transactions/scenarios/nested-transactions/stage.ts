@@ -1,0 +1,31 @@
+import type { MachineSet, StagePlan } from '../../../../trace/stage-plan.ts'
+
+const server = (label: string, booked: string, ...names: string[]): MachineSet => ({
+  names,
+  label,
+  shape: 'server',
+  width: 146,
+  inside: [{ state: 'status' }, { state: 'Log', as: 'cells', label: 'Log' }],
+  outside: [
+    { state: 'Lock', as: 'lock' },
+    { state: 'Booked', as: 'list', label: booked },
+  ],
+})
+
+export const stage: StagePlan = {
+  layout: 'cable',
+  share: 0.5,
+  machines: [
+    {
+      names: ['W'],
+      label: 'Client',
+      shape: 'workstation',
+      width: 124,
+      inside: [{ state: 'status' }],
+    },
+    server('Airline', 'seats booked', 'A'),
+    server('Hotel', 'rooms booked', 'B'),
+    server('Hotel', 'rooms booked', 'C'),
+    server('Car hire', 'cars booked', 'D'),
+  ],
+}
