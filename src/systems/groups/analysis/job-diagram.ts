@@ -167,6 +167,40 @@ function describeAcknowledgements(lesson: Lesson): void {
   }
 }
 
+/** On the stage, an operator that checks its list has a line for each host, even before its ACK. */
+function describeAnswers(lesson: Lesson, members: readonly Member[]): void {
+  const [operator] = lesson.processes('job-operator')
+  if (operator === undefined) return
+  const { sure, byHand } = argumentsOf(lesson, operator)
+  // By hand, each call chooses its own reliability, so only the ACKs are drawn.
+  const isByHand = byHand === 'on'
+  const multicasts = multicastsOf(lesson)
+  const replies = acknowledgements(lesson).filter(({ index }) => !isLate(lesson, index))
+  lesson.row(0, operator, 'Answers', [], { stageOnly: true })
+  lesson.row(0, operator, 'Needs', ['operator'], { stageOnly: true })
+  for (const [i, { index: start, host, operation }] of multicasts.entries()) {
+    const hasList = !isByHand && (operation !== 'destroy' || sure === 'all-reliable')
+    const listed = members.filter(({ changes }) => {
+      const state = changes.findLast(({ index }) => index < start)?.state
+      return hasList && state && state !== 'not in the job'
+    })
+    const answers = new Map<string, Chip>(
+      listed.map((each) => [each.host, { text: `${each.host}: no ACK`, tone: 'pending' }]),
+    )
+    if (!isByHand)
+      lesson.row(start, host, 'Needs', [hasList ? 'checks its list' : 'needs one ACK'], {
+        stageOnly: true,
+      })
+    lesson.row(start, host, 'Answers', [...answers.values()], { stageOnly: true })
+    for (const { index, from } of replies) {
+      if (index < start || index > (multicasts[i + 1]?.index ?? Infinity)) continue
+      answers.set(from, { text: `${from}: ACK`, tone: 'reply' })
+      lesson.row(index, host, 'Answers', [...answers.values()], { stageOnly: true })
+      if (!hasList && !isByHand) break
+    }
+  }
+}
+
 /** The operator's list shows which processes to repeat an operation for, one by one. */
 function describeList(lesson: Lesson, members: readonly Member[]): void {
   const asked = operationsOf(lesson)
@@ -294,6 +328,7 @@ export function describeLesson(lesson: Lesson): void {
   ]
   for (const member of members) describeMember(lesson, member, members)
   describeAcknowledgements(lesson)
+  describeAnswers(lesson, members)
   describeList(lesson, members)
   nameMessages(lesson)
   addFigures(lesson, members)

@@ -35,7 +35,7 @@ export function describeStageState(lesson: Lesson, lists: readonly ListChange[])
       const text = lesson.trace.localName(member)
       const count = (records: readonly { index: number; member: EntityId }[]): number =>
         records.filter((each) => each.member === member && each.index <= index).length
-      return count(joins) > count(departures) ? text : { text, tone: 'loss' }
+      return count(joins) > count(departures) ? text : { text: `${text}: stale`, tone: 'loss' }
     })
     lesson.row(index, change.host, 'Founder’s list', entries, { stageOnly: true })
   }

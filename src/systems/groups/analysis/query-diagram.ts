@@ -1,6 +1,8 @@
 /** A query to a group in the Lesson view: members, bystanders, and what became of each reply. */
 
 import type { EntityId, Lesson } from '../../../analysis/api.ts'
+import { count } from '../../../analysis/api.ts'
+import { addProcessorTime } from './processor-time.ts'
 import { describeWork } from './query-work.ts'
 import { describeBuffers } from './receive-buffers.ts'
 import { addReplyStar } from './reply-star.ts'
@@ -63,6 +65,15 @@ function describeCollection(lesson: Lesson, warmUps: ReadonlySet<EntityId>): voi
   }
 }
 
+/** Counts the query's frames in both directions, as they are sent. */
+function describeFrames(lesson: Lesson, client: EntityId, warmUps: ReadonlySet<EntityId>): void {
+  const frames = lesson.packets.filter(
+    ({ program, exchange }) => program === 'questioner' && !warmUps.has(exchange),
+  )
+  for (const [n, at] of [0, ...frames.map(({ sent }) => sent).sort((a, b) => a - b)].entries())
+    lesson.row(at, client, 'Frames', [count(n, 'frame')], { stageOnly: true })
+}
+
 export function describeLesson(lesson: Lesson): void {
   const { trace } = lesson
   lesson.omit('variables', 'groups')
@@ -91,15 +102,16 @@ export function describeLesson(lesson: Lesson): void {
   describeMembers(lesson, members, warmUps)
   describeCollection(lesson, warmUps)
   lesson.work((work) => describeWork(lesson, work, members))
-  describeBystanders(
-    lesson,
-    joins.map(({ member }) => member).filter((each) => !members.includes(each)),
-    warmUps,
-  )
+  const bystanders = joins.map(({ member }) => member).filter((each) => !members.includes(each))
+  describeBystanders(lesson, bystanders, warmUps)
+  const query = lesson.packets.find(({ exchange }) => !warmUps.has(exchange))
+  if (lesson.processes('questioner').length > 0)
+    addProcessorTime(lesson, query?.sent ?? trace.length, members, bystanders)
   for (const client of lesson.processes('asker', 'questioner')) {
     lesson.role(client, 'client')
     lesson.row(0, client, 'Replies', ['0'])
   }
+  for (const client of lesson.processes('questioner')) describeFrames(lesson, client, warmUps)
   for (const client of lesson.processes('asker')) {
     describeBuffers(lesson, client)
     addReplyStar(lesson, client, members)

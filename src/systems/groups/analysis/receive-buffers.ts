@@ -1,12 +1,36 @@
 /** A client's receive buffers in the Lesson view: a row on its card, and their occupancy to scale. */
-import type { EntityId, GanttBar, Lesson, LessonRecord } from '../../../analysis/api.ts'
+import type { Chip, EntityId, GanttBar, Lesson, LessonRecord } from '../../../analysis/api.ts'
 import { hostName } from '../../../analysis/api.ts'
 import type { HostSetup } from '../../../trace/setup.ts'
 
 const BUFFERS_DRAWN = 4
+const BUFFERS_NAMED = 2
 
 const MARGIN_NS = 200_000
 type Bar = GanttBar & { readonly index: number }
+
+/** The stage names the reply in each buffer, and counts those that found none. */
+function describeContents(
+  lesson: Lesson,
+  host: HostSetup,
+  changes: readonly LessonRecord<'change:buffersUsed'>[],
+  buffers: readonly (readonly Bar[])[],
+  overruns: readonly Bar[],
+): void {
+  for (const { index, time, after } of [{ index: 0, time: 0, after: 0 }, ...changes]) {
+    const contents = Array.from({ length: host.buffers }, (_, i): Chip => {
+      const bar = buffers[i]?.find(({ from, to }) => from <= time && time < to)
+      return bar ? { text: bar.label, tone: 'reply' } : { text: 'free', tone: 'muted' }
+    })
+    const cells =
+      host.buffers > BUFFERS_NAMED ? [`${after} full`, `${host.buffers - after} free`] : contents
+    lesson.row(index, host.name, 'Buffer contents', cells, { stageOnly: true })
+  }
+  for (const [i, { index }] of overruns.entries())
+    lesson.row(index, host.name, 'Dropped', [{ text: `${i + 1}`, tone: 'loss' }], {
+      stageOnly: true,
+    })
+}
 
 function addOccupancyChart(
   lesson: Lesson,
@@ -37,13 +61,13 @@ function addOccupancyChart(
     if (free.length === 0) buffers.push(free)
     free.push({ ...bar, to: releases[accepted++] ?? time, tone: 'reply' })
   }
+  describeContents(lesson, host, changes, buffers, overruns)
   const from = Math.max(0, (arrivals[0]?.time ?? 0) - MARGIN_NS)
   lesson.figure('buffers', (now) => ({
     type: 'gantt',
     title: `Whose reply occupies each of ${host.name}’s receive buffers`,
     from,
-    // The scale follows the step, or the first replies would be slivers.
-    to: Math.max(from, Math.min(now.until, releases.at(-1) ?? now.until)) + MARGIN_NS,
+    to: Math.max(from, releases.at(-1) ?? now.until) + MARGIN_NS,
     rows: [
       ...buffers.map((bars, i) => ({ label: `Buffer ${i + 1}`, bars: now.past(bars) })),
       { label: `Overruns: ${now.past(overruns).length}`, bars: now.past(overruns) },

@@ -1,8 +1,18 @@
 /** Updates to a group of replicas in the Lesson view: what the client knows, and what each replica applied. */
 
-import type { ByCode, Chip, EntityId, Lesson, Now, Tone } from '../../../analysis/api.ts'
+import type {
+  ByCode,
+  Chip,
+  EntityId,
+  Lesson,
+  Now,
+  Tone,
+  When,
+  Where,
+} from '../../../analysis/api.ts'
 import { chipText, hostName } from '../../../analysis/api.ts'
 import { addCountedFigure, type Counted, countedReplies } from './counted-replies.ts'
+import { describeStageState } from './update-stage.ts'
 import { describeWork, replicasOf } from './update-work.ts'
 
 const RESULTS: Readonly<Record<string, string>> = {
@@ -40,6 +50,10 @@ function describeState(lesson: Lesson): void {
   const values = lesson.records('change:value', 'change:text')
   const hasClocks = values.some(({ name }) => name === 'micros-fast')
   const counting = new Set(values.filter(({ name }) => name === 'replies').map(({ host }) => host))
+  const showValue = (at: When, where: Where, text: string): void => {
+    lesson.status(at, where, text)
+    lesson.row(at, where, 'Value', [text], { stageOnly: true })
+  }
   for (const record of values) {
     const { name, host } = record
     const [text, value] = [String(record.after), Number(record.after)]
@@ -47,20 +61,16 @@ function describeState(lesson: Lesson): void {
       lesson.status(record, host, 'waiting', 'pending')
       if (counting.has(host)) lesson.row(record, host, 'Replies', ['0'])
     } else if (name === 'replies') lesson.row(record, host, 'Replies', [text])
-    else if (name === 'counter' && !hasClocks) lesson.status(record, host, `x = ${text}`)
+    else if (name === 'counter' && !hasClocks) showValue(record, host, `x = ${text}`)
     else if (name === 'micros-fast' || name === 'micros-off')
-      lesson.status(
-        record,
-        host,
-        `${value < 0 ? '−' : '+'}${Math.round(Math.abs(value) / 1000)} ms`,
-      )
+      showValue(record, host, `${value < 0 ? '−' : '+'}${Math.round(Math.abs(value) / 1000)} ms`)
     else if (name === 'outcome' && text !== 'waiting') {
       const { tone } = resultChip(text)
       lesson.status(record, host, resultOf(text), tone)
       lesson.mark(record, host, resultOf(text), tone)
     }
   }
-  if (!hasClocks) for (const replica of replicasOf(lesson)) lesson.status(0, replica, 'x = 0')
+  if (!hasClocks) for (const replica of replicasOf(lesson)) showValue(0, replica, 'x = 0')
 }
 
 function markCounted(chips: Map<string, Chip>, counted: readonly Counted[]): void {
@@ -152,7 +162,11 @@ function addUpdateTable(lesson: Lesson, counted: readonly Counted[]): void {
       if (chipText(chips.get(`${host} ${update}`) ?? '') === '+1')
         chips.set(`${host} ${update}`, { text: '+1 resent', tone: 'timer' })
     markCounted(chips, now.past(counted))
-    const updates = [...new Set(past.map(({ update }) => update))].sort((x, y) => x - y)
+    // The columns are those of the step's end, so that no cell moves while it plays.
+    const coming = cells.filter(({ index }) => trace.time(index) < now.until)
+    const updates = [...new Set([...past, ...coming].map(({ update }) => update))].sort(
+      (x, y) => x - y,
+    )
     return {
       type: 'table',
       title: 'Each update and its effect',
@@ -195,4 +209,5 @@ export function describeLesson(lesson: Lesson): void {
   const isCounting = lesson.records('change:value').some(({ name }) => name === 'replies')
   addUpdateTable(lesson, isCounting ? counted : [])
   addCountedFigure(lesson, counted)
+  describeStageState(lesson, counted)
 }

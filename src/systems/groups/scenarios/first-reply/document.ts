@@ -1,6 +1,7 @@
 import { scenarioDocument } from '../../../../document/document.ts'
 import { process, tolerated } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
+import { replicaStage } from '../shared.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
 
@@ -105,5 +106,6 @@ export const firstReply = scenarioDocument({
       when: { lossPercent: 0 },
     }),
   ],
+  view: { stage: replicaStage([{ state: 'Counted', as: 'cells', label: 'first ACK' }]) },
   ...lesson,
 })

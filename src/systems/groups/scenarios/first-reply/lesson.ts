@@ -2,14 +2,14 @@ import { answer, answerBetween, outcome, run, step } from '../../../../document/
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const START = { kind: 'sendOpen' }
-const TEN_DONE = { kind: 'change:value', entity: 'A.client/query', where: { after: 11 } }
+const TEN_DONE = { ms: 345 }
 const END = { kind: 'runEnd' }
 const result = (after: string) => ({
   kind: 'change:text',
   entity: 'A.client/outcome',
   where: { after },
 })
-const TABLE = { witness: END, figures: ['updates'], show: { machines: ['S*'] } }
+const TABLE = { witness: END, figures: ['updates'] }
 const SMALL = { lossPercent: 0, members: 3, serviceSpreadMs: 20 }
 const missedBy = (...hosts: string[]) =>
   hosts.map((host) => ({
@@ -17,6 +17,8 @@ const missedBy = (...hosts: string[]) =>
     action: 'lose' as const,
     target: `A.client/send1/SEND.1@${host}`,
   }))
+const RETURNED = result('one-heard')
+const APPLIED = { kind: 'updateApplied' }
 
 export const lesson: Lesson = {
   runs: [
@@ -43,22 +45,31 @@ export const lesson: Lesson = {
       run: 'clean',
       from: START,
       at: { ms: 25 },
-      text: 'Client A multicasts an update that adds 1 to each replica’s counter x, and blocks.\n\nThis **group Send** returns OK with the first ACK. A’s kernel has no list of members, so it does not wait for the others.',
-      highlight: ['A: OK'],
+      text: 'Client A multicasts an UPDATE that adds 1 to each replica’s counter x, and waits. This **group Send** returns OK with the first ACK. A’s kernel has no list of members, so it does not wait for the others.',
+      ties: [{ sentence: 'This', at: RETURNED, highlight: ['A: Counted'] }],
+      keywords: { UPDATE: 'UPDATE *', ACK: 'ACK' },
     }),
     step('sent', 'Silence causes a retransmission', {
       run: 'all-miss',
       from: START,
       at: { ms: 125 },
-      text: 'Here the multicast is lost at every replica, and no ACK arrives.\n\nAfter a timeout A’s kernel retransmits the update, as it would for a single server.',
-      highlight: ['timeout'],
+      text: 'Suppose that the UPDATE is lost at every replica, so that no ACK arrives. After a timeout, A’s kernel sends it again, as it would to a single server. The first ACK ends the Send, as before.',
+      ties: [
+        {
+          sentence: 'After a',
+          at: { kind: 'transmitClose', entity: 'A.client/send1/SEND.2/*' },
+          highlight: ['timeout'],
+        },
+        { sentence: 'The first', at: RETURNED },
+      ],
+      keywords: { UPDATE: 'UPDATE *', lost: 'lost', timeout: 'timeout', ACK: 'ACK' },
     }),
     step('predict', 'What if only one replica misses it?', {
       aliases: ['next', 'next-accepts'],
       from: START,
       at: { kind: 'received', entity: 'A.client/send1', nth: -1 },
       text: 'This time UPDATE #1 is lost at S3 alone.',
-      highlight: ['S3'],
+      keywords: { 'UPDATE #1': 'UPDATE #1', lost: 'lost' },
       ask: 'missed',
     }),
     step('half-way', 'Success does not mean agreement', {
@@ -66,10 +77,13 @@ export const lesson: Lesson = {
       run: 'lossy',
       from: START,
       at: TEN_DONE,
-      text: 'Now there are five replicas, and each loses one frame in five. The top row is all that A knows after ten updates; the other rows show what happened.\n\nEach loss leaves that replica’s x one too low, and nothing ever repairs it.',
+      text: 'Now there are five replicas, and one frame in five is lost. Each lost update leaves a replica’s x one too low, and nothing repairs it. A sees only the top row: ten updates, all OK. Yet no replica has x\u00a0=\u00a010.',
       figure: 'updates',
-      show: { machines: ['S*'] },
-      highlight: ['x = *'],
+      ties: [
+        { sentence: 'Each lost', at: RETURNED },
+        { sentence: 'A sees', at: { ...RETURNED, nth: 10 } },
+      ],
+      keywords: { lost: 'lost' },
       suggestions: [
         { label: 'Turn off frame loss', set: { lossPercent: 0 } },
         { label: 'Use a single replica', set: { members: 1 } },
@@ -89,8 +103,15 @@ export const lesson: Lesson = {
         answerBetween('Never, but it applies later updates', 0.001, 5),
       ],
       because:
-        'Another replica’s ACK ends the Send, so there is no retransmission. S3 applies UPDATE #2 without noticing the gap, and the replicas have **diverged**.',
-      reveal: { to: { ms: 60 }, highlight: ['S3', 'UPDATE #2'] },
+        'Another replica’s ACK ends the Send, so A never retransmits. S3 applies UPDATE #2 without noticing the gap. Its x stays too low: the replicas have **diverged**.',
+      reveal: {
+        to: { ms: 60 },
+        ties: [
+          { sentence: 'Another', at: RETURNED, highlight: ['A: Counted'] },
+          { sentence: 'S3 applies', at: { ...APPLIED, entity: 'S3.*' }, highlight: ['S3: Value'] },
+        ],
+        keywords: { ACK: 'ACK', 'UPDATE #2': 'UPDATE #2' },
+      },
     },
   ],
   invariants: ['quiet-after-first-reply', 'member-at-most-once', 'queries-finish'],
@@ -130,13 +151,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'OK means “at least one”',
     text: 'A successful group Send proves that one member received the message. That is enough to find a server, but not to keep replicas consistent.',
-    picture: {
-      run: 'lossy',
-      at: TEN_DONE,
-      figure: 'updates',
-      show: { cards: false },
-      highlight: ['lost'],
-    },
+    picture: 'half-way',
     today:
       'DHCP clients and hedged requests take the first reply. IP multicast is best-effort too.',
     sources:

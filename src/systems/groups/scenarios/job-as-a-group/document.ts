@@ -3,6 +3,7 @@ import { process, tolerated } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const JOB = { process: 'job' }
 const SHARE = parameter('share')
@@ -108,5 +109,6 @@ export const jobAsAGroup = scenarioDocument({
       when: { ...calm, share: 'never' },
     }),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -4,7 +4,8 @@ import { atLeast, type Lesson, metricIs } from '../../../../document/shorthand.t
 const SMALL = { workers: 3, destroyAtMs: 250 }
 const LOST_AT_W1 = [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }] as const
 const DESTROY = { kind: 'controlAsked', entity: 'O.operator/end*' }
-const ENDING = { messages: ['DESTROY', 'ACK', 'late ACK', 'job ended', '* ends', 'orphaned'] }
+const LANES = ['O', 'W*']
+const ENDING = { lanes: LANES, messages: ['DESTROY', 'ACK', 'late ACK', 'job ended', 'orphaned'] }
 const END = { kind: 'runEnd' }
 const CONTROL = ['SUSPEND', 'RESUME', 'suspended', 'timeout', '* missing', ...ENDING.messages]
 const ENDED = { kind: 'jobEnded' }
@@ -22,6 +23,9 @@ const CRASH_O = {
   target: 'O',
   at: { ms: 140 },
 } as const
+const SUSPENDED = { kind: 'controlled', where: { operation: 'suspend' }, nth: -1 }
+/** O has begun DESTROY, so the ACKs of the previous operation are gone. */
+const DESTROYING = { ms: 250.3 }
 
 export const lesson: Lesson = {
   runs: [
@@ -43,9 +47,10 @@ export const lesson: Lesson = {
       run: 'small',
       from: { ms: 0 },
       at: { ms: 10.5 },
-      text: 'The master on W1 hands out the tasks of a parallel search. The worker on W1 has taken the first, and TASK 2 and TASK 3 go to W2 and W3. How can operator O stop such a job?\n\nAll four processes join one **process group**, so that one identifier names the whole job.',
-      show: { messages: ['TASK*'], lanes: ['W*'] },
-      highlight: ['Process group*'],
+      text: 'A master and three workers run a parallel search. The master gives TASK 1 to the worker beside it, and sends the next two to W2 and W3.\n\nHow can operator O stop such a job? All four processes join one **process group**, whose identifier names the whole job.',
+      show: { messages: ['TASK*'], lanes: LANES },
+      ties: [{ sentence: 'The master', at: { kind: 'replied' } }],
+      keywords: { TASK: 'TASK*' },
       suggestions: [CRASH_W2],
     }),
     step('suspend', 'One multicast suspends the job', {
@@ -53,18 +58,27 @@ export const lesson: Lesson = {
       run: 'small',
       from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
       at: { ms: 110 },
-      text: 'O multicasts SUSPEND to the group. Each **kernel** stops its own members and returns one ACK. On W1 that stops both the master and the worker.\n\nThe processes need no code for this. O waits for every ACK here, by checking its own list of processes.',
-      show: { messages: ['SUSPEND', 'ACK', 'suspended'] },
-      highlight: ['SUSPEND', '* suspended'],
+      text: 'O multicasts SUSPEND to the group. Each **kernel** stops its own members, which need no code for this. It returns one ACK, and O checks the ACKs against its own list.',
+      show: { messages: ['SUSPEND', 'ACK'] },
+      ties: [
+        { sentence: 'Each', at: SUSPENDED },
+        { sentence: 'It returns', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
+      ],
+      keywords: { SUSPEND: 'SUSPEND', ACK: 'ACK' },
     }),
     step('resume', 'The job behaves like one process', {
       run: 'small',
-      from: { ms: 0 },
+      historyFrom: { ms: 0 },
+      from: { ms: 110 },
       at: END,
-      text: 'RESUME lets every process continue from where it stopped, and DESTROY terminates them all.\n\nEach operation is one multicast, however many machines the job uses.',
+      text: 'Each operation is one multicast, however many machines the job uses. RESUME lets every process continue from where it stopped. DESTROY terminates them all.',
       figures: ['job-states'],
-      show: { cards: false, messages: CONTROL },
-      highlight: ['RESUME', 'DESTROY'],
+      show: { messages: CONTROL },
+      ties: [
+        { sentence: 'RESUME', at: { ...SUSPENDED, where: { operation: 'resume' } } },
+        { sentence: 'DESTROY', at: { ...DESTROYED, nth: -1 } },
+      ],
+      keywords: { RESUME: 'RESUME', DESTROY: 'DESTROY' },
       suggestions: [
         CRASH_W2,
         CRASH_O,
@@ -74,31 +88,45 @@ export const lesson: Lesson = {
     step.withoutButtons('destroy', 'O does not wait for every ACK', {
       aliases: ['found', 'too-early'],
       run: 'late-acks',
-      from: DESTROY,
+      historyFrom: DESTROY,
+      from: DESTROYING,
       at: END,
-      text: 'Each kernel that receives DESTROY terminates its members and acknowledges.\n\nNo kernel knows how many members a group has, so a multicast is retransmitted only until the **first** ACK arrives. O then declares the job ended, and ignores the late ACKs.',
-      show: { ...ENDING, network: false },
-      highlight: ['ACK', 'job ended'],
+      text: 'Look at DESTROY again: for this operation O uses no list. Each kernel terminates its members and acknowledges. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
+      show: ENDING,
       invariants: ['job-gone'],
+      ties: [
+        { sentence: 'Each kernel', at: { ...DESTROYED, nth: -1 } },
+        { sentence: 'No kernel', at: ENDED, highlight: ['O: Answers'] },
+      ],
+      keywords: { DESTROY: 'DESTROY', ACK: 'ACK' },
     }),
     step('loss', 'What if DESTROY is lost?', {
-      from: DESTROY,
+      historyFrom: DESTROY,
+      from: DESTROYING,
       at: { ms: 251.2 },
-      text: 'This time the multicast is lost at W1.',
+      text: 'This time DESTROY is lost at W1.',
       show: ENDING,
-      highlight: ['DESTROY'],
+      keywords: { DESTROY: 'DESTROY', lost: 'lost' },
       ask: 'missed',
     }),
     step('end', 'A list makes it reliable', {
       aliases: ['destroy-all', 'listed'],
       run: 'all-acks',
-      from: DESTROY,
+      historyFrom: DESTROY,
+      from: DESTROYING,
       at: END,
-      text: 'DESTROY is lost at W1 again, but now O checks the ACKs against its own list of the four processes.\n\nAfter a timeout it sends DESTROY by unicast to the two that are unaccounted for. No orphan is left.',
-      figures: ['sequence', 'job-list'],
-      show: { messages: ['DESTROY', 'timeout'] },
-      highlight: ['missing', 'W1: * destroyed'],
+      text: 'DESTROY is lost at W1 again, but now O checks its list. At the timeout, W1’s ACK is still missing. O sends DESTROY to each of the two processes there, and no orphan is left.',
+      show: { lanes: LANES, messages: ['DESTROY', 'timeout'] },
       invariants: ['job-gone'],
+      ties: [
+        {
+          sentence: 'At the',
+          at: { kind: 'gotReply', where: { replier: -1 } },
+          highlight: ['O: W1*'],
+        },
+        { sentence: 'O sends', at: ENDED, highlight: ['W1: * destroyed'] },
+      ],
+      keywords: { lost: 'lost', timeout: 'timeout', ACK: 'ACK' },
       suggestions: [{ label: 'Wait for one ACK only', set: { destroy: '1-reliable' } }],
     }),
   ],
@@ -115,7 +143,11 @@ export const lesson: Lesson = {
       ],
       because:
         'Another kernel’s ACK completes the call, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
-      reveal: { to: END, highlight: ['* orphan', 'orphaned', 'job ended'] },
+      reveal: {
+        to: END,
+        ties: [{ sentence: 'The two', at: ENDED, highlight: ['* orphan'] }],
+        keywords: { ACK: 'ACK', orphans: 'orphaned' },
+      },
     },
   ],
   invariants: ['job-gone'],
@@ -158,13 +190,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'One name for the job, and a list to be sure',
     text: 'A process group gives a distributed job one name, so one multicast can suspend, resume or destroy it. To be sure that the operation reached every process, the sender needs a list of the members.',
-    picture: {
-      run: 'all-acks',
-      from: DESTROY,
-      at: END,
-      show: { messages: ['DESTROY', '* missing', 'job ended'], network: false },
-      highlight: ['* missing'],
-    },
+    picture: 'end',
     today:
       'Unix has process groups and signals on one machine, and Slurm’s scancel ends a job across a cluster.',
     sources:

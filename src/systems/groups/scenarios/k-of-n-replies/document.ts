@@ -1,6 +1,7 @@
 import { scenarioDocument } from '../../../../document/document.ts'
 import { process, tolerated } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
+import { replicaStage } from '../shared.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
 
@@ -110,5 +111,6 @@ export const kOfNReplies = scenarioDocument({
       when: { ...noLoss, about: 'time' },
     }),
   ],
+  view: { stage: replicaStage([{ state: 'Needs' }, { state: 'Counted', as: 'cells', room: 3 }]) },
   ...lesson,
 })

@@ -10,8 +10,8 @@ const START = { kind: 'sendOpen' }
 const RESULT = { kind: 'change:text', entity: 'A.client/outcome' }
 const result = (after: string) => ({ ...RESULT, where: { after } })
 const END = { kind: 'runEnd' }
-const TABLE = { witness: END, figures: ['updates'], show: { cards: false } }
-const LISTED = ['sequence', 'replica-list']
+const TABLE = { witness: END, figures: ['updates'] }
+const TIMEOUT = { kind: 'gotReply', where: { replier: -1 } }
 const CRASH_R2 = {
   label: 'Crash R2 at the start',
   action: 'crash',
@@ -68,18 +68,20 @@ export const lesson: Lesson = {
       run: 'one',
       from: START,
       at: SETTLED,
-      text: 'Client A multicasts an update that adds 1 to x on five replicas. Send returns with the first reply, and A reports OK although R5 has missed the update.\n\nThe kernel guarantees no more than this: the multicast is **1-reliable**.',
-      highlight: ['A: OK', 'x = 0'],
+      text: 'Client A multicasts an UPDATE that adds 1 to x on five replicas. With the first ACK, A reports OK, although R5 has missed the update. The kernel guarantees only one receiver: its multicast is **1-reliable**.',
+      ties: [{ sentence: 'With the', at: RESULT, highlight: ['A: Counted'] }],
+      keywords: { UPDATE: 'UPDATE *', ACK: 'ACK', missed: 'missed *' },
       suggestions: [{ label: 'Wait for no reply', set: { class: '0' } }],
     }),
     step('enough', 'k-reliable: count k replies', {
       aliases: ['first-of-k', 'enough-replies', 'first'],
       run: 'three',
-      from: START,
+      historyFrom: START,
+      from: { kind: 'replied' },
       at: SETTLED,
-      text: 'After Send returns, A calls **GetReply** until k\u00a0=\u00a03 different replicas have replied. Only then does it report OK.\n\nA multicast is **k-reliable** if at least k members are known to have received it.',
-      highlight: ['A: Replies', 'A: OK'],
-      invariants: ['k-distinct'],
+      text: 'Now A wants k\u00a0=\u00a03 copies, so it collects further ACKs with the call **GetReply**. It reports OK only when three different replicas have replied. A multicast is **k-reliable** if k members are known to have received it.',
+      ties: [{ sentence: 'It reports', at: RESULT, highlight: ['A: Counted'] }],
+      keywords: { ACKs: 'ACK' },
     }),
     step('result', 'k replicas, not always the same ones', {
       aliases: [
@@ -94,17 +96,20 @@ export const lesson: Lesson = {
       run: 'lossy',
       from: START,
       at: END,
-      text: 'Now some frames are lost. For each of four updates, A counts the first three replicas that reply.\n\nIt knows nothing about the other two, which may or may not have the update.',
+      text: 'A sends four updates. Each time, the first three replicas that reply are counted. A knows nothing about the other two. They may have applied the update (+1), or it may be lost.',
       figures: ['updates'],
-      show: { cards: false },
-      highlight: ['lost'],
+      ties: [
+        { sentence: 'Each time', at: RESULT },
+        { sentence: 'A knows', at: { ...result('enough'), nth: 2 } },
+      ],
+      keywords: { counted: '+1 counted', lost: 'lost' },
       suggestions: [CRASH_R2, { label: 'Wait for all replicas', set: { class: 'all' } }],
     }),
     step('resend', 'Is it safe to send again?', {
       from: START,
-      at: { kind: 'gotReply', where: { replier: -1 } },
-      text: 'Now there are three replicas. A needs three replies but gets two, so it calls Send again. The replicas apply whatever their kernels deliver.',
-      highlight: ['timeout', 'A: Replies'],
+      at: TIMEOUT,
+      text: 'In a group of three, A needs three ACKs but gets two. After a timeout, its program calls Send again with the same update.',
+      keywords: { ACKs: 'ACK', timeout: 'timeout' },
       ask: 'twice',
     }),
     step.withoutButtons('all', 'All-reliable needs a member list', {
@@ -112,17 +117,19 @@ export const lesson: Lesson = {
       run: 'all',
       from: START,
       at: RESULT,
-      text: 'No kernel knows who is in the group, so to wait for **all** replicas A needs a list of its own.\n\nAfter the timeout it sees that R1 is missing, and repeats the update by unicast to R1 alone.',
-      figures: LISTED,
-      highlight: ['timeout', 'A: OK'],
+      text: 'No kernel knows who is in the group, so to wait for **all** replicas A keeps its own list. At the timeout, only R1’s ACK is missing. A repeats the update to R1 alone, and the list is complete.',
+      ties: [
+        { sentence: 'At the', at: TIMEOUT, highlight: ['A: R1 ?'] },
+        { sentence: 'A repeats', at: RESULT, highlight: ['A: Counted'] },
+      ],
+      keywords: { ACK: 'ACK', timeout: 'timeout' },
     }),
     step('end', 'What if a replica crashes?', {
       aliases: ['deadline'],
       from: { ms: 0 },
-      at: { kind: 'gotReply', where: { replier: -1 } },
+      at: TIMEOUT,
       text: 'A waits for all three replicas on its list, but R1 has crashed and stays down.',
-      figures: LISTED,
-      highlight: ['R1'],
+      keywords: { crashed: 'crashed' },
       ask: 'crashed',
     }),
   ],
@@ -138,8 +145,18 @@ export const lesson: Lesson = {
         answerBetween('Two: those that have replied', 1, 2),
       ],
       because:
-        'A kernel filters only its own retransmissions, and a second Send is a new message. R2 and R3 reach x = 2 after one update. An application that resends must make its updates **idempotent**, for example by numbering them.',
-      reveal: { to: { ms: 90 }, highlight: ['x = 2'] },
+        'To the kernels, a second Send is a new message, not a duplicate. R2 and R3 reach x\u00a0=\u00a02. A program that resends must make its updates **idempotent**, for example by checking their numbers.',
+      reveal: {
+        to: { ms: 90 },
+        ties: [
+          {
+            sentence: 'R2 and',
+            at: { kind: 'change:value', entity: 'R*/counter', where: { after: 2 }, nth: 2 },
+            highlight: ['x = 2'],
+          },
+        ],
+        keywords: { 'R2 and R3': '* twice' },
+      },
     },
     {
       id: 'crashed',
@@ -152,11 +169,12 @@ export const lesson: Lesson = {
         answer('It fails and is applied nowhere', '=', 'no-answer'),
       ],
       because:
-        'Nothing tells A about the crash. It retries R1 by unicast and gives up, and nothing undoes the update at R2 and R3. Waiting for all tolerates no crash; waiting for k of n tolerates n\u00a0−\u00a0k.',
+        'Nothing tells A about the crash, so it retries R1. A gives up, but nothing undoes the update at R2 and R3. Waiting for all tolerates no crash; waiting for k of n tolerates n\u00a0−\u00a0k.',
       reveal: {
         to: RESULT,
+        ties: [{ sentence: 'A gives', at: RESULT, highlight: ['x = 1'] }],
+        keywords: { 'gives up': 'failed' },
         show: { messages: ['UPDATE *', 'failed'] },
-        highlight: ['A: failed', 'x = 1'],
       },
     },
   ],
@@ -209,13 +227,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'The application chooses how sure to be',
     text: 'The kernel provides one reply. An application that needs more counts replies, resends and filters its own duplicates. This is the **end-to-end argument**.',
-    picture: {
-      run: 'one',
-      at: SETTLED,
-      figures: ['counted'],
-      show: { cards: false },
-      compare: { run: 'three', at: SETTLED, place: 'below' },
-    },
+    picture: 'enough',
     today:
       'Cassandra has the consistency levels ONE, QUORUM and ALL, and Kafka has its acks setting.',
     sources:

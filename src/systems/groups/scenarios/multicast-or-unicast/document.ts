@@ -3,6 +3,7 @@ import { process, tolerated } from '../../../../document/machine-parts.ts'
 import { is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const BYSTANDERS_MAX = 32
 /** One bystander's group hashes to the same filter bucket as the queried group. */
@@ -146,5 +147,6 @@ export const multicastOrUnicast = scenarioDocument({
       when: { filter: 'none' },
     }),
   ],
+  view: { stage },
   ...lesson,
 })

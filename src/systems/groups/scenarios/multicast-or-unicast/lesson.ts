@@ -4,14 +4,16 @@ import { answer, answerBetween, outcome, run, step } from '../../../../document/
 const SMALL = { members: 4, bystanders: 3 }
 const QUERY = { kind: 'sendOpen', entity: 'A.client/send2' }
 const ANSWERED = { kind: 'change:value', entity: 'A.client/replies', nth: -1 }
-const MEMBERS = { machines: ['A', 'M*'], lanes: ['A', 'M*'] }
+const MEMBERS = { lanes: ['A', 'M*'], axis: 'time' } as const
 const ONE_SCALE = {
   run: 'multicast',
   from: QUERY,
   at: ANSWERED,
-  show: { ...MEMBERS, cards: false, axis: 'time' },
+  show: { ...MEMBERS, machines: MEMBERS.lanes, cards: false },
   compare: { run: 'unicast', from: QUERY, at: ANSWERED, place: 'below' },
 } as const
+const DELIVERED = { kind: 'received', entity: 'A.client/send2', nth: -1 }
+const FIRST_REPLY = { kind: 'sendClose', entity: 'A.client/send2' }
 
 export const lesson: Lesson = {
   runs: [
@@ -27,30 +29,46 @@ export const lesson: Lesson = {
       run: 'unicast',
       from: QUERY,
       at: ANSWERED,
-      text: 'Client A needs an answer from all four members of a **process group**. With **unicast** it sends a QUERY to each and gets a REPLY from each, {metric:framesPerQuery} frames in all.\n\nBecause Send blocks until the REPLY arrives, the round trips follow one another.',
+      text: 'Client A needs an answer from all four members of a **process group**. With **unicast**, it sends a QUERY to one member and waits for the REPLY before it asks the next. That takes four round trips and {metric:framesPerQuery} frames.',
       show: MEMBERS,
-      highlight: ['A: Replies'],
+      ties: [
+        { sentence: 'With', at: FIRST_REPLY },
+        { sentence: 'That takes', at: ANSWERED, highlight: ['A: Frames'] },
+      ],
+      keywords: { QUERY: 'QUERY', REPLY: 'REPLY' },
     }),
     step('one-frame', 'One frame reaches every member', {
       aliases: ['heard', 'first', 'last', 'frames'],
       from: QUERY,
-      at: { kind: 'received', entity: 'A.client/send2', nth: -1 },
-      text: 'With **multicast** A sends QUERY once, to the group’s address. The members’ interfaces accept the frame. Those of the **bystanders**, the machines outside the group, filter it out.',
-      show: { lanes: ['A', 'M*'] },
-      highlight: ['QUERY', 'Bystanders'],
+      at: DELIVERED,
+      text: 'With **multicast**, A sends one QUERY to the group’s address. The network interfaces of the other machines, the **bystanders**, filter it out.',
+      show: MEMBERS,
+      keywords: { QUERY: 'QUERY' },
       ask: 'time',
     }),
     step('compare', 'The round trips overlap', {
       ...ONE_SCALE,
-      text: 'On one time scale, multicast overlaps the four round trips that unicast makes in a row.\n\nIt also takes {metric:framesPerQuery@multicast} frames instead of {metric:framesPerQuery@unicast}: one QUERY, and a REPLY from each member. A then needs CPU time to collect them.',
+      text: 'On one time scale, multicast overlaps the four round trips that unicast makes in a row.\n\nIt also takes {metric:framesPerQuery@multicast} frames instead of {metric:framesPerQuery@unicast}: one QUERY, and a REPLY from each member.',
+      keywords: { QUERY: 'QUERY', REPLY: 'REPLY' },
+    }),
+    step('filtered', 'The bystanders pay nothing', {
+      run: 'multicast',
+      from: QUERY,
+      at: ANSWERED,
+      figures: ['processor-time'],
+      text: 'The multicast QUERY passes every machine on the cable. A bystander’s interface filters it out in hardware, without interrupting the CPU. Only the members spend CPU time, to receive it and to reply.',
+      ties: [
+        { sentence: 'A bystander', at: DELIVERED },
+        { sentence: 'Only the', at: FIRST_REPLY },
+      ],
+      keywords: { QUERY: 'QUERY', reply: 'REPLY' },
     }),
     step('end', 'Who else pays?', {
       aliases: ['broadcast'],
       from: QUERY,
-      at: { kind: 'transmitClose', entity: 'A.client/send2/*' },
-      text: 'QUERY is addressed to the four members, but now the interfaces have no filter: all seven accept every multicast.',
-      figures: ['topology'],
-      highlight: ['Bystanders'],
+      at: QUERY,
+      text: 'Suppose that the interfaces have no filter, so that all seven accept A’s multicast.',
+      figures: ['processor-time'],
       ask: 'bystander',
     }),
   ],
@@ -67,11 +85,11 @@ export const lesson: Lesson = {
         answer('Four round trips, as before', '>', 7),
       ],
       because:
-        'The members work in parallel, but their replies share one cable and one receiver. Send returns with the first, and A collects the others one by one with **GetReply**.',
+        'The members work in parallel, but their replies share one cable and one receiver. A must collect them one by one, which takes about another round trip.',
       reveal: {
         to: ANSWERED,
-        show: { lanes: ['A', 'M*'], axis: 'time' },
-        highlight: ['REPLY', 'A: Replies'],
+        ties: [{ sentence: 'A must', at: FIRST_REPLY }],
+        keywords: { replies: 'REPLY' },
       },
     },
     {
@@ -86,10 +104,11 @@ export const lesson: Lesson = {
         answerBetween('The CPU time to read and discard it', 0.001, 0.8),
       ],
       because:
-        'Each bystander’s kernel must copy the frame out of the interface and read its header before it can discard it, which takes {metric:bystanderCpuMs}. Without hardware filtering, a multicast costs as much as a broadcast.',
+        'Each bystander’s kernel must copy the frame and read its header before it is discarded. Without filtering in hardware, a multicast costs as much as a broadcast.',
       reveal: {
-        to: { kind: 'received', entity: 'A.client/send2', nth: -1 },
-        highlight: ['Bystanders'],
+        to: ANSWERED,
+        ties: [{ sentence: 'Each', at: DELIVERED }],
+        keywords: { discarded: 'discarded' },
       },
     },
   ],

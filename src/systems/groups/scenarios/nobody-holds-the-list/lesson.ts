@@ -96,7 +96,7 @@ export const lesson: Lesson = {
       show: MEMBERSHIP,
       text: 'Suppose that every member had reported to the founder, which keeps a full list. B crashes, and nothing reports that. The list still names both workers.\n\nKeeping a full list current takes a **failure detector**.',
       ties: [{ sentence: 'B crashes', at: { kind: 'crash' } }],
-      keywords: { crashes: 'crashed', 'both workers': 'A: worker' },
+      keywords: { crashes: 'crashed', 'both workers': 'A: worker*stale' },
     }),
     step('end', 'What if the network is partitioned?', {
       aliases: ['end-at-home', 'end-unlisted'],

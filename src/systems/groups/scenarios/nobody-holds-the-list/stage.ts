@@ -2,7 +2,7 @@ import type { StagePlan } from '../../../../trace/stage-plan.ts'
 
 const HOST = {
   shape: 'workstation',
-  width: 152,
+  width: 146,
   colour: 'role',
   inside: [{ state: 'Table', as: 'list', room: 2, label: 'kernel’s table' }],
 } as const
@@ -17,7 +17,7 @@ export const stage: StagePlan = {
       names: ['A'],
       side: 'left',
       outside: [
-        { state: 'Founder’s list', as: 'list', room: 3, label: 'founder’s list', width: 110 },
+        { state: 'Founder’s list', as: 'list', room: 3, label: 'founder’s list', width: 134 },
       ],
     },
     { ...HOST, names: ['*'] },

@@ -3,6 +3,7 @@ import { process, tolerated } from '../../../../document/machine-parts.ts'
 import { metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const lost = (value: number, members: number, rest: object = {}) =>
   referenceValue('repliesLostPercent', value, '%', {
@@ -117,5 +118,6 @@ export const replyImplosion = scenarioDocument({
       note: 'We have no published timing for a group Send, so compare shapes only. Lost replies are not counted; k is 4.',
     },
   ],
+  view: { stage },
   ...lesson,
 })

@@ -4,6 +4,9 @@ import { above, is, type Lesson, metricIs } from '../../../../document/shorthand
 const END = { kind: 'runEnd' }
 const QUERIED = { kind: 'received', entity: 'A.client/send1', nth: -1 }
 const OVERRUNS = metricIs('repliesLost', '>', 0)
+const BUFFERED = { kind: 'accepted', where: { receiver: 'A' } }
+const OVERRUN = { kind: 'overrun' }
+const COLLECTED = { kind: 'change:value', entity: 'A.client/replies', nth: -1 }
 
 export const lesson: Lesson = {
   runs: [
@@ -16,43 +19,49 @@ export const lesson: Lesson = {
       run: 'burst',
       from: { kind: 'sendOpen' },
       at: { ms: 3.95 },
-      text: 'Client A queries a group of sixteen members and wants every reply.\n\nThe multicast reaches them all at almost the same instant. They do the same work, so all sixteen replies head for A together.',
+      text: 'Client A multicasts a query to sixteen members, and wants every reply. They all get it at once and do the same work, so sixteen replies head for A together.',
       figure: 'replies',
       show: { cards: false },
-      highlight: ['A'],
+      ties: [{ sentence: 'They all', at: { ms: 3.9 } }],
+      keywords: { replies: 'REPLY' },
     }),
     step('taken', 'Replies fill the buffers', {
       aliases: ['first', 'buffers'],
       run: 'burst',
+      from: { ms: 3.95 },
       at: { ms: 4.2 },
-      text: 'A’s network interface holds each incoming frame in one of two **receive buffers** until the kernel has copied it out.\n\nThe Ethernet can deliver a reply every 0.1 to 0.2 ms, and the kernel needs {switch:drainMicros} for each.',
+      text: 'The replies (dots) take turns on the Ethernet, one every 0.1 to 0.2 ms. Each waits in one of A’s two **receive buffers** until the kernel has copied it out, which takes about 0.5 ms. After two replies, both buffers are full.',
       figure: 'buffers',
-      highlight: ['A: Buffers'],
+      ties: [
+        { sentence: 'Each waits', at: BUFFERED },
+        { sentence: 'After two', at: { ms: 4.15 }, highlight: ['A: Buffer contents'] },
+      ],
+      keywords: { replies: 'REPLY' },
     }),
     step('predict', 'Can A keep up?', {
       at: { ms: 4.2 },
-      text: 'Two of the sixteen pending replies fill the buffers, and the others follow. The cable itself loses nothing.',
-      figure: 'replies',
-      show: { machines: ['A'], network: false },
-      highlight: ['A: Buffers'],
+      text: 'Fourteen more replies follow the first two. The cable itself loses nothing.',
+      figure: 'buffers',
+      keywords: { replies: 'REPLY' },
       ask: 'lost',
     }),
     step('implosion', 'The replies implode', {
       aliases: ['bounced', 'result'],
       run: 'burst',
       from: { ms: 3.95 },
-      at: END,
-      text: 'The Ethernet carries all sixteen replies to A, and A’s own interface drops {metric:repliesLost} of them.\n\nMore members mean more replies, but A takes them no faster.',
+      at: COLLECTED,
+      text: 'The Ethernet carries all sixteen replies to A. Its own interface drops {metric:repliesLost} of them. This is **reply implosion**: the bottleneck is the receiver, not the network, and a larger group makes it worse.',
       figure: 'replies',
       show: { cards: false },
-      highlight: ['A'],
+      ties: [{ sentence: 'Its own', at: { ...OVERRUN, nth: -1 } }],
+      keywords: { replies: 'REPLY', drops: 'A: Dropped' },
     }),
     step('end', 'Does a random delay help?', {
       aliases: ['spread'],
       from: { kind: 'sendOpen' },
       at: QUERIED,
       text: 'With **jitter**, each member waits a random time of up to 30 ms before it replies.',
-      highlight: ['Process group', 'A: Buffers'],
+      figure: 'buffers',
       ask: 'jitter',
     }),
   ],
@@ -69,8 +78,15 @@ export const lesson: Lesson = {
         answer('About half of them, or more', '>', 35),
       ],
       because:
-        'A reply that finds both buffers full is dropped: an **overrun**. That happens to {metric:repliesLost} replies, and nobody retransmits them. This is **reply implosion**: the bottleneck is the receiver, not the network.',
-      reveal: { to: END, figures: ['buffers'], show: {}, highlight: ['Overruns*', 'A: Replies'] },
+        'A reply that finds both buffers full is dropped: an **overrun**. That happens to {metric:repliesLost} replies, and nobody retransmits them.',
+      reveal: {
+        to: COLLECTED,
+        ties: [
+          { sentence: 'A reply', at: OVERRUN },
+          { sentence: 'That happens', at: { ...OVERRUN, nth: -1 }, highlight: ['A: Dropped'] },
+        ],
+        keywords: { dropped: 'A: Dropped' },
+      },
     },
     {
       id: 'jitter',
@@ -84,8 +100,15 @@ export const lesson: Lesson = {
         answer('Nearly all of them', '>', 70),
       ],
       because:
-        'Replies now arrive 2 ms apart on average, so A usually has a free buffer: the overruns fall from {metric:repliesLost@burst} to {metric:repliesLost@jitter}. The price is latency, and the delay must grow with the size of the group.',
-      reveal: { to: END, figures: ['buffers'], highlight: ['A: Replies'] },
+        'Replies now arrive 2 ms apart on average, so a buffer is usually free. The overruns fall from {metric:repliesLost@burst} to {metric:repliesLost@jitter}. The price is a longer wait for the last reply.',
+      reveal: {
+        to: COLLECTED,
+        ties: [
+          { sentence: 'Replies now', at: { ...BUFFERED, nth: 2 } },
+          { sentence: 'The overruns', at: COLLECTED, highlight: ['A: Dropped'] },
+        ],
+        keywords: { Replies: 'REPLY' },
+      },
     },
   ],
   invariants: ['buffer-bound', 'queries-finish'],

@@ -1,0 +1,80 @@
+/** What the stage draws of updates: those that each replica lacks, and the ACKs that the client has counted. */
+import { argumentsOf, type Chip, count, hostName, type Lesson } from '../../../analysis/api.ts'
+import type { Counted } from './counted-replies.ts'
+import { replicasOf } from './update-work.ts'
+
+const ON_STAGE = { stageOnly: true }
+
+/** `times` says how often the replica has applied each update that was sent to it. */
+function summaryOf(times: ReadonlyMap<number, number>, latest: number): Chip {
+  const missed = [...times.keys()].filter((update) => times.get(update) === 0)
+  const repeated = [...times].find(([, n]) => n > 1)
+  if (missed.length > 1) return { text: `${missed.length} missed`, tone: 'loss' }
+  if (missed.length > 0) return { text: `missed #${missed[0]}`, tone: 'loss' }
+  if (!repeated) return { text: `has #${latest}`, tone: 'reply' }
+  const [update, n] = repeated
+  return { text: `#${update} ${n === 2 ? 'twice' : `× ${n}`}`, tone: 'loss' }
+}
+
+function describeReplica(lesson: Lesson, host: string): void {
+  const losses = lesson.packets
+    .filter(({ type, request }) => type === 'SEND' && request === 'add')
+    .flatMap(({ value: update, arrivals }) =>
+      arrivals
+        .filter(({ to, lost }) => lost && hostName(lesson.trace, to) === host)
+        .map(({ at }) => ({ type: 'lost' as const, index: at, update })),
+    )
+  const records = lesson
+    .records('updateApplied', 'joined', 'left')
+    .filter(
+      (each) =>
+        (each.type === 'updateApplied' ? each.host : hostName(lesson.trace, each.member)) === host,
+    )
+  const times = new Map<number, number>()
+  const clients = new Map<number, unknown>()
+  let isMember = false
+  for (const event of [...losses, ...records].sort((a, b) => a.index - b.index)) {
+    if (event.type === 'joined' || event.type === 'left') {
+      isMember = event.type === 'joined'
+      lesson.row(event, host, 'Updates', isMember ? [] : ['has left'], ON_STAGE)
+    } else if (isMember) {
+      const { update } = event
+      const before = times.get(update) ?? 0
+      if (event.type === 'lost') times.set(update, before)
+      else {
+        // A restarted client numbers its updates from 1 again.
+        times.set(update, clients.get(update) === event.client ? before + 1 : 1)
+        clients.set(update, event.client)
+      }
+      lesson.row(event, host, 'Updates', [summaryOf(times, update)], ON_STAGE)
+    }
+  }
+}
+
+export function describeStageState(lesson: Lesson, counted: readonly Counted[]): void {
+  const replicas = [...new Set(replicasOf(lesson).map((each) => hostName(lesson.trace, each)))]
+  for (const host of replicas) describeReplica(lesson, host)
+  for (const process of lesson.processes('updater')) {
+    const { sureOf = '1', k = 1 } = argumentsOf(lesson, process)
+    const needs =
+      sureOf === 'all' ? 'all on its list' : count(Number(sureOf === 'k' ? k : sureOf), 'ACK')
+    const starts = lesson
+      .records('change:value')
+      .filter(({ name, entity }) => name === 'query' && lesson.trace.parentOf(entity) === process)
+    const replies = counted.filter(({ client }) => client === hostName(lesson.trace, process))
+    const heard = new Set<string>()
+    for (const event of [{ index: 0 }, ...starts, ...replies].sort((a, b) => a.index - b.index) as (
+      | { index: number }
+      | Counted
+    )[]) {
+      if ('update' in event) heard.add(event.host)
+      else heard.clear()
+      const cells = (sureOf === 'all' ? replicas : [...heard]).map(
+        (host): Chip =>
+          heard.has(host) ? { text: host, tone: 'reply' } : { text: `${host} ?`, tone: 'pending' },
+      )
+      lesson.row(event, process, 'Needs', [`needs ${needs}`], ON_STAGE)
+      lesson.row(event, process, 'Counted', cells, ON_STAGE)
+    }
+  }
+}

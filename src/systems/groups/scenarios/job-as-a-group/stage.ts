@@ -1,0 +1,17 @@
+import type { StagePlan } from '../../../../trace/stage-plan.ts'
+
+const HOST = { shape: 'workstation', width: 180, colour: 'role' } as const
+
+export const stage: StagePlan = {
+  layout: 'cable',
+  share: 0.45,
+  groups: ['Process group of the job'],
+  machines: [
+    {
+      ...HOST,
+      names: ['O'],
+      inside: [{ state: 'Needs' }, { state: 'Answers', as: 'list', room: 3 }],
+    },
+    { ...HOST, names: ['*'], inside: [{ state: 'processes', as: 'list', room: 2 }] },
+  ],
+}
