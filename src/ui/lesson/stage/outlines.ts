@@ -6,6 +6,7 @@ import { type Box, boxAround, centreOf, clamp, grown, overlap, type Sketch } fro
 import { textWidth } from '../text.ts'
 import { LINE, TYPE } from './kit.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
+import { linesOf } from './lines.ts'
 import { union } from './slots.ts'
 
 export const boxOf = ({ slot, box }: PlacedMachine): Box => (slot.set.crowd ? box : slot.box)
@@ -68,14 +69,14 @@ function drawCaption(sketch: Sketch, box: Box, text: string): Box {
 }
 
 /** A partition breaks the cable if that separates its sides. Otherwise it encloses the smaller side. */
-export function drawPartitions(
-  sketch: Sketch,
-  { model, prefix, highlights }: Moment,
-  layout: StageLayout,
-): void {
+export function drawPartitions(sketch: Sketch, moment: Moment, layout: StageLayout): void {
+  const { model, prefix, highlights } = moment
   const { bus } = layout
   const all = [...layout.machines.values()]
   for (const cut of partitionsAt(model, prefix)) {
+    // A line draws its own cut.
+    if (!cut.isolated && linesOf(moment, layout).some(({ entity }) => entity === cut.network))
+      continue
     const [smaller = [], larger = []] = ['1', '0']
       .map((side) => all.filter(({ node }) => sideOf([cut], node) === side))
       .sort((a, b) => a.length - b.length)

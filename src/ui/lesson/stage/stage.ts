@@ -19,6 +19,7 @@ import { textWidth } from '../text.ts'
 import { drawGroups } from './groups.ts'
 import { TYPE } from './kit.ts'
 import { layOutStage, type StageLayout } from './layout.ts'
+import { drawLines } from './lines.ts'
 import { drawMachine } from './machine.ts'
 import { drawMessages, drawRoute } from './messages.ts'
 import { drawHeadings, drawPartitions } from './outlines.ts'
@@ -116,6 +117,7 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   // The names of groups avoid the headings, and their outlines must not hide them.
   sketch.shapes.push(...sketch.shapes.splice(0, headings))
   if (layout.bus && hasNetwork) drawCable(sketch, moment, layout, layout.bus)
+  if (hasNetwork) drawLines(sketch, moment, layout)
   drawLinks(sketch, moment, layout)
   for (const { body } of layout.slots.filter(({ set }) => set.crowd))
     sketch.rect(grown(body, 2), { stroke: 'line-strong' }, 10)

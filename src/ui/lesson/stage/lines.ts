@@ -1,0 +1,64 @@
+/** In a graph of several networks, each network that joins just two machines is a line between them. */
+import { duration } from '../../../analysis/durations.ts'
+import { partitionsAt } from '../../../analysis/lesson/cable.ts'
+import type { NetworkSetup } from '../../../trace/networks.ts'
+import { patternsOf, rateOf } from '../machines/topology.ts'
+import type { Moment } from '../moment.ts'
+import { along, boxAround, centreOf, type Sketch } from '../sketch.ts'
+import { textWidth } from '../text.ts'
+import { LINE, TYPE } from './kit.ts'
+import type { StageLayout } from './layout.ts'
+import { distance } from './routes.ts'
+
+/** A line's label is this far below it, clear of the messages. */
+const LABEL_DROP = 42
+
+export const linesOf = ({ model }: Moment, { plan }: StageLayout): NetworkSetup[] =>
+  plan.layout === 'graph' && !plan.links
+    ? (model.setup.networks ?? []).filter(({ attachments }) => attachments.length === 2)
+    : []
+
+export function drawLines(sketch: Sketch, moment: Moment, layout: StageLayout): void {
+  const cuts = partitionsAt(moment.model, moment.prefix).filter(({ isolated }) => !isolated)
+  const lines = linesOf(moment, layout)
+  // As on the cards, a mesh has no room for labels.
+  const isMesh = lines.filter(({ kind }) => kind === 'line').length > 1
+  for (const network of lines) {
+    const { attachments, kind, name, entity, latencyNs = 0 } = network
+    const [from, to] = attachments.map(
+      ({ host }) => [...layout.machines.values()].find(({ node }) => node.host === host)?.box,
+    )
+    if (!from || !to) continue
+    const [start, end] = [centreOf(from), centreOf(to)]
+    const [x, y] = along(start, end, 0.5)
+    const isCut = cuts.some((cut) => cut.network === entity)
+    sketch.line(start, end, { stroke: isCut ? 'loss' : 'wire', weight: 3, dashed: isCut })
+    const box = boxAround([x, y], LINE, LINE)
+    sketch.highlight(box, [
+      ...patternsOf(moment, network),
+      ...(isCut ? moment.highlights.of('partition') : []),
+    ])
+    if (isCut) {
+      sketch.cross([x, y])
+      sketch.targets.push({
+        type: 'partition',
+        entity: name,
+        label: 'partition',
+        description: `Heal the cut in ${name}`,
+        box,
+      })
+    }
+    const label =
+      kind === 'line'
+        ? `${rateOf(network)}, ${duration(latencyNs)} delay`
+        : kind === 'bus'
+          ? 'Ethernet'
+          : name
+    if (
+      !isMesh &&
+      start[1] === end[1] &&
+      textWidth(label, TYPE) <= distance(start, end) - Math.max(from.width, to.width)
+    )
+      sketch.text([x, y + LABEL_DROP], label, { size: TYPE, anchor: 'middle', ink: 'ink-2' })
+  }
+}
