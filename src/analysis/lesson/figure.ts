@@ -184,6 +184,8 @@ export type Place = readonly [x: number, y: number]
 export interface Graph {
   readonly type: 'graph'
   readonly layout?: 'down' | 'right' | 'ring' | 'torus'
+  /** It is scaled down until it has this width, so that its size does not change with its labels. */
+  readonly leastWidth?: number
   /** Of a torus. */
   readonly columns?: number
   readonly nodes: readonly {

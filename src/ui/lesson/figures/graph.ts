@@ -196,7 +196,13 @@ export function drawGraph(canvas: Canvas, graph: Graph): void {
       ({ from, to }) => from !== to && isNear(byId.get(from)?.box, byId.get(to)?.box),
     )
   const widestNote = Math.max(0, ...notes.map(({ text }) => captionWidth(text)))
-  if (canvas.lacks(isCrowded ? Number.POSITIVE_INFINITY : widestNote, 0)) return
+  if (
+    canvas.lacks(
+      isCrowded ? Number.POSITIVE_INFINITY : Math.max(widestNote, graph.leastWidth ?? 0),
+      0,
+    )
+  )
+    return
   const outlines = (graph.outlines ?? []).flatMap(({ label, members }) =>
     drawOutline(
       canvas,

@@ -229,7 +229,11 @@ function rangeByOrder(moment: Moment, size: Size, range: Range): Layout | undefi
 }
 
 function rangeByTime(moment: Moment, size: Size, range: Range): Layout | undefined {
-  const axis = { from: range.from, duration: Math.max(1, moment.duration ?? range.to - range.from) }
+  const least = (moment.show.axisMs ?? 0) * 1e6
+  const axis = {
+    from: range.from,
+    duration: Math.max(1, least, moment.duration ?? range.to - range.from),
+  }
   return remembered(moment, size, [range, axis], () => {
     const selection = selectionOf(moment, range)
     if (selection.items.length > MOST_TO_SCALE) return undefined

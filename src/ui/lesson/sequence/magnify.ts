@@ -23,6 +23,7 @@ function keepsEverything(moment: Moment, size: Size, scale: number): boolean {
   return (
     !large.problem &&
     (isSession || large.grid.pitch >= (stage ? LEAST_PITCH_UNDER_STAGE : LEAST_PITCH)) &&
+    (isSession || large.grid.all.length >= usual.grid.all.length) &&
     large.textSize >= usual.textSize &&
     labelsOf(large) >= labelsOf(usual)
   )
