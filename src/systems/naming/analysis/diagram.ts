@@ -2,6 +2,7 @@
 
 import { type EntityId, EntityType, hostName, type Lesson } from '../../../analysis/api.ts'
 import { describeWork } from './lookup-work.ts'
+import { type Bindings, describeStageState } from './stage-state.ts'
 
 function nameMessages(lesson: Lesson, hidden: readonly EntityId[]): void {
   lesson.nameMessages(({ type, program, request, code, value, exchange }) => {
@@ -42,6 +43,7 @@ function describeOwners(lesson: Lesson): void {
 function describeCaches(lesson: Lesson): void {
   const { trace, setup } = lesson
   const caches = new Map<EntityId, Map<number, string>>()
+  const history: Bindings[] = []
   const lastServer = new Map<EntityId, EntityId>()
   for (const record of lesson.records('replied', 'nameOpened')) {
     if (record.type === 'replied') {
@@ -55,10 +57,16 @@ function describeCaches(lesson: Lesson): void {
     const cache = caches.get(entity) ?? new Map<number, string>()
     caches.set(entity, cache)
     cache.delete(entry)
-    if (outcome === 'opened')
-      cache.set(entry, `n${entry}→${hostName(trace, lastServer.get(entity) ?? entity)}`)
-    lesson.row(index, entity, 'Cache', [...cache.values()])
+    if (outcome === 'opened') cache.set(entry, hostName(trace, lastServer.get(entity) ?? entity))
+    lesson.row(
+      index,
+      entity,
+      'Cache',
+      [...cache].map(([name, server]) => `n${name}→${server}`),
+    )
+    history.push({ index, host: record.host, servers: new Map(cache) })
   }
+  describeStageState(lesson, history)
 }
 
 export function describeLesson(lesson: Lesson): void {

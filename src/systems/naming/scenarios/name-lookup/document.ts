@@ -10,6 +10,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const dies = (value: string, target: string): PlacedFault =>
   faultWhen('crash', target, 1500, [is('dies', value)])
@@ -117,5 +118,6 @@ export const nameLookup = scenarioDocument({
       when: { clients: 1, moveEverySeconds: 0, dies: 'nobody', hints: 'off' },
     }),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -7,13 +7,14 @@ const SOUGHT = { kind: 'nameSought' }
 const OPENED = { kind: 'nameOpened', where: { outcome: 'opened' } }
 const FAILED = { kind: 'nameOpened', where: { outcome: 'failed' } }
 const OPENING = ['LOOKUP *', 'OPEN *', 'NOT HERE', 'stale hint', 'open fails']
-const SERVERS = { machines: ['C1', 'F*'], lanes: ['C1', 'F*'], messages: OPENING }
+const SERVERS = { lanes: ['C1', 'F*'], messages: OPENING }
 const WITH_N = {
-  machines: ['C1', 'N', 'F2', 'F3'],
-  lanes: ['C1', 'N', 'F2', 'F3'],
+  lanes: ['C1', 'N', 'F1', 'F2'],
   messages: OPENING,
 }
 const NO_CACHE = { label: 'Turn off the name cache', set: { hints: 'off' } }
+const FOUND = { kind: 'sendClose', entity: 'C1.client/send1' }
+const REFUSED = { kind: 'nameOpened', where: { outcome: 'hintFailed' } }
 
 export const lesson: Lesson = {
   runs: [
@@ -28,36 +29,46 @@ export const lesson: Lesson = {
       aliases: ['asked-all', 'asked-one', 'one-answers', 'multicast', 'ten-opens'],
       run: 'multicast',
       from: SOUGHT,
-      at: { kind: 'sendClose', entity: 'C1.client/send1' },
-      text: 'Client C1 wants the file n0, whose name does not say where it is: **location transparency**.\n\nC1 multicasts LOOKUP to the group of file servers. F1 owns n0 and replies; the others stay silent.',
+      at: FOUND,
+      text: 'Client C1 wants the file n0, whose name does not say where it is: **location transparency**. C1 multicasts LOOKUP to the group of file servers. F1 has n0 and answers FOUND; the others stay silent.',
       show: SERVERS,
-      highlight: ['FOUND', 'F1: Owns'],
+      ties: [
+        { sentence: 'C1 multi', at: { kind: 'received', entity: 'C1.*' } },
+        { sentence: 'F1 has', at: FOUND, highlight: ['F1: Files'] },
+      ],
+      keywords: { LOOKUP: 'LOOKUP *', FOUND: 'FOUND' },
     }),
     step('hit', 'The client caches the answer', {
       aliases: ['straight', 'not-remembered', 'cached', 'uncached'],
       run: 'multicast',
-      from: SOUGHT,
+      historyFrom: SOUGHT,
+      from: FOUND,
       at: { ...OPENED, nth: 2 },
-      text: 'C1 opens the file at F1 and stores the **binding** n0→F1 in its **name cache**.\n\nThe next OPEN goes straight to F1. It needs no multicast and interrupts no other server.',
+      text: 'C1 opens the file at F1. It stores the **binding** n0→F1 in its **name cache**. The next OPEN goes straight to F1, and interrupts no other server.',
       show: SERVERS,
-      highlight: ['OPEN n0', 'C1: Cache'],
+      ties: [
+        { sentence: 'It stores', at: OPENED, highlight: ['C1: Bindings'] },
+        { sentence: 'The next', at: { ...OPENED, nth: 2 } },
+      ],
+      keywords: { 'n0→F1': 'C1: Bindings', OPEN: 'OPEN *' },
     }),
     step('moved', 'The name moves', {
       run: 'multicast',
       from: { kind: 'sendOpen', entity: 'O.mover/send1' },
       at: { kind: 'sendClose', entity: 'O.mover/send2' },
-      text: 'Operator O moves F1’s names to F2. It tells no client, and F1 keeps no record of where they went.\n\nC1’s cache entry still points to F1, so it is now **stale**.',
-      show: { machines: ['C1', 'O', 'F1', 'F2'], messages: ['RELEASE', 'TAKE'] },
-      highlight: ['F2: Owns', 'C1: Cache'],
+      text: 'Operator O tells F1 to RELEASE its NAMES, and F2 to TAKE them. Nobody tells C1, whose entry still points to F1: it is **stale**. F1 keeps no record of where n0 went.',
+      show: { lanes: ['O', 'F*'], messages: ['RELEASE', 'TAKE'] },
+      ties: [{ sentence: 'Nobody', at: MOVED, highlight: ['C1: Bindings'] }],
+      keywords: { RELEASE: 'RELEASE', TAKE: 'TAKE', stale: 'C1: Bindings' },
       suggestions: [{ label: 'Crash F2, the new owner', action: 'crash', target: 'F2' }],
     }),
     step('predict', 'What does a stale entry cost?', {
       aliases: ['old-hint'],
       from: { ...SOUGHT, after: MOVED },
       at: { kind: 'received', entity: 'C1.*', after: MOVED },
-      text: 'C1 opens n0 again, using its cache entry.',
+      text: 'C1 trusts its old entry, and sends OPEN to F1.',
       show: SERVERS,
-      highlight: ['C1: Cache'],
+      keywords: { OPEN: 'OPEN *' },
       ask: 'moved-names',
       suggestions: [NO_CACHE],
     }),
@@ -66,9 +77,17 @@ export const lesson: Lesson = {
       run: 'server',
       from: SOUGHT,
       at: OPENED,
-      text: 'Here every file server has registered its names with a **name server**, N. C1 asks N, which replies with the owner.\n\nNo multicast is needed, and the other servers are not interrupted.',
-      show: { machines: ['C1', 'N', 'F1'], messages: OPENING },
-      highlight: ['LOOKUP n0', 'N'],
+      text: 'Here every file server has registered its names with a **name server**, N. C1 sends LOOKUP to N alone, which finds F1 in its table. C1 opens the file, and no other file server is interrupted.',
+      show: WITH_N,
+      ties: [
+        {
+          sentence: 'C1 sends',
+          at: { kind: 'received', entity: 'C1.*' },
+          highlight: ['N: Bindings'],
+        },
+        { sentence: 'C1 opens', at: OPENED },
+      ],
+      keywords: { LOOKUP: 'LOOKUP *' },
       suggestions: [NO_CACHE],
     }),
     step.withoutButtons('end', 'What if the name server crashes?', {
@@ -82,9 +101,9 @@ export const lesson: Lesson = {
       ],
       from: { ...SOUGHT, after: MOVED_AGAIN },
       at: { kind: 'received', entity: 'C1.*', after: MOVED_AGAIN },
-      text: 'N has crashed, and later n0 has moved from F2 to F3. All file servers are running.',
+      text: 'N has crashed, and n0 has moved on from F2 to F3.',
       show: WITH_N,
-      highlight: ['N', 'F3: Owns'],
+      keywords: { crashed: 'crashed' },
       ask: 'central',
     }),
   ],
@@ -95,16 +114,19 @@ export const lesson: Lesson = {
       question: 'What happens next?',
       metric: 'staleHintExtraFrames',
       choices: [
-        answer('F1 opens its old copy of the file', '=', 0),
+        answer('F1 refuses, and the open fails', '=', 0),
         answerBetween('F1 forwards the request to F2', 1, 3),
         answer('F1 refuses, and C1 asks the group', '>', 3),
       ],
       because:
-        'F1 checks its own table and replies NOT HERE. C1 multicasts LOOKUP and opens the file at F2, at a cost of {metric:staleHintExtraFrames} extra frames. An entry that is checked on use is a **hint**: it needs no invalidation.',
+        'F1 answers NOT HERE. C1 multicasts LOOKUP and opens n0 at F2, at a cost of {metric:staleHintExtraFrames} extra frames. An entry that is checked on use is a **hint**: nobody needs to keep it current.',
       reveal: {
         to: { ...OPENED, after: MOVED },
-        highlight: ['NOT HERE', 'C1: Cache'],
-        invariants: ['hint-checked'],
+        ties: [
+          { sentence: 'F1 ans', at: REFUSED },
+          { sentence: 'C1 multi', at: { ...OPENED, after: MOVED }, highlight: ['C1: Bindings'] },
+        ],
+        keywords: { 'NOT HERE': 'NOT HERE', LOOKUP: 'LOOKUP *' },
       },
     },
     {
@@ -118,8 +140,15 @@ export const lesson: Lesson = {
         answer('Yes, after one open has failed', '=', 1),
       ],
       because:
-        'C1’s hint is stale, and its LOOKUP to N is never answered. The file is intact on F3 but cannot be found: the name server is a **single point of failure**.',
-      reveal: { to: FAILED, highlight: ['open fails', 'F3: Owns'] },
+        'C1’s hint is stale, so it must ask N. Its LOOKUP is never answered. The file is intact on F3 but cannot be found: N is a **single point of failure**.',
+      reveal: {
+        to: FAILED,
+        ties: [
+          { sentence: 'C1’s hint', at: { ...REFUSED, after: MOVED_AGAIN } },
+          { sentence: 'Its LOOKUP', at: FAILED, highlight: ['F3: Files'] },
+        ],
+        keywords: { stale: 'stale hint', LOOKUP: 'LOOKUP *' },
+      },
     },
   ],
   invariants: ['hint-checked', 'found-while-up', 'lookups-finish'],
@@ -148,21 +177,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Ask the owners, and cache a hint',
     text: 'With multicast, a name can be resolved whenever its owner can be reached, so there is no single point of failure. Caching the answer as a hint, checked on use, makes multicasts rare.',
-    picture: {
-      run: 'central',
-      from: { ...SOUGHT, after: MOVED_AGAIN },
-      at: FAILED,
-      show: { ...WITH_N, cards: false },
-      highlight: ['open fails'],
-      compare: {
-        run: 'multicast',
-        from: { ...SOUGHT, after: MOVED_AGAIN },
-        at: { ...OPENED, after: MOVED_AGAIN },
-        show: { ...SERVERS, cards: false },
-        highlight: ['FOUND'],
-        place: 'below',
-      },
-    },
+    picture: 'predict',
     today:
       'On a local network, ARP broadcasts and mDNS multicasts. Across networks, DNS uses replicated name servers and caches.',
     sources:

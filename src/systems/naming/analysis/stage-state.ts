@@ -1,0 +1,70 @@
+/** What the stage draws of naming: the files on their servers, and the bindings that others hold. */
+import { type Chip, hostName, type Lesson } from '../../../analysis/api.ts'
+
+/** The bindings of names to servers that a machine holds from a record on. */
+export interface Bindings {
+  readonly index: number
+  readonly host: string
+  readonly servers: ReadonlyMap<number, string>
+}
+
+export function describeStageState(lesson: Lesson, caches: readonly Bindings[]): void {
+  const sought = lesson.records('nameSought')
+  // Like the diagram, the stage follows the first client.
+  const names = [
+    ...new Set(sought.filter(({ host }) => host === sought[0]?.host).map(({ entry }) => entry)),
+  ]
+  const holdings = lesson.records('nameHeld').filter(({ entry }) => names.includes(entry))
+  const crashes = lesson.records('crash')
+  const lastCrash = (host: string, at: number): number =>
+    crashes.findLast((each) => each.host === host && each.index <= at)?.index ?? -1
+  const owns = (host: string, name: number, at: number): boolean => {
+    const last = holdings.findLast(
+      (each) => each.host === host && each.entry === name && each.index <= at,
+    )
+    return last !== undefined && last.isManager && last.index > lastCrash(host, at)
+  }
+  for (const server of lesson.processes('name-manager'))
+    lesson.row(0, server, 'Files', [], { stageOnly: true })
+  for (const { index, host } of holdings) {
+    const files = names
+      .filter((name) => owns(host, name, index))
+      .map((name): Chip => ({ text: `n${name}`, tone: 'strong' }))
+    lesson.row(index, host, 'Files', files, { stageOnly: true })
+  }
+  const tables = [...caches]
+  const serversAt = (host: string, at: number): Bindings['servers'] => {
+    const table = tables.findLast((each) => each.host === host && each.index <= at)
+    return table && table.index > lastCrash(host, at) ? table.servers : new Map()
+  }
+  // A registration's value has a bit for each name.
+  for (const {
+    type,
+    request,
+    from,
+    value,
+    arrivals: [arrival],
+  } of lesson.packets) {
+    if (type !== 'SEND' || request !== 'register names' || !arrival || arrival.lost) continue
+    const host = hostName(lesson.trace, arrival.to)
+    const servers = new Map(serversAt(host, arrival.at))
+    for (const name of names)
+      if ((value >> name) & 1) servers.set(name, hostName(lesson.trace, from))
+    tables.push({ index: arrival.at, host, servers })
+  }
+  for (const process of lesson.processes('name-client', 'name-server')) {
+    const host = hostName(lesson.trace, process)
+    const own = tables.filter((each) => each.host === host)
+    for (const { index } of [{ index: 0 }, ...own, ...holdings, ...crashes]) {
+      const entries = [...serversAt(host, index)]
+        .filter(([name]) => names.includes(name))
+        .map(
+          ([name, server]): Chip =>
+            owns(server, name, index)
+              ? { text: `n${name}→${server}`, tone: 'reply' }
+              : { text: `n${name}→${server}: stale`, tone: 'loss' },
+        )
+      lesson.row(index, host, 'Bindings', entries, { stageOnly: true })
+    }
+  }
+}
