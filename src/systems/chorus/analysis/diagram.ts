@@ -148,6 +148,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.mark(record, record.host, `m${record.message} ${record.reason}`, 'loss')
   for (const process of lesson.processes('chorus-nucleus'))
     lesson.node(lesson.trace.parentOf(process), { lane: true, role: 'site' })
+  for (const client of lesson.processes('chorus-client')) lesson.row(0, client, 'Hint', [])
   if (usesGroup) addGroupFigure(lesson)
   addPortFigure(lesson)
   const handled = lesson.records('portHandled')
@@ -183,5 +184,20 @@ export function describeLesson(lesson: Lesson): void {
     if (type === 'portDetached' && record.port === 'P') site.queue = []
     lesson.row(at, host, 'Queue', site.queue)
     lesson.row(at, host, 'Received', site.received)
+    if (type === 'portAttached' || type === 'portDetached') {
+      const port: Chip =
+        type === 'portAttached' && record.port === name
+          ? { text: usesGroup ? 'port in group G' : 'port P', tone: 'group' }
+          : { text: usesGroup ? 'not in G' : 'no port', tone: 'plain' }
+      lesson.row(at, host, 'Port', [port], { stageOnly: true })
+    }
+    for (const [label, messages] of Object.entries({ Waiting: site.queue, Taken: site.received }))
+      lesson.row(
+        at,
+        host,
+        label,
+        messages.map((text) => ({ text, tone: 'request' })),
+        { stageOnly: true },
+      )
   }
 }

@@ -3,6 +3,7 @@ import { process } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const group = { process: 'sites' }
 
@@ -62,5 +63,6 @@ export const document = scenarioDocument({
     metric('migrationMs', 'Migration time', 'ms'),
     metric('queueAtMove', 'Queue length at the move'),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -4,7 +4,9 @@ import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand
 const sent = (nth: number) => ({ kind: 'portSent', nth })
 const MOVED = { kind: 'replied', entity: 'S1.nucleus/send1' }
 const THIRD = { kind: 'portQueued', nth: 3 }
-const WITH_PORT = ['sequence', 'port']
+const LOCATED = { kind: 'portLocated' }
+const REDIRECTED = { kind: 'portQueued', entity: 'S2.nucleus', where: { origin: 'sent' } }
+const LANES = { lanes: ['C', 'S*'] }
 const USE_RPC = { label: 'Use RPC instead', set: { call: 'rpc' } }
 const LOSSES = 'The whole run loses {metric:requestsLost} of C’s messages.'
 const TWO_SITES = { members: 2 }
@@ -30,66 +32,97 @@ export const lesson: Lesson = {
       run: 'taken',
       from: sent(1),
       at: { kind: 'portReceived' },
-      text: 'In Chorus a client addresses a **port**, a named message queue, and never the server process, or **actor**, behind it. The name P does not say where the port is, so C’s kernel multicasts LOCATE and keeps the answer as a **hint**.',
-      figures: WITH_PORT,
-      highlight: ['port P', 'C: Hint'],
+      text: 'In Chorus, a client sends to a **port**, a named message queue. C’s kernel finds port P by multicasting LOCATE, and keeps the answer as a **hint**. The server process behind the port, an **actor**, takes the message m1.',
+      show: LANES,
+      ties: [
+        { sentence: 'C’s kernel', at: LOCATED, highlight: ['C: Hint'] },
+        { sentence: 'The server', at: { kind: 'portReceived' }, highlight: ['S1: Taken'] },
+      ],
+      keywords: { 'port P': 'port P', LOCATE: 'LOCATE *', m1: 'm1' },
     }),
     step('queue', 'Messages queue at the port', {
       run: 'taken',
-      from: sent(1),
+      historyFrom: sent(1),
+      from: sent(2),
       at: THIRD,
       text: 'Sending is asynchronous: C expects no reply from the actor. The actor on S1 is still busy with m1, so m2 and m3 wait in P’s queue.',
-      figures: WITH_PORT,
-      highlight: ['m2', 'm3'],
+      show: LANES,
+      ties: [{ sentence: 'The actor on', at: THIRD, highlight: ['S1: Waiting'] }],
+      keywords: { m2: 'm2', m3: 'm3' },
       suggestions: [USE_RPC],
     }),
     step('migrate', 'The port migrates with its queue', {
       run: 'taken',
-      from: sent(2),
-      at: MOVED,
-      text: 'To replace the server, S1 sends P to S2, together with the queued messages. The port keeps its name. C is not told, so its hint is now stale.',
-      figures: WITH_PORT,
-      highlight: ['port P', 'C: Hint'],
-      invariants: ['queue-migrates'],
+      historyFrom: sent(2),
+      from: THIRD,
+      at: { kind: 'portReceived', entity: 'S2.*' },
+      text: 'To replace the server, S1 sends port P to S2, together with its queue. The port keeps its name, and S2’s actor carries on with m2. C is not told, so its hint is now stale.',
+      show: LANES,
+      ties: [
+        {
+          sentence: 'The port keeps',
+          at: { kind: 'portReceived', entity: 'S2.*' },
+          highlight: ['C: Hint'],
+        },
+      ],
+      keywords: { 'port P': 'port P', m2: 'm2' },
     }),
     step('relocate', 'The stale hint is corrected', {
       run: 'taken',
       from: sent(4),
-      at: { kind: 'portQueued', entity: 'S2.nucleus', where: { origin: 'sent' } },
-      text: 'S1 answers the next message with NOT HERE. C’s kernel locates P again and resends the message to S2. The application notices nothing.',
-      highlight: ['NOT HERE', 'C: Hint'],
+      at: REDIRECTED,
+      text: 'C’s hint sends m4 to S1, which answers NOT HERE. C’s kernel locates P again. It resends m4 to S2, and the application notices nothing.',
+      show: LANES,
+      ties: [
+        { sentence: 'C’s kernel', at: { ...LOCATED, nth: 2 }, highlight: ['C: Hint'] },
+        { sentence: 'It resends', at: REDIRECTED },
+      ],
+      keywords: { 'NOT HERE': 'NOT HERE', m4: 'm4' },
     }),
     step('left', 'Migration without the queue', {
-      from: sent(1),
+      from: sent(2),
       at: THIRD,
-      text: 'Chorus can also move a port without its queue. P is about to migrate to S2 in that way.',
-      figures: WITH_PORT,
-      highlight: ['m2', 'm3'],
+      text: 'Chorus can also move a port without its queue. Suppose that P moves to S2 in that way, while m2 and m3 wait.',
+      show: LANES,
+      keywords: { m2: 'm2', m3: 'm3' },
       ask: 'left',
       suggestions: [USE_RPC],
     }),
     step.withoutButtons('group', 'Port groups', {
-      aliases: ['functional'],
       run: 'broadcast',
       ...TWO_MESSAGES,
-      figure: 'group',
-      show: { cards: false },
-      compare: { run: 'functional', ...TWO_MESSAGES },
-      text: 'A **port group** G gives one name to the ports of several equivalent servers. In **broadcast mode** every member receives each message. In **functional mode** the kernel picks one member, whichever answers its LOCATE first.',
+      show: LANES,
+      text: 'A **port group** G gives one name to the ports of several equivalent servers. In **broadcast mode**, every member gets each message.',
+      ties: [{ sentence: 'In **broad', at: THIRD }],
+      keywords: { 'port group': 'port in group G' },
+    }),
+    step.withoutButtons('functional', 'Any one member will do', {
+      run: 'functional',
+      ...TWO_MESSAGES,
+      show: LANES,
+      text: 'In **functional mode**, only one member of G gets each message. C’s kernel picks the first that answers its LOCATE, and sends m1 and m2 there.',
+      ties: [{ sentence: 'C’s kernel', at: LOCATED, highlight: ['C: Hint'] }],
+      keywords: { LOCATE: 'LOCATE *', m1: 'm1', m2: 'm2' },
     }),
     step.withoutButtons('removal', 'A member leaves', {
-      from: sent(2),
+      from: sent(3),
       at: { kind: 'portDetached' },
       text: 'In **associative mode**, C asks for G’s member on one particular site, S1. After m3, that port leaves the group.',
-      highlight: ['leaves G'],
+      show: LANES,
+      keywords: { leaves: 'leaves G' },
       ask: 'associative',
     }),
     step.withoutButtons('outlives', 'The group outlives a member', {
       run: 'replaced',
-      from: sent(3),
+      from: sent(4),
       at: { kind: 'portQueued', where: { message: 5 } },
-      text: 'The port on S1 leaves again, but now C sends in functional mode. After NOT HERE its kernel locates another member, and m4 and m5 go there.\n\nC keeps using the name G, and no message is lost.',
-      highlight: ['NOT HERE', 'C: Hint'],
+      text: 'The port on S1 has left again, but now C sends in functional mode. After NOT HERE its kernel locates another member, and m4 and m5 go there.\n\nC keeps using the name G, and no message is lost.',
+      show: LANES,
+      ties: [
+        { sentence: 'After NOT', at: { ...LOCATED, nth: 2 }, highlight: ['C: Hint'] },
+        { sentence: 'C keeps', at: { kind: 'portQueued', where: { message: 5 } } },
+      ],
+      keywords: { 'NOT HERE': 'NOT HERE', m4: 'm4', m5: 'm5' },
     }),
   ],
   predictions: [
@@ -103,9 +136,13 @@ export const lesson: Lesson = {
         answer('The actor on S1 still takes m2; m3 is lost', '=', 1),
         answer('Both are lost, and C never finds out', '=', 2),
       ],
-      reveal: { from: sent(2), to: MOVED, highlight: ['*discarded'] },
+      reveal: {
+        to: MOVED,
+        ties: [{ sentence: 'S1’s', at: { kind: 'portDropped', nth: 2 } }],
+        keywords: { discards: '*discarded' },
+      },
       because:
-        'S1’s kernel has already accepted them, and now discards them. An asynchronous send expects no reply, so C has no reason to resend them.',
+        'S1’s kernel has already accepted them, and now discards them. C expects no reply, so it has no reason to resend them.',
     },
     {
       id: 'associative',
@@ -118,12 +155,12 @@ export const lesson: Lesson = {
         answer('Both reach another member', '=', 0),
       ],
       reveal: {
-        from: sent(4),
         to: { kind: 'portDropped', nth: 2 },
-        highlight: ['*unreachable'],
+        ties: [{ sentence: 'C’s kernel', at: { kind: 'portDropped' } }],
+        keywords: { 'none answers': '*unreachable' },
+        from: sent(4),
       },
-      because:
-        'C’s kernel looks for G’s member on S1, and none answers. In functional mode, S2 or S3 could have taken the messages.',
+      because: 'C’s kernel looks for G’s member on S1, and none answers. S2 and S3 do not qualify.',
     },
   ],
   invariants: ['port-in-one-actor', 'queue-migrates', 'port-messages-handled'],
@@ -150,7 +187,7 @@ export const lesson: Lesson = {
         after: { kind: 'crash', entity: 'S1' },
       },
       text: 'P has moved to S2, and C’s messages follow it there. By the end of the run, every one of them is handled.',
-      figures: WITH_PORT,
+      figures: ['sequence'],
     }),
     outcome('With RPC no queue builds up', {
       when: [is('call', 'rpc'), is('addressing', 'port'), metricIs('requestsLost', '=', 0)],
@@ -162,12 +199,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Name the queue, not the server',
-    picture: {
-      run: 'taken',
-      from: sent(2),
-      at: { kind: 'portQueued', entity: 'S2.nucleus', where: { origin: 'sent' } },
-      highlight: ['MIGRATE P*', 'has port P'],
-    },
+    picture: { run: 'taken', from: THIRD, at: REDIRECTED, show: LANES },
     text: 'Clients that address a **port** need not know which server is behind it. Migration replaces a live server, and a **port group** outlives any one of its members.',
     today: 'Mach ports in macOS, socket handover in proxies, and Kubernetes services.',
     omits: 'The model omits message bodies, port protection and the propagation of RPC aborts.',
