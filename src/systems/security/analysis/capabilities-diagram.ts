@@ -1,7 +1,14 @@
-import type { Lesson } from '../../../analysis/api.ts'
+import {
+  argumentsOf,
+  type Chip,
+  type Lesson,
+  type Tone,
+  type When,
+  type Where,
+} from '../../../analysis/api.ts'
 import { transportStyle } from '../../rpc/analysis/calls.ts'
 import { describeWork } from './capabilities-work.ts'
-import { addCapabilityFigures, checkOf, rightsOf } from './capability-figures.ts'
+import { addCapabilityFigures, checkOf, presentationsOf, rightsOf } from './capability-figures.ts'
 
 const ROLES = { server: 'server', owner: 'owner', friend: 'friend', intruder: 'attacker' }
 
@@ -22,6 +29,51 @@ function nameMessages(lesson: Lesson): void {
     if (request === 'give') return null
     return request === 'read' ? `DATA ${value}` : request === 'write' ? 'OK' : 'CAPABILITY'
   })
+}
+
+/** The stage draws each user's capability, and the server's file with its secret. */
+function describeStageState(lesson: Lesson): void {
+  const servers = lesson.processes('capability-server')
+  const isChecked = servers.every((each) => argumentsOf(lesson, each).checkField !== 'off')
+  const hold = (at: When, user: Where, record: { capability: string }, tone: Tone): void => {
+    const texts = [
+      `rights: ${rightsOf(record)}`,
+      ...(isChecked ? [`check: ${checkOf(record)}`] : []),
+    ]
+    lesson.row(
+      at,
+      user,
+      'Capability',
+      texts.map((text) => ({ text, tone })),
+      { stageOnly: true },
+    )
+  }
+  const held = lesson.records('capabilityHeld')
+  for (const record of held)
+    if (record === held.find(({ entity }) => entity === record.entity))
+      hold(record, record.host, record, 'request')
+  for (const { index, record } of presentationsOf(lesson))
+    if (
+      !held.some(
+        ({ entity, capability }) =>
+          entity === record.client && record.capability.startsWith(capability),
+      )
+    )
+      hold(index, record.client, record, 'loss')
+  for (const record of lesson.records('capabilityIssued'))
+    if (isChecked && rightsOf(record) === 'all')
+      lesson.row(
+        record,
+        record.host,
+        'Secret',
+        [{ text: `secret R: ${checkOf(record)}`, tone: 'group' }],
+        { stageOnly: true },
+      )
+  for (const [i, { index, host, object }] of lesson.records('objectStored').entries()) {
+    const file: Chip =
+      i === 0 ? `file ${object}: intact` : { text: `file ${object}: overwritten`, tone: 'loss' }
+    lesson.row(index, host, 'Contents', [file], { stageOnly: true })
+  }
 }
 
 export function describeLesson(lesson: Lesson): void {
@@ -56,5 +108,6 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of lesson.records('capabilityAccepted')) lesson.status(record, record.host, '')
   for (const record of lesson.records('rpcEnded'))
     if (record.outcome.startsWith('no ')) lesson.mark(record, record.host, 'call fails', 'loss')
+  describeStageState(lesson)
   addCapabilityFigures(lesson)
 }

@@ -78,13 +78,27 @@ function addIssueFigures(lesson: Lesson): void {
   })
 }
 
+/** Each capability that reaches the server, from the record at which its holder begins the call. */
+export function presentationsOf(lesson: Lesson) {
+  const calls = lesson.records('rpcBegun')
+  return lesson
+    .records('capabilityPresented')
+    .map((record) => {
+      const call = calls.findLast(
+        ({ entity, index }) => entity === record.client && index < record.index,
+      )
+      return { index: (call ?? record).index, record }
+    })
+    .sort((a, b) => a.index - b.index)
+}
+
 function addCheckFigure(lesson: Lesson): void {
   const [owner] = lesson.records('capabilityIssued')
-  const presented = lesson.records('capabilityPresented')
+  const presented = presentationsOf(lesson)
   const verdicts = lesson.records('capabilityAccepted', 'capabilityRefused')
   const attacks = lesson.records('attackTried').slice(0, 1)
   lesson.figure('capabilities', (now) => {
-    const [record] = now.past(presented, 1)
+    const record = now.past(presented, 1)[0]?.record
     if (!record || !owner) return missing('The capability that is presented')
     const [, , , check, expected] = record.capability.split(' ')
     const verdict = now.past(verdicts).find(({ index }) => index > record.index)
@@ -93,12 +107,15 @@ function addCheckFigure(lesson: Lesson): void {
       ({ index, host }) => index < record.index && host === hostName(lesson.trace, record.client),
     )
     const accepted = check === expected ? 'accepted' : 'accepted anyway'
-    const comparison: Layer = {
-      id: 'comparison',
-      label: check === expected ? 'equal' : 'different',
-      note: verdict ? (isAccepted ? accepted : 'refused') : '…',
-      tone: isAccepted && check === expected && !isAttack ? 'reply' : 'loss',
-    }
+    const hasArrived = record.index < now.prefix
+    const comparison: Layer = !hasArrived
+      ? { id: 'comparison', label: 'compare', note: '?' }
+      : {
+          id: 'comparison',
+          label: check === expected ? 'equal' : 'different',
+          note: verdict ? (isAccepted ? accepted : 'refused') : '…',
+          tone: isAccepted && check === expected && !isAttack ? 'reply' : 'loss',
+        }
     // With all rights, the check is the secret itself.
     const isOwners = rightsOf(record) === 'all'
     const secret: Layer = {
@@ -110,7 +127,7 @@ function addCheckFigure(lesson: Lesson): void {
     const hashed: Layer = {
       id: 'F',
       label: 'F',
-      note: shortened(expected),
+      note: hasArrived ? shortened(expected) : '?',
       tone: 'strong',
     }
     return {
@@ -135,12 +152,12 @@ function addCheckFigure(lesson: Lesson): void {
 function addForgeryFigure(lesson: Lesson): void {
   const [attack] = lesson.records('attackTried')
   const given = lesson.records('capabilityHeld').find(({ host }) => host === attack?.host)
-  const presented = lesson
-    .records('capabilityPresented')
-    .filter(({ client }) => hostName(lesson.trace, client) === attack?.host)
+  const presented = presentationsOf(lesson).filter(
+    ({ record }) => hostName(lesson.trace, record.client) === attack?.host,
+  )
   const verdicts = lesson.records('capabilityAccepted', 'capabilityRefused')
   lesson.figure('forgery', (now) => {
-    const [record] = now.past(presented, 1)
+    const record = now.past(presented, 1)[0]?.record
     const title = `The capability that ${attack?.host ?? 'the attacker'} is given (top) and the one she presents`
     if (!given || !record) return missing(title)
     const verdict = now.past(verdicts).find(({ index }) => index > record.index)

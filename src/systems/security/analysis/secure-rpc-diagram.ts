@@ -1,4 +1,4 @@
-import { type Chip, hostName, type Lesson } from '../../../analysis/api.ts'
+import { argumentsOf, type Chip, hostName, type Lesson } from '../../../analysis/api.ts'
 import { showCallStatus } from '../../rpc/analysis/calls.ts'
 import { addMessageFigure } from './secure-message.ts'
 import { describeWork } from './secure-rpc-work.ts'
@@ -64,8 +64,42 @@ export function describeLesson(lesson: Lesson): void {
     lesson.row(record, record.host, 'Hears', [record.message])
     lesson.mark(record, record.host, `hears “${record.message}”`, 'muted')
   }
+  describeKeys(lesson)
   describeRejections(lesson)
   describePayments(lesson, isReplay)
+}
+
+/** On the stage, each key has the colour of what it encrypts in the figure of a message. */
+function describeKeys(lesson: Lesson): void {
+  const hostsOf = (program: string): string[] => [
+    ...new Set(lesson.processes(program).map((each) => hostName(lesson.trace, each))),
+  ]
+  const [clients, servers] = [hostsOf('secure-client'), hostsOf('secure-server')]
+  const keyOf = (host: string): Chip => ({
+    text: `${host}’s key`,
+    tone: clients.includes(host) ? 'request' : 'group',
+  })
+  const stored = { stageOnly: true, durable: true }
+  const principals = [...clients, ...servers]
+  if (
+    lesson.processes('secure-client').some((each) => argumentsOf(lesson, each).encryption === 'off')
+  ) {
+    for (const host of principals)
+      lesson.row(0, host, 'Own keys', [{ text: 'no encryption', tone: 'muted' }], stored)
+    return
+  }
+  for (const host of hostsOf('key-authority'))
+    lesson.row(0, host, 'Own keys', principals.map(keyOf), stored)
+  for (const host of principals) {
+    lesson.row(0, host, 'Own keys', [keyOf(host)], stored)
+    lesson.row(0, host, 'Conversation', [], { stageOnly: true })
+  }
+  for (const { index, host } of lesson.records('conversationKey')) {
+    const held: Chip[] = [{ text: 'conversation key', tone: 'reply' }]
+    if (clients.includes(host)) held.push({ text: 'ticket', tone: 'group' })
+    if (principals.includes(host))
+      lesson.row(index, host, 'Conversation', held, { stageOnly: true })
+  }
 }
 
 function describeRejections(lesson: Lesson): void {
@@ -87,6 +121,9 @@ function describeRejections(lesson: Lesson): void {
 function describePayments(lesson: Lesson, isReplay: boolean): void {
   const servers = lesson.processes('secure-server')
   const genuine = new Set(lesson.records('secureAuthored').map(({ message }) => message))
+  const payments: Chip[] = []
+  for (const server of servers)
+    lesson.row(0, server, 'Payments', [], { stageOnly: true, durable: true })
   const executed = new Map<string, Chip[]>()
   for (const record of lesson.records('secureAccepted')) {
     const { entity, host, message } = record
@@ -98,12 +135,10 @@ function describePayments(lesson: Lesson, isReplay: boolean): void {
     const chips = [...(executed.get(host) ?? []), number]
     executed.set(host, chips)
     const isRepeat = chips.indexOf(number) < chips.length - 1
-    lesson.mark(
-      record,
-      host,
-      action.join(' ') + (isRepeat ? ' again' : ''),
-      isRepeat || !genuine.has(message) ? 'loss' : 'strong',
-    )
+    const tone = isRepeat || !genuine.has(message) ? 'loss' : 'strong'
+    payments.push({ text: action.at(-1) ?? '', tone })
+    lesson.row(record, host, 'Payments', payments, { stageOnly: true, durable: true })
+    lesson.mark(record, host, action.join(' ') + (isRepeat ? ' again' : ''), tone)
     lesson.row(record, host, 'Last number', [number])
     lesson.row(record, host, 'Paid', chips, { durable: true })
   }

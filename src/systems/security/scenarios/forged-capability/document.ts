@@ -4,6 +4,7 @@ import { atLeast, bound, is, metric } from '../../../../document/shorthand.ts'
 import { oneWay } from '../../../../trace/one-way.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const GET_PORT = 0x5ec2e7a11ce5
 const user = { ...bound('transfer'), server: { process: 'server' } }
@@ -64,5 +65,6 @@ export const forgedCapability = scenarioDocument({
     metric('guessesNeeded', 'Attempts until a forgery succeeds', ''),
     metric('operationsRefused', 'Operations refused', ''),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -11,8 +11,10 @@ const refused = (reason: string) => ({ kind: 'capabilityRefused', where: { reaso
 const answered = (reason: string) => ({ kind: 'rpcEnded', after: refused(reason) })
 const ended = (outcome: string) => ({ kind: 'rpcEnded', where: { outcome } })
 const REBOOT_S = [{ label: 'Reboot S now', action: 'reboot', target: 'S' }] as const
-const CHECK = { figures: ['capabilities'], show: { cards: false } }
-const WITH_CARDS = { ...CHECK, show: { network: false, machines: ['S', 'Mallory'] } }
+const CHECK = { figures: ['capabilities'] }
+const ISSUED = { kind: 'capabilityIssued' }
+const OVERWRITTEN = { kind: 'objectStored', nth: 2 }
+const sentBy = (user: string) => ({ kind: 'sendOpen', entity: `${user}.*` })
 
 export const lesson: Lesson = {
   runs: [
@@ -26,70 +28,95 @@ export const lesson: Lesson = {
     step('forged', 'Users hold their own rights', {
       aliases: ['problem'],
       run: 'unchecked',
+      from: sentBy('Mallory'),
       at: ATTACK_ENDS,
-      text: 'The file server S serves anyone who presents a **capability**, a token that holds S’s address or **port**, a file’s object number, and some rights.\n\nMallory may only read, but her capability is in her own memory. She sets the write bit, and a trusting S lets her overwrite the file.',
+      text: 'The file server S serves anyone who presents a **capability**: S’s address or **port**, a file’s object number, and some rights.\n\nMallory may only read, but she has edited her capability. A trusting S lets her overwrite the file.',
       figures: ['forgery'],
-      show: { cards: false },
-      highlight: ['read, write'],
+      ties: [{ sentence: 'A trusting', at: OVERWRITTEN, highlight: ['S: Contents'] }],
+      keywords: { edited: 'edited', overwrite: 'S: Contents' },
       suggestions: [{ label: 'Turn the check field on', set: { checkField: 'on' } }],
     }),
     step('create', 'The owner’s capability', {
       run: 'checked',
+      from: { kind: 'replied' },
       at: { kind: 'capabilityHeld' },
       text: 'When A creates a file, S picks a random secret R and stores it with the file.\n\nA’s capability holds the server’s port, the object number, all rights, and R as its **check field**.',
       figures: ['layout'],
-      show: { machines: ['A', 'S'] },
-      highlight: ['S: Secret R', 'R = *'],
+      ties: [{ sentence: 'A’s cap', at: { kind: 'capabilityHeld' }, highlight: ['R = *'] }],
+      keywords: { 'secret R': 'S: Secret' },
     }),
     step('restrict', 'Restricting the rights', {
       run: 'checked',
-      at: { kind: 'capabilityHeld', nth: 2 },
-      text: 'A asks S for a read-only capability to give to B and Mallory.\n\nIts check is F(R xor rights). F is a **one-way function**: anyone can compute it, but nobody can work back from the result to R.',
+      from: { kind: 'replied', nth: 2 },
+      at: { kind: 'sendClose', entity: 'A.*', nth: -1 },
+      formerlyAt: [{ kind: 'capabilityHeld', nth: 2 }],
+      text: 'A asks S for a read-only capability, whose check is F(R\u00a0xor\u00a0rights). F is a **one-way function**: nobody can work back from its result to R. A gives the new capability to Mallory and B.',
       figures: ['restriction'],
-      show: { cards: false },
-      highlight: ['F'],
-      invariants: ['rights-shrink'],
+      ties: [
+        {
+          sentence: 'A gives',
+          at: { kind: 'capabilityHeld', nth: 4 },
+          highlight: ['B: Capability', 'Mallory: Capability'],
+        },
+      ],
       suggestions: REBOOT_S,
     }),
     step('share', 'S verifies by recomputing', {
       run: 'checked',
+      from: sentBy('B'),
       at: FRIEND_READS,
       text: 'B presents the read-only capability. S looks up the file’s secret R, and computes the check for the rights that B claims.\n\nThe result equals B’s check field, so S accepts. It needs no list of users.',
       ...CHECK,
-      highlight: ['equal'],
+      ties: [
+        {
+          sentence: 'The result',
+          at: { kind: 'capabilityAccepted', where: { client: 'B.*' } },
+          highlight: ['equal'],
+        },
+      ],
+      keywords: { 'secret R': 'secret R', equals: 'equal' },
     }),
     step('refused', 'A forged right', {
       run: 'checked',
+      from: sentBy('Mallory'),
       at: ATTACK_ENDS,
-      text: 'Mallory sets the write bit again. For these rights S computes a different check, and refuses.\n\nTo compute the correct check, Mallory would need R.',
+      text: 'Mallory adds the write right again. For these rights S computes a different check, and refuses. To compute the correct check, she would need the secret R.',
       ...CHECK,
-      highlight: ['rights', 'different'],
-      invariants: ['rights-shrink'],
+      ties: [{ sentence: 'For these', at: refused('bad check'), highlight: ['different'] }],
+      keywords: { different: 'different', 'secret R': 'secret R' },
     }),
     step.withoutButtons('guess', 'Can Mallory guess the check?', {
-      at: { kind: 'capabilityRefused' },
-      text: 'Suppose that the check has only 8 bits. Mallory tries one value after another.',
-      ...WITH_CARDS,
+      from: sentBy('Mallory'),
+      at: ATTACK_ENDS,
+      text: 'Suppose that the check has only 8 bits, and Mallory tries one value after another.',
+      ...CHECK,
       highlight: ['check'],
       ask: 'guess',
     }),
     step('impostor', 'Mallory cannot pose as the server', {
       aliases: ['stolen'],
       run: 'impostor',
+      from: sentBy('B'),
       at: FRIEND_READS,
-      text: 'An **F-box** in each interface applies F to any port on which its machine listens. S listens on a secret G, and so receives on the public port P = F(G).\n\nIf Mallory listens on P, she receives only on F(P).',
+      text: 'An **F-box** in each network interface applies F to any port on which its machine listens. S listens on a secret G, and so receives on the public port P\u00a0=\u00a0F(G). Mallory listens on P, but receives only on F(P), so no request reaches her.',
       figures: ['ports'],
+      ties: [
+        {
+          sentence: 'Mallory listens',
+          at: { kind: 'capabilityAccepted', where: { client: 'B.*' } },
+          highlight: ['receives on F(P)'],
+        },
+      ],
+      keywords: { 'public port': 'receives on P' },
       show: { cards: false },
-      highlight: ['receives on F(P)'],
-      invariants: ['port-matches'],
       suggestions: [{ label: 'Let Mallory listen without an F-box', set: { fBox: 'off' } }],
     }),
     step('copy', 'Can Mallory copy a capability?', {
-      at: ATTACK,
-      text: 'Mallory taps the cable itself, and so bypasses her F-box. She copies A’s own capability from the unencrypted RESTRICT request.',
-      figures: ['tap'],
-      show: { cards: false },
-      highlight: ['RESTRICT*'],
+      from: sentBy('Mallory'),
+      at: sentBy('Mallory'),
+      text: 'Mallory taps the cable, and copies A’s capability from an unencrypted request.',
+      figures: ['capabilities'],
+      keywords: { copies: 'Mallory: Capability' },
       ask: 'copy',
       suggestions: [{ label: 'Encrypt the capabilities', set: { transfer: 'encrypted' } }],
     }),
@@ -97,7 +124,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'guess',
-      question: 'She does not know R and cannot invert F. When does she succeed?',
+      question: 'She does not know R. When does she succeed?',
       run: 'guess',
       metric: 'guessesNeeded',
       choices: [
@@ -107,7 +134,11 @@ export const lesson: Lesson = {
       ],
       because:
         'One of the 256 values must be right; here it is guess {metric:guessesNeeded}. With Amoeba’s 48 bits and 1.4 ms per request, the search would take about 6,000 years on average.',
-      reveal: { to: END, highlight: ['equal', 'guess*'] },
+      reveal: {
+        to: END,
+        ties: [{ sentence: 'One of', at: OVERWRITTEN, highlight: ['equal'] }],
+        keywords: { right: 'equal' },
+      },
     },
     {
       id: 'copy',
@@ -120,8 +151,12 @@ export const lesson: Lesson = {
         answer('It lets her overwrite the file', '=', 0),
       ],
       because:
-        'An owner’s check field is R itself, so S compares it directly. The copy is genuine, and a capability does not name its holder. The check stops forgery, not theft. The scheme assumes that capabilities stay secret, so on such a network they must be encrypted.',
-      reveal: { to: END, ...WITH_CARDS, highlight: ['equal', 'S: File 1'] },
+        'An owner’s check is R itself, so it matches, whoever presents it. The check stops forgery, not theft, so capabilities must travel encrypted.',
+      reveal: {
+        to: END,
+        ties: [{ sentence: 'An owner', at: OVERWRITTEN, highlight: ['equal', 'S: Contents'] }],
+        keywords: { theft: 'Mallory: Capability' },
+      },
     },
   ],
   invariants: ['rights-shrink', 'port-matches'],

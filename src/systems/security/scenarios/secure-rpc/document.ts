@@ -3,6 +3,7 @@ import { process } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const shared = bound('encryption', 'challenge')
 const server = { process: 'server' }
@@ -80,5 +81,6 @@ export const secureRpc = scenarioDocument({
       tolerancePercent: 0,
     }),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -1,4 +1,4 @@
-import type { Lesson, StoryStep } from '../../../../document/document.ts'
+import type { Lesson } from '../../../../document/document.ts'
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, metricIs } from '../../../../document/shorthand.ts'
 
@@ -8,8 +8,11 @@ const BEGUN = { kind: 'rpcBegun' }
 const KEY_KNOWN = { kind: 'conversationKey', entity: 'A.*' }
 const CALLED = { kind: 'secureAuthored' }
 const RETURNED = { kind: 'rpcEnded' }
-const PARTIES = { machines: ['A', 'S', 'Eve'], cards: false }
-const HONEST = { machines: ['A', 'S'], cards: false }
+const PARTIES = { lanes: ['A', 'S', 'Eve'] }
+const HONEST = { ...PARTIES, messages: ['CALL*', 'CHALLENGE*', 'RESPONSE*', 'RESULT', 'pay*'] }
+const PAID = { kind: 'secureAccepted', entity: 'S.*' }
+const HEARD = { kind: 'overheard' }
+const TICKET_OPENED = { kind: 'conversationKey', entity: 'S.*' }
 const REPLAY = ['*CALL*', 'CHALLENGE*', '*RESPONSE*', 'restart', 'pay*', 'S: rejects*']
 const ATTACK = { kind: 'attackTried' }
 const rejected = (reason: string) => ({ kind: 'secureRejected', where: { reason } })
@@ -20,17 +23,6 @@ const REPLAY_TWICE = {
   action: 'duplicate',
   target: 'Eve.attacker/attack1/CALL.1',
 } as const
-
-/** The latest message, opened below the sequence diagram. */
-const opened = (
-  at: StoryStep['at'],
-  ...highlight: string[]
-): NonNullable<StoryStep['compare']> => ({
-  at,
-  figures: ['message'],
-  highlight,
-  place: 'below',
-})
 
 export const lesson: Lesson = {
   runs: [
@@ -56,84 +48,99 @@ export const lesson: Lesson = {
       aliases: ['clear'],
       run: 'clear',
       from: CALLED,
-      at: { kind: 'secureAccepted', entity: 'S.*', nth: 2 },
-      text: 'A asks S to pay 10. Eve hears the call, changes the amount, and sends it in A’s name. S pays.\n\nS needs to know who wrote a call, and that the call is new.',
-      show: PARTIES,
-      highlight: ['forged CALL'],
+      at: { ...PAID, nth: 2 },
+      text: 'A asks S to pay 10. Eve hears the CALL, like everyone on the cable. She sends a forged one in A’s name, with another number and amount, and S pays. S needs to know who wrote a call, and that it is new.',
+      show: { ...PARTIES, machines: PARTIES.lanes },
+      ties: [
+        { sentence: 'Eve hears', at: HEARD, highlight: ['Eve: Hears'] },
+        { sentence: 'She sends', at: { ...PAID, nth: 2 } },
+      ],
+      keywords: { CALL: 'CALL #1', forged: 'forged CALL' },
       suggestions: [{ label: 'Turn encryption on', set: { encryption: 'on' } }],
     }),
     step('key', 'A gets a key and a ticket', {
-      from: BEGUN,
+      from: { kind: 'packetFilled', nth: 2 },
       at: KEY_KNOWN,
-      text: 'A and S each share a secret key with the trusted key service K. K creates a **conversation key** for them, and a **ticket** that only S can read.\n\nThe reply repeats A’s **nonce**, a new random number, so it cannot be a recording.',
-      show: { machines: ['K', 'A'], cards: false },
-      compare: opened(KEY_KNOWN, 'conversation key'),
-      invariants: ['keys-stay-secret'],
+      text: 'A and S each share a secret key with the trusted key service K. A has sent K a **nonce**, a new random number. K returns a **conversation key**, and a **ticket** that only S can read. The nonce shows that this reply is no recording.',
+      figures: ['message'],
+      ties: [{ sentence: 'K returns', at: KEY_KNOWN, highlight: ['A: Conversation'] }],
+      keywords: { 'conversation key': 'conversation key', ticket: 'A: ticket' },
       suggestions: [{ label: 'Crash K now', action: 'crash', target: 'K' }],
     }),
     step('encrypted', 'The call is encrypted', {
       aliases: ['tamper', 'tampered'],
       run: 'secure',
       from: CALLED,
-      at: { kind: 'overheard' },
-      text: 'A encrypts the call, a sequence number and a checksum with the conversation key.\n\nEve hears only ciphertext. If she changes it, the checksum will be wrong.',
-      show: PARTIES,
-      highlight: ['hears *'],
-      compare: opened({ kind: 'overheard' }),
+      at: HEARD,
+      text: 'A encrypts the call, its sequence number #1 and a checksum with the conversation key. Eve hears only ciphertext. If she changes it, the checksum will be wrong.',
+      figures: ['message'],
+      ties: [{ sentence: 'Eve hears', at: HEARD, highlight: ['Eve: Hears'] }],
+      keywords: { 'conversation key': 'conversation key' },
       suggestions: [{ label: 'Let Eve alter a call', set: { attack: 'tamper' } }],
     }),
     step('challenge', 'S challenges the first call', {
       aliases: ['impostor', 'fooled'],
       run: 'secure',
-      from: CALLED,
+      historyFrom: CALLED,
+      from: HEARD,
       at: RETURNED,
-      text: 'S does not know this conversation, so it sends a nonce of its own. A encrypts the nonce and adds the ticket.\n\nS takes the key from the ticket. The nonce proves that A is calling now, so S pays.',
+      text: 'S does not know this conversation, so it sends a CHALLENGE with a nonce of its own. A’s RESPONSE brings the ticket, from which S takes the conversation key. Only then does S pay.',
       show: HONEST,
-      highlight: ['RESPONSE*'],
-      compare: opened(RETURNED, 'S’s nonce'),
+      ties: [
+        { sentence: 'A’s RESP', at: TICKET_OPENED, highlight: ['S: Conversation'] },
+        { sentence: 'Only then', at: PAID, highlight: ['S: Payments'] },
+      ],
+      keywords: { CHALLENGE: 'CHALLENGE*', RESPONSE: 'RESPONSE*', ticket: 'A: ticket' },
+    }),
+    step('response', 'What the response proves', {
+      run: 'secure',
+      from: PAID,
+      at: RETURNED,
+      figures: ['message'],
+      text: 'Only K could have made the ticket, so S knows **who** else has the conversation key: A.\n\nS’s new nonce comes back encrypted with that key, so A is calling **now**.',
+      highlight: ['S’s nonce', 'name: A'],
+      keywords: { ticket: 'A: ticket', 'conversation key': 'conversation key' },
     }),
     step('second', 'What does the next call cost?', {
-      from: CALLED,
+      historyFrom: CALLED,
+      from: RETURNED,
       at: { kind: 'rpcBegun', nth: 2 },
       text: 'S remembers the key and the last sequence number.',
-      show: { machines: ['A', 'S'] },
-      highlight: ['S: Conversation key', 'S: Last number'],
+      show: HONEST,
+      highlight: ['S: Last number'],
       ask: 'packets',
     }),
     step('replay', 'Sequence numbers stop a replay', {
       aliases: ['paid-twice'],
       run: 'secure',
-      from: CALLED,
+      historyFrom: { ...BEGUN, nth: 2 },
+      from: ATTACK,
       at: { kind: 'secureRejected' },
       text: 'Eve needs no key to send a recording of CALL #1. It is genuine, so encryption cannot stop this **replay attack**.\n\nIts sequence number does: S has already passed #1, and does not pay again.',
-      show: { machines: PARTIES.machines, messages: [...REPLAY, 'RESULT'] },
-      highlight: ['replayed CALL*', 'S: Last number'],
-      invariants: ['only-key-holders'],
+      show: { ...PARTIES, messages: [...REPLAY, 'RESULT'] },
+      ties: [
+        { sentence: 'Its seq', at: { kind: 'secureRejected' }, highlight: ['S: Last number'] },
+      ],
+      keywords: { recording: 'replayed*' },
       suggestions: [{ label: 'Turn the sequence check off', set: { sequenceCheck: 'off' } }],
     }),
     step('reboot', 'Is the challenge needed?', {
       from: CALLED,
       at: ATTACK,
-      text: 'Here A sends the ticket with each call, and S checks sequence numbers but never challenges. Then S reboots.',
-      show: { machines: PARTIES.machines, lanes: PARTIES.machines },
-      highlight: ['CALL #1 + ticket', 'S: Challenges'],
+      text: 'Suppose that each call carries the ticket, and S never challenges. S reboots.',
+      show: { ...PARTIES, messages: REPLAY },
+      keywords: { ticket: 'A: ticket' },
       suggestions: [{ label: 'Turn the challenge on', set: { challenge: 'on' } }],
       ask: 'reboot',
     }),
     step.withoutButtons('fresh', 'A challenge stops a replay after a reboot', {
-      run: 'replayed',
-      from: { kind: 'crash' },
+      run: 'challenged',
+      from: ATTACK,
       at: END,
-      text: 'A server that has forgotten the conversation cannot tell an old call from a new one, unless it sends a new nonce.\n\nThe CHALLENGE is addressed to A. Eve hears it and answers, but she cannot encrypt the nonce, so S does not pay.',
-      show: { ...PARTIES, lanes: PARTIES.machines, messages: REPLAY },
-      highlight: ['pay 10 again'],
-      compare: {
-        run: 'challenged',
-        from: { kind: 'crash' },
-        at: END,
-        highlight: ['rejects*'],
-        place: 'below',
-      },
+      text: 'Again S has rebooted, and Eve replays CALL #1. This time S sends a CHALLENGE with a new nonce, addressed to A. Eve hears it and answers, but she has no key to encrypt the nonce. S rejects the call.',
+      show: { ...PARTIES, messages: REPLAY },
+      ties: [{ sentence: 'Eve hears', at: { kind: 'secureRejected', entity: 'S.*' } }],
+      keywords: { CHALLENGE: 'CHALLENGE*', rejects: 'S: rejects*' },
     }),
   ],
   predictions: [
@@ -149,12 +156,15 @@ export const lesson: Lesson = {
       ],
       because:
         'Only a key holder can encrypt a higher sequence number, so the call itself proves that it is new. After the first call, security costs no extra packets.',
-      reveal: { to: { kind: 'rpcEnded', nth: 2 }, highlight: ['CALL #2', 'S: Last number'] },
+      reveal: {
+        to: { ...RETURNED, nth: 2 },
+        ties: [{ sentence: 'After the first', at: { ...RETURNED, nth: 2 } }],
+        keywords: { 'the call': 'CALL #2' },
+      },
     },
     {
       id: 'reboot',
-      question:
-        'Eve replays CALL #1, and it reaches S twice. How many of the two copies does S pay?',
+      question: 'Eve’s replay of CALL #1 arrives twice. Which copies does S pay?',
       run: 'unchallenged',
       metric: 'replaysExecuted',
       choices: [
@@ -163,12 +173,12 @@ export const lesson: Lesson = {
         answer('Only the first', '=', 1),
       ],
       because:
-        'The reboot erased the last sequence number, and the recorded ticket is still genuine. S pays once, and only then knows #1 again.',
+        'The reboot erased the last sequence number, and the ticket is genuine. S pays again, and only then knows #1.',
       reveal: {
-        from: { kind: 'crash' },
         to: END,
-        show: { machines: ['S', 'Eve'], messages: REPLAY },
-        highlight: ['pay 10 again', 'S: Paid'],
+        ties: [{ sentence: 'S pays', at: { ...PAID, nth: 2 }, highlight: ['S: Payments'] }],
+        keywords: { 'pays again': 'pay 10 again' },
+        from: { kind: 'crash' },
       },
     },
   ],
@@ -203,13 +213,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'A key proves who, and a nonce proves when',
-    picture: {
-      run: 'secure',
-      from: BEGUN,
-      at: RETURNED,
-      show: { machines: ['K', 'A', 'S'], cards: false },
-      compare: opened(RETURNED),
-    },
+    picture: { run: 'secure', from: BEGUN, at: RETURNED, show: { lanes: ['K', 'A', 'S'] } },
     sources:
       'The protocol is written from memory of Birrell, “Secure Communication Using Remote Procedure Calls” (1985), and is not checked against the paper. A toy cipher stands in for DES.',
     text: 'A shared key shows who wrote a message, but not when. Sequence numbers stop replays within a conversation, and a challenge stops them after the server has forgotten it.',
