@@ -1,6 +1,6 @@
 /** The whole mesh of gateways: their next hops, and the copies of a broadcast. */
-import type { Edge, EntityId, Lesson, Now, Place } from '../../../analysis/api.ts'
-import { hostName, pushTo } from '../../../analysis/api.ts'
+import type { Edge, EntityId, Graph, Lesson, Now, Place } from '../../../analysis/api.ts'
+import { argumentsOf, hostName, pushTo } from '../../../analysis/api.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { RouteOf } from './routes.ts'
 
@@ -101,18 +101,18 @@ export function addMeshFigures(
     at: places.get(id) ?? ([0, 0] as const),
     ...(id === source ? { tone: 'strong' as const } : {}),
   })
-  lesson.figure('tree', (now) => {
+  const tree = (now: Now): Graph & { title: string } => {
     const arrows = gateways.flatMap((from): Edge[] => {
       const to = routeOf(from, now)?.next ?? ''
       return gateways.includes(to) ? [{ from, to, tone: 'request' }] : []
     })
     const title = `Each arrow is a next hop to the source ${source}`
     return { type: 'graph', title, nodes: gateways.map(nodeOf), edges: withLines(arrows, now) }
-  })
+  }
   const copies = copiesOf(lesson, rejected)
   const deliveries = lesson.records('pupDelivered')
   const end = Math.max(copies.at(-1)?.index ?? trace.length, deliveries.at(-1)?.index ?? 0)
-  lesson.figure('mesh', (now) => {
+  const mesh = (now: Now): Graph & { title: string } => {
     const arrows = arrowsOf(now.past(copies))
     const arrived = now.past(copies).filter(({ isLost }) => !isLost)
     const reached = new Set(now.past(deliveries).map(({ recipient }) => hostName(trace, recipient)))
@@ -127,6 +127,38 @@ export function addMeshFigures(
         ...(isMissed(id) && { note: 'missed' }),
       })),
       edges: withLines(arrows, now),
+    }
+  }
+  lesson.figure('tree', tree)
+  lesson.figure('mesh', mesh)
+  const floods = lesson
+    .processes('broadcast-gateway')
+    .some((each) => argumentsOf(lesson, each).algorithm === 'flood')
+  // The outer columns move inwards, which leaves the others room for their arrows.
+  const last = Math.max(...[...places.values()].map(([x]) => x))
+  const narrowed = ([x, y]: Place = [0, 0]): Place => [Math.min(Math.max(x, 0.35), last - 0.35), y]
+  // Both in one figure: the tree until the first copy leaves, and each gateway's next hop throughout.
+  lesson.figure('broadcast', (now) => {
+    const sent = copies.filter((each) => each.sent < now.prefix)
+    const graph = floods || sent.length > 0 ? mesh(now) : tree(now)
+    const noteOf = (id: string): string => {
+      if (!floods) return id === source ? 'source' : `via ${routeOf(id, now)?.next ?? 'none'}`
+      return `got ${now.past(copies).filter(({ to, isLost }) => to === id && !isLost).length}`
+    }
+    return {
+      ...graph,
+      leastWidth: 560,
+      ...(floods && { title: `Copies sent: ${sent.length}` }),
+      nodes: graph.nodes.map((node) => ({
+        ...node,
+        ...(node.note && { label: `${node.id} ${node.note}`, tone: 'loss' as const }),
+        at: narrowed(node.at),
+        note: noteOf(node.id),
+      })),
+      // A flood's copies are counted at the gateways, and not on the lines.
+      edges: graph.edges.map((edge) =>
+        floods && edge.tone === 'reply' ? { ...edge, label: '' } : edge,
+      ),
     }
   })
 }

@@ -59,8 +59,21 @@ export function describeRoutes(lesson: Lesson, featured: number, label: string):
     const route = { index: record.index, ...routeOf(lesson, record) }
     for (const network of record.type === 'crash' ? networks : [record.network])
       pushTo(history, `${record.host} ${network}`, route)
-    if (record.type !== 'crash' && record.network === featured)
-      lesson.row(record, record.host, label, [route.next])
+    if (record.type === 'crash' || record.network !== featured) continue
+    lesson.row(record, record.host, label, [route.next])
+    const text =
+      route.next === 'none'
+        ? 'no route'
+        : route.distance === '0'
+          ? '0: direct'
+          : `${route.distance} via ${route.next}`
+    lesson.row(
+      record,
+      record.host,
+      'Route',
+      [{ text, tone: route.next === 'none' ? 'loss' : 'group' }],
+      { stageOnly: true },
+    )
   }
   lesson.figure('routes', (now) => ({
     type: 'table',

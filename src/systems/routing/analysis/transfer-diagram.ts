@@ -1,5 +1,6 @@
-import type { Chip, EntityId, Lesson } from '../../../analysis/api.ts'
+import type { Chip, EntityId, Gantt, Lesson, Now } from '../../../analysis/api.ts'
 import { hostName, NONE, pushTo } from '../../../analysis/api.ts'
+import { networkOfFrame } from '../../../trace/networks.ts'
 import { addMaps } from './maps.ts'
 import { describeTransfers } from './packet-work.ts'
 import { arrivalBefore, describeRoutes } from './routes.ts'
@@ -16,13 +17,14 @@ function addTransmissions(lesson: Lesson): void {
     .map(({ index, time, entity, sender }) => ({
       index,
       row: trace.nameOf(sender),
+      isOnLine: networkOfFrame(trace, lesson.setup, trace.parentOf(entity)).kind === 'line',
       from: time,
       to:
         trace.closeOf(index) === NONE ? Number.POSITIVE_INFINITY : trace.time(trace.closeOf(index)),
       label: numberOf(lesson, trace.parentOf(trace.parentOf(entity))),
       tone: 'request' as const,
     }))
-  lesson.figure('transmissions', (now) => {
+  const chart = (now: Now): Gantt & { title: string } => {
     const from = now.past(messages, 1)[0]?.time ?? 0
     // Every hop of the message has its row from the start, so that two runs can be compared.
     const next = messages[now.past(messages).length]?.time ?? Number.POSITIVE_INFINITY
@@ -36,6 +38,17 @@ function addTransmissions(lesson: Lesson): void {
       from,
       to: now.until,
       rows: [...rows].map(([label, own]) => ({ label, bars: own })),
+    }
+  }
+  lesson.figure('transmissions', chart)
+  // The bars of an Ethernet are too short to read.
+  const onLines = new Set(bars.filter(({ isOnLine }) => isOnLine).map(({ row }) => row))
+  lesson.figure('slow-lines', (now) => {
+    const { rows, ...rest } = chart(now)
+    return {
+      ...rest,
+      title: 'When each gateway sends on its slow line',
+      rows: rows.filter(({ label }) => onLines.has(label)),
     }
   })
 }
@@ -119,13 +132,11 @@ function markEntries(lesson: Lesson): void {
       arrivals.some(({ to, at }) => isHere(to) && at < index),
     )
     const after = setups.find(({ from, sent }) => isHere(from) && sent > index)
-    if (circuits > 0 && before && after)
-      lesson.mark(
-        index,
-        host,
-        `entry ${letterOf(before.field('label'))} → ${letterOf(after.field('label'))}`,
-        'strong',
-      )
+    if (circuits === 0) lesson.row(index, host, 'Entry', [], { stageOnly: true })
+    if (circuits === 0 || !before || !after) continue
+    const text = `${letterOf(before.field('label'))} → ${letterOf(after.field('label'))}`
+    lesson.mark(index, host, `entry ${text}`, 'strong')
+    lesson.row(index, host, 'Entry', [{ text, tone: 'strong' }], { stageOnly: true })
   }
 }
 

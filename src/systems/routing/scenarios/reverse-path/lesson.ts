@@ -3,8 +3,9 @@ import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand
 
 const START = { ms: 4190 }
 const END = { kind: 'runEnd' }
-const MESH = { figures: ['mesh'], show: { cards: false } }
-const TREE = { figures: ['tree'], show: { cards: false } }
+const MESH = { figures: ['broadcast'], show: { cards: false } }
+const SETTLED = { ms: 4400 }
+const delivered = (nth: number) => ({ kind: 'pupDelivered', nth })
 const RESULT = { witness: END, ...MESH }
 const ALL_ONCE = metricIs('deliveryErrors', '=', 0)
 const CUT = {
@@ -31,47 +32,59 @@ export const lesson: Lesson = {
       run: 'flood',
       from: START,
       at: END,
-      text: 'G1 has a packet for the seven other gateways. With **flooding**, each copies it to all its other lines, and copies circle every loop.\n\nEven with a limit of five hops, {metric:transmissions} copies are sent; the numbers count them on each line. Can gateways avoid that without remembering each packet?',
+      text: 'G1 has a packet for the seven other gateways. With **flooding**, each copies it to all its other lines, so copies circle every loop. Even with a limit of five hops, {metric:transmissions} are sent, and each gateway gets the packet many times.',
       ...MESH,
-      highlight: ['G1'],
+      ties: [
+        { sentence: 'With', at: delivered(2) },
+        { sentence: 'Even', at: delivered(-1) },
+      ],
+      keywords: { 'gets the packet': 'G2' },
       suggestions: [CUT],
     }),
     step('routes', 'Every gateway knows the way back', {
       run: 'basic',
+      from: START,
       at: START,
-      text: 'Ordinary routing already gives each gateway one **next hop** to the source G1. Together these next hops form a tree.',
-      ...TREE,
+      text: 'Can gateways stop the loops without remembering each packet?\n\nOrdinary routing already gives each one a **next hop** towards the source: G4 reaches G1 via G2. Together, these next hops form a tree.',
+      ...MESH,
+      highlight: ['G4'],
     }),
     step('discard', 'Accept a copy only from the next hop', {
       aliases: ['accept', 'asymmetric'],
       run: 'basic',
       from: START,
-      at: { kind: 'pupDelivered', nth: 4 },
-      text: '**Reverse path forwarding** accepts a copy only if it comes from the next hop to the source, and forwards it on all other lines.\n\nG2 and G3 accept G1’s copies, but discard (ø) each other’s. Nothing loops.',
+      at: { kind: 'pupDiscarded', nth: 3 },
+      text: '**Reverse path forwarding** accepts a copy only from the next hop towards the source. G2 and G3 accept G1’s copies, and forward them on all their other lines. They discard (ø) each other’s, so nothing loops. G5 accepts only the copy from G3.',
       ...MESH,
-      highlight: ['G2', 'G3'],
-      invariants: ['once-each'],
+      ties: [
+        { sentence: 'G2 and', at: delivered(2), highlight: ['G2', 'G3'] },
+        { sentence: 'They', at: { kind: 'pupDiscarded', nth: 2 } },
+      ],
+      keywords: { discard: 'ø' },
     }),
     step('ask-count', 'What does it cost?', {
       aliases: ['separate'],
-      at: { kind: 'pupDelivered', nth: 2 },
-      text: 'Each gateway forwards once, on every line but the one to its next hop. The arrows show the next hops.',
-      ...TREE,
+      from: { kind: 'pupDiscarded', nth: 3 },
+      at: { kind: 'pupDiscarded', nth: 3 },
+      text: 'Each gateway forwards once, on every line but the one to its next hop.',
+      ...MESH,
       ask: 'count',
     }),
     step('ask-extended', 'Send only what will be accepted', {
       aliases: ['extended'],
       run: 'extended',
-      at: END,
-      text: 'Routing updates also tell a gateway which neighbours use it as their next hop. The **extended** algorithm forwards only to those.\n\nThe copies then follow a **spanning tree**: seven copies for seven receivers, the fewest possible.',
+      from: START,
+      at: SETTLED,
+      text: 'Routing updates also tell a gateway which neighbours use it as their next hop. The **extended** algorithm forwards only to those.\n\nThe copies then follow a **spanning tree**: {metric:transmissions} instead of {metric:transmissions@basic}, one for each receiver.',
       ...MESH,
-      compare: { run: 'basic', at: END, place: 'below' },
+      ties: [{ sentence: 'The copies', at: delivered(7) }],
       suggestions: [CUT],
     }),
     step('ask-stale', 'What if a table is stale?', {
+      from: START,
       at: START,
       text: 'The line from G2 to G4 is cut, but G4’s table still points to G2.',
-      ...TREE,
+      ...MESH,
       highlight: ['G4'],
       ask: 'stale',
       suggestions: [{ label: 'Use flooding instead', set: { algorithm: 'flood' } }],
@@ -80,13 +93,20 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'count',
-      question: 'With 8 gateways and 12 lines, how many copies are sent?',
+      question: 'With 8 gateways and 12 lines, how many copies are sent in all?',
       run: 'basic',
       metric: 'transmissions',
       choices: [7, 12, 17, 24].map((value) => answer(String(value), '=', value)),
       because:
         'The 7 lines of the tree carry one copy each. The other 5 carry one in each direction, and those 10 are discarded.',
-      reveal: { to: { ms: 4400 }, ...MESH, invariants: ['once-each', 'broadcasts-arrive'] },
+      reveal: {
+        to: SETTLED,
+        ties: [
+          { sentence: 'The 7', at: delivered(7) },
+          { sentence: 'The other', at: { kind: 'pupDiscarded', nth: -1 } },
+        ],
+        keywords: { discarded: 'ø' },
+      },
     },
     {
       id: 'stale',
@@ -100,7 +120,12 @@ export const lesson: Lesson = {
       ],
       because:
         'G4, G6 and G8 each get a copy on another line, and discard it. The copy that they would accept never comes.',
-      reveal: { to: { ms: 4400 }, ...MESH, highlight: ['G4', 'G6', 'G8'] },
+      reveal: {
+        to: SETTLED,
+        ties: [{ sentence: 'G4, G6', at: { kind: 'pupDiscarded', nth: -1 } }],
+        keywords: { discard: 'ø' },
+        highlight: [],
+      },
     },
   ],
   invariants: ['once-each', 'broadcasts-arrive'],
@@ -134,7 +159,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Routing tables define a broadcast tree',
-    picture: 'ask-count',
+    picture: 'ask-extended',
     sources:
       'Both algorithms are from Dalal and Metcalfe, “Reverse Path Forwarding of Broadcast Packets” (1978). The network and its timers are invented.',
     text: 'Accept a broadcast only from the next hop to its source. The routing tables then define a spanning tree, with no state per packet, but delivery is only as good as the tables.',

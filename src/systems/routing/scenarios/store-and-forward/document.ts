@@ -5,6 +5,7 @@ import { atLeast, is, metric, parameter, referenceValue } from '../../../../docu
 import { host } from '../shared.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const HOPS = [1, 2, 3, 4, 5, 6, 7, 8]
 const INNER = HOPS.slice(0, -1)
@@ -101,5 +102,6 @@ export const storeAndForward = scenarioDocument({
       note: 'The simulation adds the Ethernets and processing.',
     }),
   ],
+  view: { stage },
   ...lesson,
 })

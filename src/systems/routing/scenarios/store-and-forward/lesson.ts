@@ -7,6 +7,8 @@ const ONE_MESSAGE = { messagesPerCall: 1 }
 const END = { kind: 'runEnd' }
 const MAP = { figures: ['hops'], show: { cards: false } }
 const CIRCUIT = ['SETUP', 'ACCEPT', 'DATA*', 'RESET', 'restart', 'no circuit']
+const START = { ms: 2200 }
+const ON_CIRCUIT = { lanes: ['A', 'GA', 'G1', 'GB', 'B'], messages: CIRCUIT }
 
 export const lesson: Lesson = {
   runs: [
@@ -25,34 +27,45 @@ export const lesson: Lesson = {
     step('routing', 'How does a packet find B?', {
       aliases: ['problem', 'loop'],
       run: 'stream',
+      from: { ms: 0 },
       at: { ms: 2190 },
-      text: 'A is on network 1 and B on network 2, with **gateways** between them. No gateway has a map.\n\nIn **distance-vector routing**, each tells its neighbours its distance to each network. GA hears 3 from G1 and 4 from D1, so G1 is its **next hop**, and its own distance is 3 + 1.',
-      figures: ['next-hops'],
-      show: { cards: false },
-      highlight: ['GA'],
+      text: '**Gateways** join A’s network to B’s, and none has a map. In **distance-vector routing**, each tells its neighbours its distance to network 2, in ROUTES messages. GA hears 3 from G1 and adds one: its distance is 4, via the **next hop** G1.',
+      figures: ['sequence'],
+      show: { lanes: ['G*'], messages: ['ROUTES'] },
+      ties: [
+        {
+          sentence: 'GA hears',
+          at: { kind: 'routeChanged', entity: 'GA.*', where: { network: 2 }, nth: -1 },
+          highlight: ['GA: Route'],
+        },
+      ],
+      keywords: { ROUTES: 'ROUTES' },
     }),
     step('datagram', 'A datagram carries its full address', {
       run: 'whole',
+      from: START,
       at: DELIVERED,
       text: 'Each **datagram** names its destination’s network and host.\n\nA gateway looks up network 2, increments the hop count, recomputes the checksum and sends the packet to the next hop. It remembers nothing about it.',
       figures: ['header'],
-      show: { cards: false },
-      highlight: ['Destination', 'Hop count'],
+      ties: [{ sentence: 'A gateway', at: { kind: 'pupForwarded' }, highlight: ['Hop count'] }],
+      keywords: { datagram: 'DATA*' },
       suggestions: [{ label: 'Create a routing loop', set: { routes: 'loop' } }],
     }),
     step('forward', 'Store-and-forward', {
       run: 'whole',
-      from: { ms: 2200 },
+      from: START,
       at: DELIVERED,
-      text: 'A gateway receives a whole packet before it sends it on, so each of the four slow lines adds a full transmission time. A and GB send on fast Ethernets.\n\nA message of 532 bytes takes **{metric:deliveryMs}**.',
-      figures: ['transmissions'],
-      show: { cards: false },
+      text: 'A gateway receives a whole packet before it sends it on, so each of the four slow lines adds a full transmission time. The two Ethernets add almost nothing.\n\nA message of 532 bytes takes **{metric:deliveryMs}**.',
+      figures: ['slow-lines'],
+      ties: [{ sentence: 'A message', at: DELIVERED }],
+      keywords: { 'whole packet': '#1' },
       suggestions: [{ label: 'Use eight slow lines', set: { hops: 8 } }],
     }),
     step.withoutButtons('ask-size', 'Does packet size matter?', {
+      from: START,
       at: { ms: 2220 },
-      text: 'A now sends the same message as four small packets, each with its own header.',
-      figures: ['transmissions'],
+      text: 'A sends the same message as four small packets, each with its own header.',
+      figures: ['slow-lines'],
       show: { cards: false },
       compare: { run: 'whole', at: DELIVERED, place: 'below' },
       ask: 'size',
@@ -60,26 +73,46 @@ export const lesson: Lesson = {
     step('ask-cut', 'Datagrams find a way around a failure', {
       aliases: ['cut'],
       run: 'cut',
-      from: { ms: 2200 },
+      historyFrom: START,
+      from: { ms: 2800 },
       at: { ...DELIVERED, nth: 2 },
       text: 'A sends one datagram per second. After #1, the line from GA to G1 is cut. Two are lost before GA notices that G1 is silent.\n\nFrom #4 on, they take the detour through D1 and D2. Resending the lost ones is up to the hosts.',
-      figures: ['hops'],
-      show: { cards: false },
-      highlight: ['D1', 'D2'],
+      figures: ['paths'],
+      show: { messages: ['DATA*'] },
+      ties: [
+        { sentence: 'After #1', at: { kind: 'cableCut' } },
+        { sentence: 'Two are', at: { ms: 4400 } },
+        { sentence: 'From #4', at: { ...DELIVERED, nth: 2 }, highlight: ['GA: Route', 'DATA #4'] },
+      ],
+      keywords: { lost: 'lost' },
       suggestions: [{ label: 'Crash D1 on the detour', action: 'crash', target: 'D1' }],
     }),
-    step('ask-reboot', 'A virtual circuit fixes the path', {
-      aliases: ['setup', 'setup-loop'],
-      from: { ms: 2200 },
+    step('setup', 'A virtual circuit fixes the path', {
+      aliases: ['setup-loop'],
+      run: 'reboot',
+      from: START,
       at: DELIVERED,
-      text: 'To open a **virtual circuit**, here over three gateways, SETUP leaves an entry in each. A packet then carries only a **label**, drawn as a letter, which each entry replaces with the next.',
       figures: ['sequence'],
-      show: {
-        lanes: ['A', 'GA', 'G1', 'GB', 'B'],
-        messages: [...CIRCUIT, 'entry *'],
-        cards: false,
-      },
-      highlight: ['G1: entry *'],
+      show: ON_CIRCUIT,
+      text: 'On a shorter path, A opens a **virtual circuit** instead. SETUP leaves an entry in each gateway, and B answers ACCEPT. DATA then carries only a short **label**, which each entry replaces: GA turns a into b.',
+      ties: [
+        { sentence: 'SETUP leaves', at: { kind: 'circuitEntries' } },
+        {
+          sentence: 'DATA then',
+          at: { kind: 'pupForwarded', after: { kind: 'pupSent' } },
+          highlight: ['GA: Entry'],
+        },
+      ],
+      keywords: { SETUP: 'SETUP', ACCEPT: 'ACCEPT', DATA: 'DATA*' },
+    }),
+    step('ask-reboot', 'What if a gateway reboots?', {
+      historyFrom: { kind: 'pupSent' },
+      from: DELIVERED,
+      at: DELIVERED,
+      text: 'After the first of ten messages, G1 reboots and relearns its routes.',
+      figures: ['sequence'],
+      show: ON_CIRCUIT,
+      highlight: ['G1'],
       ask: 'reboot',
     }),
   ],
@@ -97,12 +130,18 @@ export const lesson: Lesson = {
       ],
       because:
         'The lines now work in parallel: GA sends #2 while G1 forwards #1. Seven short transmission times replace four long ones, and the message takes **{metric:deliveryMs}**.',
-      reveal: { to: { ...DELIVERED, nth: 4 } },
+      reveal: {
+        to: { ...DELIVERED, nth: 4 },
+        ties: [
+          { sentence: 'The lines', at: { ms: 2245 } },
+          { sentence: 'Seven', at: { ...DELIVERED, nth: 4 } },
+        ],
+        keywords: { '#1': '#1', '#2': '#2' },
+      },
     },
     {
       id: 'reboot',
-      question:
-        'After the first of ten messages, G1 reboots and relearns its routes. How many arrive on this circuit?',
+      question: 'How many messages arrive on this circuit?',
       run: 'reboot',
       metric: 'bytesDelivered',
       unit: 'bytes',
@@ -112,11 +151,14 @@ export const lesson: Lesson = {
         answer('All ten of them', '>=', 5320),
       ],
       because:
-        'G1 has lost its circuit entry, so the label means nothing to it. A RESET tells A that it would have to open a new circuit. Datagrams would have continued: they need only the routes.',
+        'G1 has lost its entry, so label b means nothing to it. A RESET clears the circuit back to A. Datagrams would have continued: they need only the routes.',
       reveal: {
-        from: { kind: 'pupSent' },
         to: { kind: 'circuitCall', where: { state: 'broken' } },
-        highlight: ['no circuit'],
+        ties: [
+          { sentence: 'G1 has', at: { kind: 'pupDiscarded' } },
+          { sentence: 'A RESET', at: { kind: 'circuitCall', where: { state: 'broken' } } },
+        ],
+        keywords: { RESET: 'RESET' },
       },
     },
   ],
@@ -142,7 +184,7 @@ export const lesson: Lesson = {
       witness: { kind: 'circuitCall', where: { state: 'broken' } },
       text: 'A circuit needs every gateway and line on its path. A knows of the failure, and would have to set up a new circuit.',
       figures: ['sequence'],
-      show: { cards: false, messages: CIRCUIT },
+      show: { messages: CIRCUIT },
     }),
     outcome('The hop limit ends a routing loop', {
       when: [is('routes', 'loop')],
