@@ -3,6 +3,7 @@ import { hostName, pushTo } from '../../../analysis/api.ts'
 import { addWindowFigure } from '../../circuits/analysis/window-figure.ts'
 import { describeWork } from './call-work.ts'
 import { addFirewallFigure, addProtocolsFigure } from './site-figures.ts'
+import { describeWindow } from './stage-state.ts'
 
 const LOCAL_NAMES: Readonly<Record<string, string | null>> = {
   GETPID: 'LOCATE',
@@ -128,6 +129,7 @@ export function describeLesson(lesson: Lesson): void {
       lesson.row(record, record.host, 'Circuit', [record.state])
     if (lesson.processes('gateway-proxy').length === 0)
       for (const bridge of lesson.processes('learning-bridge')) lesson.role(bridge, 'bridge')
+    if (isNumbered) describeWindow(lesson)
     addProgress(lesson)
     addProtocolsFigure(lesson)
     addWindowFigure(lesson, 'gateway-agent')

@@ -64,7 +64,8 @@ function stormOf(lesson: Lesson, source: string, [near, far]: [string, string], 
     .filter(({ type, from }) => type === 'BROADCAST' && hostName(trace, from) === near)
     .flatMap((packet) => packet.arrivals.map(({ at, lost }) => ({ index: at, lost })))
     .sort((a, b) => a.index - b.index)
-  return (now: Now): Edge[] => {
+  const crashes = lesson.records('crash').filter(({ host }) => host === near)
+  return (now: Now) => {
     const lost = Boolean(now.past(arrivals, 1)[0]?.lost)
     const past = now.past(outcomes)
     const sent = now.past(sends).length
@@ -73,7 +74,14 @@ function stormOf(lesson: Lesson, source: string, [near, far]: [string, string], 
     if (past.length > 0) edges.push({ from: source, to: near, label, tone: 'group', lost: blocks })
     if (sent > 0)
       edges.push({ from: near, to: far, label: `${sent} sent`, tone: 'group', bend: -1, lost })
-    return edges
+    // A crash empties the queue.
+    const since = now.past(crashes, 1)[0]?.index ?? 0
+    const queued = past.filter(({ outcome, index }) => outcome === 'forwarded' && index > since)
+    const waiting = Math.max(
+      0,
+      queued.length - now.past(sends).filter(({ index }) => index > since).length,
+    )
+    return { edges, waiting, dropped: past.filter(({ outcome }) => outcome === 'dropped').length }
   }
 }
 
@@ -155,7 +163,7 @@ export function addFirewallFigure(lesson: Lesson): void {
   const roleOf = (id: string): string =>
     lesson.setup.hosts.find(({ name }) => name === id)?.roleLabel ?? ''
   const rowOf = (i: number, count: number): number => (count > 1 ? (3 * i) / (count - 1) : 1.5)
-  const nodes: Graph['nodes'] = [
+  const allNodes: Graph['nodes'] = [
     ...inside.map((id, i) => ({ id, note: roleOf(id), at: [0, rowOf(i, inside.length)] as const })),
     {
       id: near,
@@ -172,17 +180,17 @@ export function addFirewallFigure(lesson: Lesson): void {
       at: [3.6, rowOf(i, services)] as const,
     })),
   ]
-  const ids = nodes.map(({ id }) => id)
+  const ids = allNodes.map(({ id }) => id)
   const stormAt = stormOf(lesson, storm?.host ?? '', [near, far], blocks)
   const reboots = lesson.records('reboot')
   const callsAt = callsOf(lesson, [near, far], services, Number(agent.args.published))
-  lesson.figure('firewall', (now) => {
-    const edges = [...callsAt(now), ...stormAt(now)]
+  const sites = (now: Now, nodes: Graph['nodes'], edges: Edge[]): Graph & { title: string } => {
     if (!edges.some(({ to }) => to === far))
       edges.push({ from: near, to: far, undirected: true, tone: 'muted' })
     return {
       type: 'graph',
       title: 'What passes the gateways',
+      leastWidth: 640,
       nodes: nodes.map((node) =>
         now.past(reboots).some(({ host }) => host === node.id)
           ? { ...node, note: 'restarted' }
@@ -193,6 +201,37 @@ export function addFirewallFigure(lesson: Lesson): void {
       outlines: [
         { label: 'Site 1', members: ids.slice(0, ids.indexOf(far)) },
         { label: 'Site 2', members: ids.slice(ids.indexOf(far)) },
+      ],
+    }
+  }
+  const traffic = (now: Now): Edge[] => [...callsAt(now), ...stormAt(now).edges]
+  lesson.figure('firewall', (now) => sites(now, allNodes, traffic(now)))
+  // The lesson's figures omit services that nobody calls. Their notes are short, so that no box changes its size.
+  const called = lesson.records('siteCallBegan').map(({ service }) => `service ${service}`)
+  const inUse = allNodes.flatMap((node): Graph['nodes'] => {
+    if (node.id === near) return [{ ...node, label: near, note: `filter ${blocks ? 'on' : 'off'}` }]
+    if (node.id === far) return [{ ...node, note: `filter ${filters ? 'on' : 'off'}` }]
+    if (!node.machine) return [node]
+    const i = ids.indexOf(node.id) - ids.indexOf(far) - 1
+    const note = i < Number(agent.args.published) ? 'published' : 'private'
+    return called.includes(node.id) ? [{ ...node, note, at: [3.6, 3 * i] }] : []
+  })
+  lesson.figure('sites', (now) => sites(now, inUse, traffic(now)))
+  lesson.figure('storm', (now) => {
+    const { edges, waiting, dropped } = stormAt(now)
+    const graph = sites(
+      now,
+      inUse,
+      edges.map((edge) => ({ ...edge, bend: 0 })),
+    )
+    return {
+      ...graph,
+      captions: [
+        ...(graph.captions ?? []),
+        { at: [1.2, 0.9], text: `${waiting} queued`, tone: 'group' },
+        ...(dropped > 0
+          ? [{ at: [1.2, 0.55], text: `${dropped} dropped`, tone: 'loss' } as const]
+          : []),
       ],
     }
   })

@@ -4,9 +4,13 @@ import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 const FIRST_CALL = { kind: 'siteCallEnded', entity: 'A.client/call1' }
 const PROBE = { kind: 'siteCallEnded', entity: 'X.*' }
 const STORM_OVER = { ms: 625 }
-const FIREWALL = { figures: ['firewall'], show: { cards: false } }
-const CALL = ['REQUEST', 'CALL', 'RESULT', 'REPLY', 'REFUSED', 'service *', 'execute *']
+const FIREWALL = { figures: ['sites'], show: { cards: false } }
+const CALL = ['REQUEST', 'CALL', 'RESULT', 'REPLY', 'REFUSED']
 const NO_FILTER = { label: 'Turn the inbound filter off', set: { inward: 'off' } }
+const STORM = { ...FIREWALL, figures: ['storm'] }
+const INTRUDES = { kind: 'siteCallBegan', entity: 'X.*' }
+const FILTERED = { kind: 'siteCallFiltered', entity: 'X.*' }
+const EXECUTED = { kind: 'siteCallExecuted' }
 
 export const lesson: Lesson = {
   runs: [
@@ -19,11 +23,16 @@ export const lesson: Lesson = {
     step('problem', 'Gateways that pass everything', {
       aliases: ['intrusion'],
       run: 'open',
+      from: { kind: 'siteCallBegan' },
       at: PROBE,
-      text: 'Gateways G1 and G2 join two sites. Site 2 has four services on its server S, but has **published** only service 1 for outsiders such as A.\n\nWithout a filter, the intruder X can call the private service 2 as well.',
+      text: 'Gateways G1 and G2 join two sites. Site 2 has **published** service 1 for outsiders such as A. Without a filter, the intruder X can call the private service 2 as well.',
       ...FIREWALL,
-      highlight: ['X', 'service 2'],
       invariants: ['published-only'],
+      ties: [
+        { sentence: 'Site 2', at: EXECUTED, highlight: ['service 1'] },
+        { sentence: 'Without', at: { ...EXECUTED, entity: 'X.*' }, highlight: ['service 2'] },
+      ],
+      keywords: { 'service 1': 'to service 1', 'service 2': 'to service 2' },
       suggestions: [{ label: 'Turn the inbound filter on', set: { inward: 'on' } }],
     }),
     step('proxy', 'A proxy stands in for the server', {
@@ -31,22 +40,29 @@ export const lesson: Lesson = {
       run: 'filtered',
       from: { kind: 'siteCallBegan' },
       at: FIRST_CALL,
-      text: 'A broadcasts LOCATE to find service 1. G1 is a **proxy** for it: G1 answers HERE, takes the REQUEST and sends a CALL over the line.\n\nG2 calls service 1 on S as a local client would. Every call from outside therefore passes through G2.',
+      text: 'A broadcasts LOCATE to find service 1. G1 is a **proxy** for it: G1 answers HERE, takes the REQUEST and sends a CALL over the line.\n\nG2 calls service 1 on its server S, as a local client would. Every call from outside therefore passes through G2.',
       show: { cards: false, machines: ['A', 'G1', 'G2', 'S'], messages: ['A: LOCATE', ...CALL] },
-      highlight: ['HERE', 'CALL'],
+      ties: [
+        { sentence: 'G1 is', at: { kind: 'received', entity: 'A.*' } },
+        { sentence: 'G2 calls', at: EXECUTED },
+      ],
+      keywords: { LOCATE: 'LOCATE', HERE: 'HERE', REQUEST: 'REQUEST', CALL: 'CALL' },
       suggestions: [{ label: 'Crash G1', action: 'crash', target: 'G1', at: FIRST_CALL }],
     }),
     step('denied', 'The inbound filter', {
       run: 'storm',
+      from: INTRUDES,
       at: PROBE,
-      text: 'With an **inbound filter**, G2 admits calls to published services and denies all others. X’s call never reaches service 2.\n\nThe check belongs at G2, because a site cannot trust another site’s gateway.',
+      text: 'With an **inbound filter**, G2 admits calls to published services only. X’s call is denied, and never reaches service 2. The check belongs at G2, because a site cannot trust another site’s gateway.',
       ...FIREWALL,
-      highlight: ['G2'],
       invariants: ['published-only'],
+      ties: [{ sentence: 'X’s call', at: FILTERED, highlight: ['G2'] }],
+      keywords: { denied: 'denied' },
     }),
     step('published', 'What does the filter check?', {
-      at: { kind: 'siteCallBegan', entity: 'X.*' },
-      text: 'Site 2 now publishes service 2 as well, because A needs it. G2’s filter is still on, and the intruder X calls again.',
+      from: INTRUDES,
+      at: INTRUDES,
+      text: 'Site 2 publishes service 2 as well, because A needs it. G2’s filter is on, and X calls again.',
       ...FIREWALL,
       highlight: ['X', 'service 2'],
       ask: 'intruder',
@@ -56,18 +72,23 @@ export const lesson: Lesson = {
       run: 'storm',
       from: { ms: 420 },
       at: STORM_OVER,
-      text: 'The faulty server N sends 100 broadcasts in 200 ms. G1 has no filter, so it keeps the slow line busy with them, and drops those that its queue cannot hold.\n\nA filter at G2 would come too late: the line is already occupied.',
-      ...FIREWALL,
-      highlight: ['N', '* sent'],
+      text: 'The faulty server N sends 100 broadcasts in 200 ms, and G1 passes them on. The slow line cannot keep up, so they are queued at G1. Once the queue is full, more are dropped. A filter at G2 would come too late: the line is already occupied.',
+      ...STORM,
+      ties: [
+        { sentence: 'The slow', at: { ms: 450 } },
+        { sentence: 'Once', at: { kind: 'broadcastFiltered', where: { outcome: 'dropped' } } },
+      ],
+      keywords: { broadcasts: '* broadcasts', dropped: '* dropped' },
     }),
     step('storm', 'The outbound filter', {
       run: 'filtered',
       from: { ms: 420 },
       at: STORM_OVER,
       text: 'With an **outbound filter**, G1 blocks every broadcast. The storm stays inside site 1, and the line is free for calls.\n\nClients still find remote services, because the proxy answers for them locally.',
-      ...FIREWALL,
-      highlight: ['*blocked', '*G1'],
+      ...STORM,
       invariants: ['no-broadcast-outside'],
+      ties: [{ sentence: 'The storm', at: { ms: 520 }, highlight: ['G1'] }],
+      keywords: { broadcast: '*blocked' },
     }),
   ],
   predictions: [
@@ -79,11 +100,15 @@ export const lesson: Lesson = {
       choices: [
         answer('G1 stops it, since X is in site 1', '<', 3),
         answer('G2 denies it, since X is not A', '=', 3),
-        answer('G2 admits it, and S executes it', '>', 3),
+        answer('G2 admits it, and the service runs', '>', 3),
       ],
       because:
         'The filter checks which service is called, not who calls it. A published service is open to everyone, and must **authenticate** its clients itself.',
-      reveal: { to: PROBE, highlight: ['X', 'service 2'], invariants: ['published-only'] },
+      reveal: {
+        to: PROBE,
+        ties: [{ sentence: 'The filter', at: FILTERED }],
+        keywords: { 'which service': 'to service 2' },
+      },
     },
   ],
   invariants: ['no-broadcast-outside', 'published-only', 'at-most-once-end-to-end'],
@@ -118,7 +143,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'A firewall filters in both directions',
-    picture: { run: 'filtered', at: STORM_OVER, ...FIREWALL, highlight: ['*G1', 'G2'] },
+    picture: { run: 'filtered', at: STORM_OVER, ...FIREWALL },
     sources:
       'The scenario follows Mullender (1988) on private networks behind gateways. The proxies are written from memory of Amoeba’s wide-area gateways. Formats, timers and the workload are invented.',
     text: 'Broadcasts stay inside, and only calls to published services get in. The proxy makes a remote service look local to its clients.',

@@ -5,6 +5,7 @@ import { host } from '../../../routing/scenarios/shared.ts'
 import { FAR_HOSTS, SITE_2, SITES, WAN } from '../shared.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const TRUNK = { windowPackets: parameter('windowPackets'), delayMs: parameter('wanDelayMs') }
 const CONVERTING = { restarts: true, when: [is('gateway', 'convert')] }
@@ -67,5 +68,6 @@ export const protocolConversion: ScenarioDocument = {
     metric('executions', 'Executions', ''),
     metric('duplicateExecutions', 'Duplicate executions', ''),
   ],
+  view: { stage },
   ...lesson,
 }
