@@ -4,7 +4,7 @@ import { answer, answerBetween, outcome, run, step } from '../../../../document/
 const SMALL = { members: 4, bystanders: 3 }
 const QUERY = { kind: 'sendOpen', entity: 'A.client/send2' }
 const ANSWERED = { kind: 'change:value', entity: 'A.client/replies', nth: -1 }
-const MEMBERS = { lanes: ['A', 'M*'], axis: 'time' } as const
+const MEMBERS = { lanes: ['A', 'M*'], axis: 'time', axisMs: 9.3 } as const
 const ONE_SCALE = {
   run: 'multicast',
   from: QUERY,
