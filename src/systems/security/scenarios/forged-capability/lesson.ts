@@ -5,14 +5,12 @@ const END = { kind: 'runEnd' }
 const ATTACK_ENDS = { kind: 'rpcEnded', entity: 'Mallory.*' }
 const FRIEND_READS = { kind: 'rpcEnded', entity: 'B.*' }
 
-const ATTACK = { kind: 'attackTried' }
 const S_CRASHES = { kind: 'crash', entity: 'S', after: { kind: 'objectStored' } }
 const refused = (reason: string) => ({ kind: 'capabilityRefused', where: { reason } })
 const answered = (reason: string) => ({ kind: 'rpcEnded', after: refused(reason) })
 const ended = (outcome: string) => ({ kind: 'rpcEnded', where: { outcome } })
 const REBOOT_S = [{ label: 'Reboot S now', action: 'reboot', target: 'S' }] as const
 const CHECK = { figures: ['capabilities'] }
-const ISSUED = { kind: 'capabilityIssued' }
 const OVERWRITTEN = { kind: 'objectStored', nth: 2 }
 const sentBy = (user: string) => ({ kind: 'sendOpen', entity: `${user}.*` })
 
