@@ -24,7 +24,11 @@ function outlineAt(layout: StageLayout, members: readonly PlacedMachine[], level
   const pockets = clusters(layout, members).map((part) =>
     grown(union(part.map(boxOf)), (level + 1) * SET_PADDING),
   )
-  return outlineOf(pockets, withHeading(union(pockets), side, level * (HEADING - SET_PADDING)), side)
+  return outlineOf(
+    pockets,
+    withHeading(union(pockets), side, level * (HEADING - SET_PADDING)),
+    side,
+  )
 }
 
 export function drawSets(sketch: Sketch, moment: Moment, layout: StageLayout): void {
@@ -45,12 +49,12 @@ export function drawSets(sketch: Sketch, moment: Moment, layout: StageLayout): v
     if (matches.length > 0) sketch.highlights.push({ matches, box })
   }
   for (const { band, label, members, tone = 'plain' } of sets) {
-    const width = Math.min(sketch.width, textWidth(label, TYPE) + 8)
+    const width = Math.min(sketch.width - 8, textWidth(label, TYPE) + 14)
     const [x, y] = centreOf(band)
-    const centre = [clamp(x, width / 2, sketch.width - width / 2), y - 1] as const
+    const centre = [clamp(x, width / 2 + 4, sketch.width - width / 2 - 4), y] as const
     // The name hides the edge of any other set that passes behind it.
-    sketch.rect(boxAround(centre, width, TYPE + 2), { fill: 'surface' }, 6)
-    const style = { size: TYPE, bold: true, ink: inkOf(tone), room: width }
+    sketch.rect(boxAround(centre, width, band.height), { fill: inkOf(tone) }, 6)
+    const style = { size: TYPE, bold: true, ink: 'on-ink', room: width }
     sketch.text(centre, label, { ...style, anchor: 'middle' })
     sketch.description += ` ${label} (${members.join(', ')}).`
   }

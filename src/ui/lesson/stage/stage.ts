@@ -92,7 +92,7 @@ function drawStateMark(sketch: Sketch, { slots }: StageLayout, list: readonly Li
     [sketch.width - 30, 6].map((x) => ({ x, y, width: 24, height: 12 })),
   )
   const box =
-    corners.find((corner) => !slots.some((slot) => overlap(grown(corner, 6), slot.box))) ??
+    corners.find((corner) => !slots.some((slot) => overlap(grown(corner, 6), slot.extent))) ??
     (corners[0] as Box)
   const [x, y] = centreOf(box)
   for (const dx of [-8, -2, 4])
