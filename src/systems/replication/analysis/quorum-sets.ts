@@ -48,11 +48,21 @@ export function drawQuorumSets(
       ...readsSinceWrite(now).slice(-1),
     ]),
   )
-  lesson.figure('reads', (now) => {
-    const latest = readsSinceWrite(now).filter(
+  const latestReads = (now: Now): readonly Operation[] =>
+    readsSinceWrite(now).filter(
       ({ client }, i, all) => all.findLastIndex((each) => each.client === client) === i,
     )
-    const inOrder = latest.map((read, i) =>
+  // The stage outlines the last two sets, so the write and the newest read come last.
+  lesson.figure('latest-quorums', (now) => {
+    const latest = latestReads(now)
+    return figure(now, 'The latest write, and the reads since', [
+      ...latest.slice(0, -1),
+      ...now.past(writes, 1),
+      ...latest.slice(-1),
+    ])
+  })
+  lesson.figure('reads', (now) => {
+    const inOrder = latestReads(now).map((read, i) =>
       i > 0 ? { ...read, label: `then ${read.label}` } : read,
     )
     return figure(now, 'Reads since the latest write', inOrder)

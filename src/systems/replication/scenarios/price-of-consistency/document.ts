@@ -13,6 +13,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const CRASH_MS = 240
 const BACK_MS = 740
@@ -198,5 +199,6 @@ export const priceOfConsistency = scenarioDocument({
       when: { happens: 'comes-back' },
     }),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -8,15 +8,21 @@ const B_READS = { kind: 'copyReadEnded', entity: 'B/file', nth: 2 }
 /** A's first read fails during the partition. */
 const A_BEGINS = { kind: 'copyReadBegun', entity: 'A/file', nth: 2 }
 const A_READS = { kind: 'copyReadEnded', entity: 'A/file' }
-const SETS = { figures: ['overlap'], show: { cards: false } }
-/** The cards show the clients, and the place of a partition. */
-const QUORUMS = { figures: ['overlap'] }
+const QUORUMS = { figures: ['topology'] }
+/** The stage, with these messages and quorums. */
+const onStage = (...messages: string[]) => ({ ...QUORUMS, show: { messages } })
+const WRITES = onStage('WRITE *', 'write of*')
+const WRITE_AND_READ = onStage('WRITE *', 'B: READ', 'write of*', 'B reads*', 'B’s read*')
+const WRITE_BEGINS = { kind: 'copyWriteBegun' }
+const B_BEGINS = { kind: 'copyReadBegun', entity: 'B/file', nth: 2 }
+const B_FAILS = { kind: 'copyReadRefused', entity: 'B/file' }
+const B_READS_AFTER_A = { kind: 'copyReadEnded', entity: 'B/file', after: A_READS }
+const OLD_REPLIES = ['S4: v0', 'S5: v0']
 const STALE_READ = { kind: 'violation', entity: 'reads-latest' }
 const LAST_READ = { kind: 'copyReadEnded', entity: 'B/file', nth: -1 }
 const NONE_STALE = metricIs('staleReads', '=', 0)
 const NO_INVERSION = metricIs('readInversions', '=', 0)
 const CRASH = { kind: 'crash', entity: 'S*' }
-const A_AND_QUORUM = { machines: ['A', 'S*'], lanes: ['A', 'S1', 'S2', 'S3'], network: false }
 /** The partition begins between the two rounds of the first write. */
 const S1_ALONE = [
   { time: 206_200_000, action: 'cut', target: 'cable', amount: 125 },
@@ -40,63 +46,92 @@ export const lesson: Lesson = {
     step('one-file', 'A read can miss a write', {
       aliases: ['one-is-enough'],
       run: 'single',
+      from: WRITE_BEGINS,
       at: B_READS,
-      ...SETS,
-      text: 'Five **replicas** store a file with a version number. Client A writes v1 to S1 alone. Client B then reads S5 alone, and gets the **stale** v0.\n\nHow many replicas must a write (W) and a read (R) use?',
-      highlight: ['S5'],
+      ...WRITE_AND_READ,
+      text: 'N = 5 **replicas** store a file with a version number. Client A writes v1 to S1 alone. Client B then reads S5 alone, and gets the **stale** v0.\n\nHow many replicas must a write (W) and a read (R) use?',
+      highlight: ['WRITE v1', 'READ', 'S5: v0'],
+      ties: [
+        { sentence: 'Client A', at: COMMITTED },
+        { sentence: 'Client B', at: B_READS },
+      ],
+      keywords: { writes: 'WRITE v1', stale: 'read stale*' },
       invariants: ['reads-latest'],
       suggestions: [{ label: 'Write to all five', set: { w: 5 } }],
     }),
     step('committed', 'A write goes to a write quorum', {
       aliases: ['numbers', 'on-disk', 'all-up', 'carried'],
       run: 'majority',
-      from: { kind: 'copyWriteBegun' },
+      from: { ms: 206 },
       at: COMMITTED,
-      show: A_AND_QUORUM,
-      text: 'A first asks for the current version number, v0, and then sends the file as v1.\n\nThe write **commits** once W = 3 replicas have stored it. They are its **write quorum**. S4 and S5 keep v0.',
-      highlight: ['WRITE v1', 'S1: Disk', 'S2: Disk', 'S3: Disk'],
+      ...WRITES,
+      text: 'A has looked up the current version, v0, and sends a WRITE of v1. Three replicas store it on their disks. With W = 3, the write now **commits**. These three are its **write quorum**, while S4 and S5 keep v0.',
+      highlight: ['WRITE v1'],
+      ties: [
+        { sentence: 'Three replicas', at: { kind: 'copyStored' } },
+        { sentence: 'With W', at: COMMITTED },
+      ],
+      keywords: { WRITE: 'WRITE v1' },
       suggestions: [{ label: 'Crash S3', action: 'crash', target: 'S3' }],
     }),
     step('they-meet', 'The read quorum overlaps the write quorum', {
       aliases: ['down', 'back', 'empty', 'caught-up'],
       run: 'majority',
+      from: B_BEGINS,
       at: B_READS,
-      ...SETS,
+      ...WRITE_AND_READ,
       text: 'B asks a **read quorum** of R = 3 replicas and takes the highest version. Only S3 has v1, but one is enough.\n\nBecause **R + W > N**, every read quorum shares a replica with every write quorum.',
-      highlight: ['S3'],
+      highlight: ['S3: v1', ...OLD_REPLIES],
+      ties: [{ sentence: 'Only S3', at: B_READS }],
+      keywords: { 'every read quorum': 'B: read v1', 'every write quorum': 'WRITE v1' },
       invariants: ['reads-latest'],
     }),
     step('smaller', 'Can the write quorum be smaller?', {
+      from: { ms: 206 },
       at: COMMITTED,
-      ...SETS,
-      text: 'Now W = 2, and R is still 3. A always starts at S1, and B at S5.',
+      ...WRITES,
+      highlight: ['WRITE v1'],
+      text: 'Now W = 2, and R is still 3. A always picks its replicas from the left, and B from the right.',
       suggestions: [{ label: 'Read four replicas', set: { r: 4 } }],
       ask: 'miss',
     }),
     step('overlap', 'Cheaper reads need larger writes', {
       aliases: ['end', 'returns'],
       run: 'all',
+      from: { ms: 205 },
       at: B_READS,
-      ...SETS,
-      compare: { run: 'majority', at: B_READS, highlight: ['S3'], place: 'below' },
-      text: 'Both choices satisfy R + W > N. With R = 1, a read asks one replica instead of three.\n\nBut then a write needs all five, so a single crash stops all writes. Majorities tolerate two crashes.',
-      highlight: ['S5'],
+      ...WRITE_AND_READ,
+      text: 'W = 5 and R = 1 also satisfy R + W > N. A writes to all five replicas. B then reads just one, instead of three.\n\nBut now a single crash stops all writes. With R = W = 3, any two replicas may crash.',
+      highlight: ['WRITE v1', 'S5: v1'],
+      ties: [
+        { sentence: 'A writes', at: COMMITTED },
+        { sentence: 'B then', at: B_READS },
+      ],
+      keywords: { 'A writes': 'WRITE v1', reads: 'B: read v1' },
       suggestions: [{ label: 'Crash S1 while W = 5', action: 'crash', target: 'S1' }],
     }),
     step('refused', 'Only one side of a partition can work', {
       aliases: ['not-written', 'cut', 'two-down'],
       run: 'partition',
-      at: { kind: 'copyReadRefused', entity: 'B/file' },
-      figures: ['overlap'],
+      historyFrom: B_BEGINS,
+      from: { ms: 560 },
+      at: B_FAILS,
+      ...WRITE_AND_READ,
       text: 'Again R = W = 3. A reaches three replicas and writes v2. B reaches only two, so its read fails instead of returning stale data.\n\nThe second rule, **W > N/2**, makes any two write quorums overlap. Two sides can never both write.',
-      highlight: ['partition', 'B'],
+      highlight: ['WRITE v2', ...OLD_REPLIES],
+      ties: [
+        { sentence: 'A reaches', at: { ...COMMITTED, nth: 2 } },
+        { sentence: 'B reaches', at: B_FAILS },
+      ],
+      keywords: { 'writes v2': 'WRITE v2', fails: 'read failed' },
       suggestions: [{ label: 'Use available copies', set: { scheme: 'available-copies' } }],
     }),
     step('partial', 'A write can fail halfway', {
+      from: A_BEGINS,
       at: A_READS,
-      ...SETS,
-      text: 'R = W = 3. A write of v1 reached only S1 and failed, but it is not undone. A has just read v1.',
-      highlight: ['S1'],
+      ...onStage('A: READ', 'write fails*', 'A reads*'),
+      text: 'R = W = 3. A write of v1 reached only S1 and failed, but is not undone. Client A then reads v1.',
+      highlight: ['S1: v1', 'S2: v0', 'S3: v0'],
       suggestions: [],
       ask: 'inversion',
     }),
@@ -104,9 +139,14 @@ export const lesson: Lesson = {
       run: 'write-back',
       from: A_BEGINS,
       at: A_READS,
-      show: A_AND_QUORUM,
-      text: 'With **read write-back**, A copies v1 to S2 and S3 before it returns v1. A full write quorum now has v1, so every later read finds it.\n\nThe price is a second round of messages in such a read.',
+      ...onStage('A: READ', 'WRITE-BACK *', 'A reads*'),
+      text: 'Again A finds v1 at S1 alone. With **read write-back**, it copies v1 to three replicas before it returns. A full write quorum now has v1, so every later read finds it.\n\nThe price is a second round of messages in such a read.',
       highlight: ['WRITE-BACK v1'],
+      ties: [
+        { sentence: 'With', at: { ms: 1149 } },
+        { sentence: 'A full', at: A_READS },
+      ],
+      keywords: { copies: 'WRITE-BACK v1' },
       suggestions: [{ label: 'Turn write-back off', set: { writeBack: 'off' } }],
       invariants: ['linearizable'],
     }),
@@ -124,7 +164,14 @@ export const lesson: Lesson = {
       ],
       because:
         'R + W = 5 is not greater than N, so the quorums need not overlap. Every write goes to S1 and S2, while B reads S3, S4 and S5.',
-      reveal: { to: B_READS, invariants: ['reads-latest'] },
+      reveal: {
+        from: B_BEGINS,
+        to: B_READS,
+        ...WRITE_AND_READ,
+        highlight: ['S3: v0', ...OLD_REPLIES],
+        ties: [{ sentence: 'Every write', at: B_READS }],
+        invariants: ['reads-latest'],
+      },
     },
     {
       id: 'inversion',
@@ -139,8 +186,11 @@ export const lesson: Lesson = {
       because:
         'B’s quorum does not include S1, so B reads v0 after A has read v1. That violates **linearizability**. R + W > N protects only writes that reached a full quorum.',
       reveal: {
-        to: { kind: 'copyReadEnded', entity: 'B/file', after: A_READS },
-        figures: ['reads'],
+        from: { ms: 1199 },
+        to: B_READS_AFTER_A,
+        ...onStage('B: READ', '* reads*'),
+        highlight: ['S3: v0', ...OLD_REPLIES],
+        ties: [{ sentence: 'B’s quorum', at: B_READS_AFTER_A }],
       },
     },
   ],
@@ -182,12 +232,12 @@ export const lesson: Lesson = {
     outcome('Reads go back in time', {
       when: [metricIs('readInversions', '>', 0)],
       witness: { kind: 'violation', entity: 'linearizable' },
-      figures: ['reads'],
+      ...onStage('READ', '* reads*'),
       text: 'One read sees a version that has not reached a write quorum, and a later read misses it. Read write-back makes a version reach a quorum before it is returned.',
     }),
     outcome('Only the side with a quorum goes on', {
       when: [is('happens', 'partition'), { occurs: { ...COMMITTED, where: { version: 2 } } }],
-      witness: { kind: 'copyReadRefused', entity: 'B/file' },
+      witness: B_FAILS,
       ...QUORUMS,
       text: 'A reaches enough replicas, and writes v2. B reaches too few, so its read fails instead of returning stale data.',
     }),
@@ -206,7 +256,13 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Quorums must overlap',
-    picture: { run: 'majority', at: B_READS, ...SETS, highlight: ['S3'] },
+    picture: {
+      run: 'majority',
+      from: { ms: 206 },
+      at: B_READS,
+      ...WRITE_AND_READ,
+      highlight: ['WRITE v1', 'S3: v1', ...OLD_REPLIES],
+    },
     text: 'With **R + W > N**, every read meets the last committed write. With **W > N/2**, every write does too. Linearizability also needs reads to write their result back.',
     today: 'Cassandra and other Dynamo-style stores let you choose R and W, and use read repair.',
     omits:

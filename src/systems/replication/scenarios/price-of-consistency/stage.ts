@@ -1,0 +1,18 @@
+import type { StagePlan } from '../../../../trace/stage-plan.ts'
+
+export const stage: StagePlan = {
+  layout: 'tiers',
+  history: 'right',
+  share: 0.6,
+  machines: [
+    { names: ['A', 'B'], shape: 'workstation', colour: 'role', inside: [{ state: 'role' }] },
+    {
+      names: ['S*'],
+      tier: 1,
+      shape: 'server',
+      width: 76,
+      sets: 'latest-quorums',
+      inside: [{ state: 'Disk', as: 'cells', large: true }],
+    },
+  ],
+}
