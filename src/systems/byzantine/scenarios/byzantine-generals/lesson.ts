@@ -9,13 +9,17 @@ const beyond = (limit: string) => ({ occurs: { kind: 'limit', where: { limit } }
 const SIGN = { label: 'Sign the messages', set: { algorithm: 'sm' } }
 const HOLDS = metricIs('agreementViolations', '=', 0)
 const RELAYED = { kind: 'orderAccepted', nth: -1 }
+const START = { ms: 2 }
+const SECOND_ROUND = { ms: 9 }
+const heardByG2 = (nth: number) => ({ kind: 'orderAccepted', entity: 'G2*', nth })
 const FALSE_COMMANDER = { commander: 'traitor', traitors: 0 }
 const TWINS = {
   run: 'three',
+  from: SECOND_ROUND,
   at: RELAYED,
   ...ORDERS,
   highlight: ['G2'],
-  compare: { run: 'twin', at: RELAYED, highlight: ['G2'], place: 'right' },
+  compare: { run: 'twin', from: SECOND_ROUND, at: RELAYED, highlight: ['G2'], place: 'right' },
 } as const
 
 export const lesson: Lesson = {
@@ -34,31 +38,54 @@ export const lesson: Lesson = {
       run: 'obey',
       at: DECIDED,
       ...ORDERS,
-      text: 'A machine with a **Byzantine fault**, a traitor, may send anything. Here the lieutenants simply obey G1, and act differently: one round assumes that there is no traitor.\n\n**Interactive consistency** requires loyal lieutenants to decide alike (**agreement**), and to obey a loyal commander (**validity**).',
-      highlight: ['G3'],
+      from: START,
+      text: 'A machine with a **Byzantine fault**, a traitor, may send anything. G1 tells two lieutenants to ATTACK, and one to RETREAT. Each obeys, and the army is split.\n\nLoyal lieutenants must decide alike (**agreement**), and must obey a loyal commander (**validity**). Together, that is **interactive consistency**.',
+      ties: [
+        { sentence: 'G1 tells', at: ORDERED },
+        { sentence: 'Each obeys', at: DECIDED, highlight: ['G3'] },
+      ],
+      keywords: { ATTACK: 'ATTACK', RETREAT: 'RETREAT' },
+      invariants: [],
     }),
     step.withoutButtons('relay', 'Relay the order, then take the majority', {
       run: 'commander',
       at: DECIDED,
       ...ORDERS,
-      text: 'In a second round, each lieutenant tells the others what G1 said. Only the relays to G2 are drawn.\n\nG2 counts each message as a vote, and follows the **majority**. A tie or a missing message counts as RETREAT.',
+      from: SECOND_ROUND,
+      text: 'In a second round, each lieutenant tells the others what G1 said. We follow G2. It now has two votes for ATTACK, and one for RETREAT. It follows the **majority**. A tie or a missing message counts as RETREAT.',
+      ties: [
+        { sentence: 'It now', at: heardByG2(3) },
+        { sentence: 'It follows', at: DECIDED },
+      ],
+      keywords: { ATTACK: 'ATTACK', RETREAT: 'RETREAT' },
       highlight: ['G2'],
     }),
     step('majority', 'The same votes give the same decision', {
       run: 'commander',
       at: DECIDED,
+      from: SECOND_ROUND,
       figures: ['votes'],
       show: { cards: false },
       text: 'Each row holds one lieutenant’s votes. Loyal lieutenants relay truthfully, so the rows are equal, whatever G1 said.\n\nAll three attack: even G3, which was ordered to retreat.',
+      ties: [
+        { sentence: 'Loyal', at: RELAYED },
+        { sentence: 'All three', at: DECIDED },
+      ],
+      keywords: { attack: 'G1: ATTACK', retreat: 'RETREAT' },
       suggestions: [],
-      invariants: ['interactive-consistency', 'generals-decide'],
+      invariants: ['interactive-consistency'],
     }),
     step('lie', 'A lying lieutenant is outvoted', {
       run: 'lieutenant',
       at: DECIDED,
       ...ORDERS,
-      text: 'Now G1 is loyal, but G4 tells G2 that the order was RETREAT. These are **oral messages**: G2 cannot check what G4 was really told.\n\nThe two true votes outweigh the lie, so G2 attacks.',
-      highlight: ['RETREAT'],
+      from: SECOND_ROUND,
+      text: 'Now G1 is loyal, and has told everyone to ATTACK. But G4 tells G2 that the order was RETREAT. These are **oral messages**: G2 cannot check what G4 was really told.\n\nThe two true votes outweigh the lie, so G2 attacks.',
+      ties: [
+        { sentence: 'But G4', at: heardByG2(3), highlight: ['RETREAT'] },
+        { sentence: 'The two', at: DECIDED, highlight: ['G2'] },
+      ],
+      keywords: { ATTACK: 'ATTACK', RETREAT: 'RETREAT' },
       suggestions: [
         { label: 'Make G3 a second traitor', set: { traitors: 2 } },
         { label: 'Crash G3', action: 'crash', target: 'G3', at: { ms: 1 } },
@@ -69,22 +96,25 @@ export const lesson: Lesson = {
     step('three', 'Are three generals enough?', {
       at: RELAYED,
       ...ORDERS,
-      text: 'Now there are three generals, and the two loyal ones still outnumber the traitor, G3. G2 is about to decide.',
+      from: SECOND_ROUND,
+      text: 'Now there are three generals, and the two loyal ones still outnumber the traitor, G3.',
       highlight: ['G2'],
       suggestions: [],
       ask: 'three',
     }),
     step('twin', 'G2 cannot tell who is lying', {
       ...TWINS,
-      text: 'G2 receives the same messages in both runs. On the left, validity requires it to obey G1. But if lieutenants obeyed G1 in a tie, then on the right G2 would attack while G3 retreats.\n\nNo rule works in both runs.',
+      text: 'Would another rule for ties help? G2 hears the same in both runs, so it must act the same. On the left, validity makes it obey G1. But if lieutenants obey G1, then on the right G2 attacks while G3 retreats.\n\nNo rule works in both runs.',
+      ties: [{ sentence: 'G2 hears', at: RELAYED }],
+      keywords: { attacks: 'ATTACK', retreats: 'RETREAT' },
       suggestions: [{ label: 'Add a fourth general', set: { n: 4 } }],
     }),
     step('signatures', 'Add signatures', {
       aliases: ['signed'],
+      from: START,
       at: ORDERED,
       ...ORDERS,
       text: 'With **signed messages**, a relayed order must carry the commander’s signature.',
-      highlight: ['ATTACK*'],
       suggestions: [],
       ask: 'signatures',
     }),
@@ -95,6 +125,10 @@ export const lesson: Lesson = {
       figures: ['tree'],
       show: { cards: false },
       text: 'With oral messages, two traitors require seven generals and three rounds. Every message is relayed to all who have not yet handled it.\n\nThis algorithm, OM(m) for m traitors, sends {metric:messagesSent@seven} messages here. The number grows exponentially with m.',
+      ties: [
+        { sentence: 'Every message', at: { kind: 'orderSent', nth: 7 } },
+        { sentence: 'This algorithm', at: { kind: 'orderSent', nth: -1 } },
+      ],
       suggestions: [SIGN],
     }),
   ],
@@ -109,7 +143,12 @@ export const lesson: Lesson = {
         answer('Agreement, since G2 and G3 differ', '=', 'agreement'),
         answer('Validity, since G2 disobeys G1', '=', 'validity'),
       ],
-      reveal: { to: DECIDED },
+      reveal: {
+        from: RELAYED,
+        to: DECIDED,
+        ties: [{ sentence: 'The tie', at: DECIDED, highlight: ['G2'] }],
+        keywords: { ATTACK: 'ATTACK', RETREAT: 'RETREAT' },
+      },
       because:
         'G2 has one vote for ATTACK and one for RETREAT. The tie makes it retreat, against the order of a loyal commander. Agreement holds, since G2 is the only loyal lieutenant.',
     },
@@ -124,7 +163,13 @@ export const lesson: Lesson = {
         answer('It cannot reach a decision', '=', 'none'),
       ],
       reveal: {
+        from: SECOND_ROUND,
         to: DECIDED,
+        ties: [
+          { sentence: 'G3 cannot', at: { kind: 'orderRejected' } },
+          { sentence: 'Only ATTACK', at: DECIDED },
+        ],
+        keywords: { ATTACK: 'ATTACK*', rejects: '*bad signature' },
         highlight: ['*bad signature', 'G2'],
         invariants: ['interactive-consistency'],
       },
