@@ -1,5 +1,6 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { handled } from '../../../coordination/scenarios/instants.ts'
 import { figuresWithoutCards } from '../shared.ts'
 
 const BEFORE_LOOKUP = { ms: 4 }
@@ -28,12 +29,21 @@ export const lesson: Lesson = {
       at: JOINED,
       ...figuresWithoutCards('placement'),
       text: 'Each key is hashed to a number, and stored on server number **hash mod n**. That spreads the keys evenly over A, B and C.\n\nWhen D joins, n changes. Of the 12 keys, {metric:keys_moved@modulo} must move, most of them between the old servers.',
+      ties: [
+        { sentence: 'When D', at: handled('*', 'join') },
+        { sentence: 'Of the 12', at: LAST_MOVE },
+      ],
+      keywords: { 'D joins': 'With D: D' },
+      invariants: [],
     }),
-    step.withoutButtons('ring', 'Put servers and keys on one ring', {
+    step('ring', 'Put servers and keys on one ring', {
       run: 'ring',
+      from: BEFORE_JOIN,
       at: BEFORE_JOIN,
       ...RING,
-      text: 'In **consistent hashing**, servers are hashed too. The identifiers, here 0 to 63, form a ring.\n\nA key belongs to its **successor**: the first server clockwise from it. Each server therefore owns the arc that ends at it.',
+      text: 'In **consistent hashing**, servers are hashed too. The identifiers, here 0 to 63, form a ring.\n\nA key belongs to its **successor**: the first server clockwise from it. Each server therefore owns the arc that ends at it. The arc of B holds 7 of the 12 keys.',
+      keywords: { 'The arc of B': 'K24' },
+      suggestions: [{ label: 'Let D join with virtual nodes', set: { scheme: 'virtual' } }],
     }),
     step('join', 'A fourth server joins the ring', {
       at: BEFORE_JOIN,
@@ -43,32 +53,42 @@ export const lesson: Lesson = {
       suggestions: [],
       ask: 'join',
     }),
-    step('virtual', 'Virtual nodes even out the load', {
-      run: 'ring',
-      at: BEFORE_JOIN,
-      ...RING,
-      compare: { run: 'virtual', at: BEFORE_JOIN, place: 'right' },
-      text: 'A few random points divide a ring unevenly: before D joined, B stored 7 of the 12 keys.\n\nWith **virtual nodes**, each server has several identifiers. Its long and short arcs average out, and a new server takes keys from several others.',
-      suggestions: [{ label: 'Let D join with virtual nodes', set: { scheme: 'virtual' } }],
+    step.withoutButtons('virtual', 'Virtual nodes even out the load', {
+      run: 'virtual',
+      from: BEFORE_JOIN,
+      at: JOINED,
+      ...figuresWithoutCards('joining'),
+      text: 'With one point each, B had 7 keys and C only 2. With **virtual nodes**, each server has several points, and its long and short arcs average out. D joins at three points. It takes one key from each of the others, so the load stays even.',
+      ties: [
+        { sentence: 'D joins', at: handled('*', 'join') },
+        { sentence: 'It takes', at: LAST_MOVE, highlight: ['K19', 'K34', 'K54'] },
+      ],
+      keywords: { 'D joins': 'K19' },
     }),
     step.withoutButtons('walk', 'Find a key without knowing every server', {
       run: 'successors',
       from: BEFORE_LOOKUP,
       at: FOUND,
       ...LOOKUP,
-      text: 'In a large system, no server knows all the others. Here each knows only its successor.\n\nN8’s lookup walks around the ring to N51, which sees that K54 lies between itself and N56. That takes {metric:lookup_hops@successors} hops, and a larger ring needs more. The goal is at most one hop for each of the six bits of an identifier.',
-      highlight: ['K54'],
+      text: 'In a large system, no server knows all the others. Here ten servers are named after their identifiers, and each knows only its successor. N8 looks up K54, and the query walks around the ring. After {metric:lookup_hops@successors} hops, N51 sees that its successor N56 has the key, and answers FOUND.',
+      ties: [
+        { sentence: 'N8 looks', at: handled('N14', 'find_successor'), highlight: ['K54'] },
+        { sentence: 'After', at: handled('N51', 'find_successor'), highlight: ['N51'] },
+      ],
+      keywords: { K54: 'K54', FOUND: 'FOUND*' },
+      invariants: [],
     }),
     step('fingers', 'Chord adds shortcuts', {
       run: 'chord',
       at: BEFORE_LOOKUP,
       ...figuresWithoutCards('fingers', 'finger-table'),
       text: 'Each server keeps a **finger table**: the successors of the points 1, 2, 4, 8, 16 and 32 ahead of it. It knows its neighbourhood well, and the far side roughly.\n\nA lookup goes to the farthest finger that still precedes the key.',
+      keywords: { 'the key': 'K54', 'farthest finger': '+32' },
     }),
     step('hops', 'Look up K54 again', {
       at: BEFORE_LOOKUP,
       ...figuresWithoutCards('fingers'),
-      text: 'Every server has such a table, and the lookup again ends at N51.',
+      text: 'Every server has such fingers, and the lookup again ends at N51.',
       highlight: ['K54'],
       suggestions: [],
       ask: 'hops',
@@ -85,7 +105,14 @@ export const lesson: Lesson = {
         answer('K9, K14 and K19', '=', 3),
         answer('Nine keys, as with hash mod n', '=', 9),
       ],
-      reveal: { to: JOINED, highlight: ['K9', 'K14', 'K19'], invariants: ['monotone'] },
+      reveal: {
+        from: BEFORE_JOIN,
+        to: JOINED,
+        ties: [{ sentence: 'No other', at: LAST_MOVE }],
+        keywords: { 'the keys between A and itself': 'K9' },
+        highlight: ['K9', 'K14', 'K19'],
+        invariants: ['monotone'],
+      },
       because:
         'D becomes the successor of the keys between A and itself, and takes them from B. No other key moves. On average, the nth server takes 1/n of the keys.',
     },
@@ -100,13 +127,21 @@ export const lesson: Lesson = {
         answer('Seven, as before', '=', 7),
       ],
       reveal: {
+        from: BEFORE_LOOKUP,
         to: FOUND,
         ...LOOKUP,
-        highlight: ['N42', 'N51'],
-        invariants: ['few_hops'],
+        ties: [
+          { sentence: 'N8’s', at: handled('N42', 'find_successor'), highlight: ['N42'] },
+          {
+            sentence: 'From there',
+            at: handled('N51', 'find_successor'),
+            highlight: ['N42', 'N51'],
+          },
+        ],
+        keywords: { K54: 'K54' },
       },
       because:
-        'N8’s farthest finger before K54 is N42. That server’s finger for 42 + 8 is the successor of 50, N51. Each hop at least halves the distance to the key’s predecessor, so a lookup among n servers takes O(log n) hops.',
+        'N8’s farthest finger before K54 is N42. From there, the finger for 42 + 8 leads to N51. Each hop at least halves the remaining distance, so n servers need O(log n) hops.',
     },
   ],
   invariants: ['monotone', 'few_hops', 'lookup_succeeds'],

@@ -30,9 +30,28 @@ def contents(state, **rest):
 
 crash_words(Replica, cart="its cart")
 message("push", contents)
-message("reply", contents)
+message("reply", contents, tone="request")
 show(Replica, bar=bar,
      cart=lambda r: [chip(r.cart)] + [(f"{item} tombstone", "muted") for item in sorted(tombstones(r.state))])
+
+
+def bookkeeping(r):
+    """What a replica stores besides its items"""
+    if MERGE == "crdt":
+        return f"tombstone for {words(tombstones(r.state))}" if tombstones(r.state) else None
+    return [f"written at {stamp:.0f} ms" if MERGE == "lww" else vector(stamp)
+            for stamp, _ in sorted(r.state)]
+
+
+def vector(stamp):
+    return str(list(stamp)).replace(" ", "")
+
+
+on_stage(Replica, cart=lambda r: chip(r.cart), state=bookkeeping)
+stage("graph", history="right", share=0.55, machines=[{
+    "names": ["A", "B", "C"], "at": [[0, 1], [1, 0], [2, 1]], "shape": "server", "width": 200,
+    "inside": [{"state": "cart", "as": "cells", "large": True}, {"state": "state"}],
+}])
 
 
 def summary(state):
@@ -45,7 +64,7 @@ def summary(state):
     if MERGE == "lww":
         return f"{stamp:.0f} ms"
     is_sibling = any(state < r.state for r in states(Replica))
-    return "sibling " * is_sibling + str(list(stamp)).replace(" ", "")
+    return "sibling " * is_sibling + vector(stamp)
 
 
 def latest(writes):

@@ -1,5 +1,6 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { handled } from '../../../coordination/scenarios/instants.ts'
 import { figuresWithoutCards } from '../shared.ts'
 
 const NS_PER_MS = 1e6
@@ -7,6 +8,7 @@ const BEFORE_WRITES = { ms: 34 }
 const WRITTEN = { ms: 38 }
 const MERGED = { ms: 66 }
 const STATES = figuresWithoutCards('versions')
+const STAGE = { figures: ['topology'] }
 const LWW = { merge: 'lww', removal: 'off' }
 
 export const lesson: Lesson = {
@@ -26,28 +28,39 @@ export const lesson: Lesson = {
   story: [
     step('spread', 'Write at one replica, and spread it later', {
       run: 'lww',
-      ...figuresWithoutCards('sequence'),
+      ...STAGE,
+      highlight: ['CART'],
       from: { ms: 0 },
-      at: BEFORE_WRITES,
-      text: 'Three replicas store a shopping cart. A adds milk without asking the others, so for a while they differ.\n\nIn **anti-entropy**, each replica regularly sends its state to a random peer. If writes stop, all converge: **eventual consistency**.',
+      at: { ms: 25 },
+      text: 'Three replicas store a shopping cart. A adds milk without asking the others, so for a while they differ.\n\nIn **anti-entropy**, each replica regularly sends its CART to a random peer. If writes stop, all converge: **eventual consistency**.',
+      ties: [
+        { sentence: 'A adds', at: handled('A', 'write') },
+        { sentence: 'In', at: { ms: 10.5 } },
+        { sentence: 'If writes', at: handled('C', 'push') },
+      ],
+      keywords: { CART: 'CART' },
     }),
     step('conflict', 'Two replicas accept a write at once', {
+      from: BEFORE_WRITES,
       at: WRITTEN,
       ...STATES,
-      text: 'A adds tea and C adds eggs; under **last writer wins**, a merge keeps the cart with the later timestamp.',
+      text: 'Each box is a version of the cart. A adds tea, and C adds eggs. Under **last writer wins**, a merge keeps the cart with the later timestamp.',
       suggestions: [],
       ask: 'conflict',
     }),
     step('vectors', 'Version vectors detect the conflict', {
       run: 'vectors',
-      from: BEFORE_WRITES,
+      from: WRITTEN,
       at: MERGED,
       ...STATES,
       text: 'A **version vector** counts each replica’s writes. [1,0,0] is nowhere greater than [2,0,0], so it is older, and is replaced.\n\nBut [2,0,0] and [1,0,1] each have a write that the other lacks. Both stay as **siblings**, and on a read the application takes their union.',
+      ties: [{ sentence: 'Both stay', at: handled('C', 'push', 2) }],
+      keywords: { '[1,0,0]': 'milk', '[2,0,0]': 'milk, tea', '[1,0,1]': 'milk, eggs' },
       suggestions: [{ label: 'Let the last writer win', set: { merge: 'lww' } }],
       invariants: ['adds_survive'],
     }),
     step('removal', 'Now B also removes the milk', {
+      from: BEFORE_WRITES,
       at: WRITTEN,
       ...STATES,
       text: 'A adds tea, B removes the milk, and C adds eggs. None of them has seen the others’ writes.',
@@ -57,28 +70,42 @@ export const lesson: Lesson = {
     }),
     step('crdt', 'A CRDT remembers the removal', {
       run: 'crdt',
-      from: BEFORE_WRITES,
+      from: WRITTEN,
       at: MERGED,
       ...STATES,
-      text: 'The observed-remove set is a conflict-free replicated data type (**CRDT**). It gives each addition a unique tag: tea is A2, the second addition at A.\n\nA removal leaves a **tombstone** for the tags it has seen. Merging is set union, so order and repetition do not matter.',
+      text: 'This observed-remove set is a conflict-free replicated data type (**CRDT**). Each addition gets a unique tag: A2 is the second one at A. A removal leaves a **tombstone** for the tags that it has seen. A merge keeps all tags and tombstones, so the milk stays removed.',
+      ties: [{ sentence: 'A merge', at: handled('A', 'push', 2) }],
+      keywords: { 'A merge': 'tea, eggs' },
       suggestions: [{ label: 'Delete without a tombstone', set: { tombstones: 'off' } }],
-      invariants: ['adds_survive', 'removals_stay'],
+      invariants: ['removals_stay'],
     }),
     step('diverged', 'During a partition, the carts diverge', {
       run: 'partition',
-      from: { ms: 33 },
+      from: { ms: 34.5 },
       at: { ms: 55 },
-      figures: ['sequence'],
-      text: 'The cart is still a CRDT, and holds milk. A partition cuts C off from A and B, but C adds eggs. Meanwhile, A adds tea and B removes the milk.\n\nEvery write is accepted, so the carts on the two sides differ.',
+      ...STAGE,
+      highlight: ['A: CART'],
+      text: 'The same three writes happen while C is cut off. Each is accepted at once: A adds tea, B removes the milk, and C adds eggs. A and B merge their carts, but nothing reaches C, so the two sides differ.',
+      ties: [
+        { sentence: 'Each is', at: handled('C', 'write') },
+        { sentence: 'A and B', at: handled('B', 'reply') },
+      ],
+      keywords: { 'cut off': 'partition' },
       suggestions: [],
       invariants: ['converged'],
     }),
     step('partition', 'A partition only delays the CRDT', {
       run: 'partition',
-      from: { ms: 49 },
+      from: { ms: 56 },
       at: { ms: 76 },
-      figures: ['sequence'],
-      text: 'The partition heals. Anti-entropy brings C the tea and the removal of the milk, and brings A and B the eggs.\n\nAll three carts converge. The tombstone keeps C’s milk from coming back.',
+      ...STAGE,
+      highlight: ['B: CART', 'C: CART'],
+      text: 'The partition heals. C sends its CART to B, which takes the eggs. The tombstone keeps the milk from coming back. B passes the result on, and all three carts converge.',
+      ties: [
+        { sentence: 'C sends', at: handled('B', 'push', 2) },
+        { sentence: 'B passes', at: handled('A', 'reply') },
+      ],
+      keywords: { CART: 'CART', converge: 'tea, eggs' },
       suggestions: [{ label: 'Send each write only once', set: { gossip: 'once' } }],
       invariants: ['converged'],
     }),
@@ -94,7 +121,12 @@ export const lesson: Lesson = {
         answer('Milk and tea', '=', 'milk, tea'),
         answer('Milk and eggs', '=', 'milk, eggs'),
       ],
-      reveal: { to: MERGED },
+      reveal: {
+        from: WRITTEN,
+        to: MERGED,
+        ties: [{ sentence: 'The replicas', at: handled('B', 'reply') }],
+        keywords: { 'C’s cart': 'milk, eggs' },
+      },
       because:
         'C’s cart has the later timestamp, so it replaces A’s. The replicas converge, but the tea is a **lost update**. A timestamp cannot show that C had not seen A’s write.',
     },
@@ -108,7 +140,12 @@ export const lesson: Lesson = {
         answer('Tea and eggs', '=', 'tea, eggs'),
         answer('An empty cart', '=', 'empty'),
       ],
-      reveal: { to: MERGED },
+      reveal: {
+        from: WRITTEN,
+        to: MERGED,
+        ties: [{ sentence: 'Two of', at: handled('B', 'reply') }],
+        keywords: { 'their union': 'milk, tea, eggs' },
+      },
       because:
         'The three versions stay as siblings. Two of them still hold the milk, so their union brings it back. Version vectors detect a conflict, but do not say how to resolve it.',
     },
@@ -130,7 +167,7 @@ export const lesson: Lesson = {
     outcome('The milk comes back', {
       when: [metricIs('items_returned', '>', 0), metricIs('items_lost', '=', 0)],
       witness: { kind: 'violation', entity: 'removals_stay' },
-      figures: ['sequence'],
+      ...STATES,
       text: 'A merge cannot tell an item that was removed from one that was never seen, unless the removal leaves a trace.',
     }),
     outcome('An added item is overwritten', {

@@ -1,6 +1,6 @@
 PLACES = {
-    "client": (0, 1),
-    "resolver": (1.6, 1),
+    "client": (1.4, 0),
+    "resolver": (1.4, 1),
     "root": (4, 0),
     "edu": (4, 1),
     "org": (6.2, 1),
@@ -65,7 +65,7 @@ def resolution():
     cache = [(f"zone {domain}: ask {value}", "group") if kind == "NS" else (f"{domain}: {value}", "reply")
              for r in states(Resolver) for domain, (kind, value, expiry) in r.cache.items()
              if domain and (r.now() < expiry or not EXPIRY)]
-    captions = [{"at": (0.55, 1.95 + 0.21 * i), "text": text, "tone": tone}
+    captions = [{"at": (0.8, 1.8 + 0.2 * i), "text": text, "tone": tone}
                 for i, (text, tone) in enumerate([("The resolver’s cache", "plain")] + (cache or [("empty", "muted")]))]
     for i, m in enumerate(traffic, 1):
         fields, is_relayed = m["fields"], str(m["sender"]) in ("root", "edu")

@@ -1,13 +1,9 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { handled } from '../../../coordination/scenarios/instants.ts'
 import { figuresWithoutCards } from '../shared.ts'
 
-const answered = (nth: number) => ({
-  kind: 'handlerRan',
-  entity: 'client',
-  where: { handler: 'on_answer' },
-  nth,
-})
+const answered = (nth: number) => handled('client', 'answer', nth)
 const CRASH_ROOT = {
   label: 'Crash the root after this lookup',
   action: 'crash',
@@ -29,8 +25,9 @@ export const lesson: Lesson = {
     step.withoutButtons('tree', 'No server knows every name', {
       run: 'iterative',
       at: { ms: 0.5 },
-      ...figuresWithoutCards('zones'),
-      text: 'On one network, a client can multicast a name to all servers. A worldwide name space needs a tree instead.\n\nEach server manages one **zone**. By **delegation**, the root hands edu to another server, which hands on uni.edu.',
+      ...TREE,
+      text: 'A client wants the address of www.uni.edu. No server could hold all the names in the world, so they form a tree.\n\nEach server manages one **zone**. By **delegation**, the root hands edu to another server, which hands on uni.edu.',
+      highlight: ['www.uni.edu'],
     }),
     step('iterative', 'Follow the referrals down the tree', {
       run: 'iterative',
@@ -38,16 +35,27 @@ export const lesson: Lesson = {
       at: answered(1),
       ...TREE,
       text: 'The client asks its **resolver**, which knows only the root. Each server answers with a **referral** to the next, until uni returns the address.\n\nThis is **iterative resolution**. The resolver caches everything that it learns.',
+      ties: [
+        { sentence: 'Each server', at: handled('resolver', 'referral') },
+        { sentence: 'This is', at: handled('resolver', 'answer') },
+      ],
+      keywords: { asks: 'QUERY', referral: 'REFERRAL', address: 'ANSWER' },
     }),
     step('recursive', 'Or let each server ask the next', {
       run: 'recursive',
       from: { ms: 0 },
       at: answered(1),
       ...TREE,
-      text: 'In **recursive resolution**, the query travels down the tree and the answer comes back up. It also takes eight messages.\n\nBut the root must remember every open query, and the resolver learns no referrals. Real root servers refuse to do this.',
+      text: 'In **recursive resolution**, the query travels down the tree. The answer comes back up the same way.\n\nBut the root must remember every open query, and the resolver learns no referrals. Real root servers refuse to do this.',
+      ties: [
+        { sentence: 'The answer', at: handled('edu', 'answer') },
+        { sentence: 'But the', at: handled('resolver', 'answer') },
+      ],
+      keywords: { query: 'QUERY', answer: 'ANSWER' },
       suggestions: [CRASH_ROOT],
     }),
     step('second', 'A name in another zone', {
+      from: { ms: 19 },
       at: { kind: 'messageSent', entity: 'client/query.2' },
       ...TREE,
       text: 'After the iterative lookup of www.uni.edu, the client asks for www.tech.edu.',
@@ -56,22 +64,37 @@ export const lesson: Lesson = {
       ask: 'second',
     }),
     step('move', 'The web server moves', {
+      from: { ms: 45 },
       at: { ms: 59 },
       ...TIMELINE,
-      text: 'The address was cached with a **time to live** (TTL), scaled down here to 60 ms, and uni has just changed it.',
+      text: 'Each cached address has a **time to live** (TTL), scaled down here to 60 ms. At 50 ms, uni changes the address.',
       suggestions: [],
       ask: 'move',
     }),
-    step('ttl', 'The TTL trades freshness for load', {
+    step('ttl', 'The old entry expires', {
       run: 'cached',
+      from: { ms: 70 },
       at: { ms: 99 },
       ...TIMELINE,
-      compare: { run: 'short', at: { ms: 99 }, place: 'below' },
-      text: 'Once the entry expires, the resolver asks uni again. The TTL therefore bounds how long it returns an old address.\n\nWith a TTL of 0 no answer is stale, but every lookup reaches uni. Operators lower the TTL before a planned move.',
+      text: 'The TTL bounds how long an old address is used. Once the entry has expired, the resolver asks uni again, and gets the new address.',
+      ties: [{ sentence: 'Once the', at: answered(5) }],
+      keywords: { 'old address': '10.0.1.1, until*', 'new address': '10.0.1.9' },
       suggestions: [
         { label: 'Never expire an entry', set: { expiry: 'off' } },
         { label: 'Raise the TTL to 200 ms', set: { ttl: '200' } },
       ],
+    }),
+    step.withoutButtons('no-caching', 'The TTL trades freshness for load', {
+      run: 'short',
+      from: { ms: 35 },
+      at: { ms: 99 },
+      ...TIMELINE,
+      text: 'With a TTL of 0, no address stays in the cache. The lookup at 60 ms now gets the new address. But every lookup must ask uni. Operators therefore lower the TTL only before a planned move.',
+      ties: [
+        { sentence: 'The lookup', at: answered(4) },
+        { sentence: 'But every', at: answered(5), highlight: ['uni is asked'] },
+      ],
+      keywords: { 'new address': '10.0.1.9' },
     }),
   ],
   predictions: [
@@ -85,7 +108,15 @@ export const lesson: Lesson = {
         answer('edu, which delegates tech.edu', '=', 'edu'),
         answer('tech, which manages tech.edu', '=', 'tech'),
       ],
-      reveal: { to: answered(2) },
+      reveal: {
+        from: { ms: 20 },
+        to: answered(2),
+        ties: [
+          { sentence: 'It knows', at: handled('edu', 'query', 2) },
+          { sentence: 'Cached', at: answered(2) },
+        ],
+        keywords: { referrals: 'REFERRAL' },
+      },
       because:
         'The resolver starts at the longest suffix that it has cached. It knows the server for edu, but not yet the one for tech.edu. Cached referrals keep almost all queries away from the top of the tree.',
     },
@@ -99,7 +130,12 @@ export const lesson: Lesson = {
         answer('The new address, 10.0.1.9', '=', '10.0.1.9'),
         answer('No address, only a timeout', '=', 'none'),
       ],
-      reveal: { to: { ms: 79 }, highlight: ['stale*'], invariants: ['staleness_bounded'] },
+      reveal: {
+        from: { ms: 59 },
+        to: { ms: 70 },
+        highlight: ['stale*'],
+        ties: [{ sentence: 'The TTL', at: answered(4) }],
+      },
       because:
         'The TTL began when the resolver stored the address, and had not yet run out. The server keeps no list of caches, so it cannot invalidate them.',
     },
