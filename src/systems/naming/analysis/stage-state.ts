@@ -22,7 +22,7 @@ export function describeStageState(lesson: Lesson, caches: readonly Bindings[]):
     const last = holdings.findLast(
       (each) => each.host === host && each.entry === name && each.index <= at,
     )
-    return last !== undefined && last.isManager && last.index > lastCrash(host, at)
+    return last?.isManager === true && last.index > lastCrash(host, at)
   }
   for (const server of lesson.processes('name-manager'))
     lesson.row(0, server, 'Files', [], { stageOnly: true })

@@ -147,7 +147,7 @@ export function addMeshFigures(
     }
     return {
       ...graph,
-      leastWidth: 560,
+      leastWidth: 500,
       ...(floods && { title: `Copies sent: ${sent.length}` }),
       nodes: graph.nodes.map((node) => ({
         ...node,

@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       from: FIRST_ON_LINE,
       at: FIRST_ON_LINE,
       text: 'The upper line has half the speed: a packet takes 8 ms to send instead of 4 ms. The round trip is still 50 ms.',
-      show: { ...LINE, axisMs: 200 },
+      show: LINE,
       compare: { run: 'window', from: FIRST_ON_LINE, at: acknowledged(12), place: 'below' },
       ask: 'speed',
     }),
@@ -108,7 +108,7 @@ export const lesson: Lesson = {
       from: FIRST_ON_LINE,
       at: acknowledged(12),
       text: 'A small window leaves the line idle for most of each round trip.\n\nThe sender never waits if its window covers the **bandwidth-delay product**: 2 Mb/s × 50 ms, or about 13 packets.',
-      show: { ...LINE, messages: ['DATA*'], axisMs: 200 },
+      show: LINE,
       compare: { run: 'wide', from: FIRST_ON_LINE, at: acknowledged(12), place: 'below' },
     }),
     step('reboot', 'The price is state in the gateways', {

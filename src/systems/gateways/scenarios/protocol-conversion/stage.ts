@@ -25,6 +25,12 @@ export const stage: StagePlan = {
         { state: 'Window', width: 240 },
       ],
     },
-    { names: ['S'], shape: 'server', at: [[4, 0]], inside: [{ state: 'role' }] },
+    {
+      names: ['S'],
+      shape: 'server',
+      at: [[4, 0]],
+      outside: [{ state: 'Executions', label: 'executions:', width: 112 }],
+      inside: [{ state: 'role' }],
+    },
   ],
 }

@@ -38,7 +38,7 @@ export const lesson: Lesson = {
         { sentence: 'With', at: delivered(2) },
         { sentence: 'Even', at: delivered(-1) },
       ],
-      keywords: { 'gets the packet': 'G2' },
+      keywords: { 'gets the packet': 'G2: Delivered' },
       suggestions: [CUT],
     }),
     step('routes', 'Every gateway knows the way back', {

@@ -29,12 +29,12 @@ export const lesson: Lesson = {
       run: 'stream',
       from: { ms: 0 },
       at: { ms: 2190 },
-      text: '**Gateways** join A’s network to B’s, and none has a map. In **distance-vector routing**, each tells its neighbours its distance to network 2, in ROUTES messages. GA hears 3 from G1 and adds one: its distance is 4, via the **next hop** G1.',
+      text: '**Gateways** join A’s network to B’s, and none has a map. In **distance-vector routing**, each tells its neighbours its distance to network 2, in ROUTES messages. GA takes the lowest offer, G1’s 3, and adds one: its distance is 4, via the **next hop** G1.',
       figures: ['sequence'],
       show: { lanes: ['G*'], messages: ['ROUTES'] },
       ties: [
         {
-          sentence: 'GA hears',
+          sentence: 'GA takes',
           at: { kind: 'routeChanged', entity: 'GA.*', where: { network: 2 }, nth: -1 },
           highlight: ['GA: Route'],
         },
@@ -94,7 +94,7 @@ export const lesson: Lesson = {
       at: DELIVERED,
       figures: ['sequence'],
       show: ON_CIRCUIT,
-      text: 'On a shorter path, A opens a **virtual circuit** instead. SETUP leaves an entry in each gateway, and B answers ACCEPT. DATA then carries only a short **label**, which each entry replaces: GA turns a into b.',
+      text: 'In a smaller network, A opens a **virtual circuit** instead. SETUP leaves an entry in each gateway, and B answers ACCEPT. DATA then carries only a short **label**, which each entry replaces: GA turns a into b.',
       ties: [
         { sentence: 'SETUP leaves', at: { kind: 'circuitEntries' } },
         {

@@ -59,7 +59,7 @@ export const lesson: Lesson = {
       suggestions: [{ label: 'Turn encryption on', set: { encryption: 'on' } }],
     }),
     step('key', 'A gets a key and a ticket', {
-      from: { kind: 'packetFilled', nth: 2 },
+      from: { kind: 'transmitOpen', nth: 2 },
       at: KEY_KNOWN,
       text: 'A and S each share a secret key with the trusted key service K. A has sent K a **nonce**, a new random number. K returns a **conversation key**, and a **ticket** that only S can read. The nonce shows that this reply is no recording.',
       figures: ['message'],
