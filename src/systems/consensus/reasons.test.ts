@@ -217,6 +217,7 @@ testStated('paxos', [
 ])
 
 testStated('primary-backup', [
+  ['13ms:isolate:C2', { seed: 2283 }, /C2’s read is not answered, because it can reach no server/],
   [
     '25ms:isolate:S1,C2 92.5ms:reboot:V',
     { seed: 2283 },

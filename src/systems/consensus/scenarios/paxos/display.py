@@ -2,16 +2,15 @@ VALUE_TONES = {"X": "strong", "Y": "timer"}
 TWO_BALLOTS = 8 * N  # messages
 
 
-def named(value):
-    return value if len(str(value)) == 1 else f"“{value}”"
-
-
 def proposal(accepted):
     return f"({accepted[0]}, {accepted[1]})" if accepted else "none"
 
 
 def accepted(a):
-    return (proposal(a.accepted), VALUE_TONES.get(a.accepted[1], "strong") if a.accepted else "muted")
+    return (
+        proposal(a.accepted),
+        VALUE_TONES.get(a.accepted[1], "strong") if a.accepted else "muted",
+    )
 
 
 def status(p):
@@ -23,7 +22,9 @@ def status(p):
 
 def activity(p):
     if p.phase in ("phase 1", "phase 2"):
-        return (f"Phase 1 ({p.ballot})", "request") if p.phase == "phase 1" else ("Phase 2", "group")
+        return (
+            (f"Phase 1 ({p.ballot})", "request") if p.phase == "phase 1" else ("Phase 2", "group")
+        )
     if p.phase == "decided":
         return (f"{named(p.value)} is chosen", "reply")
     return ("random wait", "pending") if p.phase == "waiting" and p.seen and BACK_OFF else None
@@ -61,7 +62,7 @@ def proposer_at(name, share, side):
 
 on_stage(Proposer, aim=aim, ballot=lambda p: p.ballot if p.ballot > p.index else None)
 on_stage(Acceptor, promised=lambda a: (a.promised, "request") if a.promised else ("none", "muted"))
-stage("graph", history="right", share=0.6, machines=[
+stage("graph", share=0.55, machines=[
     proposer_at("P1", 0.21, "left"),
     proposer_at("P2", 0.79, "right"),
     {"names": ["A*"], "at": [[i, 1] for i in range(N)], "shape": "server", "width": 156,
@@ -75,7 +76,11 @@ def newest_ballot():
     p = max(states(Proposer, crashed=True), key=lambda p: p.ballot)
     is_adopted = p.value != p.wanted
     intention = f"wanted {p.wanted}, proposes {named(p.value)}" if is_adopted else wish(p)
-    return p, intention, [m for m in messages(last=TWO_BALLOTS) if m["fields"]["ballot"] == p.ballot]
+    return (
+        p,
+        intention,
+        [m for m in messages(last=TWO_BALLOTS) if m["fields"]["ballot"] == p.ballot],
+    )
 
 
 @figure
@@ -88,22 +93,43 @@ def majorities():
         verdict, tone = "a minority", "plain"
         if len(group) >= QUORUM:
             first = first or value
-            verdict, tone = (f"{named(value)} is chosen", "group") if value == first else (f"{named(value)} is chosen too", "loss")
-        sets.append({"label": f"Accepted {ballot}: {verdict}", "members": sorted(group), "tone": tone})
+            verdict, tone = f"{named(value)} is chosen", "group"
+            if value != first:
+                verdict, tone = f"{verdict} too", "loss"
+        sets.append(
+            {"label": f"Accepted {ballot}: {verdict}", "members": sorted(group), "tone": tone}
+        )
     p, intention, log = newest_ballot()
     promised = [m["sender"] for m in log if m["name"] == "promise"]
     if promised and not any(m["name"] == "accepted" for m in log):
-        sets.append({"label": f"Promised {p.ballot}: {p.id} {intention}", "members": promised, "tone": "request"})
+        sets.append(
+            {
+                "label": f"Promised {p.ballot}: {p.id} {intention}",
+                "members": promised,
+                "tone": "request",
+            }
+        )
     members = [{"label": a.id, "text": accepted(a)[0], "tone": accepted(a)[1]}
                for a in states(Acceptor, crashed=True)]
     conflict = [[s for s in sets if s["tone"] == tone][-1:] for tone in ("group", "loss")]
-    return {"type": "sets", "members": members, "sets": sum(conflict, []) if all(conflict) else sets[-2:]}
+    return {
+        "type": "sets",
+        "members": members,
+        "sets": sum(conflict, []) if all(conflict) else sets[-2:],
+    }
 
 
 def graph(title, proposers, edges, words=proposal):
-    boxes = [{"id": a.id, "label": f"Acceptor {a.id}", "at": (a.index - 1, 1), "tone": accepted(a)[1],
-              "note": f"accepted {words(a.accepted)}" if a.accepted else "no value"}
-             for a in states(Acceptor, crashed=True)]
+    boxes = [
+        {
+            "id": a.id,
+            "label": f"Acceptor {a.id}",
+            "at": (a.index - 1, 1),
+            "tone": accepted(a)[1],
+            "note": f"accepted {words(a.accepted)}" if a.accepted else "no value",
+        }
+        for a in states(Acceptor, crashed=True)
+    ]
     boxes += [{"id": p.id, "label": f"Proposer {p.id}", "at": (x, 0), "note": note, "tone": tone}
               for p, x, (note, tone) in proposers]
     return {"type": "graph", "title": title, "nodes": boxes, "edges": edges}
@@ -112,17 +138,36 @@ def graph(title, proposers, edges, words=proposal):
 @figure
 def decisions():
     """The votes behind each decision"""
-    proposers = [(p, (1.5 * p.index - 1) * (N - 1) / 2, status(p) if p.phase == "decided" else (wish(p), "plain"))
-                 for p in states(Proposer, crashed=True)]
-    latest = {(m["sender"], m["receiver"]): m for m in messages(last=TWO_BALLOTS) if m["name"] == "accepted"}
+    proposers = [
+        (
+            p,
+            (1.5 * p.index - 1) * (N - 1) / 2,
+            status(p) if p.phase == "decided" else (wish(p), "plain"),
+        )
+        for p in states(Proposer, crashed=True)
+    ]
+    latest = {
+        (m["sender"], m["receiver"]): m
+        for m in messages(last=TWO_BALLOTS)
+        if m["name"] == "accepted"
+    }
     edges = [{"message": m, "label": f"vote for {m['fields']['value']}"} for m in latest.values()]
-    return graph("Not Paxos: one vote is enough to decide" if QUORUM == 1 else None, proposers, edges, lambda each: each[1])
+    return graph(
+        "Not Paxos: one vote is enough to decide" if QUORUM == 1 else None,
+        proposers,
+        edges,
+        lambda each: each[1],
+    )
 
 
 @figure
 def reports():
     p, intention, log = newest_ballot()
-    edges = [{"message": m, "label": f"reports {proposal(m['fields']['last'])}"} for m in log if m["name"] == "promise"]
+    edges = [
+        {"message": m, "label": f"reports {proposal(m['fields']['last'])}"}
+        for m in log
+        if m["name"] == "promise"
+    ]
     edges += [m for m in log if m["name"] == "prepare" and m["state"] != "delivered"]
     return graph("What the promises report", [(p, N // 2, (intention, "plain"))], edges)
 
@@ -150,49 +195,67 @@ def last_proposed():
     return values[-1] if values else None
 
 
-@observer(Proposer)
-def proposals(p, event):
-    if event.handler == "start":
-        p.fails("interrupted", f"{p.id} crashes before it learns the result")
-    if not p.is_running():
-        follow_votes(p)
-    elif event.handler in ("start", "propose") and p.phase != "idle":
-        p.begins(f"proposal of {'XY'[p.index - 1]}", durable=True)  # An ACCEPT outlives its sender.
+def interrupt(p):
+    p.fails("interrupted", f"{p.id} crashes before it learns the result")
+
+
+@observer(Proposer, "start")
+def restarted(p, event):
+    interrupt(p)
+
+
+@observer(Proposer, "start", "propose")
+def proposed(p, event):
+    if p.phase != "idle":
+        # The operation is durable, because an ACCEPT outlives its sender.
+        p.begins(f"proposal of {'XY'[p.index - 1]}", durable=True)
         p.awaits("a quorum", f"{p.id} has not decided yet")
-    elif event.handler == "on_propose" and event.before.phase != "waiting":
+
+
+@observer(Proposer, "on_propose")
+def timed_out(p, event):
+    if event.before.phase != "waiting":
         p.awaits("a quorum", f"{p.id} cannot decide without a quorum")
-    elif event.handler == "on_nack" and p.phase == "waiting":
+
+
+@observer(Proposer, "on_nack")
+def refused(p, event):
+    if p.phase == "waiting":
         p.awaits("a quorum", f"{p.id} loses to a higher ballot, and does not decide")
-    elif "decisions" in event.recorded:
-        harm = (f"Both {listed(set(chosen() + history('decisions')))} are chosen" if not agreement()
-                else None if validity() else f"The value “{p.value}” is chosen, but nobody wanted it")
-        p.completes(p.value if history("wanted") else f"decides {named(p.value)}", harm or f"{p.id} learns that {named(p.value)} is chosen", wrong=harm)
-    elif event.handler == "on_promise" and event.sent:
-        is_reported = any(p.promises.values())
-        variants = ({"off": "ignores the reported values", "lowest": "takes the lowest ballot"}
-                    if is_reported else {"always": "adopts a value even if none is reported"})
-        if ADOPT in variants or not is_reported:
-            p.because(f"proposes {named(p.value)}", f"this variant {variants[ADOPT]}" if ADOPT in variants
-                      else "no promise reports an accepted value")
 
 
-def follow_votes(p):
+@observer(Proposer, "on_accepted")
+def decided(p, event):
+    if "decisions" not in event.recorded:
+        return
+    result = p.value if history("wanted") else f"decides {named(p.value)}"
+    if not agreement():
+        values = set(chosen() + history("decisions"))
+        p.completes(result, f"Both {listed(values)} are chosen", wrong=True)
+    elif not validity():
+        p.completes(result, f"The value “{p.value}” is chosen, but nobody wanted it", wrong=True)
+    else:
+        p.completes(result, f"{p.id} learns that {named(p.value)} is chosen")
+
+
+@observer(Proposer, "crash", "lost")
+def follow_votes(p, event):
     """The proposal of a crashed proposer may still be chosen."""
+    if p.is_running():
+        return
     votes = {a for each, a in history("votes") if each == (p.ballot, p.value)}
-    accepts = [m for m in messages(last=TWO_BALLOTS) if (m["name"], m["sender"]) == ("accept", p.id)]
+    under_way = [m for m in messages(last=TWO_BALLOTS) if m["state"] == "in transit"]
     if len(votes) >= QUORUM:
-        p.fails(f"never learns that {named(p.value)} is chosen", f"{named(p.value)} is chosen although {p.id} crashes")
-    elif any(m["state"] == "in transit" for m in accepts):
+        fact = f"{named(p.value)} is chosen"
+        p.fails(f"never learns that {fact}", f"{fact} although {p.id} crashes")
+    elif any(m["name"] == "accept" and m["sender"] == p.id for m in under_way):
         p.awaits("the votes", f"{p.id} crashes while its ACCEPT is on its way", cause=len(votes))
     else:
-        p.fails("interrupted", f"{p.id} crashes before it learns the result")
+        interrupt(p)
 
 
-@observer(Acceptor)
-def votes(a, event):
-    for (ballot, value), _ in event.recorded.get("votes", []):
-        a.because(f"accepts {named(value)}", f"this variant breaks its promise for ballot {a.promised}" if ballot < a.promised
-                  else f"it {'remembers no promise' if FORGET == 'promised' else 'has made no promise'} for a higher ballot")
+@observer(Acceptor, "on_accept")
+def voted(a, event):
+    if "votes" in event.recorded:
         for p in states(Proposer, crashed=True):
-            if not p.is_running():
-                follow_votes(p)
+            follow_votes(p, event)

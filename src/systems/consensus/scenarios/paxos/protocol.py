@@ -32,14 +32,21 @@ class Acceptor(Node):
     def on_accept(self, sender, ballot, value):  # Phase 2b
         if ballot < self.promised and KEEP_PROMISES:
             self.refuse(sender, ballot)
+            return
+        if ballot < self.promised:
+            self.because(f"accepts {named(value)}",
+                         f"this variant breaks its promise for ballot {self.promised}")
+        elif FORGET == "promised":
+            self.because(f"accepts {named(value)}", "it remembers no promise for a higher ballot")
         else:
-            self.promised = max(self.promised, ballot)
-            self.accepted = (ballot, value)
-            record("votes", (self.accepted, self.id))
-            self.send(sender, "accepted", ballot=ballot, value=value)
+            self.because(f"accepts {named(value)}", "it has made no promise for a higher ballot")
+        self.promised = max(self.promised, ballot)
+        self.accepted = (ballot, value)
+        record("votes", (self.accepted, self.id))
+        self.send(sender, "accepted", ballot=ballot, value=value)
 
     def refuse(self, sender, ballot):
-        self.because(f"refuses ballot {ballot}", "it has promised a higher one")
+        self.because(f"refuses ballot {ballot}", f"it has promised ballot {self.promised}")
         self.send(sender, "nack", ballot=ballot, promised=self.promised)
 
 
@@ -82,10 +89,11 @@ class Proposer(Node):
                 highest, self.value = max(earlier)
                 self.because(f"adopts {self.value}",
                              f"that is the value of the highest ballot reported ({highest})")
-            elif earlier and ADOPT == "lowest":  # Two broken variants follow.
-                _, self.value = min(earlier)
-            elif ADOPT == "always":
-                self.value = "nothing"
+            elif not earlier and ADOPT != "always":
+                self.because(f"proposes {named(self.value)}",
+                             "no promise reports an accepted value")
+            else:
+                self.choose_wrongly(earlier)
             self.phase = "phase 2"
             self.send(nodes(Acceptor), "accept", ballot=ballot, value=self.value)
 
@@ -104,6 +112,22 @@ class Proposer(Node):
             self.because(f"gives up ballot {ballot}", f"{sender} has promised a higher one")
             self.phase, self.seen = "waiting", promised
             self.set_timer("propose", self.random(30) if BACK_OFF else 0)
+
+    def choose_wrongly(self, earlier):  # The broken variants of phase 2a
+        if ADOPT == "lowest":
+            _, self.value = min(earlier)
+            self.because(f"proposes {named(self.value)}", "this variant takes the lowest ballot")
+        elif ADOPT == "always":
+            self.value = "nothing"
+            self.because("proposes “nothing”",
+                         "this variant adopts a value even if none is reported")
+        else:
+            self.because(f"proposes {named(self.value)}",
+                         "this variant ignores the reported values")
+
+
+def named(value):  # In a sentence, a word needs quotation marks.
+    return value if len(str(value)) == 1 else f"“{value}”"
 
 
 def chosen():

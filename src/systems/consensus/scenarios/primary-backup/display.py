@@ -1,4 +1,11 @@
-PLACES = {"V": (0.45, -0.5), "S3": (2, -0.35), "S1": (0, 1), "S2": (2, 1), "C2": (0, 2.25), "C1": (1.1, 2.25)}
+PLACES = {
+    "V": (0.45, -0.5),
+    "S3": (2, -0.35),
+    "S1": (0, 1),
+    "S2": (2, 1),
+    "C2": (0, 2.25),
+    "C1": (1.1, 2.25),
+}
 RECENT_MS = 9
 WRITE_STEPS = {"request": "1. WRITE", "forward": "2. FORWARD", "ack": "3. ACK", "reply": "4. OK"}
 
@@ -31,11 +38,15 @@ show(ViewServer, status=acknowledged, view=lambda v: v.view[0],
      bar=lambda v: (f"view {v.view[0]}: {v.view[1]}, {v.view[2] or 'no backup'}", "timer"))
 show(Server, "x", status=role, view=lambda s: s.view[0],
      bar=lambda s: (f"primary of view {s.view[0]}", "plain") if s.view[1] == s.id else None)
-show(Client, status=lambda c: (f"waiting to {c.op[2]}", "pending") if c.op else None, view=lambda c: c.view[0])
+show(
+    Client,
+    status=lambda c: (f"waiting to {c.op[2]}", "pending") if c.op else None,
+    view=lambda c: c.view[0],
+)
 
 
 def stale_returns():
-    """The places in the history of reads whose value was seen to be overwritten before their call"""
+    """The positions of the reads whose value was seen to be overwritten before their call"""
     writes, seen, overwritten, at_call, stale = {-1: (0, set())}, {-1}, set(), {}, []
     for i, (client, event, kind, value) in enumerate(history("calls")):
         if event == "call":
@@ -44,7 +55,11 @@ def stale_returns():
                 writes[i] = (value, set(seen))
             continue
         call, old = at_call[client]
-        sources = [w for w in writes if writes[w][0] == value and w not in old and (kind == "read" or w == call)]
+        sources = [
+            w
+            for w in writes
+            if writes[w][0] == value and w not in old and (kind == "read" or w == call)
+        ]
         if len(sources) == 1:
             seen.add(sources[0])
             overwritten |= writes[sources[0]][1]
@@ -106,9 +121,11 @@ def box(node, label, note, tone):
 
 
 def recent_messages():
-    """The last message in each direction, without pings, and without a state transfer that is over"""
+    """The last message in each direction, except for pings and a finished state transfer"""
     log = messages(last=40, without=["ping", "view"])
-    recent = {(m["sender"], m["receiver"]): m for m in log if m["sent"] > log[-1]["sent"] - RECENT_MS}
+    recent = {
+        (m["sender"], m["receiver"]): m for m in log if m["sent"] > log[-1]["sent"] - RECENT_MS
+    }
     hidden = ("state", "installed") if any(m["name"] == "forward" for m in recent.values()) else ()
     return sorted([m for m in recent.values() if m["name"] not in hidden], key=lambda m: m["sent"])
 
@@ -123,11 +140,21 @@ def roles():
     boxes = [box(v, label, f"primary {v.view[1]}, backup {v.view[2] or 'none'}", tone)]
     boxes += [box(s, f"{s.id}: {role(s)[0]}", f"view {s.view[0]}, x = {s.x}", role(s)[1])
               for s in states(Server, crashed=True)]
-    boxes += [box(c, c.id, *latest.get(c.id, ("no call yet", "plain"))) for c in states(Client, crashed=True)]
-    writes = [m["fields"]["op"] for m in shown if m["name"] == "ack" and m["fields"]["op"][2] == "write"]
-    edges = [{"message": m, "label": WRITE_STEPS[m["name"]]} if m["fields"].get("op") in writes
-             else {"message": m, "label": "FORWARD"} if (m["name"], m["state"]) == ("forward", "lost") else m
-             for m in shown]
+    boxes += [
+        box(c, c.id, *latest.get(c.id, ("no call yet", "plain")))
+        for c in states(Client, crashed=True)
+    ]
+    writes = [
+        m["fields"]["op"] for m in shown if m["name"] == "ack" and m["fields"]["op"][2] == "write"
+    ]
+    edges = [
+        {"message": m, "label": WRITE_STEPS[m["name"]]}
+        if m["fields"].get("op") in writes
+        else {"message": m, "label": "FORWARD"}
+        if (m["name"], m["state"]) == ("forward", "lost")
+        else m
+        for m in shown
+    ]
     title = None if FENCING else "No fencing: a FORWARD’s view number is not checked"
     title = title if FORWARD_READS else "Local reads: the primary does not ask its backup"
     # Only these two stand where one border can enclose them and nobody else.
@@ -172,72 +199,66 @@ def first_read():
     return results[0] if results else None
 
 
-@observer(ViewServer)
-def views(v, event):
-    if event.handler != "on_tick":
+def await_reply(c, cause):
+    if not c.op or not c.is_running():
         return
-    number, *old = event.before.view
-    silent = [s for s in old if s and s not in event.before.alive]
-    if v.view[0] > number:
-        news = f"it has had no ping from {silent[0]} for 30 ms" if silent else "an idle server has pinged"
-        _, primary, backup = v.view
-        v.because(f"makes {primary} the primary" if primary != old[0] else f"makes {backup} the backup" if backup
-                  else "drops the backup", news)
-    elif silent:
-        v.because(f"does not replace {silent[0]}", "view changes are off" if not FAILOVER
-                  else "no other server is sure to have the data" if all(s in silent for s in old if s)
-                  else f"{old[0]} has not confirmed that its backup has the data")
+    headline = f"{c.id}’s {c.op[2]} is not answered"
+    if not any(connected(c.id, s.id) for s in states(Server)):
+        headline += ", because it can reach no server"
+    c.awaits("a reply", headline, cause=cause)
+
+
+@observer(ViewServer, "on_tick")
+def view_blocked(v, event):
+    number, *members = event.before.view
+    if v.view[0] == number and any(s and s not in event.before.alive for s in members):
         for c in states(Client):
             await_reply(c, ("view", number))
 
 
-@observer(Server)
-def requests(s, event):
-    number, primary, backup = s.view
-    answers = [m["name"] for m in event.sent]
-    if "state" in answers:
-        s.because(f"copies x = {s.x} to {backup}", "a new backup needs the data before clients are served")
-    elif not TRANSFER and primary == s.id and backup and s.ready > event.before.ready:
-        s.because(f"sends no state to {backup}", "state transfer is off")
-    if event.handler == "start" and true_time() > 0:
+@observer(Server, "start")
+def server_restarted(s, event):
+    if true_time() > 0:
         s.because(f"sends no ping for {20 + s.index} ms", "the restart has reset its timer")
-    if event.handler not in ("on_request", "on_forward", "on_ack") or not answers:
-        return
-    client, serial, kind, _ = event.fields["op"]
-    if answers == ["forward"]:
-        s.because(f"forwards the {s.pending[2]} to {backup}", "the backup must confirm it first")
-        await_reply(states(Client, crashed=True)[client.index - 1], (s.id, number))
-    elif answers == ["reply"] and event.handler == "on_request":
-        s.because("answers alone", "this variant reads without asking the backup" if backup
-                  else "it has no backup")
-    elif answers == ["ack"] and event.fields["number"] != number:
-        s.because(f"accepts {event.sender}’s {kind}", "this variant does not check the sender’s view")
-    if answers in (["reply"], ["ack"]) and FILTER and serial <= event.before.replies.get(client, [0])[0]:
-        s.because(f"skips {client}’s {kind}", f"it has already executed {client}’s request number {serial}")
 
 
-def await_reply(c, cause):
-    if c.op and c.is_running():
-        c.awaits("a reply", f"{c.id}’s {c.op[2]} is not answered", cause=cause)
+@observer(Server, "on_request")
+def forwarded(s, event):
+    if [m["name"] for m in event.sent] == ["forward"]:
+        await_reply(states(Client, crashed=True)[event.sender.index - 1], (s.id, s.view[0]))
 
 
-@observer(Client)
-def calls(c, event):
-    if event.asked and event.before.op:
-        c.because("refuses the new call", "a client makes one call at a time")
-        return c.fails("busy", f"{c.id} is still busy with its last call")
-    if event.handler == "start" and true_time() > 0:
+@observer(Client, "start")
+def client_restarted(c, event):
+    if true_time() > 0:
         c.because("takes S1 for the primary again", "it has saved no later view")
-    for _, stage, kind, value in event.recorded.get("calls", []):
-        if stage == "call":
-            c.begins("read" if kind == "read" else f"write of x = {value}", key=(c.id, event.asked))
-            await_reply(c, "call")
-        elif kind == "write":
-            is_skipped = value != event.before.op[3]
-            c.completes(value if BY_HAND else "skipped" if is_skipped else "written", f"{c.id}’s write is acknowledged, but not executed" if is_skipped
-                        else f"{c.id} writes x = {value}" + f" at {event.sender}" * BY_HAND, wrong=is_skipped)
-        elif len(history("calls")) - 1 in stale_returns():
-            c.completes(value if BY_HAND else "a stale value", f"{c.id} reads the stale x = {value} from {event.sender}", wrong=True)
-        else:  # Which value the workload reads is a matter of timing, so two runs do not compare it.
-            c.completes(value, f"{c.id} reads x = {value} from {event.sender}", (c.id, True))
-            c.completes("a current value", f"{c.id} reads the current value of x")
+
+
+@observer(Client, "write", "read", "on_call")
+def called(c, event):
+    if "calls" in event.recorded:
+        _, _, kind, value = c.op
+        c.begins("read" if kind == "read" else f"write of x = {value}", key=(c.id, event.asked))
+        await_reply(c, "call")
+    elif event.asked:
+        c.fails("busy", f"{c.id} is still busy with its last call")
+
+
+@observer(Client, "on_reply")
+def returned(c, event):
+    if "calls" not in event.recorded:
+        return
+    (_, _, kind, written), x = event.before.op, event.fields["result"]
+    if kind == "write" and x != written:
+        headline = f"{c.id}’s write is acknowledged, but not executed"
+        c.completes(x if BY_HAND else "skipped", headline, wrong=True)
+    elif kind == "write" and BY_HAND:
+        c.completes(x, f"{c.id} writes x = {x} at {event.sender}")
+    elif kind == "write":
+        c.completes("written", f"{c.id} writes x = {x}")
+    elif len(history("calls")) - 1 in stale_returns():
+        headline = f"{c.id} reads the stale x = {x} from {event.sender}"
+        c.completes(x if BY_HAND else "a stale value", headline, wrong=True)
+    else:  # Which value the workload reads is a matter of timing, so two runs do not compare it.
+        c.completes(x, f"{c.id} reads x = {x} from {event.sender}", (c.id, True))
+        c.completes("a current value", f"{c.id} reads the current value of x")

@@ -30,10 +30,22 @@ class ViewServer(Node):
     def on_tick(self):  # Only a member of the old view may become primary.
         number, *old = self.view
         new = [s for s in old if s in self.alive]
+        silent = [s for s in old if s and s not in self.alive]
         if new and FAILOVER and (self.acked == number or not WAIT_FOR_ACK):
             new += [s for s in nodes(Server) if s in self.alive - set(old)] + [None]
             if new[:2] != old:
                 self.view = (number + 1, *new[:2])
+                self.because(describe_change(old, new),
+                             f"it has had no ping from {silent[0]} for 30 ms" if silent
+                             else "an idle server has pinged")
+        elif silent and not FAILOVER:
+            self.because(f"does not replace {silent[0]}", "this variant never changes the view")
+        elif silent and not new:
+            self.because(f"does not replace {silent[0]}",
+                         "no other server is sure to have the data")
+        elif silent:
+            self.because(f"does not replace {silent[0]}",
+                         f"{old[0]} has not confirmed that its backup has the data")
         self.alive = set()
         self.set_timer("tick", 30)
 
@@ -56,8 +68,12 @@ class Server(Node):
             self.view, self.pending = view, None
         number, primary, backup = self.view
         if primary == self.id and not (backup and TRANSFER):
+            if backup and self.ready < number:
+                self.because(f"sends no state to {backup}", "this variant has no state transfer")
             self.ready = number
         elif primary == self.id and self.ready < number:
+            self.because(f"copies x = {self.x} to {backup}",
+                         "a new backup needs the data before clients are served")
             self.send(backup, "state", view=self.view, data=(self.x, self.replies))
 
     def on_state(self, sender, view, data):
@@ -74,8 +90,12 @@ class Server(Node):
             return self.because("ignores the request", "it is not serving as primary")
         if backup and (op[2] == "write" or FORWARD_READS):
             self.pending = self.pending or op  # one at a time, to keep the order
+            self.because(f"forwards the {self.pending[2]} to {backup}",
+                         "the backup must confirm it first")
             self.send(backup, "forward", number=number, op=self.pending)
         else:
+            self.because("answers alone", "this variant reads without asking the backup"
+                         if backup else "it has no backup")
             self.send(sender, "reply", op=op, result=self.execute(*op))
 
     def on_forward(self, sender, number, op):
@@ -83,6 +103,9 @@ class Server(Node):
             self.because("rejects the request", f"it is in view {self.view[0]}, not {number}")
             self.send(sender, "reject", view=self.view)
         else:
+            if number != self.view[0]:
+                self.because(f"accepts {sender}’s {op[2]}",
+                             "this variant does not check the sender’s view")
             self.execute(*op)
             self.send(sender, "ack", number=number, op=op)
 
@@ -98,6 +121,9 @@ class Server(Node):
         if serial > self.replies.get(client, [0])[0] or not FILTER:
             self.x = value if kind == "write" else self.x
             self.replies[client] = (serial, self.x)
+        else:
+            self.because(f"skips {client}’s {kind}",
+                         f"it has already executed {client}’s request number {serial}")
         return self.replies[client][1]
 
 class Client(Node):  # C1 writes 1, 2, 3, … to x, and C2 reads it.
@@ -125,7 +151,9 @@ class Client(Node):  # C1 writes 1, 2, 3, … to x, and C2 reads it.
         self.request("read", None)
 
     def request(self, *work):
-        if not self.op:  # one call at a time
+        if self.op:
+            self.because("refuses the new call", "a client makes one call at a time")
+        else:
             self.serial += 1
             self.op = (self.id, self.serial, *work)
             record("calls", (self.id, "call", *work))
@@ -149,6 +177,11 @@ class Client(Node):  # C1 writes 1, 2, 3, … to x, and C2 reads it.
             self.cancel_timer("timeout")
             if self.now() < 300 and not BY_HAND:
                 self.set_timer("call", self.random(100 * self.index))
+
+def describe_change(old, new):
+    if new[0] != old[0]:
+        return f"makes {new[0]} the primary"
+    return f"makes {new[1]} the backup" if new[1] else "drops the backup"
 
 FIRST_VIEW = (1, *nodes(Server)[:2])
 

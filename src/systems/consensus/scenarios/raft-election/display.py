@@ -48,7 +48,7 @@ def timers():
 
 
 def latest(name):
-    """The highest term's messages of this name: one for each pair of servers, in the order of their arrival"""
+    """The highest term's messages of this name, one for each pair of servers, by arrival"""
     term = max(s.current_term for s in states(Server, crashed=True))
     log = {(m["sender"], m["receiver"]): m for m in messages(last=32, without=["heartbeat"])
            if m["name"] == name and m["fields"]["term"] == term}
@@ -66,7 +66,12 @@ def graph(places, edges, title=None, counted=("candidate",)):
         votes = f", {len(s.votes)} vote{'s' * (len(s.votes) != 1)}" if s.role in counted else ""
         boxes.append({"id": s.id, "at": places[s.index - 1], "label": f"{s.id} {s.role}",
                       "tone": TONES[s.role], "note": f"term {s.current_term}{votes}"})
-    return {"type": "graph", "title": title, "nodes": boxes, "edges": [dict(e, bend=0) for e in edges]}
+    return {
+        "type": "graph",
+        "title": title,
+        "nodes": boxes,
+        "edges": [dict(e, bend=0) for e in edges],
+    }
 
 
 @figure
@@ -88,9 +93,18 @@ def counting():
         if m["fields"]["granted"] and m["state"] == "delivered":
             n = counts[m["receiver"]] = counts.get(m["receiver"], 1) + 1
             edges[-1].update(label=f"vote {n}", tone="reply" if n <= majority else "muted")
-    asking = [{"message": m, "label": None} for m in latest("request_vote") if m["state"] != "delivered"]
-    captions = [{"at": (1.9, 0.33), "text": f"RequestVote × {len(asking)}", "tone": "request"}] if asking else []
-    return dict(graph(FAN, edges + asking, f"{majority} votes of {Server.count} are a majority"), captions=captions)
+    asking = [
+        {"message": m, "label": None} for m in latest("request_vote") if m["state"] != "delivered"
+    ]
+    captions = (
+        [{"at": (1.9, 0.33), "text": f"RequestVote × {len(asking)}", "tone": "request"}]
+        if asking
+        else []
+    )
+    return dict(
+        graph(FAN, edges + asking, f"{majority} votes of {Server.count} are a majority"),
+        captions=captions,
+    )
 
 
 @figure
@@ -102,11 +116,20 @@ def votes():
 @figure
 def rivals():
     """Each follower's requests in the order of their arrival, until its answers arrive"""
-    edges, answers = [], {(m["receiver"], m["sender"]): m for m in latest("vote") if m["state"] != "in transit"}
+    edges, answers = (
+        [],
+        {(m["receiver"], m["sender"]): m for m in latest("vote") if m["state"] != "in transit"},
+    )
     for s in [s.id for s in states(Server) if s.role == "follower"]:
         for i, m in enumerate(m for m in latest("request_vote") if m["receiver"] == s):
-            request = {"message": m, "label": "asks later" if i else "asks first", "tone": "muted" if i else "request"}
-            edges.append(vote_arrow(answers[m["sender"], s]) if (m["sender"], s) in answers else request)
+            request = {
+                "message": m,
+                "label": "asks later" if i else "asks first",
+                "tone": "muted" if i else "request",
+            }
+            edges.append(
+                vote_arrow(answers[m["sender"], s]) if (m["sender"], s) in answers else request
+            )
     return graph(DIAMOND, edges, "Candidates and the followers that they ask")
 
 
@@ -135,11 +158,23 @@ def roles():
     boxes = [{"id": role, "at": at, "tone": TONES[role],
               "note": ", ".join(str(s.id) for s in states(Server) if s.role == role) or "no server"}
              for role, at in places.items()]
-    edges = [{"from": "follower", "to": "candidate", "label": "times out", "tone": "timer"},
-             {"from": "candidate", "to": "candidate", "label": "times out", "tone": "timer"},
-             {"from": "candidate", "to": "leader", "label": "wins a majority", "tone": "reply", "bend": 1},
-             {"from": "candidate", "to": "follower", "label": "hears the current leader or a higher term"},
-             {"from": "leader", "to": "follower", "label": "hears a higher term", "bend": 1}]
+    edges = [
+        {"from": "follower", "to": "candidate", "label": "times out", "tone": "timer"},
+        {"from": "candidate", "to": "candidate", "label": "times out", "tone": "timer"},
+        {
+            "from": "candidate",
+            "to": "leader",
+            "label": "wins a majority",
+            "tone": "reply",
+            "bend": 1,
+        },
+        {
+            "from": "candidate",
+            "to": "follower",
+            "label": "hears the current leader or a higher term",
+        },
+        {"from": "leader", "to": "follower", "label": "hears a higher term", "bend": 1},
+    ]
     return {"type": "graph", "nodes": boxes, "edges": edges}
 
 
@@ -180,34 +215,52 @@ def led(s):
     return f"{s.id} leads term {s.current_term}"
 
 
-@observer(Server)
-def elections(s, event):
-    was, term = event.before.role, s.current_term
-    if "elected" in event.recorded:
-        first = dict(history("elected")[::-1])[term]
-        harm = first != s.id and f"{first} and {s.id} both lead term {term}"
-        # A rival may have ended the first. Further winners make no further election.
-        s.begins("election" if [each for each, _ in history("elected")].count(term) < 3 else None, shared=True)
-        s.completes(led(s), harm or f"{s.id} is elected leader of term {term}", "election", harm)
-    elif event.asked and was == "leader":
-        s.completes(led(s), f"{s.id} already leads, so it starts no election")
-    elif event.handler in ("elect", "on_timeout"):
+@observer(Server, "elect", "on_timeout")
+def stood(s, event):
+    if s.role == "leader":
+        return s.completes(led(s), f"{s.id} already leads, so it starts no election")
+    if serving():
+        headline = f"{s.id} wins no majority, and {serving().id} stays leader"
+    elif RANDOM_TIMEOUTS:
+        headline = "No candidate wins a majority"
+    else:
+        headline = "No candidate wins a majority with equal timeouts"
+    s.begins("election", shared=True)
+    s.awaits("a majority", headline, "election", cause=(s.id, event.before.role))
+
+
+@observer(Server, "on_vote")
+def won(s, event):
+    if "elected" not in event.recorded:
+        return
+    term = s.current_term
+    winners = [leader for each, leader in history("elected") if each == term]
+    # A second winner needs an election of its own, since the first has ended the shared one.
+    if len(winners) <= 2:
         s.begins("election", shared=True)
-        s.awaits("a majority", f"{s.id} wins no majority, and {serving().id} stays leader" if serving()
-                 else "No candidate wins a majority" + ("" if RANDOM_TIMEOUTS else " with equal timeouts"),
-                 "election", (s.id, was))
-    elif was == "candidate" and all(each.role != "candidate" for each in states(Server)) and serving():
+    if winners[0] == s.id:
+        s.completes(led(s), f"{s.id} is elected leader of term {term}", "election")
+    else:
+        headline = f"{winners[0]} and {s.id} both lead term {term}"
+        s.completes(led(s), headline, "election", wrong=True)
+
+
+@observer(Server)
+def last_candidate_gone(s, event):
+    if event.before.role != "candidate" or s.role == "leader":
+        return
+    if all(each.role != "candidate" for each in states(Server)) and serving():
         s.completes(led(serving()), f"{s.id} loses the election to {serving().id}", "election")
-    elif was == "leader" and event.handler != "lost" and event.fields.get("term", 0) > event.before.current_term:
-        if not STEP_DOWN:
-            s.because("goes on leading", f"this variant ignores the higher term {event.fields['term']}")
-            s.begins("step-down")
-            s.fails("refused", f"{s.id} does not step down for a higher term")
-        elif all(each.role != "leader" for each in states(Server)):
-            s.begins("step-down")
-            s.fails(f"forced by {event.sender}", f"{event.sender}’s higher term forces the leader {s.id} to step down")
-    if event.handler == "on_request_vote" and event.sent[0]["fields"]["granted"]:
-        s.because(f"votes for {event.sender}", "this variant allows several votes in a term" if not ONE_VOTE
-                  else f"it {'has cast' if SAVED == 'both' else 'remembers'} no other vote in term {term}")
-    elif event.handler == "on_request_vote" and event.fields["term"] == term:
-        s.because(f"votes against {event.sender}", f"it has already voted in term {term}")
+
+
+@observer(Server, "on_request_vote", "on_vote", "on_heartbeat", "on_reject")
+def deposed(s, event):
+    if event.before.role != "leader" or event.fields["term"] <= event.before.current_term:
+        return
+    if s.role == "leader":
+        s.begins("step-down")
+        s.fails("refused", f"{s.id} does not step down for a higher term")
+    elif all(each.role != "leader" for each in states(Server)):
+        s.begins("step-down")
+        s.fails(f"forced by {event.sender}",
+                f"{event.sender}’s higher term forces the leader {s.id} to step down")

@@ -33,6 +33,7 @@ class Server(Node):
         if term > self.current_term:
             if self.role == "leader":
                 if not STEP_DOWN:
+                    self.because("goes on leading", f"this variant ignores the higher term {term}")
                     return
                 self.because("steps down", f"it sees the higher term {term}")
                 self.cancel_timer("heartbeat_due")
@@ -60,8 +61,12 @@ class Server(Node):
         free = self.voted_for in (None, sender) or not ONE_VOTE
         granted = term == self.current_term and free
         if granted:
+            self.because(f"votes for {sender}", f"it has no other vote on record for term {term}"
+                         if ONE_VOTE else "this variant allows several votes in a term")
             self.voted_for = sender
             self.reset_timer()
+        elif term == self.current_term:
+            self.because(f"votes against {sender}", f"it has already voted in term {term}")
         self.send(sender, "vote", term=self.current_term, granted=granted)
 
     def on_vote(self, sender, term, granted):

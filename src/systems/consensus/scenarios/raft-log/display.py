@@ -64,7 +64,8 @@ def leaders():
 
 def indexes(least=3):
     end = max([least + 1] + [len(s.log) for s in states(Server, crashed=True)])
-    if BY_HAND:  # A leader without a majority appends each resent request, which would push the others' logs out.
+    # A leader without a majority appends each resent request, and would push the other logs out.
+    if BY_HAND:
         end = min(end, len(committed_log()) + 3)
     return range(max(1, end - COLUMNS_MAX), end)
 
@@ -128,8 +129,12 @@ def ballots():
         if s.id in votes:
             voter, granted = votes[s.id]["sender"], votes[s.id]["fields"]["granted"]
             label = f"{voter} {'votes for' if granted else 'refuses'} {s.id}"
-            rows[-1]["outlines"] = [{"from": last, "to": last, "label": f"last term {s.log[-1][0]}"}]
-            rows[-1]["captions"] = [{"from": last, "to": last, "label": label, "tone": "reply" if granted else "loss"}]
+            rows[-1]["outlines"] = [
+                {"from": last, "to": last, "label": f"last term {s.log[-1][0]}"}
+            ]
+            rows[-1]["captions"] = [
+                {"from": last, "to": last, "label": label, "tone": "reply" if granted else "loss"}
+            ]
     return slots(rows, shown)
 
 
@@ -145,7 +150,7 @@ def append_row(append, replies, shown):
 
 @figure
 def repair():
-    """The leader's last AppendEntries to one follower, if possible to one that has rejected some"""
+    """The leader's last AppendEntries to one follower, preferably one that has rejected some"""
     if not leaders():
         return logs(False)
     leader, shown = leaders()[-1], indexes(4)
@@ -158,10 +163,18 @@ def repair():
     rows = [log_row(leader, shown)] + rows[-4:] + [log_row(follower, shown)]
     stale = [i - shown[0] for i in shown if follower.log[i:i + 1] not in ([], leader.log[i:i + 1])]
     if stale:
-        rows[-1]["captions"] = [{"from": stale[0], "to": stale[-1], "label": "conflicting entries", "tone": "loss"}]
+        rows[-1]["captions"] = [
+            {"from": stale[0], "to": stale[-1], "label": "conflicting entries", "tone": "loss"}
+        ]
     elif len(follower.log) > shown[0]:
-        rows[-1]["captions"] = [{"from": 0, "to": len(follower.log) - 1 - shown[0], "label": "as at the leader"}]
-    return slots(rows, shown, f"{leader.id} repairs the log of {peer}" if stale else f"{peer} has no conflicting entry")
+        rows[-1]["captions"] = [
+            {"from": 0, "to": len(follower.log) - 1 - shown[0], "label": "as at the leader"}
+        ]
+    return slots(
+        rows,
+        shown,
+        f"{leader.id} repairs the log of {peer}" if stale else f"{peer} has no conflicting entry",
+    )
 
 
 @metric
@@ -211,64 +224,60 @@ def clientHistory():
 
 def serving():
     """Whether a majority can still follow some leader"""
-    return any(sum(connected(leader.id, s.id) and s.term <= leader.term for s in states(Server)) > Server.count / 2
-               for leader in leaders())
+    return any(
+        sum(connected(leader.id, s.id) and s.term <= leader.term for s in states(Server))
+        > Server.count / 2
+        for leader in leaders()
+    )
 
 
-@observer(Server)
-def elections(s, event):
-    was = event.before.role
-    if event.handler == "on_timeout" and was != "leader":
-        # While the workload runs, an election is only a cause of the clients' delays.
-        is_aim = BY_HAND or not serving() and not any(c.todo for c in states(Client))
-        s.begins("election" if is_aim else None, shared=True)
-        s.awaits("a majority", f"{s.id} wins no majority", "election", (s.id, was))
-    elif was == "candidate" and s.role == "leader":
-        s.completes(f"{s.id} leads term {s.term}", f"{s.id} is elected leader of term {s.term}", "election")
-    elif was == "candidate" and event.handler == "on_append" and s.role == "follower":
-        s.completes(f"{event.sender} leads term {s.term}", f"{s.id} loses the election to {event.sender}", "election")
-
-
-@observer(Server)
-def ballots_cast(s, event):
-    if event.handler != "on_request_vote" or not BY_HAND:
+@observer(Server, "on_timeout")
+def stood(s, event):
+    if s.role == "leader":
         return
-    (term, length), own = event.fields["last"], (s.log[-1][0], len(s.log))
-    if event.sent[0]["fields"]["granted"]:
-        s.because(f"votes for {event.sender}", "this variant does not compare the logs" if (term, length) < own
-                  else f"it has cast no other vote in term {s.term}, and {event.sender}’s log is at least as up to date")
-    elif (term, length) < own:
+    # While the workload runs, an election is only a cause of the clients' delays.
+    if BY_HAND or not serving() and not any(c.todo for c in states(Client)):
+        s.begins("election", shared=True)
+    s.awaits("a majority", f"{s.id} wins no majority", "election", (s.id, event.before.role))
+
+
+@observer(Server, "on_request_vote")
+def refused_older_log(s, event):
+    is_behind = event.fields["last"] < (s.log[-1][0], len(s.log))
+    if BY_HAND and is_behind and not event.sent[0]["fields"]["granted"]:
         s.awaits("a majority", f"{event.sender} wins no majority", "election", "refused")
-    elif event.fields["term"] == s.term:
-        s.because(f"votes against {event.sender}", f"it has already voted in term {s.term}")
 
 
-def entry_name(i, value):
-    return f"entry {i} ({command(value) if value else 'a read'})"
+@observer(Server, "on_vote")
+def won(s, event):
+    if (event.before.role, s.role) == ("candidate", "leader"):
+        headline = f"{s.id} is elected leader of term {s.term}"
+        s.completes(f"{s.id} leads term {s.term}", headline, "election")
 
 
-@observer(Server)
-def entries_of_requests(s, event):
-    if event.handler == "on_request" and s.role == "leader" and s.log == event.before.log:
-        s.because(f"answers x={s.x} at once", "this variant reads without asking a majority")
-    for i, entry in enumerate(event.before.log if event.handler == "on_append" else []):
-        if s.log[i:i + 1] != [entry]:
-            client, serial, value = entry[1]
-            is_first = s.log[:i] == event.before.log[:i]
-            s.because(f"replaces {entry_name(i, value)}", f"the leader {event.sender} has another entry there" if is_first else None)
-            if BY_HAND and is_first:
-                s.begins("repair", shared=True)
-                s.completes("replaced", f"{s.id} replaces its {entry_name(i, value)} with the leader’s", "repair")
-            concerns(client, serial, (s.id, entry))
-    for term, i, (written, (client, serial, value)) in event.recorded.get("committed", []):
-        holders = {s.id} | {peer for peer in s.peers if s.match_index[peer] >= i}
-        s.because(f"commits {entry_name(i, value)}", f"a majority ({listed(holders)}) has stored it" if written == term
-                  else "a majority has stored a later entry of the current term" if s.log[s.commit_index][0] == term
-                  else "this variant counts copies even for an entry of an earlier term")
-        if BY_HAND:
-            concerns(client, serial, "commit")
-        if value and serial <= event.before.serials.get(client, 0) and BUG != "no-filter":
-            s.because(f"skips {command(value)}", f"it has already applied {client}’s request number {serial}")
+@observer(Server, "on_append")
+def defeated(s, event):
+    if (event.before.role, s.role) == ("candidate", "follower"):
+        headline = f"{s.id} loses the election to {event.sender}"
+        s.completes(f"{event.sender} leads term {s.term}", headline, "election")
+
+
+@observer(Server, "on_append")
+def replaced(s, event):
+    deleted = [(i, entry) for i, entry in enumerate(event.before.log) if s.log[i:i + 1] != [entry]]
+    if BY_HAND and deleted:
+        s.begins("repair", shared=True)
+        headline = f"{s.id} replaces its {describe(*deleted[0])} with the leader’s"
+        s.completes("replaced", headline, "repair")
+    for _, entry in deleted:
+        concerns(entry, (s.id, entry))
+
+
+@observer(Server, "on_appended")
+def entries_committed(s, event):
+    if BY_HAND:
+        for _, _, entry in event.recorded.get("committed", []):
+            concerns(entry, "commit")
 
 
 def label_of(c):
@@ -277,13 +286,20 @@ def label_of(c):
 
 def await_reply(c, cause):
     servers = states(Server)
-    near = sum(any(connected(c.id, via.id) and connected(via.id, s.id) for via in servers) for s in servers)
-    why = f", because it can reach only {near} of the {Server.count} servers" if near < Server.count / 2 else ""
-    c.awaits("a reply", f"{c.id}’s {label_of(c).split()[0]} is not answered{why}", label_of(c), (cause, why))
+    entrances = [s.id for s in servers if connected(c.id, s.id)]
+    near = sum(any(connected(via, s.id) for via in entrances) for s in servers)
+    headline = f"{c.id}’s {'write' if c.todo[0] else 'read'} is not answered"
+    if near == 0:
+        headline += ", because it can reach no server"
+    elif near < Server.count / 2:
+        headline += f", because it can reach only {near} of the {Server.count} servers"
+        headline += ", which is no majority"
+    c.awaits("a reply", headline, label_of(c), (cause, headline))
 
 
-def concerns(client, serial, cause):
-    """Makes the present event a ground of that request's fate."""
+def concerns(entry, cause):
+    """Makes the present event a cause of the fate of the request in this entry."""
+    client, serial, _ = entry[1]
     for c in states(Client):
         if (c.id, c.serial) == (client, serial) and c.todo:
             await_reply(c, cause)
@@ -293,26 +309,41 @@ def is_wrong():
     """Whether the latest reply fits no order of the operations, apart from earlier wrong replies"""
     if linearizability():
         return False
+    *earlier, latest = history("ops")
     kept = []
-    for op in history("ops"):
-        kept += [op] * linearizable(kept + [op], initial=0)
-    return kept[-1] != op
+    for op in earlier:
+        if linearizable(kept + [op], initial=0):
+            kept.append(op)
+    return not linearizable(kept + [latest], initial=0)
 
 
-@observer(Client)
-def requests(c, event):
-    if event.asked:
-        c.awaits("an earlier request", f"{c.id} is still busy with an earlier request")
-    if event.handler == "on_retry":
-        c.because("resends its request to all servers", "no leader has answered in 25 ms")
-        await_reply(c, "retry")
-    for _, stage, kind, x, _ in event.recorded.get("ops", []):
-        if stage == "call":
-            c.begins(f"write of x={c.todo[0]}" if c.todo[0] else "read", key=label_of(c))
-            await_reply(c, "call")
-        elif kind == "write":
-            c.completes("committed", f"{c.id}’s write of x={event.before.todo[0]} is committed", label_of(event.before))
-        elif is_wrong():
-            c.completes(x if history("asked") else f"x={x}", f"{c.id} reads a wrong value, x={x}", "read", True)
-        else:  # Which value the workload reads is a matter of timing, so two runs do not compare it.
-            c.completes(x if history("asked") else "a current value", f"{c.id} reads x={x}", "read")
+@observer(Client, "write", "read")
+def queued(c, event):
+    c.awaits("an earlier request", f"{c.id} is still busy with an earlier request")
+
+
+@observer(Client, "write", "read", "on_call")
+def called(c, event):
+    if "ops" in event.recorded:
+        c.begins(f"write of x={c.todo[0]}" if c.todo[0] else "read", key=label_of(c))
+        await_reply(c, "call")
+
+
+@observer(Client, "on_retry")
+def retried(c, event):
+    await_reply(c, "retry")
+
+
+@observer(Client, "on_reply")
+def returned(c, event):
+    if "ops" not in event.recorded:
+        return
+    written, x = event.before.todo[0], event.fields["x"]
+    if written:
+        headline = f"{c.id}’s write of x={written} is committed"
+        c.completes("committed", headline, label_of(event.before))
+    elif is_wrong():
+        headline = f"{c.id} reads a wrong value, x={x}"
+        c.completes(x if history("asked") else f"x={x}", headline, "read", wrong=True)
+    else:  # Which value the workload reads is a matter of timing, so two runs do not compare it.
+        c.completes(x if history("asked") else "a current value", f"{c.id} reads x={x}", "read")

@@ -2,12 +2,17 @@
 
 The leader appends each request to its log, and commits it once a majority stores it. A server
 votes only for a log as up to date as its own, so every leader has all committed entries.
+The comments give the rules of the paper's Figure 2, with their numbers.
 """
 
 BUG = param("bug", ["none", "no-check", "no-repair", "no-restriction",
                     "old-terms", "log-lost", "no-filter", "local-reads"])
 BY_HAND = param("byHand", False)
 TIMEOUT = 150 if BY_HAND else 20  # ms
+
+def describe(i, entry):
+    _, (_, _, value) = entry
+    return f"entry {i} (x={value})" if value else f"entry {i} (a read)"
 
 class Server(Node):
     count = param("servers", [3, 5])
@@ -24,6 +29,7 @@ class Server(Node):
         self.set_timer("timeout", TIMEOUT + self.random(TIMEOUT))
 
     def observe(self, term):
+        # All servers: adopt any higher term, and become a follower.
         if term > self.term:
             if self.role == "leader":
                 self.because("steps down", f"it sees the higher term {term}")
@@ -34,6 +40,7 @@ class Server(Node):
         if self.role == "leader":  # It is time for a heartbeat.
             return self.broadcast()
         self.because("starts an election", "it has heard from no current leader in time")
+        # Candidates: increment the term, vote for self, reset the timer and request votes.
         self.term, self.role = self.term + 1, "candidate"
         self.voted_for, self.votes = self.id, {self.id}
         last = (self.log[-1][0], len(self.log))
@@ -42,13 +49,20 @@ class Server(Node):
 
     def on_request_vote(self, sender, term, last):
         self.observe(term)
+        # 1. Refuse a candidate of an earlier term.
+        # 2. Grant the term's one vote if the candidate's log is at least as up to date.
         behind = last < (self.log[-1][0], len(self.log)) and BUG != "no-restriction"
         granted = term == self.term and self.voted_for in (None, sender) and not behind
         if granted:
+            self.because(f"votes for {sender}",
+                         "this variant does not compare the logs" if BUG == "no-restriction"
+                         else f"{sender} asks first, with a log at least as up to date as its own")
             self.voted_for = sender
             self.reset_timer()
         elif behind:
             self.because(f"votes against {sender}", "its own log is more up to date")
+        elif term == self.term:
+            self.because(f"votes against {sender}", f"it has already voted in term {term}")
         self.send(sender, "vote", term=self.term, granted=granted)
 
     def on_vote(self, sender, term, granted):
@@ -64,8 +78,11 @@ class Server(Node):
 
     def on_request(self, sender, serial, value):  # None is a read.
         if self.role == "leader" and value is None and BUG == "local-reads":
+            self.because(f"answers x={self.x} at once",
+                         "this variant reads without asking a majority")
             self.send(sender, "reply", serial=serial, x=self.x)
         elif self.role == "leader":
+            # Leaders: append a client's command, and answer once it has been applied.
             self.log.append((self.term, (sender, serial, value)))
             self.broadcast()
 
@@ -80,7 +97,6 @@ class Server(Node):
                   prev_term=self.log[i - 1][0], commit=self.commit_index)
 
     def on_append(self, sender, term, i, entries, prev_term, commit):
-        # The numbers are those of the rules for AppendEntries in Figure 2 of the paper.
         self.observe(term)
         if term == self.term:
             self.role = "follower"
@@ -90,9 +106,13 @@ class Server(Node):
         ok = term == self.term and i <= len(self.log) and (
             self.log[i - 1][0] == prev_term or BUG == "no-check")
         index = i - 1 + len(entries) if ok else i - 1
-        # 3 and 4. Store an entry that the log does not have yet.
+        # 3. Delete an entry that conflicts with a new one, and all that follow it.
+        # 4. Append the entries that the log does not have yet.
         if ok and self.log[i:index + 1] != entries:
-            self.log[i:] = entries  # This deletes conflicting entries.
+            if i < len(self.log):
+                self.because(f"replaces {describe(i, self.log[i])}",
+                             f"the leader {sender} has another entry there")
+            self.log[i:] = entries
         # 5. Commit what the leader has committed, as far as the logs are known to match.
         self.commit(min(commit, index) if ok else 0)
         self.send(sender, "appended", term=self.term, ok=ok, index=index)
@@ -102,29 +122,45 @@ class Server(Node):
         if self.role != "leader" or term != self.term:
             return
         if ok and index > self.match_index[sender]:
+            # Leaders: after a success, update the follower's next and match indexes.
             self.match_index[sender], self.next_index[sender] = index, index + 1
+            # Leaders: commit up to n if a majority stores entry n, and it is of the current term.
             n = sorted(self.match_index.values())[(Server.count - 1) // 2]
             if self.log[n][0] == self.term or BUG == "old-terms":
-                self.commit(n)  # A majority stores entry n.
+                self.commit(n)
             elif n > self.commit_index:
                 self.because(f"does not commit entry {n}", "that entry is from an earlier term")
             if index + 1 < len(self.log):
                 self.replicate(sender, index + 1)
         elif not ok and self.match_index[sender] < index < self.next_index[sender]:
+            # Leaders: after a mismatch, step back by one entry and retry.
             if BUG != "no-repair":
-                self.replicate(sender, index)  # Step back by one entry.
+                self.replicate(sender, index)
 
     def commit(self, index):
-        # Apply each newly committed entry to the state machine, in the order of the log.
+        # All servers: apply each newly committed entry to the state machine, in order.
         for i in range(self.commit_index + 1, index + 1):
             self.commit_index, (client, serial, value) = i, self.log[i][1]
             record("applied", (i, self.log[i]))
+            if self.role == "leader":
+                self.because(f"commits {describe(i, self.log[i])}", self.commit_rule(i, index))
             # A retransmitted request may be in the log twice, but takes effect once (section 8).
             if serial > self.serials.get(client, 0) or BUG == "no-filter":
                 self.x, self.serials[client] = value or self.x, serial
+            elif value and self.role == "leader":
+                self.because(f"skips x={value}",
+                             f"it has already applied {client}’s request number {serial}")
             if self.role == "leader":
                 record("committed", (self.term, i, self.log[i]))
                 self.send(client, "reply", serial=serial, x=self.x)
+
+    def commit_rule(self, i, last):
+        if self.log[i][0] == self.term:
+            holders = {self.id} | {peer for peer in self.peers if self.match_index[peer] >= i}
+            return f"a majority ({listed(holders)}) has stored it"
+        if self.log[last][0] == self.term:
+            return "a majority has stored a later entry of the current term"
+        return "this variant counts copies even for an entry of an earlier term"
 
 class Client(Node):
     count = 2
@@ -156,9 +192,13 @@ class Client(Node):
     def on_call(self):
         self.kind = "write" if self.todo[0] else "read"
         record("ops", (self.id, "call", self.kind, self.todo[0], self.now()))
-        self.on_retry()
+        self.send_request()
 
     def on_retry(self):
+        self.because("resends its request to all servers", "no leader has answered in 25 ms")
+        self.send_request()
+
+    def send_request(self):
         self.send(self.leader, "request", serial=self.serial, value=self.todo[0])
         self.leader = nodes(Server)  # A retransmission goes to all.
         self.set_timer("retry", 25)
