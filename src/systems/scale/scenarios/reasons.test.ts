@@ -7,7 +7,7 @@ testStated('consistent-hashing', [
   [
     '29ms:crash:C',
     RING,
-    /D cannot finish joining without a confirmation from C/,
+    /D cannot finish joining without a confirmation from C, and no running server has K44 and K49/,
     /C makes K44 and K49 unavailable/,
   ],
   ['40ms:crash:D', RING, /^D /, /deletes K9, because D has confirmed storing it/],
@@ -29,6 +29,8 @@ testStated('eventual-consistency', [
 ])
 
 testStated('global-names', [
+  ['14ms:crash:tech', {}, /www.tech.edu, because the only server of its zone is down/],
+  ['', { parameters: { expiry: 'off' } }, /the old address/, /never lets an entry expire/],
   ['', { parameters: { resolution: 'recursive' } }, /gets the address/, /no referrals to cache/],
   ['0ns:lose:client/query.1', {}, /the old address of www.uni.edu/, /10.0.1.1 has not expired/],
   [

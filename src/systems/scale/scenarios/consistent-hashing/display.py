@@ -1,5 +1,4 @@
 COLOURS = {"A": "request", "B": "reply", "C": "group", "D": "timer"}
-RULE = "a key belongs to the server numbered key mod n" if SCHEME == "modulo" else "a key belongs to the next server clockwise"
 
 message("find_successor", lambda key, **rest: f"FIND K{key}", tone="request")
 message("found", lambda node, **rest: f"FOUND {node}", tone="reply")
@@ -8,8 +7,13 @@ message("stored", "ACK")
 show(Server, keys=lambda s: [f"K{key}" for key in sorted(s.keys)],
      status=lambda s: None if s.id in s.members else ("not in the ring", "muted"),
      offered_operations=lambda s: ["lookup", "leave"] if s.id in s.members else ["join"])
-crash_words(Server, keys="its current keys", members="its current list of members", asked="its pending lookup")
-lanes(sorted(nodes(Server), key=lambda node: IDS[str(node)][0] if SCHEME == "chord" else 0))
+crash_words(
+    Server,
+    keys="its current keys",
+    members="its current list of members",
+    asked="its pending lookup",
+)
+lanes(sorted(nodes(Server), key=lambda node: identifier(node) if SCHEME == "chord" else 0))
 
 
 def colour(node):
@@ -42,7 +46,9 @@ def members():
     """The newcomer is drawn once it has joined, or if its planned join has failed."""
     if BY_HAND:
         return OLD + [NEW] * (NEW in dict(history("changes")))
-    has_failed = NEW not in [s.id for s in states(Server)] or not any(connected(NEW, node) for node in OLD)
+    has_failed = NEW not in [s.id for s in states(Server)] or not any(
+        connected(NEW, node) for node in OLD
+    )
     return OLD + [NEW] if sent("join") or has_failed else OLD
 
 
@@ -71,14 +77,20 @@ def key_ring(members, title):
     held, joined = holders(), joined_members()
     owners, notes = points(joined), []
     for node in members if SCHEME != "chord" else []:
-        name = f"{node} at {IDS[str(node)][0]}" if SCHEME == "ring" else node
+        name = f"{node} at {identifier(node)}" if SCHEME == "ring" else node
         load = counted(list(held.values()).count(node), "key")
         notes.append((f"{name}: {load}", colour(node)) if node in joined else absence(node))
     notes += [absence(node) for node in members if SCHEME == "chord" and node in departed()]
     if lost_keys():
         notes.append((counted(len(lost_keys()), "key") + " lost", "loss"))
-    keys = [{"at": key, "text": f"K{key}", "tone": colour(held[key]) if key in held else "loss"} for key in KEYS]
-    arcs = [{"from": owners[i - 1][0], "to": n, "tone": colour(node)} for i, (n, node) in enumerate(owners)]
+    keys = [
+        {"at": key, "text": f"K{key}", "tone": colour(held[key]) if key in held else "loss"}
+        for key in KEYS
+    ]
+    arcs = [
+        {"from": owners[i - 1][0], "to": n, "tone": colour(node)}
+        for i, (n, node) in enumerate(owners)
+    ]
     return circle(title, members, lambda node: colour(node) if node in joined else "pending",
                   keys=keys, arcs=arcs if SCHEME in ("ring", "virtual") else [], notes=notes)
 
@@ -107,8 +119,12 @@ def placement():
     if sent("join") or sent("leave"):
         cells = [(held[key], colour(held[key])) if key in held else ("×", "loss") for key in KEYS]
         arrows = [("↓", "strong") if key in changed else None for key in KEYS]
-        rows += [{"label": "Moves", "cells": arrows}, {"label": "Now" if history("changes") else f"With {NEW}", "cells": cells}]
-    rule = f"Key mod {len(OLD)}, then mod {len(joined_members()) if history('changes') else len(OLD) + 1}" if SCHEME == "modulo" else "Ring"
+        rows += [
+            {"label": "Moves", "cells": arrows},
+            {"label": "Now" if history("changes") else f"With {NEW}", "cells": cells},
+        ]
+    count = len(joined_members()) if history("changes") else len(OLD) + 1
+    rule = f"Key mod {len(OLD)}, then mod {count}" if SCHEME == "modulo" else "Ring"
     title = f"{rule}: {len(changed)} of {len(KEYS)} keys move"
     return {"type": "slots", "title": title, "rows": rows}
 
@@ -121,7 +137,14 @@ def question():
 def answer():
     asker, key, since = question()
     if history("asked"):
-        return next((each[2:4] for each in history("found") if each[:2] == (asker, key) and each[4] >= since), None)
+        return next(
+            (
+                each[2:4]
+                for each in history("found")
+                if each[:2] == (asker, key) and each[4] >= since
+            ),
+            None,
+        )
     return next((s.found for s in askers()), None)
 
 
@@ -131,13 +154,27 @@ def askers():
 
 def chord(title, edges):
     key = question()[1]
-    lost = [{"at": each, "text": f"K{each} lost", "tone": "loss"} for each in sorted(lost_keys() - {key})]
+    lost = [
+        {"at": each, "text": f"K{each} lost", "tone": "loss"}
+        for each in sorted(lost_keys() - {key})
+    ]
     tones = {s.id: "request" for s in askers()}
-    tones.update({node: "pending" for node in members() if (BY_HAND or history("changes")) and node not in joined_members()})
+    tones.update(
+        {
+            node: "pending"
+            for node in members()
+            if (BY_HAND or history("changes")) and node not in joined_members()
+        }
+    )
     tones.update({answer()[0]: "strong"} if answer() else {})
-    return circle(title if askers() else "Only Chord has lookups", members(), lambda node: tones.get(node, "plain"),
-                  keys=[{"at": key, "text": f"K{key}", "tone": "group"}] + lost, edges=edges,
-                  notes=[absence(node) for node in departed()])
+    return circle(
+        title if askers() else "Only Chord has lookups",
+        members(),
+        lambda node: tones.get(node, "plain"),
+        keys=[{"at": key, "text": f"K{key}", "tone": "group"}] + lost,
+        edges=edges,
+        notes=[absence(node) for node in departed()],
+    )
 
 
 def known_fingers(servers):
@@ -148,15 +185,21 @@ def known_fingers(servers):
 def fingers():
     steps = {}
     for step, node in known_fingers(askers()):
-        steps.setdefault(IDS[str(node)][0], []).append(f"+{step}")
-    edges = [{"from": askers()[0].n, "to": n, "label": ", ".join(its), "tone": "request"} for n, its in steps.items()]
+        steps.setdefault(identifier(node), []).append(f"+{step}")
+    edges = [
+        {"from": askers()[0].n, "to": n, "label": ", ".join(its), "tone": "request"}
+        for n, its in steps.items()
+    ]
     return chord(f"The fingers of {question()[0]}", edges)
 
 
 @figure
 def finger_table():
     """Its finger table"""
-    rows = [{"label": f"{askers()[0].n} + {step}", "cells": [(node, "request")]} for step, node in known_fingers(askers())]
+    rows = [
+        {"label": f"{askers()[0].n} + {step}", "cells": [(node, "request")]}
+        for step, node in known_fingers(askers())
+    ]
     return {"type": "slots", "columns": ["Successor"], "rows": rows}
 
 
@@ -166,8 +209,13 @@ def tables():
     if SCHEME != "chord":
         return placement()
     asker, key, since = question()
-    route = [asker] + [m["receiver"] for m in messages() if m["name"] == "find_successor" and m["sent"] >= since
-                       and (m["fields"]["origin"], m["fields"]["key"]) == (asker, key)]
+    route = [asker] + [
+        m["receiver"]
+        for m in messages()
+        if m["name"] == "find_successor"
+        and m["sent"] >= since
+        and (m["fields"]["origin"], m["fields"]["key"]) == (asker, key)
+    ]
     if is_about_members():
         route = [node for node, change in history("changes")[-1:] if change == "join"] or route[:1]
     route, servers = list(dict.fromkeys(route)), {s.id: s for s in states(Server, crashed=True)}
@@ -175,28 +223,51 @@ def tables():
     for node, following in list(zip(route, route[1:] + [None]))[:7]:
         fingers = [finger for _, finger in known_fingers([servers[node]])]
         used = max([-1] + [i for i, finger in enumerate(fingers) if finger == following])
-        rows.append({"label": node, "cells": [(each, "strong" if i == used else "plain") for i, each in enumerate(fingers)]})
-    return {"type": "slots", "title": "Finger tables", "columns": [f"+{step}" for step, _ in known_fingers(askers())], "rows": rows}
+        rows.append(
+            {
+                "label": node,
+                "cells": [
+                    (each, "strong" if i == used else "plain") for i, each in enumerate(fingers)
+                ],
+            }
+        )
+    return {
+        "type": "slots",
+        "title": "Finger tables",
+        "columns": [f"+{step}" for step, _ in known_fingers(askers())],
+        "rows": rows,
+    }
 
 
 def is_about_members():
     """Whether a join or a departure is newer than the latest lookup"""
     since = question()[2]
-    return BY_HAND and not history("asked") or any(m["name"] in ("join", "leave") and m["sent"] > since and m["fields"] for m in messages())
+    return (
+        BY_HAND
+        and not history("asked")
+        or any(
+            m["name"] in ("join", "leave") and m["sent"] > since and m["fields"] for m in messages()
+        )
+    )
 
 
 @figure
 def lookup():
-    """The latest message on each link, and an earlier one that was lost. A hop is named by its finger or its number."""
+    """The latest message on each link, and an earlier one that was lost"""
     asker, key, since = question()
     if is_about_members():
         return ring()
-    log = {(m["sender"], m["receiver"], m["state"] == "lost"): m for m in messages()
-           if m["name"] in ("find_successor", "found") and m["sender"] != m["receiver"] and m["sent"] >= since
-           and (m["fields"].get("origin", m["receiver"]), m["fields"].get("key", KEY)) == (asker, key)}
+    log = {
+        (m["sender"], m["receiver"], m["state"] == "lost"): m
+        for m in messages()
+        if m["name"] in ("find_successor", "found")
+        and m["sender"] != m["receiver"]
+        and m["sent"] >= since
+        and (m["fields"].get("origin", m["receiver"]), m["fields"].get("key", KEY)) == (asker, key)
+    }
     edges = []
     for (a, b, is_lost), m in log.items():
-        start, end = IDS[str(a)][0], IDS[str(b)][0]
+        start, end = identifier(a), identifier(b)
         edges.append({"from": start, "to": end, "message": m})
         if is_lost and (a, b, False) in log:
             edges[-1].update(label="lost", bend=1)
@@ -231,48 +302,55 @@ def lookup_hops():
 
 
 def key_list(keys):
-    return f"{len(keys)} keys" if len(keys) > 5 else listed([f"K{key}" for key in sorted(keys)]) or "no keys"
+    return (
+        f"{len(keys)} keys"
+        if len(keys) > 5
+        else listed([f"K{key}" for key in sorted(keys)]) or "no keys"
+    )
 
 
-def refuse(s, why):
-    s.because("refuses the request", f"it {why}")
-    s.fails("refused", f"{s.id} {why}")
+def refuse_outsider(s):
+    s.fails("refused", f"{s.id} is not in the ring, and must join it first")
+
+
+@observer(Server, "lookup", "on_lookup")
+def looked_up(s, event):
+    key = event.fields.get("key", KEY)
+    if event.sent:
+        s.begins(f"lookup of K{key}", key=f"lookup {key}")
+        s.awaits("an answer", f"{s.id}’s lookup of K{key} gets no answer", f"lookup {key}")
+    elif s.id in s.members:
+        s.completes(owner(key, s.members), f"K{key} belongs to {owner(key, s.members)}")
+    else:
+        refuse_outsider(s)
+
+
+@observer(Server, "on_found")
+def found(s, event):
+    key, node, route = event.fields.get("key", KEY), event.fields["node"], event.fields.get("route")
+    headline = f"{s.id} finds K{key} at {node} in {counted(event.fields['hops'], 'hop')}"
+    if route and key in event.before.asked:
+        s.completes(f"{node}, by {' → '.join(map(str, route))}", headline, f"lookup {key}")
+    elif not route and not event.before.found:
+        s.completes(f"finds {node}", headline, f"lookup {key}")
+
+
+@observer(Server, "crash")
+def crashed(s, event):
+    lost = s.keys & lost_keys()
+    if lost:
+        s.because(f"makes {key_list(lost)} unavailable", "no other server has a copy")
+
+
+@observer(Server, "start")
+def restarted(s, event):
+    if true_time() and any(owner(key, joined_members()) != s.id for key in s.keys):
+        s.because(f"starts again with {key_list(s.keys)}",
+                  "it has forgotten that the members have changed")
 
 
 def aim(s):
     return "join" if s.id in s.members else "leave"
-
-
-@observer(Server)
-def lookup_results(s, event):
-    key = event.fields.get("key", KEY)
-    if event.handler == "lookup" and s.id not in s.members:
-        refuse(s, "is not in the ring, and must join it first")
-    elif event.handler == "lookup" and SCHEME != "chord":
-        s.because("asks nobody", f"it knows all members, and {RULE}")
-        s.completes(owner(key, s.members), f"K{key} belongs to {owner(key, s.members)}")
-    elif event.handler in ("lookup", "on_lookup"):
-        s.begins(f"lookup of K{key}", key=f"lookup {key}")
-        s.awaits("an answer", f"{s.id}’s lookup of K{key} gets no answer", f"lookup {key}")
-    elif event.handler == "on_found":
-        node, route = event.fields["node"], event.fields.get("route")
-        if key in event.before.asked if route else not event.before.found:
-            s.completes(f"{node}, by {' → '.join(map(str, route))}" if route else f"finds {node}",
-                        f"{s.id} finds K{key} at {node} in {counted(event.fields['hops'], 'hop')}", f"lookup {key}")
-
-
-@observer(Server)
-def moves(s, event):
-    for m in [m for m in event.sent if m["name"] == "store"]:
-        s.because(f"hands K{m['fields']['key']} to {m['receiver']}", RULE)
-    if event.handler == "on_stored" and s.keys != event.before.keys:
-        s.because(f"deletes {key_list(event.before.keys - s.keys)}", f"{event.sender} has confirmed storing it")
-    elif event.handler == "crash" and s.keys & lost_keys():
-        s.because(f"makes {key_list(s.keys & lost_keys())} unavailable", "no other server has a copy")
-    elif event.handler == "start" and true_time() and any(owner(key, joined_members()) != s.id for key in s.keys):
-        s.because(f"starts again with {key_list(s.keys)}", "it has forgotten that the members have changed")
-    elif event.handler in ("on_join", "on_leave") and not HANDOVER and misplaced(s):
-        s.because(f"keeps {key_list(misplaced(s))}", "handing over is off")
 
 
 def awaited(s):
@@ -280,30 +358,53 @@ def awaited(s):
     return listed(peers) if len(peers) <= 3 else f"{len(peers)} servers"
 
 
-def misplaced(s):
-    return [key for key in s.keys if owner(key, s.members) != s.id]
+@observer(Server, "join")
+def join_refused(s, event):
+    if not event.sent:
+        s.fails("refused", f"{s.id} is already a member")
 
 
-@observer(Server)
-def changes(s, event):
-    label = (s.id, aim(s))
-    if event.handler in ("join", "leave") and not event.sent:
-        refuse(s, "is already a member" if event.handler == "join" else "is the last member" if s.id in s.members else "is not in the ring, and must join it first")
-    elif event.handler in ("join", "leave", "on_announce") and event.sent:
-        s.begins("join" if s.id in s.members else "departure", key=label)
-        if event.asked or sent(aim(s)) == len(event.sent):
-            s.because("waits for every server to confirm", "any of them may have keys to hand over")
-        else:
-            s.because(f"resends {aim(s).upper()}", f"it has no confirmation from {awaited(s)}")
-        if event.asked:
-            s.fails("reversed", f"{s.id} changes its mind before it can {aim(event.before)}", (s.id, aim(event.before)))
-    if event.handler not in ("join", "leave", "on_announce", "on_done") or event.asked and not event.sent:
+@observer(Server, "leave")
+def departure_refused(s, event):
+    if s.id in s.members:
+        s.fails("refused", f"{s.id} is the last member")
+    elif not event.sent:
+        refuse_outsider(s)
+
+
+@observer(Server, "join", "leave", "on_announce")
+def announced(s, event):
+    if not event.sent:
         return
-    if s.waiting:
-        s.awaits(awaited(s), f"{s.id} cannot finish {aim(s).rstrip('e')}ing without a confirmation from {awaited(s)}", label, (awaited(s), event.handler))
-    elif lost_keys():
-        s.completes(f"{key_list(lost_keys())} lost", f"{s.id} {aim(s)}s, but no running server has {key_list(lost_keys())}", label, True)
+    s.begins("join" if s.id in s.members else "departure", key=(s.id, aim(s)))
+    if event.asked or sent(aim(s)) == len(event.sent):
+        s.because("waits for every server to confirm", "any of them may have keys to hand over")
     else:
-        lacking = [key for key in KEYS if owner(key, s.members) == s.id and key not in s.keys and not s.versions]
-        s.completes("holds " * (not BY_HAND) + key_list(s.keys), f"{s.id} joins without {key_list(lacking)}, which it owns" if lacking
-                    else f"{s.id} {aim(s)}s the ring, and now holds {key_list(s.keys)}", label, lacking)
+        s.because(f"resends {aim(s).upper()}", f"it has no confirmation from {awaited(s)}")
+    if event.asked:
+        earlier = aim(event.before)
+        s.fails("reversed", f"{s.id} changes its mind before it can {earlier}", (s.id, earlier))
+
+
+@observer(Server, "join", "leave", "on_announce", "on_done")
+def confirmations(s, event):
+    if event.asked and not event.sent:
+        return
+    label = (s.id, aim(s))
+    if s.waiting:
+        doing = "joining" if s.id in s.members else "leaving"
+        headline = f"{s.id} cannot finish {doing} without a confirmation from {awaited(s)}"
+        if lost_keys():
+            headline += f", and no running server has {key_list(lost_keys())}"
+        return s.awaits(awaited(s), headline, label, (awaited(s), event.handler))
+    lost, held = lost_keys(), key_list(s.keys)
+    lacking = {key for key in KEYS if owner(key, s.members) == s.id} - s.keys
+    result = held if BY_HAND else f"holds {held}"
+    if lost:
+        headline = f"{s.id} {aim(s)}s, but no running server has {key_list(lost)}"
+        s.completes(f"{key_list(lost)} lost", headline, label, wrong=True)
+    elif lacking and not s.versions:
+        headline = f"{s.id} joins without {key_list(lacking)}, which it owns"
+        s.completes(result, headline, label, wrong=True)
+    else:
+        s.completes(result, f"{s.id} {aim(s)}s the ring, and now holds {held}", label)

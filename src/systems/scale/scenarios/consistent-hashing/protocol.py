@@ -26,21 +26,20 @@ elif SCHEME != "virtual":
 def distance(a, b):  # clockwise
     return (b - a) % 2**M
 
-def owner(key, members):
-    if not members:
-        return None
-    if SCHEME == "modulo":
-        return members[key % len(members)]
-    return min((distance(key, n), m) for m in members for n in IDS[str(m)])[1]
+def between(x, a, b):  # whether x lies in the open interval (a, b) of the ring
+    return 0 < distance(a, x) < (distance(a, b) or 2**M)
 
-def unless(usual, **fields):  # A message leaves out a field that has its default.
-    return {name: value for name, value in fields.items() if value != usual}
+def identifier(server):
+    return IDS[str(server)][0]
+
+def successor(point, members):
+    return min((distance(point, n), m) for m in members for n in IDS[str(m)])[1]
 
 class Server(Node):
     names = list(IDS)
 
     def start(self):
-        self.n = IDS[str(self.id)][0]
+        self.n = identifier(self.id)
         self.keys = {key for key in KEYS if BEFORE[key] == self.id}
         self.members, self.found, self.asked, self.waiting = OLD, None, set(), set()
         # Announcements and the moves of each key are numbered, so that late copies do no harm.
@@ -51,15 +50,41 @@ class Server(Node):
         if self.id == ASKER and not BY_HAND:
             self.set_timer("lookup", 5)
 
-    # Chord's lookup
+    # Chord's lookup, with the names of the paper's pseudocode
 
     def finger(self, i):
-        return owner(self.n + 2**(i - 1), self.members or [self.id])
+        return successor(self.n + 2**(i - 1), self.members or [self.id])
+
+    def closest_preceding_node(self, key):
+        for i in range(M if FINGERS else 1, 0, -1):
+            node = self.finger(i)
+            if between(identifier(node), self.n, key):
+                return node
+        return self.id
+
+    def on_find_successor(self, sender, key, origin, hops, route=None):
+        if route is not None:  # A user's lookup records the servers that it visits.
+            route = route + [self.id]
+        node = self.finger(1)  # this server's successor
+        if between(key, self.n, identifier(node)) or key == identifier(node):
+            self.because(f"names {node} as the owner", f"K{key} lies between it and {node}")
+            self.tell(origin, "found", node=node, hops=hops, route=route,
+                      key=key if route else None)
+        else:
+            node = self.closest_preceding_node(key)
+            self.because(f"asks {node}", f"{node} is its closest finger before K{key}")
+            self.tell(node, "find_successor", key=key, origin=origin, hops=hops + 1, route=route)
+
+    # The server that asks: it repeats a lookup until the answer comes.
 
     @operation(key=range(2**M))
     def lookup(self, key=54):
         """Look up a key"""
-        if self.id in self.members and SCHEME == "chord":
+        if self.id not in self.members:
+            self.because("refuses the request", "it is not in the ring, and must join it first")
+        elif SCHEME != "chord":
+            self.because("asks nobody", f"it knows all members, and {RULE}")
+        else:
             self.asked.add(key)
             record("asked", (self.id, key, true_time()))
             self.search(key, [], "repeat")
@@ -76,17 +101,6 @@ class Server(Node):
         if RETRY:
             self.set_timer(timer, 20)
 
-    def on_find_successor(self, sender, key, origin, hops, route=None):
-        trail = {} if route is None else {"route": route + [self.id]}
-        for i in range(M if FINGERS else 1, 0, -1):  # the closest preceding node
-            node = self.finger(i)
-            if 0 < distance(self.n, IDS[str(node)][0]) < (distance(self.n, key) or 2**M):
-                self.because(f"asks {node}", f"{node} is its closest finger before K{key}")
-                self.send(node, "find_successor", key=key, origin=origin, hops=hops + 1, **trail)
-                return
-        self.because(f"names {node} as the owner", f"K{key} lies between it and {node}")
-        self.send(origin, "found", node=node, hops=hops, **(trail and dict(trail, key=key)))
-
     def on_found(self, sender, node, hops, key=KEY, route=None):
         if route:
             self.asked.discard(key)
@@ -100,13 +114,19 @@ class Server(Node):
     @operation
     def join(self):
         """Join the ring"""
-        if self.id not in self.members:
+        if self.id in self.members:
+            self.because("refuses the request", "it is already a member")
+        else:
             self.change("join")
 
     @operation
     def leave(self):
         """Leave the ring"""
-        if self.id in self.members and len(self.members) > 1:
+        if self.id not in self.members:
+            self.because("refuses the request", "it is not in the ring, and must join it first")
+        elif len(self.members) == 1:
+            self.because("refuses the request", "it is the last member")
+        else:
             self.change("leave")
 
     def change(self, kind):
@@ -118,12 +138,13 @@ class Server(Node):
     def on_announce(self):  # repeated until every answer is "done"
         if self.waiting:
             kind = "join" if self.id in self.members else "leave"
-            self.send(self.waiting, kind, **unless(0, version=self.versions.get(self.id, 0)))
+            self.tell(self.waiting, kind, version=self.versions.get(self.id, 0))
             self.set_timer("announce", 20)
 
     def learn(self, node, version, is_member):
         if version >= self.versions.get(node, 0):
-            self.members = sorted([s for s in self.members if s != node] + [node] * is_member)
+            rest = [s for s in self.members if s != node]
+            self.members = sorted(rest + [node]) if is_member else rest
             if version:
                 self.versions[node] = version
 
@@ -131,7 +152,7 @@ class Server(Node):
         self.learn(sender, version, is_member)
         self.on_hand_over()
         if not self.handing:
-            self.send(sender, "done", **unless(0, version=version))
+            self.tell(sender, "done", version=version)
 
     def on_leave(self, sender, version):
         self.on_join(sender, version, False)
@@ -142,8 +163,11 @@ class Server(Node):
         for key in self.keys:
             to = self.handing.get(key) or owner(key, self.members) or self.id
             if to != self.id and HANDOVER:
+                self.because(f"hands K{key} to {to}", RULE)
                 self.handing[key] = to
-                self.send(to, "store", key=key, **unless(1, move=self.moves.get(key, 0) + 1))
+                self.tell(to, "store", key=key, move=self.moves.get(key, 0) + 1)
+            elif to != self.id:
+                self.because(f"keeps K{key}", "handing over is off")
         if self.handing and self.versions:
             self.set_timer("hand_over", 20)
 
@@ -154,16 +178,32 @@ class Server(Node):
             self.handing.pop(key, None)
             if self.versions:  # The owner may have changed again.
                 self.set_timer("hand_over", 5)
-        self.send(sender, "stored", key=key, **unless(1, move=move))
+        self.tell(sender, "stored", key=key, move=move)
 
     def on_stored(self, sender, key, move=1):
         if move > self.moves.get(key, 0):
+            if key in self.keys:
+                self.because(f"deletes K{key}", f"{sender} has confirmed storing it")
             self.keys.discard(key)
             self.handing.pop(key, None)
 
     def on_done(self, sender, version=0):
         if version == self.versions.get(self.id, 0):
             self.waiting.discard(sender)
+
+    def tell(self, to, name, **fields):  # Sends a message without the fields at their defaults.
+        defaults = {"version": 0, "move": 1}
+        self.send(to, name, **{f: value for f, value in fields.items() if value != defaults.get(f)})
+
+# Placement: the schemes differ in their identifiers, and in this rule.
+
+RULE = ("a key belongs to the server numbered key mod n" if SCHEME == "modulo"
+        else "a key belongs to the next server clockwise")
+
+def owner(key, members):
+    if not members:
+        return None
+    return members[key % len(members)] if SCHEME == "modulo" else successor(key, members)
 
 *OLD, NEW = nodes(Server)
 ASKER = next((s for s in OLD if str(s) == "N8"), OLD[0]) if SCHEME == "chord" else None

@@ -1,4 +1,8 @@
-RULE = {"lww": "Last writer wins", "vectors": "Version vectors [A,B,C]", "crdt": "Observed-remove set"}[MERGE]
+RULE = {
+    "lww": "Last writer wins",
+    "vectors": "Version vectors [A,B,C]",
+    "crdt": "Observed-remove set",
+}[MERGE]
 SIGNS = {"add": "+", "remove": "−"}
 OVERWRITTEN = {"label": "overwritten", "tone": "loss", "lost": True}
 COLOURS = {"milk": "request", "tea": "group", "milk, tea": "group", "milk, eggs": "timer",
@@ -31,8 +35,13 @@ def contents(state, **rest):
 crash_words(Replica, cart="its cart")
 message("push", contents)
 message("reply", contents, tone="request")
-show(Replica, bar=bar,
-     cart=lambda r: [chip(r.cart)] + [(f"{item} tombstone", "muted") for item in sorted(tombstones(r.state))])
+show(
+    Replica,
+    bar=bar,
+    cart=lambda r: (
+        [chip(r.cart)] + [(f"{item} tombstone", "muted") for item in sorted(tombstones(r.state))]
+    ),
+)
 
 
 def bookkeeping(r):
@@ -57,7 +66,9 @@ stage("graph", history="right", share=0.55, machines=[{
 def summary(state):
     if MERGE == "crdt":
         ordered = sorted(state, key=lambda e: (e[0], ITEMS.index(e[1])))
-        return ", ".join(f"{item if op == 'add' else 'tombstone'} {tag}" for op, item, tag in ordered)
+        return ", ".join(
+            f"{item if op == 'add' else 'tombstone'} {tag}" for op, item, tag in ordered
+        )
     if len(state) > 1:
         return f"a read: the union of {len(state)} siblings"
     stamp = min(state)[0]
@@ -86,7 +97,9 @@ def box(state, seen, column):
 
 
 def damage():
-    return ", ".join([f"the {i} is lost" for i in lost_items()] + [f"the {i} is back" for i in returned_items()])
+    return ", ".join(
+        [f"the {i} is lost" for i in lost_items()] + [f"the {i} is back" for i in returned_items()]
+    )
 
 
 @figure
@@ -97,7 +110,13 @@ def versions():
         column = 2 if node.index == 1 and not boxes else node.index
         own = boxes[frozenset(seen)] = box(state, seen, column)
         for parent in latest([w for w in writes if w[3] < seen]):
-            edges.append({"from": str(sorted(parent[3])), "to": own["id"], "label": f"{node}: {SIGNS[op]}{item}"})
+            edges.append(
+                {
+                    "from": str(sorted(parent[3])),
+                    "to": own["id"],
+                    "label": f"{node}: {SIGNS[op]}{item}",
+                }
+            )
     for r in states(Replica):
         if frozenset(r.seen) in boxes:
             continue
@@ -120,7 +139,10 @@ def versions():
 @figure
 def result():
     """The concurrent writes, and the merged cart"""
-    drawn, writes = versions(), [f"{node} {op}s {item}" for node, (op, item), _, _ in history("writes")]
+    drawn, writes = (
+        versions(),
+        [f"{node} {op}s {item}" for node, (op, item), _, _ in history("writes")],
+    )
     notes = writes + [damage() or "no write is undone"] * 3
     boxes = [dict(each, note=note, who=None) for each, note in zip(drawn["nodes"], notes)]
     return dict(drawn, title=None, nodes=boxes[1:])
@@ -161,37 +183,39 @@ def distinct_states():
     return len({frozenset(r.state) for r in states(Replica)})
 
 
-def merge_reason(r, old, peer):
-    """The act and the rule of a merge that has changed the state"""
+@observer(Replica, "on_push", "on_reply")
+def merged(r, event):
+    """A merge is one expression without branches, so its effect is put into words here."""
+    if r.state == event.before.state:
+        return
+    peer, old, kept = event.sender, event.before.cart, r.cart & tombstones(r.state)
     if MERGE == "vectors" and len(r.state) > 1:
-        return f"keeps {len(r.state)} versions of the cart", "they were written concurrently"
-    if MERGE != "crdt":
+        r.because(f"keeps {len(r.state)} versions of the cart", "they were written concurrently")
+    elif MERGE != "crdt":
         stamp = "later timestamp" if MERGE == "lww" else "newer version vector"
-        return f"takes {peer}’s cart, “{words(r.cart)}”", f"that cart has the {stamp}"
-    if r.cart & tombstones(r.state):
-        return f"keeps the {words(r.cart & tombstones(r.state))}", "no removal has seen the latest addition"
-    if old - r.cart:
-        return f"drops the {words(old - r.cart)}", f"{peer}’s gossip shows its removal"
-    rule = f"it merges {peer}’s cart with its own" if TOMBSTONES else f"it merges {peer}’s cart, and keeps no trace of removals"
-    return f"gains {listed(r.cart - old)}", rule if r.cart - old else None
+        r.because(f"takes {peer}’s cart, “{words(r.cart)}”", f"that cart has the {stamp}")
+    elif kept:
+        r.because(f"keeps the {words(kept)}", "no removal has seen the latest addition")
+    elif old - r.cart:
+        r.because(f"drops the {words(old - r.cart)}", f"{peer}’s cart has a tombstone for it")
+    elif r.cart - old:
+        how = " with its own" if TOMBSTONES else ", and keeps no trace of removals"
+        r.because(f"gains {listed(r.cart - old)}", f"it merges {peer}’s cart{how}")
 
 
-@observer(Replica)
-def calls(r, event):
-    if event.handler == "read_cart":
-        r.because("answers at once", "a read asks no other replica")
-        r.completes(words(r.cart), f"{r.id} reads “{words(r.cart)}”")
-    elif event.handler in ("on_write", "add", "remove"):
-        op, item = (event.handler, event.fields["item"]) if event.asked else event.before.todo[0][1:]
-        r.begins(f"{'addition' if op == 'add' else 'removal'} of {item}")
-        if "writes" not in event.recorded:
-            r.because("removes nothing", f"its own cart has no {item}")
-            return r.fails("not in the cart", f"{r.id} finds no {item} to remove")
-        r.because(f"{op}s {item} at once", "a write waits for no other replica")
-        r.completes("accepted", f"{r.id} {op}s {item} {'to' if op == 'add' else 'from'} its cart")
-        r.begins("agreement on the cart", shared=True, key="convergence")
-    elif r.state != event.before.state:
-        r.because(*merge_reason(r, event.before.cart, event.sender))
+@observer(Replica, "read_cart")
+def cart_read(r, event):
+    r.completes(words(r.cart), f"{r.id} reads “{words(r.cart)}”")
+
+
+@observer(Replica, "add", "remove", "on_write")
+def written(r, event):
+    op, item = (event.handler, event.fields["item"]) if event.asked else event.before.todo[0][1:]
+    r.begins(f"{'addition' if op == 'add' else 'removal'} of {item}")
+    if "writes" not in event.recorded:
+        return r.fails("not in the cart", f"{r.id} finds no {item} to remove")
+    r.completes("accepted", f"{r.id} {op}s {item} {'to' if op == 'add' else 'from'} its cart")
+    r.begins("agreement on the cart", shared=True, key="convergence")
 
 
 @observer(Replica)
@@ -199,16 +223,23 @@ def convergence(r, event):
     """A crashed replica keeps its state, so it counts."""
     everyone, up = states(Replica, crashed=True), states(Replica)
     down = [each.id for each in everyone if not each.is_running()]
-    apart = [(a.id, b.id) for a in up for b in up if a.state != b.state and not connected(a.id, b.id)]
+    apart = [
+        (a.id, b.id) for a in up for b in up if a.state != b.state and not connected(a.id, b.id)
+    ]
     progress = ([len(each.seen) for each in everyone], down, apart)
     if all(each.state == r.state and not each.todo for each in everyone):
         outcome = f", but {damage()}" if damage() else f" on “{words(r.cart)}”"
         r.completes(words(r.cart), f"The replicas agree{outcome}", "convergence", damage())
     elif down and up and all(each.state == up[0].state for each in up):
-        sentence = f"The running replicas hold “{words(up[0].cart)}”, but cannot merge with the crashed {listed(down)}"
+        sentence = (f"The running replicas hold “{words(up[0].cart)}”, "
+                    f"but cannot merge with the crashed {listed(down)}")
         r.awaits(f"the restart of {listed(down)}", sentence, "convergence", progress)
     else:
         if event.handler == "lost" and not PERIODIC:
             r.because("does not resend its cart", "this variant sends each write only once")
-        sentence = f"{listed(apart[0])} cannot agree across the partition" if apart else "The replicas still differ"
+        sentence = (
+            f"{listed(apart[0])} cannot agree across the partition"
+            if apart
+            else "The replicas still differ"
+        )
         r.awaits("gossip", sentence, "convergence", (progress, event.handler == "lost"))

@@ -65,11 +65,14 @@ class Replica(Node):
     @operation("read")
     def read_cart(self):
         """Read the cart"""
+        self.because("answers at once", "a read asks no other replica")
         return self.cart
 
     def write(self, op, item, is_asked=True):
         if op == "remove" and item not in self.cart:
+            self.because("removes nothing", f"its own cart has no {item}")
             return
+        self.because(f"{op}s {item} at once", "a write waits for no other replica")
         # The identity tells repeated writes apart in `seen`.
         identity = {(f"{self.id}{len(self.seen)}", item)} if is_asked else set()
         self.absorb(self.update(op, item), {(op, item)} | identity)

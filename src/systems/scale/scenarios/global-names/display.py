@@ -38,13 +38,27 @@ def tree(traffic):
     for s in states(Server, crashed=True):
         here = str(s.id)
         tone = "strong" if here in visited else "plain"
-        boxes.append({"id": here, "note": f"zone {DOMAINS.get(here, here)}", "tone": tone, "at": PLACES[here]})
+        boxes.append(
+            {
+                "id": here,
+                "note": f"zone {DOMAINS.get(here, here)}",
+                "tone": tone,
+                "at": PLACES[here],
+            }
+        )
         for domain, (kind, value) in s.zone.items():
             if kind == "A":
                 tone = "reply" if domain == asked else "muted"
                 boxes.append({"id": domain, "note": value, "tone": tone, "at": PLACES[domain]})
             if {here, value} not in used:
-                edges.append({"from": here, "to": value if kind == "NS" else domain, "undirected": True, "tone": "muted"})
+                edges.append(
+                    {
+                        "from": here,
+                        "to": value if kind == "NS" else domain,
+                        "undirected": True,
+                        "tone": "muted",
+                    }
+                )
     return boxes, edges
 
 
@@ -62,14 +76,27 @@ def resolution():
     traffic = log[start:start + 12]
     boxes, edges = tree(traffic)
     boxes += [{"id": name, "at": PLACES[name]} for name in ("client", "resolver")]
-    cache = [(f"zone {domain}: ask {value}", "group") if kind == "NS" else (f"{domain}: {value}", "reply")
-             for r in states(Resolver) for domain, (kind, value, expiry) in r.cache.items()
-             if domain and (r.now() < expiry or not EXPIRY)]
-    captions = [{"at": (0.8, 1.8 + 0.2 * i), "text": text, "tone": tone}
-                for i, (text, tone) in enumerate([("The resolver’s cache", "plain")] + (cache or [("empty", "muted")]))]
+    cache = [
+        (f"zone {domain}: ask {value}", "group")
+        if kind == "NS"
+        else (f"{domain}: {value}", "reply")
+        for r in states(Resolver)
+        for domain, (kind, value, expiry) in r.cache.items()
+        if domain and (r.now() < expiry or not EXPIRY)
+    ]
+    captions = [
+        {"at": (0.8, 1.8 + 0.2 * i), "text": text, "tone": tone}
+        for i, (text, tone) in enumerate(
+            [("The resolver’s cache", "plain")] + (cache or [("empty", "muted")])
+        )
+    ]
     for i, m in enumerate(traffic, 1):
         fields, is_relayed = m["fields"], str(m["sender"]) in ("root", "edu")
-        text = f"ask {fields['server']}" if "server" in fields else not is_relayed and fields.get("address")
+        text = (
+            f"ask {fields['server']}"
+            if "server" in fields
+            else not is_relayed and fields.get("address")
+        )
         edges.append({"message": m, "label": f"{i}: {text}" if text else i, "bend": 0})
     way = "Recursive" if RECURSIVE else "Iterative"
     title = f"{way} resolution of {traffic[0]['fields']['name']}" if traffic else "The name tree"
@@ -87,7 +114,7 @@ def www_answers(receiver):
 
 
 def lookups():
-    """A bar from each query to its answer. It is stale if the client asked after the move for the old address."""
+    """A bar for each lookup. It is stale if it begins after the move, and gets the old address."""
     queries, bars = [q["sent"] for q in messages() if str(q["sender"]) == "client"], []
     for m in www_answers("client"):
         asked, address = max(time for time in queries if time <= m["ended"]), m["fields"]["address"]
@@ -107,8 +134,15 @@ def timeline():
         if expiry > m["ended"]:
             cached.append(bar(m["ended"], min(later, expiry), address, label))
     rows = [
-        {"label": "Record at uni", "machine": "uni", "bars": [bar(0, MOVE_AT, OLD), bar(MOVE_AT, end, NEW)]},
-        {"label": "uni is asked", "bars": [dict(bar(m["sent"], m["sent"], ""), tone="strong") for m in stored]},
+        {
+            "label": "Record at uni",
+            "machine": "uni",
+            "bars": [bar(0, MOVE_AT, OLD), bar(MOVE_AT, end, NEW)],
+        },
+        {
+            "label": "uni is asked",
+            "bars": [dict(bar(m["sent"], m["sent"], ""), tone="strong") for m in stored],
+        },
         {"label": "In the cache", "machine": "resolver", "bars": cached},
         {"label": "Client’s lookups", "machine": "client", "bars": lookups()},
     ]
@@ -150,24 +184,25 @@ def after_move():
     return late[0] if late else None
 
 
-@observer(Client)
-def client_lookups(c, event):
-    name = event.before.asking
-    if event.handler == "on_tick" and name:
-        c.because("asks again" if RETRY else "gives up", f"it has had no answer for {name} in 20 ms")
-        if not RETRY:
-            c.fails("no answer", f"The lookup of {name} fails")
+@observer(Client, "on_tick")
+def queried(c, event):
+    unanswered = event.before.asking
+    if unanswered and not RETRY:
+        c.fails("no answer", f"The lookup of {unanswered} fails")
     if event.sent:
         c.begins(f"lookup of {c.asking}")
-        c.awaits("an answer", f"The client gets no address for {c.asking}", cause=bool(name))
-    elif event.handler == "on_answer" and name and not c.asking:
-        address = c.answers[-1][1]
-        is_stale = name == WWW and lookups()[-1]["tone"] == "loss"
-        c.completes("the old address" if is_stale else address, f"The client gets the old address of {name}" if is_stale
-                    else f"The client gets the address {address} for {name}", wrong=is_stale)
+        headline = f"The client gets no address for {c.asking}"
+        if unanswered and not any(c.asking in s.zone for s in states(Server)):
+            headline += ", because the only server of its zone is down"
+        c.awaits("an answer", headline, cause=bool(unanswered))
 
 
-@observer(Resolver)
-def restarts_at_the_root(r, event):
-    if RECURSIVE and len(r.cache) > 1 and [str(m["receiver"]) for m in event.sent] == ["root"]:
-        r.because("starts at the root again", "recursive resolution gives it no referrals to cache")
+@observer(Client, "on_answer")
+def resolved(c, event):
+    name, address = event.fields["name"], event.fields["address"]
+    if name != event.before.asking:
+        return
+    if name == WWW and lookups()[-1]["tone"] == "loss":
+        c.completes("the old address", f"The client gets the old address of {name}", wrong=True)
+    else:
+        c.completes(address, f"The client gets the address {address} for {name}")

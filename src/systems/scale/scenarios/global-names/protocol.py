@@ -63,10 +63,14 @@ class Resolver(Node):
         live = [key for key, e in self.cache.items() if now < e[2] or not EXPIRY]
         kind, value, expiry = self.cache[closest(name, live)]
         if kind == "A":
-            self.because("answers from its cache", f"its entry {value} has not expired")
+            self.because("answers from its cache", f"its entry {value} has not expired"
+                         if now < expiry else "this variant never lets an entry expire")
             self.send(sender, "answer", name=name, address=value, ttl=expiry - now)
         else:
             self.because(f"asks {value}", f"it has no valid address for {name}")
+            if RECURSIVE and len(self.cache) > 1:
+                self.because("starts at the root again",
+                             "recursive resolution gives it no referrals to cache")
             self.send(SERVERS[value], "query", name=name)
 
     def on_referral(self, sender, name, domain, server):
@@ -86,6 +90,9 @@ class Client(Node):
         self.set_timer("tick", 0)
 
     def on_tick(self):
+        if self.asking:
+            self.because("asks again" if RETRY else "gives up",
+                         f"it has had no answer for {self.asking} in 20 ms")
         if not (self.asking and RETRY):
             self.asking = self.todo.pop(0) if self.todo else None
         if self.asking:
