@@ -152,7 +152,7 @@ test('a card shows its lesson’s picture, and tasks and related lessons can be 
   await page.getByRole('searchbox').fill('paxos exercise')
   await expect(exercises.first()).toContainText('Paxos')
   await page.locator('#scn-paxos').scrollIntoViewIfNeeded()
-  await expect(page.locator('#scn-paxos .thumb')).toContainText('acceptor')
+  await expect(page.locator('#scn-paxos .thumb')).toContainText('accepted')
   await page.getByRole('searchbox').fill('')
   await page.getByRole('button', { name: 'Exercises' }).click()
   await expect(exercises.nth(5)).toBeVisible()

@@ -227,9 +227,22 @@ test('a forced write has one label, and the transaction’s bar waits for its co
   expect(textsOf('aborted')).not.toContain('Phase')
 })
 
-test('the last step of ordered-multicast shows that the survivors deliver C1 in one run only', async () => {
-  const slides = await slidesOf(libraryDocument('ordered-multicast'))
-  const { runs } = slides.find(({ name }) => name === 'logs')
+/** The runs of a teacher's step in ordered-multicast. */
+async function multicastRuns(picture) {
+  const story = [{ id: 'own', title: 'Own', text: '', ...picture }]
+  const [{ runs }] = await slidesOf({ ...libraryDocument('ordered-multicast'), story })
+  return runs
+}
+const OWN_MESSAGE = { kind: 'broadcast', entity: 'R1.member/letter1' }
+
+test('a comparison shows that the survivors deliver C1 in one run only', async () => {
+  const range = { from: OWN_MESSAGE, at: { kind: 'logged', nth: -1 } }
+  const runs = await multicastRuns({
+    run: 'crash',
+    ...range,
+    show: { cards: false, lanes: ['R*'], messages: ['deliver C1', 'deliver B2'] },
+    compare: { run: 'resilient', ...range, place: 'below' },
+  })
   const delivering = timelineScenes()(runs, SIZE, FITTED).panels.map(
     ({ sketch }) => sketch.shapes.filter(({ text }) => text?.includes('deliver C1')).length,
   )
@@ -237,8 +250,12 @@ test('the last step of ordered-multicast shows that the survivors deliver C1 in 
 })
 
 test('marks on one tick are labelled in their order', async () => {
-  const slides = await slidesOf(libraryDocument('ordered-multicast'))
-  const { runs } = slides.find(({ title }) => title.includes('holds #2 back'))
+  const runs = await multicastRuns({
+    run: 'gap',
+    from: { kind: 'numbered' },
+    at: { ms: 35 },
+    show: { lanes: ['R1', 'R4'], messages: ['DATA *', 'NACK *', 'R4: deliver *'] },
+  })
   const [{ sketch }] = timelineScenes()(runs, SIZE, FITTED).panels
   expect(sketch.shapes.map(({ text }) => text)).toContain('deliver B1, deliver A1')
 })
@@ -294,8 +311,12 @@ test.each([
 })
 
 test('ticks before a fold of seconds stay in milliseconds', async () => {
-  const slides = await slidesOf(libraryDocument('ordered-multicast'))
-  const { runs } = slides.find(({ title }) => title.includes('except C1'))
+  const runs = await multicastRuns({
+    run: 'crash',
+    from: OWN_MESSAGE,
+    at: { kind: 'runEnd' },
+    show: { lanes: ['R*'], messages: ['DATA * C1', 'deliver C1'] },
+  })
   const { range, panels } = timelineScenes()(runs, SIZE, FITTED)
   expect(range.to).toBeGreaterThan(1e9)
   expect(panels[0].sketch.shapes.map(({ text }) => text).join()).toMatch(/,50\.\d+ ms/)
