@@ -2,6 +2,7 @@
 
 import { count, type Lesson, type LessonRecord, Schedule } from '../../../analysis/api.ts'
 import { describeRunServer, hostsOf, type Loads } from './load-table.ts'
+import { describePoolStage } from './pool-stage.ts'
 import { describeWork } from './pool-work.ts'
 import { describeQueues } from './queues-figure.ts'
 
@@ -175,6 +176,7 @@ export function describeLesson(lesson: Lesson): void {
     if (request !== 'start a program') return undefined
     return type === 'SEND' ? 'RUN JOB' : 'ACCEPTED'
   })
+  plotWaiting(lesson, describeJobs(lesson, loads, schedule))
   describeRunServer(lesson, loads)
   if (policy !== 'pooled')
     for (const host of hostsOf(lesson, 'run-server'))
@@ -182,10 +184,10 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of lesson.records('jobSubmitted')) lesson.mark(record, record.host, 'new job')
   for (const record of lesson.records('jobRefused'))
     lesson.mark(record, record.host, 'job rejected', 'loss')
-  plotWaiting(lesson, describeJobs(lesson, loads, schedule))
   if (!workers.some((host) => users.includes(host))) describeUsers(lesson)
   describeSchedule(lesson, schedule)
   describeQueues(lesson, workers)
   describeResponse(lesson)
+  describePoolStage(lesson, users, workers, String(policy))
   lesson.defaultFigure('jobs')
 }

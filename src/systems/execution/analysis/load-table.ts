@@ -1,8 +1,10 @@
 /** The run server in the Lesson view: its load table beside the true loads. */
-import { type Chip, hostName, type Lesson } from '../../../analysis/api.ts'
+import { type Chip, hostName, type Lesson, type StagePlan } from '../../../analysis/api.ts'
 
 /** The true load of each host over time. */
 export type Loads = Map<string, { readonly index: number; readonly load: number }[]>
+
+const COLUMNS_SHOWN = 12
 
 interface Entry {
   readonly index: number
@@ -14,6 +16,67 @@ export const hostsOf = (lesson: Lesson, ...programs: string[]): string[] => [
   ...new Set(lesson.processes(...programs).map((process) => hostName(lesson.trace, process))),
 ]
 
+/** The run server's shape on a stage, with a column of its table for each host. */
+export function runServerSet(
+  lesson: Lesson,
+  hosts: number,
+  tier: number,
+): StagePlan['machines'][number] {
+  const room = Math.min(hosts, COLUMNS_SHOWN)
+  return {
+    names: hostsOf(lesson, 'run-server'),
+    shape: 'processor',
+    tier,
+    optional: true,
+    colour: 'Table heading',
+    width: Math.max(330, 46 * room),
+    inside: [
+      { state: 'Table heading' },
+      { state: 'Hosts', as: 'cells', room },
+      { state: 'Estimates', as: 'cells', room },
+    ],
+  }
+}
+
+/** An estimate that differs from the true load gets an exclamation mark. */
+function describeEstimates(
+  lesson: Lesson,
+  server: string,
+  table: ReadonlyMap<string, readonly Entry[]>,
+  loads: Loads,
+): void {
+  const hosts = [...table.keys()]
+  const lasting = { stageOnly: true, durable: true }
+  lesson.row(0, server, 'Table heading', ['Run server’s table of loads'], lasting)
+  lesson.row(
+    0,
+    server,
+    'Hosts',
+    hosts.map((text) => ({ text, tone: 'muted' })),
+    lasting,
+  )
+  const changes = hosts.flatMap((host) =>
+    [...(table.get(host) ?? []), ...(loads.get(host) ?? [])].map((change) => ({ ...change, host })),
+  )
+  const [estimates, actual] = [new Map<string, number>(), new Map<string, number>()]
+  const chipOf = (host: string): Chip => {
+    const estimate = estimates.get(host)
+    if (estimate === undefined) return '?'
+    return estimate === (actual.get(host) ?? 0)
+      ? `${estimate}`
+      : { text: `${estimate} !`, tone: 'loss' }
+  }
+  for (const change of changes.sort((a, b) => a.index - b.index)) {
+    if ('load' in change) actual.set(change.host, change.load)
+    else if (change.polled === null) estimates.delete(change.host)
+    else estimates.set(change.host, change.polled + change.placed)
+    lesson.row(Math.max(0, change.index), server, 'Estimates', hosts.map(chipOf), {
+      stageOnly: true,
+    })
+  }
+}
+
+/** `loads` must be complete. */
 export function describeRunServer(lesson: Lesson, loads: Loads): void {
   const { trace } = lesson
   const table = new Map([...loads.keys()].map((host) => [host, [] as Entry[]]))
@@ -31,6 +94,8 @@ export function describeRunServer(lesson: Lesson, loads: Loads): void {
     const polled = type === 'hostNews' ? (load < 0 ? null : load) : (entries?.at(-1)?.polled ?? 0)
     entries?.push({ index, polled, placed: type === 'hostNews' ? 0 : load - (polled ?? 0) })
   }
+  for (const server of hostsOf(lesson, 'run-poller'))
+    describeEstimates(lesson, server, table, loads)
   const countsPlacements = lesson.records('placementCounted').length > 0
   lesson.figure('load-table', (now) => {
     const hosts = [...table].map(([host, entries]) => ({

@@ -10,7 +10,7 @@ interface Queue {
   readonly waiting: readonly number[]
 }
 
-function queuesOf(lesson: Lesson, workers: readonly string[]): Map<string, Queue[]> {
+export function queuesOf(lesson: Lesson, workers: readonly string[]): Map<string, Queue[]> {
   const queues = new Map<string, Queue[]>(workers.map((host) => [host, []]))
   const changes = ['jobQueued', 'jobDispatched', 'jobStarted', 'jobFinished'] as const
   for (const record of lesson.records(...changes, 'crash', 'reboot')) {

@@ -3,6 +3,7 @@
 import type { ByCode } from '../../../analysis/api.ts'
 import { count, hostName, type Lesson } from '../../../analysis/api.ts'
 import { hostsOf } from './load-table.ts'
+import { describeRemoteStage } from './remote-stage.ts'
 import { describeWork, outcomeName } from './remote-work.ts'
 import { describeServers } from './servers-figure.ts'
 
@@ -124,5 +125,6 @@ export function describeLesson(lesson: Lesson): void {
   }
   describeProgram(lesson)
   describeServers(lesson, ownerOf)
+  describeRemoteStage(lesson, ownerOf)
   nameMessages(lesson, ownerOf)
 }

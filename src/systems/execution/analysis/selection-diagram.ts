@@ -2,6 +2,7 @@
 
 import { type Chip, hostName, type Lesson } from '../../../analysis/api.ts'
 import { describeRunServer, hostsOf, type Loads } from './load-table.ts'
+import { describeSelectionStage } from './selection-stage.ts'
 import { describeWork } from './selection-work.ts'
 
 const ANSWERS_SHOWN = 8
@@ -47,6 +48,7 @@ function describeLoads(lesson: Lesson, hosts: readonly string[]): Loads {
       return { label, cells: Array.from({ length }, (_, i) => cell(i)) }
     }),
   }))
+  describeSelectionStage(lesson, history)
   return history
 }
 
@@ -62,6 +64,15 @@ function describeDelays(lesson: Lesson): void {
     const label = load ? `load ${load}: waits for CPU` : 'idle'
     const tone = load ? 'pending' : 'plain'
     lesson.span(delivered.get(entity) ?? record, record, host, label, { tone })
+    if (load)
+      lesson.row(
+        delivered.get(entity) ?? record,
+        host,
+        'Manager',
+        [{ text: 'waits for CPU', tone: 'timer' }],
+        { stageOnly: true },
+      )
+    lesson.row(record, host, 'Manager', record.program < 0 ? ['no offer'] : [], { stageOnly: true })
   }
 }
 

@@ -29,7 +29,7 @@ const boxesOf =
     return { id, label, note, tone }
   }
 
-function recordsOf(lesson: Lesson) {
+export function recordsOf(lesson: Lesson) {
   const [home = ''] = hostsOf(lesson, 'command')
   const omitted = Object.values(lesson.setup.programs ?? {}).find(
     ({ program }) => program === 'command',

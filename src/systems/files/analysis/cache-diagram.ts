@@ -1,6 +1,7 @@
 /** Client caches in the Lesson view. The cards follow file 0, the shared file. */
 
 import type { ByCode, EntityId, Lesson, Packet } from '../../../analysis/api.ts'
+import { describeCacheStage } from './cache-stage.ts'
 import { argsOf, versionNamer } from './cache-users.ts'
 import { describeWork } from './cache-work.ts'
 import { isTransferDetail } from './transfers.ts'
@@ -35,8 +36,10 @@ function describeTables(lesson: Lesson): void {
     )
     // The changes of one instant are shown as one.
     const next = records[i + 1]
-    if (next?.entity !== record.entity || next.time > record.time)
-      lesson.row(record, record.host, 'Callbacks', [...table])
+    if (next?.entity === record.entity && next.time === record.time) continue
+    lesson.row(record, record.host, 'Callbacks', [...table])
+    const holders = [...table].sort().map((text) => ({ text, tone: 'reply' as const }))
+    lesson.row(record, record.host, 'Callback table', holders, { stageOnly: true })
   }
 }
 
@@ -116,5 +119,6 @@ export function describeLesson(lesson: Lesson): void {
       lesson.row(record, record.host, 'Open', record.after ? [record.after] : [])
   describeTables(lesson)
   describeCopies(lesson)
+  describeCacheStage(lesson)
   lesson.work((work) => describeWork(lesson, work))
 }

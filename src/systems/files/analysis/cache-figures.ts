@@ -12,6 +12,8 @@ const SLOTS_SHOWN = 512
 /** Only so small a cache is drawn in order of use. */
 const ORDER_SHOWN = 16
 const RATIO_WINDOW = 40
+/** The time axis of the hit ratio spans at least this, so that it stands still while a cache warms up. */
+const RATIO_SECONDS = 9
 const POINTS_SHOWN = 1000
 /** The default of the file worker's `hotFiles`. */
 const HOT_FILES = 4
@@ -74,6 +76,15 @@ class Slots {
       this.evictions.push({ index, before, after: [...this.blocks.keys()] })
   }
 
+  /** The blocks from the least to the most recently used. A star marks a dirty one. */
+  inOrder(): Chip[] {
+    return [...this.blocks].map(([block, { slot }]) =>
+      this.histories[slot]?.at(-1)?.state === 'dirty'
+        ? { text: `${block}*`, tone: 'timer' }
+        : { text: `${block}`, tone: 'request' },
+    )
+  }
+
   clear(index: RecordIndex): void {
     for (const { slot } of this.blocks.values()) this.set(index, slot, 'free')
     this.blocks.clear()
@@ -126,8 +137,10 @@ function slotsOf(lesson: Lesson, host: string, capacity: number): Slots {
     if (record.host !== host) continue
     if (type === 'cacheMiss' || type === 'fetchedAhead') wanted = record.block
     else if (type === 'cacheHit') slots.use(record.block)
-    else if (type === 'blockEvicted') slots.evict(index, record.block)
-    else if (type === 'processDestroyed') {
+    else if (type === 'blockEvicted') {
+      slots.evict(index, record.block)
+      if (capacity <= ORDER_SHOWN) lesson.mark(record, host, `evict ${record.block}`, 'loss')
+    } else if (type === 'processDestroyed') {
       if (servers.includes(entity)) slots.clear(index)
     } else if (type === 'diskClose') {
       const { block, access } = lesson.trace.read(span, 'diskOpen')
@@ -140,6 +153,7 @@ function slotsOf(lesson: Lesson, host: string, capacity: number): Slots {
       slots.admit(index, record.block)
       slots.change(index, record.block, type === 'blockDirty')
     }
+    if (capacity > 0) lesson.row(index, host, 'Blocks', slots.inOrder(), { stageOnly: true })
   }
   return slots
 }
@@ -170,6 +184,9 @@ function describeEviction(lesson: Lesson, host: string, evictions: Slots['evicti
 function describeContents(lesson: Lesson, host: string, capacity: number): void {
   const { histories, evictions } = slotsOf(lesson, host, capacity)
   if (capacity > 0 && capacity <= ORDER_SHOWN) describeEviction(lesson, host, evictions)
+  const heading =
+    capacity > 0 ? `Cache of ${capacity} blocks, from least to most recently used` : 'No cache'
+  lesson.row(0, host, 'Cache size', [heading], { stageOnly: true, durable: true })
   const length = Math.min(capacity, SLOTS_SHOWN)
   const part = length < capacity ? `the first ${length} of ` : ''
   const canBeDirty = lesson.records('blockDirty').length > 0
@@ -197,7 +214,7 @@ function describeHitRatio(lesson: Lesson, lookups: readonly LessonRecord[]): voi
   lesson.figure('hit-ratio', (now) => ({
     type: 'plot',
     title: `Hits among the last ${RATIO_WINDOW} reads`,
-    x: { label: 'Time (s)' },
+    x: { label: 'Time (s)', min: 0, max: Math.max(RATIO_SECONDS, now.until / 1e9) },
     y: { label: '%', min: 0, max: 100 },
     series: [
       { label: 'hit ratio', points: now.past(points, POINTS_SHOWN).map(({ point }) => point) },

@@ -3,6 +3,7 @@
 import type { EntityId, Lesson, RecordIndex } from '../../../analysis/api.ts'
 import { callsOf, count, hostName } from '../../../analysis/api.ts'
 import { describeCacheFigures } from './cache-figures.ts'
+import { describeServerStage } from './server-stage.ts'
 import { cacheUses, describeWork } from './server-work.ts'
 import { describeDisks, describeProcessing, isTransferDetail } from './transfers.ts'
 
@@ -43,6 +44,8 @@ function describeCache(lesson: Lesson): void {
       if (type === 'mapRead') lesson.status(record, host, 'ready')
       if (!hasWrites) continue
       lesson.row(record, host, 'Cache hits', [`${hits}/${hits + misses}`])
+      const atRisk = { text: count(dirty.size, 'dirty block'), tone: 'timer' } as const
+      lesson.row(record, host, 'At risk', dirty.size ? [atRisk] : [], { stageOnly: true })
       lesson.row(record, host, 'Dirty', [
         { text: `${dirty.size}`, tone: dirty.size ? 'pending' : 'plain' },
       ])
@@ -125,11 +128,16 @@ function describeProgress(lesson: Lesson, measured: readonly string[], progress:
       }
     }),
   }))
+  const ends = measured.map((host) => progress.get(host)?.at(-1)?.point ?? [0, 0])
   lesson.figure('progress', (now) => ({
     type: 'plot',
     title: 'Pages transferred over time',
-    x: { label: 'Time since the first request (s)', min: 0 },
-    y: { label: 'Pages', min: 0 },
+    x: {
+      label: 'Time since the first request (s)',
+      min: 0,
+      max: Math.max(1, ...ends.map(([seconds = 0]) => seconds)),
+    },
+    y: { label: 'Pages', min: 0, max: Math.max(1, ...ends.map(([, pages = 0]) => pages)) },
     series: measured.map((host) => ({
       label: labelOf(host),
       points: now.past(progress.get(host) ?? []).map(({ point }) => point),
@@ -137,9 +145,8 @@ function describeProgress(lesson: Lesson, measured: readonly string[], progress:
   }))
 }
 
-/** The disk reads that serve the unmeasured clients, with the host of each. */
-function otherReaders(lesson: Lesson): ReadonlyMap<RecordIndex, string> {
-  const measured = new Set(lesson.records('passBegun').map(({ host }) => host))
+/** The disk reads that serve a file reader, with the host of each. */
+function readersOf(lesson: Lesson): ReadonlyMap<RecordIndex, string> {
   const senders = new Map<EntityId, string>()
   for (const { exchange, type, program, from } of lesson.packets)
     if (type === 'SEND' && program === 'file-reader')
@@ -155,8 +162,7 @@ function otherReaders(lesson: Lesson): ReadonlyMap<RecordIndex, string> {
     const key = `${record.host} ${record.block}`
     const reader = wanted.get(key)
     if (record.type !== 'diskOpen') wanted.set(key, serving.get(record.entity))
-    else if (wanted.delete(key) && reader && !measured.has(reader))
-      readers.set(record.index, reader)
+    else if (wanted.delete(key) && reader) readers.set(record.index, reader)
   }
   return readers
 }
@@ -175,10 +181,13 @@ export function describeLesson(lesson: Lesson): void {
     if (!packet.isReply) return isRead ? 'READ' : 'WRITE'
     return packet.code !== 'ok' ? 'ERROR' : isRead ? 'DATA' : 'ACK'
   })
+  const readers = readersOf(lesson)
+  const measured = new Set(lesson.records('passBegun').map(({ host }) => host))
+  describeServerStage(lesson, readers, measured)
   describeDisks(
     lesson,
     lesson.records('readBegun', 'writeBegun')[0]?.index ?? 0,
-    otherReaders(lesson),
+    new Map([...readers].filter(([, host]) => !measured.has(host))),
   )
   // One bar covers a request's processing, including the pause while its block crosses the network.
   // With several clients, the bars of their requests would merge.

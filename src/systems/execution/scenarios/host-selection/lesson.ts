@@ -3,12 +3,10 @@ import { is, isNot, type Lesson } from '../../../../document/shorthand.ts'
 
 const ASKED = { kind: 'sendOpen', entity: 'U1.user/send1' }
 const LAST_OFFER = { kind: 'packetIn', entity: 'U1.user/send1/REPLY.4' }
-const ALL_PLACED = { kind: 'programStarted', nth: 5 }
 const STARTED = {
   occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'started' } },
 }
 const FIVE_USERS = { hosts: 6, policy: 'polled', users: 5 }
-const USERS = { machines: ['U*', 'R'] }
 const ALL_STARTED = { ...STARTED.occurs, nth: 5 }
 const EXCHANGE = {
   show: { messages: ['QUERY', 'OFFER *', 'START*', 'REFUSED', 'accept', 'timeout'] },
@@ -16,6 +14,10 @@ const EXCHANGE = {
 const OWNER_RETURNS = { label: 'Let H6’s owner return', set: { happens: 'owner-returns' } }
 const MULTICAST = isNot('policy', 'polled')
 const UNKNOWN = { ...STARTED.occurs, where: { after: 'unknown' } }
+const STAGE = { figures: ['topology'] }
+const CHOSEN = { kind: 'hostChosen' }
+const OFFERED = { kind: 'hostOffered' }
+const ACCEPTED = { kind: 'programStarted' }
 
 export const lesson: Lesson = {
   runs: [
@@ -29,20 +31,26 @@ export const lesson: Lesson = {
     step('problem', 'Which host is idle?', {
       aliases: ['asks', 'offered'],
       run: 'query',
-      at: ASKED,
-      text: 'U1 needs a host for a program. A host’s **load** is the number of programs that run on it, and only H6 is idle.\n\nU1 cannot see this chart. Each host has a **program manager** that knows its own load and no other.',
-      figures: ['load'],
-      highlight: ['U1', 'H6'],
+      from: ASKED,
+      at: OFFERED,
+      formerlyAt: [ASKED],
+      ...STAGE,
+      text: 'The user U1 needs a host for a program. A host’s **load** is the number of programs that it runs, and only its own **program manager** knows it. So U1 **multicasts** one QUERY to all the managers.',
+      highlight: ['QUERY'],
+      ties: [{ sentence: 'So U1', at: { kind: 'packetOut', entity: 'U1.user/*' } }],
+      keywords: { QUERY: 'QUERY' },
       suggestions: [{ label: 'Crash H6 now', action: 'crash', target: 'H6' }],
     }),
     step('idlest', 'The idle host replies first', {
       aliases: ['any'],
       run: 'query',
-      from: ASKED,
-      at: LAST_OFFER,
-      text: 'U1 **multicasts** a QUERY. A manager replies with an OFFER if its load is below 2.\n\nA manager must wait for the CPU like any other program, so the idle H6 replies before the busy hosts.',
-      show: { cards: false, axis: 'time', messages: ['QUERY', 'OFFER *', 'load *', 'idle'] },
+      from: OFFERED,
+      at: CHOSEN,
+      ...STAGE,
+      text: 'A manager replies with an OFFER if its load is below 2. But on a busy host, it first waits for the CPU behind the owner’s programs. The idle H6 need not wait, so its offer arrives first.',
       highlight: ['OFFER H6'],
+      ties: [{ sentence: 'The idle', at: CHOSEN, highlight: ['H6'] }],
+      keywords: { OFFER: 'OFFER *', 'waits for the CPU': 'waits for CPU' },
       suggestions: [OWNER_RETURNS],
     }),
     step('taken', 'The first offer wins', {
@@ -58,56 +66,92 @@ export const lesson: Lesson = {
         'late',
       ],
       run: 'query',
-      from: ASKED,
+      from: CHOSEN,
       at: { kind: 'sendClose', entity: 'U1.user/send2' },
-      text: 'U1 sends START to the first host that offers, without comparing loads. H6 checks its load again and accepts the program.\n\nU1 discards the later offers. An offer reserves nothing, so nothing has to be cancelled.',
-      show: { messages: ['QUERY', 'OFFER *', 'START*', 'accept'] },
-      highlight: ['START', 'accept'],
+      ...STAGE,
+      text: 'U1 sends START to the first host that offers, without comparing loads. H6 checks its load again, and accepts the program as a guest. U1 discards the later offers. They reserve nothing, so nothing has to be cancelled.',
+      highlight: ['START', 'U1: H6'],
+      ties: [
+        { sentence: 'H6 checks', at: ACCEPTED, highlight: ['guest'] },
+        { sentence: 'U1 discards', at: LAST_OFFER, highlight: ['guest'] },
+      ],
+      keywords: { START: 'START', guest: 'guest' },
+    }),
+    step.withoutButtons('race', 'The delay measures the load', {
+      run: 'query',
+      from: ASKED,
+      at: LAST_OFFER,
+      show: { cards: false, axis: 'time', messages: ['QUERY', 'OFFER *', 'load *', 'idle'] },
+      text: 'Here is the same QUERY over time. The idle host replies at once. The busier a host is, the longer it tends to wait, so the offers sort themselves.',
+      highlight: ['OFFER H6'],
+      ties: [
+        { sentence: 'The idle', at: CHOSEN },
+        { sentence: 'The busier', at: LAST_OFFER },
+      ],
+      keywords: { QUERY: 'QUERY', offers: 'OFFER *' },
     }),
     step.withoutButtons('ask-lost', 'What if an offer is lost?', {
       aliases: ['lost'],
       from: ASKED,
       at: { kind: 'hostOffered' },
-      text: 'The same QUERY has reached all six hosts, and H6 is about to reply.',
-      show: { messages: ['QUERY', 'OFFER *', 'START', 'accept'] },
-      highlight: ['H6'],
+      ...STAGE,
+      text: 'U1 sends the same QUERY, but this time the network loses H6’s offer.',
+      highlight: ['QUERY'],
+      keywords: { QUERY: 'QUERY' },
       ask: 'first-response',
     }),
     step.withoutButtons('end', 'The alternative: a central load table', {
       aliases: ['from-table', 'five-choices'],
+      from: ASKED,
       at: ASKED,
-      text: 'A **run server** R polls the hosts every 5 s and picks the lowest load in its table. It changes the table only when it polls, and the hosts accept whatever it sends.',
-      figures: ['load-table'],
-      show: USERS,
-      highlight: ['Estimate'],
+      ...STAGE,
+      text: 'A **run server** R picks the lowest load in its table, and that host must accept. The table changes only when R polls the hosts, every 5 s. A ! marks an outdated entry.',
       ask: 'herd',
     }),
     step('ask-five', 'Counting placements avoids the herd', {
       aliases: ['five-at-once'],
       run: 'counted',
+      from: ASKED,
       at: ALL_STARTED,
-      text: 'Amoeba’s run server adds 1 to a host’s estimate for each program that it places there. H2 then stops looking best, and the five programs spread out.\n\nR still misses what the owners have started or stopped since its poll.',
-      figures: ['load-table'],
-      show: USERS,
-      highlight: ['Placed since'],
+      ...STAGE,
+      text: 'Now R adds 1 to a host’s entry for each program that it places there. H2 soon stops looking best. The five guests spread out. R still misses what the owners have started or stopped since its poll.',
+      ties: [
+        { sentence: 'H2 soon', at: { kind: 'placementCounted' } },
+        { sentence: 'The five', at: { ...ACCEPTED, nth: 5 }, highlight: ['guest'] },
+      ],
+      keywords: { guests: 'guest' },
       suggestions: [{ label: 'Stop counting placements', set: { placements: 'ignored' } }],
     }),
     step.withoutButtons('five-multicast', 'With multicast, the host stops the herd', {
       run: 'five',
       from: { kind: 'hostChosen' },
       at: { kind: 'sendClose', entity: 'U*.user/send2', nth: 5 },
-      text: 'The same five users now multicast, and all of them choose H6, whose offer comes first.\n\nBut H6 checks its load at each START, and refuses once it has two programs. The users that it refuses must ask again.',
-      figures: ['answers'],
-      show: { machines: ['U*', 'H6'], messages: ['START', 'accept'] },
-      highlight: ['REFUSED'],
+      ...STAGE,
+      show: { messages: ['START'] },
+      text: 'Without R, the five users multicast, and all choose H6, whose offer comes first. H6 checks its load at each START, and accepts two guests. It refuses the other three users, who must ask again.',
+      highlight: ['REFUSED', 'STARTED'],
+      ties: [
+        { sentence: 'H6 checks', at: { ...ACCEPTED, nth: 2 }, highlight: ['guest'] },
+        { sentence: 'It refuses', at: { kind: 'sendClose', entity: 'U*.user/send2', nth: 3 } },
+      ],
+      keywords: { guests: 'guest', refuses: 'REFUSED' },
     }),
   ],
   predictions: [
     {
       id: 'first-response',
-      question: 'H6’s offer will be lost. Where does the program run?',
+      question: 'Where does the program run?',
       run: 'lost',
-      reveal: { to: { kind: 'sendClose', entity: 'U1.user/send2' }, highlight: ['lost', 'START'] },
+      reveal: {
+        from: OFFERED,
+        to: { kind: 'sendClose', entity: 'U1.user/send2' },
+        highlight: ['START'],
+        ties: [
+          { sentence: 'U1 never', at: CHOSEN },
+          { sentence: 'The loss', at: ACCEPTED, highlight: ['guest'] },
+        ],
+        keywords: { 'lost offer': 'lost' },
+      },
       metric: 'loadAtStart',
       choices: [
         answer('On H6, after U1 repeats the query', '=', 0),
@@ -119,13 +163,14 @@ export const lesson: Lesson = {
     },
     {
       id: 'herd',
-      question: 'Five users ask R at once. How many of their programs go to the most popular host?',
+      question: 'Five users ask R at once. How many get the same host?',
       run: 'naive',
       reveal: {
-        to: ALL_PLACED,
-        figures: ['load'],
-        show: { machines: ['R'] },
-        highlight: ['H2', 'H6'],
+        to: { ...ACCEPTED, nth: 5 },
+        ties: [
+          { sentence: 'Every', at: CHOSEN },
+          { sentence: 'H2 gets', at: { ...ACCEPTED, nth: 5 }, highlight: ['guest'] },
+        ],
       },
       metric: 'jobsOnBusiestHost',
       choices: [
@@ -134,7 +179,7 @@ export const lesson: Lesson = {
         answer('One or two', '<', 3),
       ],
       because:
-        'Every decision uses the same stale table, in which H2 is idle. H2 gets all five guest programs, while H6 really is idle. This is the **herd effect**.',
+        'Every choice uses the same table, in which H2 is idle. H2 gets all five guests, while H6 really is idle: the **herd effect**.',
     },
   ],
   invariants: ['starts-once', 'commands-finish'],
@@ -158,8 +203,7 @@ export const lesson: Lesson = {
     outcome('The run server chooses from its table', {
       when: [is('policy', 'polled'), STARTED],
       witness: { ...STARTED.occurs, nth: -1 },
-      figures: ['load-table'],
-      show: USERS,
+      ...STAGE,
       text: 'R knows only what it polled and, if it counts them, its own placements. The most popular host received {metric:jobsOnBusiestHost} of the programs.',
       lesson: 'processor-pool',
     }),
@@ -184,7 +228,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Ask every host, and take the first offer',
-    picture: 'idlest',
+    picture: 'taken',
     text: 'A multicast query finds a lightly loaded host without any central state, because that host replies first. A central table saves messages, but it goes stale and must count its own placements.',
     sources:
       'The multicast query follows Theimer, Lantz and Cheriton, “Preemptable Remote Execution Facilities for the V-System” (1985). The run server follows Amoeba’s. The time to create a process is set to the paper’s figure, quoted from memory.',

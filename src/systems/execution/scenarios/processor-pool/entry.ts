@@ -28,7 +28,7 @@ export const entry: LibraryEntry = {
   ],
   moment: {
     step: 'shared',
-    says: 'One user’s burst queues at a private processor, but spreads over a pool.',
+    says: 'One user’s burst of jobs spreads over the processors of a pool.',
   },
   code: ['execution/model/pool.ts', 'execution/model/run-server.ts'],
   mutants: [

@@ -2,7 +2,6 @@ import { answer, answerBetween, outcome, run, step } from '../../../../document/
 import { is, type Lesson } from '../../../../document/shorthand.ts'
 
 const BURST = { ms: 55_000 }
-const PEAK = { ms: 102_000 }
 const BUSY = { users: 6, pool: 4 }
 const END = { kind: 'runEnd' }
 const NO_CARDS = { cards: false }
@@ -10,6 +9,12 @@ const JOBS = { figures: ['jobs'], show: NO_CARDS }
 const JOB_LOST = { occurs: { kind: 'limit', where: { limit: 'job-lost' } } }
 const CRASH_R = { action: 'crash', target: 'R', at: { ms: 60_000 }, restartMs: 30_000 } as const
 const SERVER_SILENT = { kind: 'jobRefused', where: { reason: 'serverSilent' } }
+const STAGE = { figures: ['topology'] }
+/** An event of a user’s nth job. */
+const job = (kind: string, user: number, nth: number) => ({
+  kind,
+  where: { job: 10_000 * user + nth },
+})
 
 export const lesson: Lesson = {
   runs: [
@@ -29,59 +34,89 @@ export const lesson: Lesson = {
         'together-on-workstations',
       ],
       run: 'private',
+      from: { ms: 31_000 },
       at: BURST,
-      text: 'Ten users, W1 to W10, each have a **private processor**. Each box is a job, labelled with its user.\n\nDemand comes in bursts. W4’s jobs queue at one processor, while other processors have nothing to do.',
-      figures: ['queues'],
-      show: NO_CARDS,
+      ...STAGE,
+      text: 'Ten users each have a **private processor**. A job is labelled with its user. Demand comes in bursts: W4 submits four jobs in a short time. Three of them wait in P4’s queue, while four other processors are idle.',
       highlight: ['P*: W4'],
+      ties: [
+        { sentence: 'Demand', at: job('jobQueued', 4, 2) },
+        { sentence: 'Three', at: job('jobQueued', 4, 4) },
+      ],
+      keywords: { wait: 'P4: Queue' },
       suggestions: [{ label: 'Crash P4 now', action: 'crash', target: 'P4' }],
     }),
     step.withoutButtons('shared', 'In a pool, any processor serves any user', {
       aliases: ['submitted', 'together'],
-      run: 'private',
-      at: BURST,
-      text: 'A **processor pool** belongs to no user. Given the same arrivals, it runs W4’s burst on several processors at once, and no job is waiting.\n\nTwo jobs fewer remain: with less waiting, W4 and W8 have each finished one more.',
-      figures: ['queues'],
-      show: NO_CARDS,
-      highlight: ['P*: W4'],
-      compare: { run: 'pooled', at: BURST, highlight: ['P*: W4'], place: 'right' },
+      run: 'pooled',
+      from: { ms: 31_000 },
+      at: { ms: 53_200 },
+      ...STAGE,
+      show: { machines: ['W*', 'P*'] },
+      text: 'Now the same processors form a **processor pool**, from which a server R lends them to any user. The same burst arrives from W4. Its four jobs run on four processors at once, and every queue is empty.',
+      highlight: ['P*: W4', 'W4'],
+      ties: [
+        { sentence: 'The same burst', at: job('jobStarted', 4, 2) },
+        { sentence: 'Its four', at: job('jobStarted', 4, 4) },
+      ],
     }),
     step('named', 'The run server places each job', {
       aliases: ['loaded', 'polled', 'counted'],
       run: 'pooled',
-      from: { kind: 'jobSubmitted' },
-      at: { kind: 'sendClose', entity: 'W*.user/send2' },
-      text: 'A workstation asks the **run server** R which processor to use, and R picks a lightly loaded one.\n\nThe workstation then sends the job directly to that processor.',
-      figures: ['sequence'],
-      show: { lanes: ['W3', 'R', 'P1'] },
-      highlight: ['USE *', 'RUN JOB'],
+      from: job('jobSubmitted', 8, 2),
+      at: { ms: 27_000 },
+      ...STAGE,
+      text: 'The **run server** R keeps a table of each processor’s **load**: its number of jobs. W8 has a new job, and asks R, which picks a processor with the lowest load and adds 1 to its entry. W8 sends the job directly to P9.',
+      highlight: ['WHICH HOST?', 'USE *', 'RUN JOB'],
+      ties: [
+        { sentence: 'W8 has', at: { kind: 'hostNamed', after: job('jobSubmitted', 8, 2) } },
+        { sentence: 'W8 sends', at: job('jobStarted', 8, 2), highlight: ['P9'] },
+      ],
+      keywords: { asks: 'WHICH HOST?', picks: 'USE *' },
     }),
     step('stale', 'Load information goes stale', {
       aliases: ['queue', 'naive'],
       run: 'pooled',
-      at: { kind: 'jobFinished' },
-      text: 'R polls each processor’s **load** every 5 s, and adds 1 for each job that it has placed since.\n\nP8 has just finished its job, but R learns that only at the next poll. Until then the estimate is **stale**.',
-      figures: ['load-table'],
-      highlight: ['* stale', 'P8'],
+      from: { ms: 101_400 },
+      at: job('jobQueued', 5, 5),
+      ...STAGE,
+      text: 'R learns that a job has ended only when it polls the processors, every 5 s. P2, P4 and P9 fall idle, but the table still says 1: these entries (marked !) are **stale**. So R sends W5’s new job to wait at the busy P5.',
+      ties: [
+        { sentence: 'P2, P4', at: job('jobFinished', 8, 6), highlight: ['P2', 'P4', 'P9'] },
+        { sentence: 'So R', at: job('jobQueued', 5, 5), highlight: ['P5: Queue'] },
+      ],
+      keywords: { 'these entries': '1 !', wait: 'P5: Queue' },
       suggestions: [{ label: 'Let R forget its placements', set: { placements: 'ignored' } }],
     }),
     step.withoutButtons('response', 'Sharing shortens the response time', {
       aliases: ['end', 'ask-private', 'private-or-shared'],
       run: 'private',
+      from: END,
       at: END,
-      text: 'Both runs get the same jobs, which need the same processor time. In the pool they hardly wait for it.\n\nThat shortens the mean **response time**, from submission to completion.',
       figures: ['response'],
       show: NO_CARDS,
+      compare: { run: 'pooled', from: END, at: END, highlight: ['Waiting'], place: 'below' },
+      text: 'Such mistakes are rare. Over three minutes, the same jobs need the same processor time, but in the pool they hardly wait.\n\nThat shortens the mean **response time**, from submission to completion.',
       highlight: ['Waiting'],
-      compare: { run: 'pooled', at: END, highlight: ['Waiting'], place: 'below' },
+    }),
+    step.withoutButtons('committed', 'A placed job stays in its queue', {
+      run: 'busy',
+      from: { ms: 52_500 },
+      at: { ms: 61_000 },
+      ...STAGE,
+      text: 'Take a busier pool: six users share only four processors. All four are busy, so R places two new jobs in the queues of P4 and P1. But P3 finishes first, which R could not foresee. It is idle while both jobs wait.',
+      ties: [
+        { sentence: 'All four', at: job('jobQueued', 6, 4) },
+        { sentence: 'But P3', at: job('jobFinished', 3, 2), highlight: ['P3'] },
+      ],
+      keywords: { 'two new jobs': 'P1: Queue' },
     }),
     step('ask-queue', 'What if there is only one queue?', {
       aliases: ['together-in-one-queue', 'one-queue'],
+      from: { ms: 52_500 },
       at: { ms: 58_000 },
-      text: 'Six users now share only four processors. R keeps all waiting jobs in one **shared queue**, and each processor asks it for the next job.',
-      figures: ['queues'],
-      show: NO_CARDS,
-      highlight: ['shared queue*'],
+      ...STAGE,
+      text: 'With a queue at each processor, a job waited while a processor was idle for {metric:idleWhileQueuedPercent@busy} of the time. Now the same jobs wait at R, in one **shared queue**.',
       ask: 'fresh-news',
       suggestions: [{ label: 'Crash R for 30 s', ...CRASH_R }],
     }),
@@ -97,9 +132,10 @@ export const lesson: Lesson = {
         'unused-dead',
         'processor-dead',
       ],
+      from: { ms: 59_000 },
       at: { ms: 59_900 },
-      text: 'The run server R is placing the jobs of the same six users on the four processors.',
-      figures: ['jobs'],
+      ...STAGE,
+      text: 'Each processor has its own queue again, and R places the jobs. After a minute, R crashes and stays down.',
       highlight: ['R'],
       ask: 'server-down',
       suggestions: [
@@ -110,14 +146,16 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'fresh-news',
-      question:
-        'How often does a job wait while a processor is idle, compared with the run server?',
+      question: 'How often does that happen now?',
       run: 'one-queue',
       unit: '%',
       reveal: {
-        to: PEAK,
-        highlight: ['shared queue*'],
-        compare: { run: 'busy', at: PEAK, highlight: ['P*: idle'], place: 'right' },
+        from: { ms: 58_000 },
+        to: { ms: 62_500 },
+        ties: [
+          { sentence: 'P4 finishes', at: job('jobStarted', 4, 4), highlight: ['P4'] },
+          { sentence: 'A new job', at: job('jobQueued', 1, 3), highlight: ['R: Queue'] },
+        ],
       },
       metric: 'idleWhileQueuedPercent',
       choices: [
@@ -126,21 +164,29 @@ export const lesson: Lesson = {
         answer('Much more often', '>', 60),
       ],
       because:
-        'A run server commits a job to one processor on arrival, so jobs wait beside an idle one for {metric:idleWhileQueuedPercent@busy} of the time. In a shared queue (M/M/c in queueing theory), a job waits only while all processors are busy.',
+        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits only while all processors are busy.',
     },
     {
       id: 'server-down',
-      question: 'R now crashes and stays down. What happens to the jobs that users submit later?',
+      question: 'What happens to the jobs?',
       run: 'crash',
-      reveal: { to: END, show: NO_CARDS, highlight: ['R', 'Rejected'] },
+      reveal: {
+        from: { ms: 59_900 },
+        to: END,
+        ties: [
+          { sentence: 'Only R', at: { kind: 'jobRefused' } },
+          { sentence: 'The jobs', at: { kind: 'jobFinished', nth: -1 } },
+        ],
+        keywords: { rejected: 'rejected' },
+      },
       metric: 'jobsRefused',
       choices: [
-        answer('They run on the idle processors', '=', 0),
-        answerBetween('Only the first few are rejected', 1, 5),
-        answer('All of them are rejected', '>', 5),
+        answer('Old and new jobs all run', '=', 0),
+        answerBetween('Only the first few new jobs fail', 1, 5),
+        answer('Old jobs finish; all new ones fail', '>', 5),
       ],
       because:
-        'The jobs that were already placed finish, and the pool falls idle. Only R allocates processors, so {metric:jobsRefused} jobs are rejected. R is a **single point of failure**.',
+        'Only R allocates processors, so every new job is rejected. The jobs that were already placed finish, and the pool falls idle. R is a **single point of failure**.',
     },
   ],
   invariants: ['job-on-one-processor', 'jobs-finish'],
@@ -176,9 +222,9 @@ export const lesson: Lesson = {
     outcome('Jobs follow each other to one processor', {
       when: [is('processors', 'pooled'), is('placements', 'ignored')],
       witness: { kind: 'jobQueued', where: { queued: 2 } },
-      figures: ['load-table'],
-      highlight: ['* stale'],
+      ...STAGE,
       text: 'A processor looks idle until the next poll, so more jobs follow the first: the **herd effect**. For {metric:idleWhileQueuedPercent} of the time, a job waits while a processor is idle.',
+      highlight: ['R: Estimates'],
       lesson: 'host-selection',
     }),
   ],

@@ -2,6 +2,7 @@ import { scenarioDocument } from '../../../../document/document.ts'
 import { is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 /** One process on each workstation, in user order. */
 const everywhere = (here: string, there: string) =>
@@ -147,5 +148,6 @@ export const remoteExecution = scenarioDocument({
       tolerancePercent: 15,
     }),
   ],
+  view: { stage },
   ...lesson,
 })

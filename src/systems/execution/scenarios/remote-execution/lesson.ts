@@ -5,13 +5,17 @@ const BEGUN = { kind: 'programBegun' }
 const FIRST_LINE = { kind: 'lineWritten' }
 const ENDED = { kind: 'change:text', entity: 'U.shell/outcome' }
 const DONE = { occurs: { kind: 'change:text', entity: '*/outcome', where: { after: 'done' } } }
-const SERVERS = { figures: ['servers'], show: { cards: false } }
 const MACHINES = ['U', 'G2', 'F']
-const ON_G2 = { ...SERVERS, show: { cards: false, machines: MACHINES } }
 const LOST_TOUCH = { kind: 'programExited', where: { status: 'lostTouch' } }
 const REQUESTS = { show: { messages: ['WAIT', 'PRINT', 'WRITE', 'KILL', 'exit *', 'free memory'] } }
 const PASS_EVERYTHING = { label: 'Pass the whole environment', set: { leftBehind: 'nothing' } }
 const RUN_LOCALLY = { label: 'Run the program on U', set: { place: 'here' } }
+const PRINTED = { kind: 'lineShown' }
+const RESOLVED = { kind: 'nameResolved' }
+const READ = { kind: 'lineRead' }
+const SECOND_LINE = { ...FIRST_LINE, nth: 2 }
+const showing = (...messages: string[]) => ({ machines: MACHINES, lanes: MACHINES, messages })
+const AT_WORK = showing('LOOKUP rates', '*’s rates', 'READ', 'PRINT', 'WRITE')
 
 export const lesson: Lesson = {
   runs: [
@@ -28,10 +32,15 @@ export const lesson: Lesson = {
     step('command', 'The output appears on the wrong screen', {
       aliases: ['other-screen', 'other-input', 'refused', 'start'],
       run: 'no-terminal',
+      from: { kind: 'sendOpen', entity: 'U.shell/send2' },
       at: FIRST_LINE,
-      text: 'The user at U runs the program **report** on the idle host G2. It multiplies numbers by the rate in the user’s file “rates”.\n\nNothing told the program which terminal to use, so it uses its host’s. The user sees nothing.',
-      ...ON_G2,
-      highlight: ['PRINT'],
+      show: showing('EXEC*', 'READ', 'WRITE'),
+      text: 'The user at U runs the program **report** on the idle host G2. It reads a rate and a number from F, and multiplies them. But it was given no terminal, so it prints on G2’s. The user sees nothing.',
+      ties: [
+        { sentence: 'It reads', at: READ },
+        { sentence: 'But it', at: PRINTED, highlight: ['G2: Lines'] },
+      ],
+      keywords: { 'no terminal': 'no terminal', reads: 'READ' },
       suggestions: [PASS_EVERYTHING, RUN_LOCALLY],
     }),
     step('room', 'The environment travels with the request', {
@@ -39,9 +48,14 @@ export const lesson: Lesson = {
       run: 'complete',
       from: { kind: 'sendOpen', entity: 'U.shell/send2' },
       at: { kind: 'sendClose', entity: 'U.shell/send2' },
-      text: 'EXEC carries the **execution environment**: the user’s name server, terminal, open input file and user ID. For any part that is missing, G2 substitutes its own.\n\nG2 creates a process and loads the code from the file server F.',
       show: { machines: MACHINES, messages: ['EXEC*', 'create process', 'LOAD', 'CODE*'] },
-      highlight: ['EXEC*', 'U’s'],
+      text: 'This time EXEC carries the whole **execution environment**: the user’s terminal, name server, input file and user ID. G2 creates a process with that environment. It loads the CODE from F, and starts the program.',
+      highlight: ['EXEC*'],
+      ties: [
+        { sentence: 'G2 creates', at: { kind: 'environmentMade' }, highlight: ['G2: Environment'] },
+        { sentence: 'It loads', at: { kind: 'programLoaded' } },
+      ],
+      keywords: { EXEC: 'EXEC*', CODE: 'CODE*' },
       suggestions: [
         { label: 'Crash F during loading', action: 'crash', target: 'F', at: { ms: 200 } },
         { label: 'Leave out the user ID', set: { leftBehind: 'user' } },
@@ -50,37 +64,52 @@ export const lesson: Lesson = {
     step('shown', 'The program uses its user’s servers', {
       aliases: ['at-home', 'own-machine', 'interrupted', 'owner', 'ended', 'cleared'],
       run: 'complete',
+      from: BEGUN,
       at: FIRST_LINE,
-      text: 'The program asks U’s name server which file “rates” means, reads that file on F, and prints on U’s terminal.\n\nAll I/O is message passing, so the same program runs on any host. This is **network transparency**.',
-      ...ON_G2,
-      highlight: ['LOOKUP', 'PRINT'],
+      show: AT_WORK,
+      text: 'The program does all its I/O by messages. It asks U’s name server which file “rates” means. It reads that file and its input on F. It prints on U’s terminal, just as if it ran on U. This is **network transparency**.',
+      ties: [
+        { sentence: 'It asks', at: RESOLVED, highlight: ['U: Names'] },
+        { sentence: 'It reads', at: READ, highlight: ['F: U’s rates'] },
+        { sentence: 'It prints', at: PRINTED, highlight: ['U: Lines'] },
+      ],
+      keywords: { asks: 'LOOKUP*', prints: 'PRINT' },
       invariants: ['user-context'],
     }),
     step('ask-names', 'What if the name server is left out?', {
       aliases: ['stranger'],
-      at: BEGUN,
+      from: { kind: 'sendOpen', entity: 'U.shell/send2' },
+      at: { kind: 'environmentMade' },
+      show: showing('EXEC*', 'create process', 'G2’s rates', 'READ', 'PRINT', 'WRITE'),
       text: 'This time the environment does not include U’s name server.',
-      ...ON_G2,
-      highlight: ['report'],
+      highlight: ['no name server'],
       ask: 'names',
       suggestions: [PASS_EVERYTHING],
     }),
     step.withoutButtons('end', 'What if the remote host crashes?', {
       aliases: ['dies-elsewhere', 'dies', 'told'],
       from: { kind: 'sendOpen', entity: 'U.shell/send3' },
-      at: { kind: 'lineWritten', nth: 2 },
-      text: 'The shell has sent WAIT for the program’s exit. The program has printed two of its four lines and written them to F.',
+      at: SECOND_LINE,
       show: { machines: MACHINES, messages: ['WAIT', 'PRINT', 'WRITE'] },
-      highlight: ['WAIT', 'F: Output'],
+      text: 'U’s shell sends WAIT, to learn when the program exits. The program prints two of its four results, and writes them to F.',
+      highlight: ['WAIT'],
+      keywords: { WAIT: 'WAIT' },
       ask: 'crash',
     }),
   ],
   predictions: [
     {
       id: 'names',
-      question: 'The program now opens “rates”. What happens?',
+      question: 'The program opens “rates”. What happens?',
       run: 'no-names',
-      reveal: { to: FIRST_LINE, highlight: ['LOOKUP', 'G2’s rates', '12 × *'] },
+      reveal: {
+        from: BEGUN,
+        to: FIRST_LINE,
+        ties: [
+          { sentence: 'The program', at: RESOLVED, highlight: ['G2: Names'] },
+          { sentence: 'It reports', at: PRINTED, highlight: ['F: G2’s rates', 'U: Lines'] },
+        ],
+      },
       metric: 'outcomeState',
       choices: [
         answer('It reads U’s file, as before', '=', 'done, 4 lines'),
@@ -88,13 +117,21 @@ export const lesson: Lesson = {
         answer('It reads another user’s file', '=', 'done, as a stranger, 4 lines'),
       ],
       because:
-        'The program falls back on G2’s name server, for which “rates” means the file of G2’s owner. It reports no error, but multiplies by 8 instead of 3, and writes to that owner’s output file.',
+        'The program falls back on G2’s name server, for which “rates” means the file of G2’s owner. It reports no error, but multiplies by 8 instead of 3.',
     },
     {
       id: 'crash',
-      question: 'G2 now crashes. What does the user find?',
+      question: 'Then G2 crashes. What does the user find?',
       run: 'crash',
-      reveal: { to: ENDED, highlight: ['no answer', 'F: Output'] },
+      reveal: {
+        historyFrom: { kind: 'sendOpen', entity: 'U.shell/send3' },
+        from: SECOND_LINE,
+        to: ENDED,
+        ties: [
+          { sentence: 'U repeats', at: { kind: 'lost' } },
+          { sentence: 'Nothing', at: ENDED, highlight: ['no answer', 'F: Results'] },
+        ],
+      },
       metric: 'outcomeState',
       choices: [
         answer('An error, and half of the output', '=', 'no answer, 2 lines'),
@@ -102,7 +139,7 @@ export const lesson: Lesson = {
         answer('A shell that waits forever', '=', 'waiting, 2 lines'),
       ],
       because:
-        'U’s kernel retransmits WAIT, gets no response and gives up. Nothing undoes the two lines on F. Transparency ends at such a **partial failure**: the program has died, but its user’s machine has not.',
+        'U repeats WAIT, gets no answer and gives up. Nothing undoes the two results on F. Transparency ends at such a **partial failure**.',
     },
   ],
   invariants: ['user-context', 'nothing-left', 'commands-finish'],
@@ -114,8 +151,8 @@ export const lesson: Lesson = {
     outcome('Locally, the defaults are right', {
       when: [DONE, is('place', 'here')],
       witness: FIRST_LINE,
-      ...SERVERS,
       text: 'On U the host’s servers are the user’s own, so an incomplete environment would go unnoticed.',
+      highlight: ['U: Lines'],
     }),
     outcome('Permission is denied', {
       when: [is('leftBehind', 'user')],
@@ -133,9 +170,9 @@ export const lesson: Lesson = {
     outcome('The output reaches the user', {
       when: [DONE, is('leftBehind', 'nothing')],
       witness: ENDED,
-      ...SERVERS,
-      highlight: ['PRINT'],
+      ...REQUESTS,
       text: 'With its whole environment, the program uses only its user’s servers and files.',
+      highlight: ['PRINT'],
     }),
     outcome('The program becomes an orphan', {
       when: [{ occurs: { ...LOST_TOUCH, after: { kind: 'crash', entity: 'U' } } }],

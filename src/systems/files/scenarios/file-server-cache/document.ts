@@ -3,6 +3,7 @@ import { process, tolerated } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const FILE_KB = 64
 const WORK_FILES = 32
@@ -197,5 +198,6 @@ export const fileServerCache = scenarioDocument({
     { ...BY_CACHE_SIZE, id: 'size', title: 'Read time, with queueing', metrics: ['readMs'] },
     { ...BY_CACHE_SIZE, id: 'hits', title: 'Hits for ten clients', metrics: ['cacheHitPercent'] },
   ],
+  view: { stage },
   ...lesson,
 })

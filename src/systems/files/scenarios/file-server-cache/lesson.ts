@@ -13,7 +13,7 @@ const reads = (first: number, last = first) =>
   }) satisfies Partial<StoryStep>
 const toScale = (client: string): NonNullable<StoryStep['show']> => ({
   machines: ['F', client],
-  cards: false,
+  messages: ['READ', 'WRITE', 'disk *', 'hit', 'miss', 'evict*', 'block dirty'],
   axis: 'time',
 })
 const ONE_CLIENT = { clients: 1, power: 'stays' }
@@ -28,9 +28,12 @@ const WARMED = {
 }
 const SAVER = {
   machines: ['F', 'S'],
-  lanes: ['F', 'S'],
-  messages: ['WRITE', 'READ', '*dirty*', 'restart', '* data'],
+  lanes: ['F*', 'S'],
+  messages: ['WRITE', 'READ', '*dirty*', 'restart', '* data', 'disk read'],
 }
+/** Both kinds of write are drawn up to this instant, and so on one scale. */
+const AFTER_WRITE = { ms: 9045 }
+const WARMING = { figures: ['cache', 'hit-ratio'], show: { cards: false } }
 
 export const lesson: Lesson = {
   runs: [
@@ -38,72 +41,115 @@ export const lesson: Lesson = {
     run('first-read', 'The first read of a block', { overrides: ONE_CLIENT }),
     run('second-read', 'The second read of that block', { overrides: ONE_CLIENT }),
     run('tiny', 'A cache of 8 blocks', { overrides: { ...ONE_CLIENT, cacheKB: 32 } }),
+    run('twelve', 'A cache of 12 blocks', { overrides: { ...ONE_CLIENT, cacheKB: 48 } }),
     run('small', 'A cache of 512 KB', { overrides: TEN_CLIENTS }),
     run('large', 'A cache of 1,024 KB', { overrides: { ...TEN_CLIENTS, cacheKB: 1024 } }),
     run('through', 'Write-through', { overrides: { clients: 1 } }),
     run('delayed', 'Delayed write', { overrides: { clients: 1, writes: 'delayed' } }),
   ],
   story: [
-    step.withoutButtons('miss', 'Every read waits for the disk', {
+    step.withoutButtons('miss', 'A miss waits for the disk', {
       aliases: ['problem'],
-      run: 'no-cache',
-      ...reads(2),
-      show: { ...toScale('C1'), messages: ['READ', 'disk read', 'processing'] },
-      text: 'The client C1 reads a block from the file server F. F keeps no blocks in memory, so every READ waits for the disk before DATA comes back. The remaining time goes into processing the request and sending the block.',
-      highlight: ['disk read'],
-    }),
-    step.withoutButtons('hit', 'A hit needs no disk access', {
-      run: 'first-read',
+      run: 'twelve',
       ...reads(2),
       show: toScale('C1'),
-      compare: { run: 'second-read', ...reads(10), highlight: ['hit'] },
-      text: 'Now F keeps recently used blocks in a **cache**. The first read of block 79 is a **miss** and goes to the disk. The second is a **hit**: F replies from memory, in a third of the time.',
-      highlight: ['miss'],
+      text: 'The file server F keeps recently used disk blocks in a **cache** in its memory. The client C1 sends a READ for block 79, which is not there: a **miss**. F waits for its disk, keeps the block, and returns it as DATA.',
+      ties: [
+        {
+          sentence: 'The client',
+          at: { kind: 'cacheMiss', where: { block: 79 } },
+          highlight: ['miss'],
+        },
+        { sentence: 'F waits', at: reads(2).at, highlight: ['F: 79'] },
+      ],
+      keywords: { READ: 'READ', DATA: 'DATA' },
+    }),
+    step.withoutButtons('hit', 'A hit needs no disk access', {
+      run: 'twelve',
+      historyFrom: reads(9).from,
+      ...reads(10),
+      show: toScale('C1'),
+      text: 'More misses have filled the cache, and C1 reads block 79 again. This is a **hit**: the disk stays idle, and the block moves to the most recently used end. The DATA arrives in a third of the time.',
+      highlight: ['F: 79'],
+      ties: [
+        { sentence: 'This is', at: { kind: 'cacheHit' }, highlight: ['hit'] },
+        { sentence: 'The DATA', at: reads(10).at, highlight: ['C1: Duration'] },
+      ],
+      keywords: { DATA: 'DATA' },
     }),
     step.withoutButtons('evict', 'A full cache evicts a block', {
-      run: 'tiny',
-      at: { kind: 'blockEvicted', nth: 2 },
-      figure: 'eviction',
-      show: { cards: false },
-      text: 'This cache holds only eight blocks, and is full. To make room for a block from the disk, F evicts the **least recently used** one. Every hit moves its block to the right end, so popular blocks stay.',
-      highlight: ['evicted'],
+      run: 'twelve',
+      historyFrom: reads(11).from,
+      ...reads(12),
+      show: toScale('C1'),
+      text: 'After another hit, C1 asks for block 35. That is a miss, and the cache is full. F evicts the **least recently used** block, 80, from the left end, and 35 enters on the right. Blocks that are used often never reach the left end.',
+      ties: [
+        {
+          sentence: 'That is',
+          at: { kind: 'cacheMiss', where: { block: 35 } },
+          highlight: ['F: 80'],
+        },
+        { sentence: 'F evicts', at: { kind: 'blockEvicted' }, highlight: ['F: 35', 'evict*'] },
+      ],
     }),
     step('warm', 'The cache warms up', {
       aliases: ['end'],
       run: 'small',
+      from: { ms: 1000 },
       at: { ms: 8800 },
-      figures: ['cache', 'hit-ratio'],
-      show: { cards: false },
-      text: 'Ten clients send 80 % of their requests to the same 64 blocks, their **working set**. These blocks stay in the cache and are hit again and again, so the **hit ratio** climbs.',
+      ...WARMING,
+      text: 'Now ten clients use 512 blocks, and F’s cache has room for 128. They send 80 % of their requests to the same 64 blocks, their **working set**. These blocks stay in the cache, so the **hit ratio** climbs to {metric:cacheHitPercent}.',
       highlight: ['hit ratio'],
+      ties: [{ sentence: 'These blocks', at: { kind: 'cacheHit', nth: 150 } }],
       suggestions: [
         { label: 'Shrink the cache to 128 KB', set: { cacheKB: 128 } },
         { label: 'Spread the reads evenly', set: { localityPercent: 0 } },
       ],
     }),
     step.withoutButtons('size', 'Would more memory help?', {
-      at: { ms: 8800 },
-      figure: 'cache',
-      show: { cards: false },
-      text: 'This cache has 256 blocks (1,024 KB), twice as many as the last one, and has warmed up. The working set is still 64 blocks (256 KB) of the 512 blocks that the clients use.',
+      from: { ms: 1000 },
+      at: { ms: 2000 },
+      ...WARMING,
+      text: 'With 128 blocks, the hit ratio was {metric:cacheHitPercent@small}. The same clients start again, with a cache of 256 blocks.',
       ask: 'doubled',
     }),
-    step.withoutButtons('on-disk', 'When is a write acknowledged?', {
+    step.withoutButtons('on-disk', 'Write-through waits for the disk', {
       aliases: ['in-memory', 'at-risk'],
       run: 'through',
       from: SAVING,
-      at: SAVED,
+      at: AFTER_WRITE,
       show: toScale('S'),
-      compare: { run: 'delayed', from: SAVING, at: SAVED, highlight: ['block dirty'] },
-      text: 'With **write-through**, F sends the ACK only after the disk write. With a **delayed write**, F replies as soon as it has the block in memory, and writes it to disk up to 30 s later. Until then the block is **dirty**: newer in memory than on disk.',
+      text: 'The cache has 128 blocks again, and the client S sends a WRITE. With **write-through**, F puts the block on its disk at once. Only then does it send the ACK, so the cache does not make writes faster.',
       highlight: ['disk write'],
+      ties: [
+        { sentence: 'With', at: { kind: 'diskOpen', after: SAVING } },
+        { sentence: 'Only then', at: SAVED, highlight: ['S: Duration'] },
+      ],
+      keywords: { WRITE: 'WRITE', ACK: 'ACK' },
+    }),
+    step.withoutButtons('delayed-write', 'A delayed write does not wait', {
+      run: 'delayed',
+      from: SAVING,
+      at: AFTER_WRITE,
+      show: toScale('S'),
+      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty** (starred): newer in memory than on disk, like 16 that C1 wrote earlier. S gets its ACK much sooner.',
+      ties: [
+        {
+          sentence: 'Until then',
+          at: { kind: 'blockDirty', after: SAVING },
+          highlight: ['block dirty'],
+        },
+        { sentence: 'S gets', at: SAVED, highlight: ['S: Duration'] },
+      ],
+      keywords: { ACK: 'ACK' },
     }),
     step('saved', 'What does an ACK guarantee?', {
       aliases: ['power', 'serves', 'there', 'gone', 'lucky', 'uncached', 'undelayed'],
+      historyFrom: SAVING,
+      from: AFTER_WRITE,
       at: { ms: 14_000 },
-      figure: 'cache',
+      show: SAVER,
       text: 'F delays writes. It has acknowledged all of C1’s writes, and then one from S.',
-      highlight: ['F: Dirty'],
       ask: 'lost',
       suggestions: [{ label: 'Flush within 2 s', set: { delaySeconds: 2 } }],
     }),
@@ -111,17 +157,18 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'doubled',
-      question: 'What happens to the mean read time if the cache grows from 512 KB to 1,024 KB?',
+      question: 'What happens to the hit ratio?',
       run: 'large',
-      reveal: { to: { ms: 8900 }, figures: ['plot:size'] },
-      metric: 'doubledReadRatio',
+      reveal: { from: { ms: 2000 }, to: { ms: 8800 }, highlight: ['hit ratio'] },
+      metric: 'cacheHitPercent',
       choices: [
-        answer('It hardly changes', '>', 0.9),
-        answerBetween('It falls by a quarter', 0.6, 0.9),
-        answer('It falls by a half', '<', 0.6),
+        answer('It hardly changes', '<', 89),
+        answerBetween('It rises to about 92 %', 89, 96),
+        answer('It rises to almost 100 %', '>', 96),
       ],
       because:
-        'Once the cache holds the 256 KB working set with room to spare, more memory adds few hits, and the read time levels off. A read takes far longer than it did for C1 alone, because it queues behind nine other clients.',
+        'It reaches {metric:cacheHitPercent}. The working set already fitted into the smaller cache. The extra memory holds only blocks that are seldom read again.',
+      unit: '%',
     },
     {
       id: 'lost',
@@ -129,11 +176,14 @@ export const lesson: Lesson = {
         'F crashes 5 s after its ACK to S, and reboots. Which acknowledged writes are lost?',
       run: 'delayed',
       reveal: {
-        from: SAVING,
-        to: READ_BACK,
-        figures: ['sequence'],
-        show: SAVER,
+        from: { ms: 14_000 },
+        to: { kind: 'runEnd' },
         highlight: ['* dirty blocks lost', 'old data'],
+        ties: [
+          { sentence: 'Every', at: REBOOT },
+          { sentence: 'S received', at: READ_BACK },
+        ],
+        keywords: { ACK: 'ACK', 'old data': 'old data' },
       },
       metric: 'bytesLost',
       unit: 'bytes',
@@ -172,13 +222,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Memory is fast, but only the disk is safe',
     text: 'A cache that holds the working set avoids most disk reads. Delaying writes takes the disk out of writes too, but a crash then loses acknowledged data.',
-    picture: {
-      run: 'delayed',
-      from: SAVING,
-      at: READ_BACK,
-      show: SAVER,
-      highlight: ['* dirty blocks lost', 'old data'],
-    },
+    picture: 'saved',
     today: 'Every operating system has a page cache, and fsync forces its dirty blocks to disk.',
     omits: 'The model omits disk scheduling and battery-backed caches.',
     sources:

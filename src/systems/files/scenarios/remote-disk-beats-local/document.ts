@@ -3,6 +3,7 @@ import { process, tolerated } from '../../../../document/machine-parts.ts'
 import { bound, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson, PAGES } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 /** A random page is seldom one that was read before. */
 const FILE_PAGES = 240
@@ -139,5 +140,6 @@ export const remoteDiskBeatsLocal = scenarioDocument({
       note: 'As in the paper’s test, the server starts to read ahead when it has replied. Most of the time is the disk’s, which is an input.',
     }),
   ),
+  view: { stage },
   ...lesson,
 })

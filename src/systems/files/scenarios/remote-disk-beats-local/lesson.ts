@@ -9,10 +9,10 @@ export const PAGES = 60
 const remotePage = (nth: number): RecordPredicate => ({ kind: 'readDone', entity: 'D.remote', nth })
 const localPage = (nth: number): StoryStep['at'] => ({ kind: 'readDone', entity: 'W.local', nth })
 const START = { kind: 'readBegun' }
-const REMOTE = { machines: ['D', 'F'], cards: false, axis: 'time' } satisfies StoryStep['show']
 const NO_FAULT = { never: { kind: 'intervention' } }
 const RANDOM = { label: 'Read the pages at random', set: { access: 'random' } }
-const BOTH_READ = { witness: { kind: 'runEnd' }, figures: ['page-time'], show: { cards: false } }
+const BOTH_READ = { witness: { kind: 'runEnd' }, figures: ['page-time'] }
+const DISKS = { figure: 'disks' }
 
 export const lesson: Lesson = {
   runs: [
@@ -26,44 +26,54 @@ export const lesson: Lesson = {
       run: 'plain',
       from: START,
       at: localPage(2),
-      show: { cards: false, axis: 'time', messages: ['disk read', 'page*', 'READ'] },
-      text: 'Above, W reads a file from its own small disk, at 40 ms a page.\n\nBelow, the **diskless workstation** D sends READ to the file server F, whose large disk takes 20 ms, and gets the page back as DATA. D has three pages when W has two.',
-      highlight: ['D: page 3', 'W: page 2'],
+      ...DISKS,
+      text: 'W reads a file from its own small disk, which takes 40 ms a page. The **diskless workstation** D asks the file server F, whose large disk takes 20 ms. D has three pages when W has two.',
+      ties: [
+        { sentence: 'The', at: { kind: 'cacheMiss', entity: 'F.files' }, highlight: ['D'] },
+        { sentence: 'D has', at: localPage(2), highlight: ['Pages read'] },
+      ],
     }),
     step('first-page', 'A remote read costs disk plus network', {
       aliases: ['waits', 'local-first'],
       run: 'plain',
-      from: START,
-      at: remotePage(2),
-      show: REMOTE,
-      text: 'Each page takes {metric:pageMs}: 20 ms on the disk, and about 6 ms for READ and DATA. The network adds less than the faster disk saves. But the disk is idle while the messages travel.',
-      highlight: ['F disk: disk read'],
+      from: localPage(2),
+      at: remotePage(8),
+      formerlyAt: [remotePage(2)],
+      ...DISKS,
+      text: 'F’s disk is idle while a page travels to D and the next request comes back. These are the gaps between its reads, of about 6 ms each. A page thus takes 26 ms: the network adds less than the faster disk saves.',
+      ties: [
+        { sentence: 'These are', at: remotePage(5) },
+        { sentence: 'A page thus', at: remotePage(8), highlight: ['D: Pace'] },
+      ],
+      keywords: { 'its reads': 'for D' },
       suggestions: [{ label: 'Crash F', action: 'crash', target: 'F' }],
     }),
     step('ahead', 'The server reads ahead', {
       aliases: ['ahead-of-many', 'anywhere'],
       from: START,
       at: remotePage(1),
-      show: REMOTE,
-      text: 'With **read-ahead**, F starts to read the next page as soon as it has sent DATA.',
-      highlight: ['read-ahead'],
+      ...DISKS,
+      text: 'With **read-ahead**, F starts to read the next page as soon as it has sent one, before D asks for it.',
       ask: 'page',
       suggestions: [RANDOM],
     }),
     step('remote-done-cold', 'The remote reader finishes first', {
       aliases: ['remote-done-warm', 'rate'],
       run: 'ahead',
+      from: remotePage(9),
       at: localPage(PAGES),
       figure: 'progress',
-      show: { cards: false },
-      text: 'Both read a file of 60 pages. D needs **{metric:pageMs}** per page over the network, and W needs **{metric:localPageMs}** from its own disk.',
-      highlight: ['D*'],
+      text: 'Both go on to read a file of 60 pages. D finishes first, although every page crosses the network. W needs almost twice as long with its own disk.',
+      ties: [
+        { sentence: 'D finishes', at: remotePage(PAGES), highlight: ['D: Pace'] },
+        { sentence: 'W needs', at: localPage(PAGES), highlight: ['Pace'] },
+      ],
     }),
     step('end', 'A server is shared', {
-      at: { ms: 745 },
-      figure: 'topology',
+      from: START,
+      at: localPage(1),
+      ...DISKS,
       text: 'D alone kept F’s disk {metric:diskBusyPercent@alone} busy. Now nine more clients each read five pages a second from F.',
-      highlight: ['F'],
       ask: 'crossover',
       suggestions: [
         { label: 'Let the others read one page a second', set: { neighbourPagesPerSecond: 1 } },
@@ -77,10 +87,12 @@ export const lesson: Lesson = {
         'The disk takes 20 ms per page, and the messages about 6 ms. How long does D now need per page?',
       run: 'ahead',
       reveal: {
-        to: remotePage(4),
-        show: { ...REMOTE, messages: ['READ', 'disk read', 'read-ahead'] },
-        highlight: ['read-ahead'],
-        compare: { run: 'plain', from: START, at: remotePage(4) },
+        from: remotePage(1),
+        to: remotePage(9),
+        ties: [
+          { sentence: 'The gaps', at: remotePage(3) },
+          { sentence: 'A page', at: remotePage(9), highlight: ['D: Pace'] },
+        ],
       },
       metric: 'pageMs',
       unit: 'ms',
@@ -90,25 +102,20 @@ export const lesson: Lesson = {
         answer('The sum of the two, about 26 ms', '>', 23.5),
       ],
       because:
-        'The disk now works while the messages travel, so the slower of the two sets the pace. A page takes {metric:pageMs@ahead} instead of {metric:pageMs@plain}.',
+        'The gaps almost close, because the disk works while the messages travel. A page takes 22 ms instead of 26 ms.',
     },
     {
       id: 'crossover',
       question: 'Which reads its file faster now: D from the server, or W from its own disk?',
       run: 'shared',
       reveal: {
-        from: { kind: 'readBegun', entity: 'D.remote', nth: 20 },
-        to: remotePage(20),
-        figures: ['sequence'],
-        show: { ...REMOTE, messages: ['READ', 'disk read', 'read-ahead', 'read for N*'] },
-        highlight: ['read for N*'],
-        compare: {
-          run: 'shared',
-          at: remotePage(PAGES),
-          figures: ['page-time'],
-          place: 'below',
-          highlight: ['D, remote'],
-        },
+        from: localPage(1),
+        to: localPage(5),
+        ties: [
+          { sentence: 'D’s requests', at: remotePage(2), highlight: ['for N*'] },
+          { sentence: 'W’s disk', at: localPage(5), highlight: ['Pages read'] },
+        ],
+        keywords: { 'other clients': 'for N*' },
       },
       metric: 'remoteToLocalRatio',
       choices: [
@@ -117,7 +124,7 @@ export const lesson: Lesson = {
         answer('W is now clearly faster', '>', 1.15),
       ],
       because:
-        'D’s READ waits (dashed in the Diagram) while F reads for the other clients. So a page takes {metric:pageMs} on average. W’s disk is slower, but it is not shared.',
+        'D’s requests queue at F while its disk reads for the other clients. W’s disk is slower, but it is not shared, so W pulls ahead.',
     },
   ],
   invariants: ['not-faster-than-disk', 'file-requests-finish'],
@@ -146,7 +153,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'A fast remote disk can beat a slow local one',
-    picture: 'both-begin',
+    picture: 'ahead',
     text: 'A remote disk beats a local one if it saves more time than the network adds. Read-ahead widens its lead. The advantage ends when clients queue for the server.',
     today: 'Cloud block storage, iSCSI and network boot all put the disk across a network.',
     omits: 'Every disk access takes the same time here, and clients have no caches.',

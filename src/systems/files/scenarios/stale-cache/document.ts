@@ -10,6 +10,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const FILE_KB = 4
 /** A shared file, and two for each user of six. */
@@ -132,5 +133,6 @@ export const staleCache = scenarioDocument({
       when: { ...ALONE, policy: 'time-out', timeoutSeconds: 60, opens: 30 },
     }),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -10,9 +10,11 @@ const STORY = { opens: 0, fanOut: 'parallel' }
 const ALONE = { workstations: 1, opens: 3, sharedPercent: 100, savePercent: 0 }
 const SAVING = { kind: 'fileSaving' }
 const THREE_OPENS = { from: { ms: 6900 }, at: { kind: 'fileOpened', nth: -1 } }
-const WITH_W2 = { machines: ['F', 'W1', 'W2'] }
 const FRESH = metricIs('staleReads', '=', 0)
 const BEFORE_STORE = { target: 'W2', at: { ms: 1500 } }
+const COMMITTED = { kind: 'fileCommitted' }
+const openedByW3 = (nth: number) => ({ ...opened(nth), entity: 'W3.user' })
+const ALL_LANES = { lanes: ['F', 'W*'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -41,8 +43,14 @@ export const lesson: Lesson = {
       run: 'never',
       from: { ms: 1000 },
       at: opened(2),
-      text: 'Workstations cache whole files from the server F. W2 fetches version 0, and then W1 stores version 1. Nobody tells W2, so its next open returns the old copy: a **stale read**.',
-      highlight: ['stale read*', 'F: File'],
+      text: 'Workstations cache whole files from the server F. W2 fetches version 0, and keeps a copy. W1 fetches the file too, and stores version 1. Nobody tells W2, so its next open returns the old copy: a **stale read**.',
+      highlight: ['stale read*'],
+      ties: [
+        { sentence: 'W2 fetches', at: opened(1), highlight: ['W2: Version'] },
+        { sentence: 'W1 fetches', at: COMMITTED, highlight: ['F: Version'] },
+        { sentence: 'Nobody', at: opened(2), highlight: ['W2: Version'] },
+      ],
+      keywords: { 'version 0': 'version 0', 'version 1': 'version 1' },
       suggestions: [
         { label: 'Validate on every open', set: { policy: 'check-on-open' } },
         { label: 'Trust a copy for one second', set: { policy: 'time-out' } },
@@ -51,25 +59,42 @@ export const lesson: Lesson = {
     step.withoutButtons('promised', 'A fetch leaves a callback', {
       run: 'callbacks',
       from: { ms: 1000 },
-      at: { kind: 'fileOpened', entity: 'W3.user' },
-      show: { lanes: ['F', 'W2', 'W3'] },
-      text: 'Now F records a **callback** for each workstation that fetches the file. It is a promise to notify that workstation when the file changes.',
-      highlight: ['F: Callbacks'],
+      at: { ...opened(1), entity: 'W1.user' },
+      show: ALL_LANES,
+      text: 'We start again, with three workstations and a server that keeps track of copies. With each FETCH, F records a **callback**: a promise to tell that workstation when the file changes. A workstation trusts its copy while it holds a callback.',
+      ties: [
+        { sentence: 'With each', at: { kind: 'promiseGiven' }, highlight: ['F: Callback table'] },
+        { sentence: 'A workstation', at: openedByW3(1), highlight: ['W*: Promise'] },
+      ],
+      keywords: { FETCH: 'FETCH' },
     }),
     step('told', 'A store invalidates the other copies', {
       run: 'callbacks',
       from: SAVING,
       at: SAVED,
-      text: 'W1 stores version 1. F sends an **invalidation** to every other holder of a callback, and acknowledges the store only when they have replied.',
-      highlight: ['INVALIDATE', '* untrusted'],
+      show: ALL_LANES,
+      text: 'W1 stores version 1. F sends an **invalidation** to W2 and W3, which give up their callbacks and no longer trust their copies. Only after both have replied does F send its ACK to W1.',
+      highlight: ['INVALIDATE'],
+      ties: [
+        {
+          sentence: 'F sends',
+          at: { kind: 'believes', entity: 'W3*', after: SAVING },
+          highlight: ['not trusted'],
+        },
+        { sentence: 'Only after', at: SAVED },
+      ],
+      keywords: { 'version 1': 'version 1', ACK: 'ACK' },
     }),
     step('fetched-again', 'The next open fetches the new version', {
       run: 'callbacks',
-      from: SAVING,
+      historyFrom: SAVING,
+      from: { ms: 3150 },
       at: opened(2),
-      show: WITH_W2,
-      text: 'W2’s copy was invalidated, so it fetches version 1 and gets a new callback. It trusts its cache for as long as it holds one.',
-      highlight: ['DATA v1', 'W2: Cache'],
+      show: ALL_LANES,
+      text: 'W2 opens the file again, and may not use its copy. It fetches version 1, and gets a new callback. W3 will do the same at its next open.',
+      highlight: ['DATA v1'],
+      ties: [{ sentence: 'It fetches', at: opened(2), highlight: ['W2: Version'] }],
+      keywords: { 'version 1': 'version 1' },
       invariants: ['current-at-open'],
     }),
     step.withoutButtons('cost', 'Callbacks cost nothing until a file changes', {
@@ -77,8 +102,8 @@ export const lesson: Lesson = {
       run: 'polling',
       ...THREE_OPENS,
       show: { lanes: ['F', 'W1'], cards: false },
-      compare: { run: 'waiting', ...THREE_OPENS, highlight: ['cache hit*'] },
-      text: 'W1 opens an unchanged file three times. Without callbacks, it must **validate** its copy with F at each open. With a callback, each open is a cache hit and sends nothing.',
+      compare: { run: 'waiting', ...THREE_OPENS },
+      text: 'W1 opens an unchanged file three times.\n\nAbove, it has no callback, and must **validate** its copy by asking F for the latest version number. That takes six messages.\n\nBelow, it has a callback, and sends none.',
       highlight: ['VALIDATE'],
     }),
     step('state', 'Callbacks make the server stateful', {
@@ -89,10 +114,12 @@ export const lesson: Lesson = {
         'restarted-silent-check-on-open',
         'saved-again',
       ],
-      from: { ms: 2900 },
+      historyFrom: { ms: 3200 },
+      from: { ms: 3900 },
       at: { ms: 4900 },
-      text: 'F has rebooted without telling anyone. The file is on its disk, but the callback table was only in memory.',
-      highlight: ['holds callback'],
+      show: ALL_LANES,
+      text: 'All three workstations have version 1 and a callback when F crashes and restarts. F’s disk survives, but its memory does not.',
+      keywords: { 'version 1': 'version 1' },
       ask: 'silent',
       suggestions: [{ label: 'Validate on every open', set: { policy: 'check-on-open' } }],
     }),
@@ -104,22 +131,44 @@ export const lesson: Lesson = {
       ],
       run: 'announced',
       from: { ms: 3900 },
-      at: opened(3),
-      text: 'This time F multicasts RESTARTED, three times in case one is lost, and each workstation drops its callbacks. After W1’s store, W2 therefore asks F, and gets version 2.',
-      highlight: ['RESTARTED', 'DATA v2'],
+      at: { ms: 4900 },
+      show: ALL_LANES,
+      text: 'This time F tells everyone that it has lost its callbacks. It multicasts RESTARTED, three times in case one is lost. Each workstation drops its callback, and no longer trusts its copy.',
+      highlight: ['not trusted'],
+      ties: [
+        { sentence: 'It multicasts', at: { kind: 'packetOut', after: REBOOT } },
+        { sentence: 'Each', at: { kind: 'believes', entity: 'W3*', after: REBOOT } },
+      ],
+      keywords: { RESTARTED: 'RESTARTED' },
       suggestions: [],
-      show: { ...WITH_W2, messages: ['restart', 'RESTARTED', 'STORE', 'W2: VALIDATE', 'FETCH'] },
+    }),
+    step.withoutButtons('revalidated', 'Without a callback, a workstation asks', {
+      run: 'announced',
+      from: { ...SAVING, nth: 2 },
+      at: opened(3),
+      show: ALL_LANES,
+      text: 'W1 stores version 2, and again F sends no invalidation. But W2 now validates its copy before it uses it. It learns of version 2, and fetches it. Another remedy is a **lease**: a callback that expires.',
+      highlight: ['DATA v2'],
+      ties: [
+        { sentence: 'But W2', at: { kind: 'fileChecking', entity: 'W2.user' } },
+        { sentence: 'It learns', at: opened(3), highlight: ['W2: Version'] },
+      ],
+      keywords: { 'version 2': 'version 2' },
     }),
   ],
   predictions: [
     {
       id: 'silent',
-      question: 'W1 now stores version 2. What do W2 and W3 read at their next open?',
+      question: 'W1 then stores version 2. What do W2 and W3 read at their next open?',
       run: 'silent',
       reveal: {
-        from: { ms: 3900 },
+        from: { ms: 4900 },
         to: { ms: 6500 },
-        highlight: ['stale read*', 'F: Callbacks'],
+        highlight: ['stale read*'],
+        ties: [
+          { sentence: 'F has', at: { ...SAVED, nth: 2 }, highlight: ['F: Callback table'] },
+          { sentence: 'W2 and', at: openedByW3(3) },
+        ],
       },
       metric: 'staleReads',
       choices: [
@@ -128,7 +177,7 @@ export const lesson: Lesson = {
         answer('Both read version 2', '=', 0),
       ],
       because:
-        'F lost its table, so it sends no invalidation, and silence looks like “unchanged”. A server must announce its restart, or callbacks must expire like a **lease**.',
+        'F has forgotten its promises, and sends no invalidation. W2 and W3 take the silence to mean “unchanged”.',
     },
   ],
   invariants: ['current-at-open', 'table-covers-belief'],
@@ -155,20 +204,20 @@ export const lesson: Lesson = {
     outcome('Validation needs no state at the server', {
       when: [FRESH, is('policy', 'check-on-open')],
       witness: { kind: 'fileOpened', entity: 'W2.user', after: REBOOT },
-      show: WITH_W2,
+      show: ALL_LANES,
       text: 'W2 asks F for the latest version number at every open, so F’s reboot loses nothing that W2 depends on.',
     }),
     outcome('Validation prevents the stale read', {
       when: [FRESH, is('policy', 'check-on-open')],
       witness: opened(2),
-      show: WITH_W2,
+      show: ALL_LANES,
       highlight: ['VALIDATE'],
       text: 'Each open asks F for the latest version number, and fetches the file again if its copy is older.',
     }),
     outcome('The copy expires in time', {
       when: [FRESH, is('policy', 'time-out'), is('timeoutSeconds', 1)],
       witness: opened(2),
-      show: WITH_W2,
+      show: ALL_LANES,
       highlight: ['copy expired'],
       text: 'W2’s copy is older than its **time to live**, so W2 validates it. An open before the expiry could still have been stale.',
     }),

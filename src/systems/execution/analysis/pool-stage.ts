@@ -1,0 +1,83 @@
+/** The pool's stage: users above, the run server between, and below each processor with its queue. */
+import type { Chip, Lesson, StagePlan } from '../../../analysis/api.ts'
+import { hostsOf, runServerSet } from './load-table.ts'
+import { queuesOf } from './queues-figure.ts'
+
+type MachineSet = StagePlan['machines'][number]
+
+const ON_STAGE = { stageOnly: true }
+const JOB = { state: 'Job', large: true }
+const QUEUE = { state: 'Queue', as: 'list', label: 'queue', room: 3 } as const
+
+const widthOf = (row: readonly string[]): number => (row.length > 6 ? 76 : 112)
+
+function planOf(lesson: Lesson, users: string[], workers: string[], policy: string): StagePlan {
+  const server = runServerSet(lesson, workers.length, 1)
+  const desks: MachineSet = {
+    names: users,
+    shape: 'workstation',
+    label: 'Users’ workstations',
+    width: widthOf(users),
+  }
+  const plan = { layout: 'tiers', share: 0.62 } as const
+  if (workers.some((host) => users.includes(host)))
+    return {
+      ...plan,
+      machines: [
+        { ...desks, colour: 'Job', inside: [JOB], outside: [QUEUE] },
+        { names: ['*'], shape: 'processor', tier: 1, optional: true },
+      ],
+    }
+  const isShared = policy === 'one-queue'
+  const sources = isShared ? workers.map(() => server.names[0] ?? '') : users
+  const hasLinks = policy !== 'pooled' && sources.length === workers.length
+  return {
+    ...plan,
+    links: hasLinks ? workers.map((worker, i) => [sources[i] ?? '', worker]) : [],
+    machines: [
+      { ...desks, inside: [{ state: 'status' }] },
+      isShared
+        ? { ...server, inside: [{ state: 'role' }, { state: 'Queue', as: 'queue', room: 6 }] }
+        : { ...server, optional: policy === 'private' },
+      {
+        names: workers,
+        shape: 'processor',
+        label: policy === 'private' ? 'Private processors' : 'Processor pool',
+        tier: 2,
+        colour: 'Job',
+        width: widthOf(workers),
+        inside: [JOB],
+        outside: isShared ? [] : [QUEUE],
+      },
+    ],
+  }
+}
+
+export function describePoolStage(
+  lesson: Lesson,
+  users: string[],
+  workers: string[],
+  policy: string,
+): void {
+  const owners = new Map(lesson.records('jobSubmitted').map(({ job, host }) => [job, host]))
+  const ownerOf = (job: number): string => owners.get(job) ?? 'job'
+  for (const [host, history] of queuesOf(lesson, [...workers, ...hostsOf(lesson, 'run-server')]))
+    for (const { index, running, waiting } of [
+      { index: 0, running: 'idle', waiting: [] },
+      ...history,
+    ]) {
+      const job: Chip =
+        typeof running === 'number'
+          ? { text: ownerOf(running), tone: 'request' }
+          : { text: running, tone: 'muted' }
+      lesson.row(index, host, 'Job', [job], ON_STAGE)
+      lesson.row(
+        index,
+        host,
+        'Queue',
+        waiting.map((each) => ({ text: ownerOf(each), tone: 'timer' })),
+        ON_STAGE,
+      )
+    }
+  lesson.stage(planOf(lesson, users, workers, policy))
+}
