@@ -3,6 +3,7 @@
 import type { Chip, EntityId, Lesson } from '../../../analysis/api.ts'
 import { servesCalls } from '../../../analysis/api.ts'
 import { LOAD_KINDS, ServerLoad } from '../../../trace/server-load.ts'
+import { versionChip } from '../../files/analysis/cache-stage.ts'
 import { BENCHMARK_PHASES } from '../records.ts'
 import { messageName } from './messages.ts'
 import { describeUserWork, versionNames } from './user-work.ts'
@@ -43,6 +44,22 @@ function describeSharedFile(lesson: Lesson): void {
     }
     const version = versions.indexOf(record.digest)
     const text = nameOf(record.digest) ?? 'partial'
+    if (type === 'vnodeStored' || call) {
+      const options = { stageOnly: true, durable: type === 'vnodeStored' }
+      const place = options.durable
+        ? 'file on disk'
+        : type === 'contentsRead'
+          ? 'cached copy'
+          : 'edited copy'
+      lesson.row(record, host, 'Place', [place], options)
+      lesson.row(
+        record,
+        host,
+        'Version',
+        [text === `v${version}` ? versionChip(version) : text],
+        options,
+      )
+    }
     if (type === 'vnodeStored') lesson.row(record, host, 'File', [text], { durable: true })
     else if (type === 'contentsWriting') {
       if (version > 0)
@@ -92,6 +109,9 @@ function describeCalls(lesson: Lesson): void {
     if (reader) lesson.mark(record, reader, 'partition heals')
 }
 
+/** The bars of the benchmark's times span at least this, so that its runs share a scale. */
+const LEAST_SECONDS = 100
+
 function describeServerTime(lesson: Lesson): void {
   const phases = lesson.records('benchmarkPhase')
   const start = phases[0]?.time ?? Number.POSITIVE_INFINITY
@@ -109,6 +129,7 @@ function describeServerTime(lesson: Lesson): void {
       type: 'bars',
       title: `Running the benchmark under ${designOf(lesson)}`,
       unit: 's',
+      max: Math.max(LEAST_SECONDS, elapsed / 1e9),
       rows: [
         { label: 'Elapsed time', parts: [{ value: elapsed / 1e9, tone: 'request' }] },
         { label: 'Server busy', parts: [{ value: busy / 1e9, tone: 'strong' }] },

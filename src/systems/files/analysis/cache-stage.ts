@@ -6,7 +6,7 @@ const ON_DISK = { ...ON_STAGE, durable: true }
 /** Successive versions differ in colour, so that an old copy stands out. */
 const TONES: readonly Tone[] = ['timer', 'request', 'group']
 
-const versionChip = (version: number): Chip => ({
+export const versionChip = (version: number): Chip => ({
   text: `version ${version}`,
   tone: TONES[version % TONES.length] as Tone,
 })

@@ -1,15 +1,20 @@
 /** Parallel make in the Lesson view: the dependency graph, the schedule and its lower bounds. */
 
 import type { FigureSource, Gantt, Lesson, Tone } from '../../../analysis/api.ts'
-import { count, Schedule, withIdleTime } from '../../../analysis/api.ts'
+import { count, nowAt, Schedule, withIdleTime } from '../../../analysis/api.ts'
 import { describeRunServer, hostsOf, type Loads } from '../../execution/analysis/load-table.ts'
 import { describeWork } from './build-work.ts'
 import { baseName, describeGraph } from './graph-figures.ts'
 import { jobGraph } from './make-graph.ts'
 import { madeName, makeIndex } from './make-index.ts'
+import { describeStage } from './stage.ts'
 
 const LEGEND = '(dark: critical path; grey: reading files)'
 const OTHER_ROWS = 3
+/** More workers than this do not shorten the time axis, so that their gain can be seen. */
+const AXIS_WORKERS = 4
+/** The axis leaves this much room for file I/O. */
+const AXIS_MARGIN = 1.04
 const WORKER_RECORDS = [
   'jobOpen',
   'inputRead',
@@ -38,6 +43,9 @@ const unansweredOf = (lesson: Lesson): ReadonlySet<number> =>
       .flatMap(({ entity, result }) => (result === 'noAnswer' ? entity : [])),
   )
 
+const workSecondsOf = ({ trace }: Lesson): number =>
+  makeIndex(trace).files.reduce((sum, { ms }) => sum + (ms ?? 0), 0) / 1000
+
 /** The build time counts from the first job, so the chart does too. */
 function describeSchedule(lesson: Lesson, schedule: Schedule, workers: readonly string[]): void {
   const origin = lesson.records('jobOpen')[0]?.time ?? 0
@@ -56,9 +64,13 @@ function describeSchedule(lesson: Lesson, schedule: Schedule, workers: readonly 
             tone: 'loss' as const,
           },
     )
+  const [work, path] = [workSecondsOf(lesson), jobGraph(lesson.trace).longestMs / 1000]
+  const processors = Math.max(1, workers.length)
+  // No order of the jobs takes longer than this sum (Graham's bound), so all orders share one axis.
+  const span = (work / Math.min(processors, AXIS_WORKERS) + path) * AXIS_MARGIN * 1e9
   const whole: FigureSource = (now) => {
     const chart = source(now)
-    if (chart.type !== 'gantt' || now.time <= origin) return chart
+    if (chart.type !== 'gantt' || now.time < origin) return chart
     const markers = now.past(ends, 1).map(({ time }) => ({
       at: time,
       label: `built in ${Number(((time - origin) / 1e9).toPrecision(3))} s`,
@@ -68,13 +80,32 @@ function describeSchedule(lesson: Lesson, schedule: Schedule, workers: readonly 
       ...chart,
       origin,
       from: Math.max(origin, chart.from),
+      to: chart.from > origin ? chart.to : Math.max(chart.to, origin + span),
       markers: [...now.past(faults, 1), ...markers],
     }
   }
   lesson.figure('schedule', whole)
+  const bounds = Object.entries({
+    'critical path': path,
+    [`work ÷ ${processors}`]: work / processors,
+  }).map(([label, seconds]) => ({ at: origin + seconds * 1e9, label, tone: 'group' as const }))
+  lesson.figure('schedule-bounds', (now) => {
+    const chart = whole(now)
+    return chart.type === 'gantt'
+      ? { ...chart, markers: [...bounds, ...(chart.markers ?? [])] }
+      : chart
+  })
+  // The rows are chosen at the end of the run, so that they stay in place.
+  const last = whole(nowAt(lesson.trace.length, lesson.trace.time(lesson.trace.length - 1)))
+  const { title, rows } = excerptOf(last.type === 'gantt' ? last.rows : [])
   lesson.figure('schedule-excerpt', (now) => {
     const chart = whole(now)
-    return chart.type === 'gantt' ? { ...chart, ...excerptOf(chart.rows) } : chart
+    if (chart.type !== 'gantt') return chart
+    return {
+      ...chart,
+      title,
+      rows: rows.flatMap(({ label }) => chart.rows.filter((row) => row.label === label)),
+    }
   })
 }
 
@@ -164,6 +195,9 @@ function describeMaster(lesson: Lesson): void {
     const jobs = Math.max(0, (ready.get(entity) ?? 0) + (type === 'jobGiven' ? -1 : 1))
     ready.set(entity, jobs)
     lesson.row(record, entity, 'Ready', [count(jobs, 'job')])
+    lesson.row(record, entity, 'Ready jobs', Array(jobs).fill({ text: 'job', tone: 'request' }), {
+      stageOnly: true,
+    })
     if (type === 'jobLost' || type === 'jobReturned')
       lesson.row(record, entity, 'Requeued', [
         { text: baseName(madeName(lesson.trace, entity, file)), tone: 'loss' },
@@ -213,8 +247,8 @@ function describeFileServer(lesson: Lesson): void {
 
 function describeBounds(lesson: Lesson, processors: number): void {
   const { trace } = lesson
-  const { files, begun, ended } = makeIndex(trace)
-  const work = files.reduce((sum, { ms }) => sum + (ms ?? 0), 0) / 1000
+  const { begun, ended } = makeIndex(trace)
+  const work = workSecondsOf(lesson)
   lesson.figure('bounds', ({ time }) => {
     const elapsed =
       begun < 0 ? 0 : Math.min(time, ended < 0 ? time : trace.time(ended)) - trace.time(begun)
@@ -257,6 +291,7 @@ export function describeLesson(lesson: Lesson): void {
   describeRunServer(lesson, describeWorkers(lesson, hosts))
   describeMaster(lesson)
   describeGraph(lesson)
+  describeStage(lesson, hosts)
   describeBounds(lesson, Math.max(1, hosts.length))
   lesson.defaultFigure('schedule')
 }

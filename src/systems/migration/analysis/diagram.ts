@@ -12,6 +12,7 @@ import type {
 import { EntityType, hostName, Schedule } from '../../../analysis/api.ts'
 import { hostsOf } from '../../execution/analysis/load-table.ts'
 import { describeWork } from './migration-work.ts'
+import { describeMemories, showTeam } from './stage-state.ts'
 import { describeTeam } from './team-figure.ts'
 
 const roundName = ({ round }: LessonRecord<'roundBegun'>): string =>
@@ -24,6 +25,7 @@ function describeProgram(lesson: Lesson): void {
   const frozen = new Set<string>()
   const set = (record: LessonRecord, text: string, tone: Tone): void => {
     lesson.status(record, record.host, text, tone)
+    showTeam(lesson, record.index, record.host, tone)
     if (tone === 'muted') schedule.end(record, record.host)
     else schedule.begin(record, record.host, text, tone)
     if (tone === 'muted' && frozen.has(record.host)) lesson.row(record, record.host, 'Count', [])
@@ -92,6 +94,9 @@ function serviceOf(lesson: Lesson, host: string): FigureSource {
   return schedule.figure('', 60)
 }
 
+/** The chart spans at least this, so that its scale stays the same while a small program migrates. */
+const LEAST_SPAN_NS = 2.3e9
+
 /** A freeze is labelled with its length once the program has resumed. */
 function describeTimeline(lesson: Lesson, schedule: Schedule): void {
   const source = schedule.figure('Where the program runs, to scale', 60)
@@ -111,6 +116,7 @@ function describeTimeline(lesson: Lesson, schedule: Schedule): void {
       .flatMap((each) => (each.type === 'gantt' ? each.rows : []))
     return {
       ...chart,
+      to: Math.max(chart.to, LEAST_SPAN_NS),
       rows: [...served, ...chart.rows.map((row) => ({ ...row, bars: row.bars.map(timed) }))],
       markers: now
         .past(partitions, 1)
@@ -316,6 +322,7 @@ export function describeLesson(lesson: Lesson): void {
   describeMemory(lesson)
   describeProgress(lesson)
   describeTeam(lesson)
+  describeMemories(lesson, pagesLeft(lesson))
   for (const host of hostsOf(lesson, 'mover'))
     lesson.work((work) => describeWork(lesson, work, host))
 }

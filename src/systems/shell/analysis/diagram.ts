@@ -9,6 +9,7 @@ import { describeCommandWork } from './command-work.ts'
 import { describeHints, showsHints } from './hints.ts'
 import { messageNamer } from './message-names.ts'
 import { describeReplicas, type ReplicaState } from './replica-chips.ts'
+import { describeSmallStage } from './small-stage.ts'
 import { describeStage } from './stage.ts'
 import { describeSummary } from './summary.ts'
 import { describeTracks } from './tracks.ts'
@@ -325,6 +326,7 @@ export function describeLesson(lesson: Lesson): void {
   }
   const programs = describePrograms(lesson)
   if (isLarge(lesson)) describeStage(lesson, programs, states)
+  else describeSmallStage(lesson)
   lesson.work((work) => {
     describeReasons(lesson, work, programs)
     describeCommandWork(lesson, work)

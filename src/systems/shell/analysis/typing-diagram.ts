@@ -1,6 +1,7 @@
 /** Keyboard input in the Lesson view: where the line is buffered, who has the focus, and what crosses the network. */
 
 import type {
+  Chip,
   Layer,
   Lesson,
   LessonRecord,
@@ -35,9 +36,15 @@ function nameOf({
   return { label: `${train} ${text.trim()}`.trim(), train }
 }
 
-type InputRecord = LessonRecord<
-  'keyPressed' | 'lineDelivered' | 'inputAwaited' | 'readerWithdrawn' | 'focusChanged' | 'crash'
->
+const INPUT_RECORDS = [
+  'keyPressed',
+  'lineDelivered',
+  'inputAwaited',
+  'readerWithdrawn',
+  'focusChanged',
+  'crash',
+] as const
+type InputRecord = LessonRecord<(typeof INPUT_RECORDS)[number]>
 
 function terminalAfter({ trace }: Lesson, records: readonly InputRecord[], terminal?: string) {
   const waiting = new Set<string>()
@@ -70,14 +77,7 @@ function requestBox(name: string, isWaiting: boolean, isServed: boolean): Layer 
 
 function addTerminalFigure(lesson: Lesson): void {
   const { trace } = lesson
-  const records = lesson.records(
-    'keyPressed',
-    'lineDelivered',
-    'inputAwaited',
-    'readerWithdrawn',
-    'focusChanged',
-    'crash',
-  )
+  const records = lesson.records(...INPUT_RECORDS)
   const programs = [
     ...new Set(lesson.processes('line-reader').map((each) => hostName(trace, each))),
   ]
@@ -123,6 +123,96 @@ function addTerminalFigure(lesson: Lesson): void {
   })
 }
 
+const ON_STAGE = { stageOnly: true }
+
+/** A key appears on the screen when it is echoed. */
+function describeScreen(lesson: Lesson): void {
+  let [line, key] = ['', '']
+  for (const typist of lesson.processes('line-typist'))
+    lesson.row(0, typist, 'Screen', [{ text: '_', tone: 'strong' }], ON_STAGE)
+  for (const record of lesson.records('keyPressed', 'keyEchoed'))
+    if (record.type === 'keyPressed') key = record.key
+    else if (record.latencyUs >= 0) {
+      line = `${line.endsWith('\n') ? '' : line}${key}`
+      lesson.row(
+        record,
+        record.host,
+        'Screen',
+        [{ text: line.endsWith('\n') ? line.trim() : `${line}_`, tone: 'strong' }],
+        ON_STAGE,
+      )
+    }
+}
+
+/** The state that the stage draws: the focus, and a terminal server's buffer and requests. */
+function describeInput(lesson: Lesson, isServer: boolean): void {
+  const records = lesson.records(...INPUT_RECORDS)
+  const programs = [
+    ...new Set(lesson.processes('line-reader').map((each) => hostName(lesson.trace, each))),
+  ]
+  const [terminal] = lesson.processes('line-typist').map((each) => hostName(lesson.trace, each))
+  for (const [i, at] of [0, ...records].entries()) {
+    const { waiting, lines, focus } = terminalAfter(lesson, records.slice(0, i), terminal)
+    if (!isServer || !terminal) continue
+    for (const name of programs)
+      lesson.row(
+        at,
+        name,
+        'Input focus',
+        name === focus ? [{ text: 'focus', tone: 'timer' }] : [],
+        { ...ON_STAGE, durable: true },
+      )
+    lesson.row(
+      at,
+      terminal,
+      'Line buffer',
+      lines[0] ? [{ text: lines[0], tone: 'reply' }] : [],
+      ON_STAGE,
+    )
+    const requests = programs.map(
+      (name): Chip =>
+        waiting.has(name)
+          ? { text: `${name} waits`, tone: name === focus ? 'timer' : 'request' }
+          : '',
+    )
+    lesson.row(at, terminal, 'Requests', requests, ON_STAGE)
+  }
+  for (const record of lesson.records('lineConsumed'))
+    lesson.row(
+      record,
+      record.host,
+      'Line read',
+      [{ text: record.line.trim(), tone: 'reply' }],
+      ON_STAGE,
+    )
+  const server = [
+    { state: 'Line buffer', as: 'list', label: 'Line buffer' },
+    { state: 'Requests', as: 'cells', label: 'Requests', room: programs.length },
+  ] as const
+  lesson.stage({
+    layout: 'tiers',
+    share: 0.6,
+    machines: [
+      {
+        names: [terminal ?? ''],
+        shape: 'workstation',
+        width: 520,
+        inside: [{ state: 'Screen', as: 'list', label: 'Screen' }, ...(isServer ? server : [])],
+      },
+      {
+        names: programs,
+        shape: 'processor',
+        tier: 2,
+        width: 216,
+        colour: 'role',
+        inside: [{ state: 'role' }, { state: 'Line read', room: 2 }],
+        outside: [{ state: 'Input focus', as: 'token' }],
+      },
+      { names: ['*'], shape: 'processor', tier: 1, width: 130, inside: [{ state: 'role' }] },
+    ],
+  })
+}
+
 export function describeLesson(lesson: Lesson): void {
   lesson.work((work) => describeWork(lesson, work))
   const { trace } = lesson
@@ -132,6 +222,8 @@ export function describeLesson(lesson: Lesson): void {
   for (const typist of lesson.processes('line-typist'))
     for (const label of ['Typing', 'Focus']) lesson.row(0, typist, label, [])
   if (isServer) addTerminalFigure(lesson)
+  describeScreen(lesson)
+  describeInput(lesson, isServer)
   let partial = ''
   const lines: string[] = []
   for (const record of lesson.records('keyPressed', 'lineDelivered')) {

@@ -2,6 +2,7 @@
 import type { CellRange, Chip, Lesson, LessonRecord, Packet } from '../../../analysis/api.ts'
 import { brief } from '../../../analysis/api.ts'
 import { BLOCK_BYTES } from '../../andrew/records.ts'
+import { describeStage, type StagedFile } from './stage.ts'
 
 const SERVICES = [
   {
@@ -10,6 +11,7 @@ const SERVICES = [
     figure: 'page-copies',
     title: 'Pages on demand',
     memory: 'buffer',
+    serverLabel: 'Page server',
   },
   {
     service: 'whole-file',
@@ -17,6 +19,7 @@ const SERVICES = [
     figure: 'whole-file-copies',
     title: 'Whole file',
     memory: 'cache',
+    serverLabel: 'Whole-file server',
   },
 ] as const
 
@@ -108,6 +111,15 @@ function historyOf(lesson: Lesson, path: string, server: string, client: string)
   return history
 }
 
+const cellOf =
+  (isEditing: boolean, lost = 'new') =>
+  (page: Page, i: number): Chip => {
+    if (page === 'absent') return ''
+    if (page === 'lost') return { text: lost, tone: 'loss' }
+    if (page === 'new') return { text: 'new', tone: 'strong' }
+    return { text: isEditing ? 'old' : `${i + 1}`, tone: 'request' }
+  }
+
 export function describeCopies(lesson: Lesson): void {
   const [identity = '', program] =
     Object.entries(lesson.setup.programs ?? {}).find(
@@ -116,7 +128,8 @@ export function describeCopies(lesson: Lesson): void {
   const [client = ''] = identity.split('.')
   const readShare = Number(program?.args.readPercent) / 100
   const editing = editOf(lesson)?.index ?? Number.POSITIVE_INFINITY
-  for (const { service, argument, figure, title, memory } of SERVICES) {
+  const files: StagedFile[] = []
+  for (const { service, argument, figure, title, memory, serverLabel } of SERVICES) {
     const [server = ''] = String(program?.args[argument]).split('.')
     const path = `${service}:/f1`
     const history = historyOf(lesson, path, server, client)
@@ -127,14 +140,27 @@ export function describeCopies(lesson: Lesson): void {
       'needed',
     )
     const firstHalf = outline(Math.ceil(total / 2), total, `${client} rewrites these first`)
+    const staged = history.map((copies) => {
+      const cell = cellOf(copies.index >= editing, 'lost')
+      return {
+        index: copies.index,
+        server: copies.server.map(cell),
+        client: copies.client.map(cell),
+      }
+    })
+    files.push({ server, serverLabel, memory, history: staged })
+    for (const { index, readMs } of total > 0 ? history : [])
+      if (readMs !== undefined || index >= editing)
+        lesson.row(
+          index,
+          client,
+          'Read time',
+          readMs === undefined ? [] : [`read in ${brief(readMs)} ms`],
+          { stageOnly: true },
+        )
     lesson.figure(figure, (now) => {
       const copies = now.past(history, 1)[0] ?? history[0]
-      const cell = (page: Page, i: number): Chip => {
-        if (page === 'absent') return ''
-        if (page === 'lost') return { text: 'new', tone: 'loss' }
-        if (page === 'new') return { text: 'new', tone: 'strong' }
-        return { text: now.prefix > editing ? 'old' : `${i + 1}`, tone: 'request' }
-      }
+      const cell = cellOf(now.prefix > editing)
       const lost = copies?.client.filter((page) => page === 'lost').length ?? 0
       return {
         type: 'slots',
@@ -156,4 +182,5 @@ export function describeCopies(lesson: Lesson): void {
       }
     })
   }
+  describeStage(lesson, client, files)
 }

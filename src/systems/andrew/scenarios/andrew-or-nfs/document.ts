@@ -10,6 +10,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const DISK = { preset: 'arm', blockBytes: 4096 }
 const MACHINE = { processor: 'amoeba', buffers: 64, disk: DISK }
@@ -195,5 +196,6 @@ export const andrewOrNfs = scenarioDocument({
     { ...SCALING, id: 'scaling', title: 'Benchmark time', metrics: ['benchmarkSeconds'] },
     { ...SCALING, id: 'saturation', title: 'Load on the server', metrics: ['serverCpuPercent'] },
   ],
+  view: { stage },
   ...lesson,
 })

@@ -1,13 +1,13 @@
-import type { Lesson, StoryStep } from '../../../../document/document.ts'
+import type { Lesson } from '../../../../document/document.ts'
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { atLeast, is, metricIs } from '../../../../document/shorthand.ts'
 
-const read = (nth: number): StoryStep['at'] => ({ kind: 'contentsRead', entity: 'R.reader', nth })
+const read = (nth: number) => ({ kind: 'contentsRead', entity: 'R.reader', nth })
 const DONE = { kind: 'benchmarkPhase', where: { phase: 'done' }, nth: -1 }
 const UNDER_WAY = { ms: 90_000 }
 const TWO_OPENS = { from: { kind: 'fileCallBegun', entity: 'R.reader' }, at: read(2) }
 const READER = { machines: ['R', 'S'] }
-const SHARERS = { machines: ['R', 'S', 'E'] }
+const SHARERS = { machines: ['R', 'S', 'E'], lanes: ['R', 'S', 'E'] }
 const NO_FAULT = { never: { kind: 'intervention' } }
 const FAILED = { kind: 'fileCallEnded', where: { isSuccess: false } }
 const REBOOT = {
@@ -25,6 +25,7 @@ const STORED_REPLY = {
   show: READER,
   text: 'R’s request arrives again, and this model’s transport answers with a stored reply. A real NFS server would execute it again, which is safe because the request is **idempotent**.',
 }
+const BEGUN = { kind: 'benchmarkPhase' }
 
 export const lesson: Lesson = {
   runs: [
@@ -39,18 +40,31 @@ export const lesson: Lesson = {
       aliases: ['problem', 'test-auth'],
       run: 'nfs',
       ...TWO_OPENS,
-      show: READER,
-      text: 'R looks up a file and reads it block by block. The NFS server S is **stateless**: it does not know who caches what. So at the next open R must **validate** its copy with GETATTR, even though nothing has changed.',
+      show: SHARERS,
+      text: 'R looks up a file on the NFS server S, and caches it block by block. S is **stateless**: it does not record who caches what. So at the next open, R must **validate** its copy with GETATTR, even though nothing has changed.',
       highlight: ['GETATTR'],
+      ties: [
+        { sentence: 'S is', at: read(1), highlight: ['R: Version'] },
+        {
+          sentence: 'So at',
+          at: { kind: 'fileServerCalled', entity: 'R.reader', where: { call: 'validate' } },
+        },
+      ],
+      keywords: { GETATTR: 'GETATTR' },
       suggestions: [REBOOT],
     }),
     step('hit', 'AFS promises to call back', {
       aliases: ['fetch'],
       run: 'afs',
       ...TWO_OPENS,
-      show: READER,
-      text: 'In version 2 of the Andrew File System (AFS-2), R fetches the directory and then the whole file. S records a **callback**, a promise to notify R of any change. The second open therefore sends nothing.',
-      highlight: ['S: Callbacks', 'cache hit*'],
+      show: SHARERS,
+      text: 'In the Andrew File System (AFS-2), R fetches the directory, and then the whole FILE. S records a **callback**, a promise to notify R of any change. The second open therefore sends nothing.',
+      highlight: ['cache hit*'],
+      ties: [
+        { sentence: 'S records', at: read(1), highlight: ['S: Callbacks'] },
+        { sentence: 'The second', at: read(2) },
+      ],
+      keywords: { FILE: 'FILE' },
       suggestions: [REBOOT],
     }),
     step('break', 'A store breaks the callback', {
@@ -58,8 +72,13 @@ export const lesson: Lesson = {
       from: { ms: 13_900 },
       at: read(3),
       show: SHARERS,
-      text: 'E stores version 1, and S breaks R’s callback before it replies. R’s next open fetches the new version. An open sees every write that was closed before it: **close-to-open consistency**.',
+      text: 'The editor E stores version 1. S breaks R’s callback before it replies to E. R’s next open therefore fetches the new version. An open sees every write that was closed before it: **close-to-open consistency**.',
       highlight: ['BreakCallback', 'read v1'],
+      ties: [
+        { sentence: 'S breaks', at: { kind: 'callbackBroken' }, highlight: ['S: Callbacks'] },
+        { sentence: 'R’s next', at: read(3), highlight: ['R: Version'] },
+      ],
+      keywords: { 'version 1': 'version 1', breaks: 'BreakCallback' },
       invariants: ['close-to-open'],
     }),
     step('partition', 'When a break cannot be delivered', {
@@ -67,48 +86,52 @@ export const lesson: Lesson = {
       from: { ms: 21_000 },
       at: { ms: 23_000 },
       show: { ...SHARERS, messages: ['Store', 'BreakCallback', 'Fetch', '*read v*'] },
-      text: 'E stores version 2, but a partition has cut R off. S will give up waiting and reply to E, and then retry the break from time to time.',
-      highlight: ['BreakCallback', 'R: Cache'],
+      text: 'E stores version 2 while a partition cuts R off. S will soon reply to E anyway, and retry the break from time to time.',
+      keywords: { 'version 2': 'version 2' },
       ask: 'partition',
       suggestions: [{ label: 'Let callbacks expire after 5 s', set: { callbackSeconds: 5 } }],
     }),
     step('calls', 'Callbacks remove most calls', {
       aliases: ['validation'],
       run: 'nfs',
+      from: DONE,
       at: DONE,
       figure: 'calls',
       show: { cards: false },
-      compare: { run: 'afs', at: DONE, highlight: ['Validate'] },
+      compare: { run: 'afs', from: DONE, at: DONE, highlight: ['Validate'] },
       text: 'In the **Andrew benchmark**, a workstation copies, reads and compiles a source tree. Under NFS it calls the server {metric:serverCalls@nfs} times, and {metric:validationPercent@nfs} of those calls only validate. Under AFS-2 it makes {metric:serverCalls@afs} calls.',
       highlight: ['Validate'],
       suggestions: [{ label: 'Run AFS-1, which has no callbacks', set: { design: 'afs-1' } }],
     }),
     step('benchmark', 'AFS-2 moves work to the client', {
       run: 'nfs',
+      from: BEGUN,
       at: DONE,
       figure: 'server-time',
       show: { cards: false },
-      compare: { run: 'afs', at: DONE, highlight: ['Server busy'] },
+      compare: { run: 'afs', from: BEGUN, at: DONE, highlight: ['Server busy'] },
       text: 'With one workstation, NFS finishes first, because an AFS-2 client does more of the work itself, outside the kernel. But here the NFS client keeps the server busy for twice as long.',
       highlight: ['Server busy'],
       suggestions: [FASTER],
     }),
     step('nfs', 'Ten workstations share the server', {
+      from: BEGUN,
       at: UNDER_WAY,
-      figure: 'sharing',
+      figure: 'server-time',
       show: { cards: false },
-      compare: { run: 'afs-ten', at: UNDER_WAY },
-      text: 'Alone, a workstation needed {metric:benchmarkSeconds@nfs} under NFS and {metric:benchmarkSeconds@afs} under AFS-2. It kept the server {metric:serverCpuPercent@nfs} and {metric:serverCpuPercent@afs} busy.',
+      compare: { place: 'below', run: 'afs-ten', from: BEGUN, at: UNDER_WAY },
+      text: 'One workstation needed 45 s under NFS, of which the server worked for 8 s. Under AFS-2 it needed 54 s, and the server 4 s.',
       ask: 'nfs',
       suggestions: [FASTER],
     }),
     step.withoutButtons('scaling', 'The curves cross', {
       aliases: ['load', 'slowdown'],
       run: 'nfs-ten',
+      from: DONE,
       at: DONE,
-      figures: ['plot:scaling', 'plot:saturation'],
+      figures: ['plot:scaling'],
       show: { cards: false },
-      text: 'These are the workstations’ mean times, which are shorter than the time until the last one finishes. NFS is faster for a few workstations, but each adds more load to its server. From about four workstations on, AFS-2 is ahead.',
+      text: 'The plot shows the workstations’ mean time, which is a little less than the time of the last one.\n\nNFS is faster for a few workstations, but each adds twice as much load to its server. From about four workstations on, AFS-2 is ahead.',
     }),
   ],
   predictions: [
@@ -120,8 +143,12 @@ export const lesson: Lesson = {
       reveal: {
         from: { ms: 29_900 },
         to: read(5),
-        show: { ...READER, messages: ['BreakCallback', 'Fetch', '*read v*', '* heals'] },
+        show: { ...SHARERS, messages: ['BreakCallback', 'Fetch', '*read v*', '* heals'] },
         highlight: ['stale read*', 'read v2'],
+        ties: [
+          { sentence: 'R still', at: read(4) },
+          { sentence: 'After', at: read(5) },
+        ],
       },
       metric: 'staleReads',
       choices: [
@@ -130,17 +157,23 @@ export const lesson: Lesson = {
         answer('Neither of the reads', '=', 0),
       ],
       because:
-        'The break is cut off, so R still trusts its callback and reads version 1. After the partition heals, a retried break reaches R, and its next open fetches version 2.',
+        'R still trusts its copy. After the partition heals, a retried break arrives, and R fetches version 2.',
     },
     {
       id: 'nfs',
-      question: 'Ten workstations now run the benchmark at once. Which design finishes first?',
+      question: 'Ten workstations have started together. Which design finishes first?',
       run: 'nfs-ten',
       reveal: {
+        from: UNDER_WAY,
         to: DONE,
-        figure: 'server-time',
         highlight: ['Elapsed time'],
-        compare: { run: 'afs-ten', at: DONE, place: 'below', highlight: ['Elapsed time'] },
+        compare: {
+          place: 'below',
+          run: 'afs-ten',
+          from: UNDER_WAY,
+          at: DONE,
+          highlight: ['Elapsed time'],
+        },
       },
       metric: 'afsRatio',
       choices: [
@@ -149,7 +182,7 @@ export const lesson: Lesson = {
         answer('AFS-2 is now clearly ahead', '>', 1.08),
       ],
       because:
-        'Workstations compile in parallel, but their calls queue at one server. The NFS server is {metric:serverCpuPercent@nfs-ten} busy, close to saturation. The AFS-2 server is only {metric:serverCpuPercent@afs-ten} busy.',
+        'The workstations compile in parallel, but their work for the server adds up. Under NFS, that alone takes longer than the whole AFS-2 run.',
     },
   ],
   invariants: ['close-to-open', 'whole-contents'],

@@ -2,13 +2,23 @@ import { answer, answerBetween, outcome, run, step } from '../../../../document/
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const BUILT = { kind: 'makeEnded' }
-const SCHEDULE = { figures: ['schedule'], show: { cards: false } }
+const SCHEDULE = { figures: ['schedule'], show: { messages: ['BUILD*'] } }
 const ENDED = { occurs: BUILT }
 const TOTALS =
   'The build took {metric:makespanSeconds}, and its critical path is {metric:criticalPathSeconds}. The workers were idle for {metric:processorsIdlePercent} of the time.'
 const M_CRASHES = { kind: 'crash', entity: 'M' }
 
-/** A user's own makefile keeps the steps on the main run, so those must suit any makefile. */
+/** A user's own makefile keeps the steps on the main run, so those must suit any makefile. */ const FIRST_JOB =
+  { kind: 'jobOpen' }
+const TWELFTH_JOB = { ...FIRST_JOB, nth: 12 }
+const started = (label: string) => ({ ...FIRST_JOB, where: { label } })
+const jobsLeft = (after: number) => ({
+  kind: 'change:value',
+  entity: 'M.master/jobs*',
+  where: { after },
+})
+const EIGHT_WORKERS = { label: 'Use eight workers', set: { processors: 8 } }
+
 export const lesson: Lesson = {
   runs: [
     run('as-given', 'Four workers, in the makefile’s order'),
@@ -29,10 +39,12 @@ export const lesson: Lesson = {
     }),
     step('made', 'Workers stay busy while jobs are ready', {
       aliases: ['given', 'named', 'shared', 'together', 'made-there', 'eight'],
-      at: { kind: 'jobOpen', nth: 12 },
-      text: 'The master M gives each worker a ready job, and another as soon as that one is done.\n\nEach job first reads its inputs from the file server F (grey in the Diagram), and then computes.',
-      figures: ['schedule'],
-      highlight: ['M: Ready'],
+      from: FIRST_JOB,
+      at: TWELFTH_JOB,
+      ...SCHEDULE,
+      text: 'The master M gives each worker a job from its queue of ready jobs. A job reads its inputs from the file server F, computes, and writes its result to F. As soon as a worker is done, it gets the next one.',
+      ties: [{ sentence: 'As soon', at: { kind: 'jobDone' }, highlight: ['M: Ready'] }],
+      keywords: { 'ready jobs': 'M: Ready jobs' },
       invariants: ['prerequisites-first'],
       suggestions: [
         { label: 'Crash the file server now', action: 'crash', target: 'F' },
@@ -41,11 +53,19 @@ export const lesson: Lesson = {
     }),
     step('biggest-last', 'A straggler holds up the build', {
       run: 'as-given',
-      at: { kind: 'change:value', entity: 'M.master/jobs*', where: { after: 1 } },
-      text: 'big.o is the longest job, but it comes last in the makefile. The final link needs it, so no other job is ready.\n\nThree workers stand idle while they wait for this **straggler**.',
+      from: TWELFTH_JOB,
+      at: { ms: 30_500 },
       ...SCHEDULE,
+      text: 'M hands out the jobs in the makefile’s order. The longest, big.o, comes late. The final job, which links the program, needs it, so the queue runs empty. Three workers stand idle while they wait for this **straggler**.',
       highlight: ['big.o', 'idle'],
-      suggestions: [{ label: 'Make big.o as short as the others', set: { biggestFactor: 1 } }],
+      ties: [
+        { sentence: 'The longest', at: started('big.o') },
+        { sentence: 'The final', at: jobsLeft(2), highlight: ['M: Ready'] },
+      ],
+      suggestions: [
+        { label: 'Make big.o as short as the others', set: { biggestFactor: 1 } },
+        EIGHT_WORKERS,
+      ],
     }),
     step('end', 'Two lower bounds', {
       aliases: [
@@ -56,35 +76,43 @@ export const lesson: Lesson = {
         'end-missing',
         'critical',
       ],
-      at: BUILT,
       when: [is('answers', 'when-done')],
-      text: 'No schedule can beat the total work divided by the processors, and none can beat the critical path.\n\nFrom its first job, the build takes **{metric:makespanSeconds}**, because file I/O and idle workers add to the larger bound.',
-      figures: ['bounds'],
-      show: { cards: false },
-      highlight: ['Work ÷ processors', 'Critical path'],
+      from: { ...FIRST_JOB, nth: -1 },
+      at: BUILT,
+      ...SCHEDULE,
+      figures: ['schedule-bounds'],
+      text: 'No schedule can beat the critical path, {metric:criticalPathSeconds}. Nor can it beat the total work, {metric:workSeconds}, divided among the workers. This build takes **{metric:makespanSeconds}**: file I/O and idle workers add to the larger bound.',
+      ties: [{ sentence: 'This build', at: BUILT }],
+      keywords: { 'total work': 'work ÷ *' },
     }),
     step('biggest-first', 'Start the critical path first', {
-      run: 'as-given',
+      run: 'critical-first',
+      from: FIRST_JOB,
       at: BUILT,
-      text: 'If M starts big.o first, the short jobs run beside it. The same workers finish in **{metric:makespanSeconds@critical-first}** instead of {metric:makespanSeconds@as-given}.\n\nMost of the idle time came from the order. Only the final link must run alone.',
       ...SCHEDULE,
+      text: 'Now M starts big.o first. The short jobs run beside it, and only the final link runs alone. The same workers finish in **{metric:makespanSeconds}** instead of {metric:makespanSeconds@as-given}.',
       highlight: ['big.o'],
-      compare: { run: 'critical-first', at: BUILT, highlight: ['big.o'], place: 'below' },
+      ties: [
+        { sentence: 'The short', at: TWELFTH_JOB },
+        { sentence: 'The same', at: BUILT },
+      ],
     }),
     step('ask-more', 'What if every job has a processor?', {
-      at: { kind: 'makeBegun' },
+      from: FIRST_JOB,
+      at: { ms: 5000 },
+      ...SCHEDULE,
+      figures: ['schedule-excerpt'],
       text: 'The same makefile, with {metric:workSeconds} of work, is built by 24 workers.',
-      figures: ['dependencies'],
-      highlight: ['Workers'],
       ask: 'unlimited',
       suggestions: [{ label: 'Make big.o as short as the others', set: { biggestFactor: 1 } }],
     }),
     step('ask-crash', 'What if a worker crashes?', {
       aliases: ['taken-for-made'],
+      from: { ms: 6000 },
       at: { ms: 9890 },
-      text: 'P2 has written m7.o to F and is compiling m10.o.',
-      figures: ['schedule'],
-      highlight: ['P2'],
+      formerlyAt: [{ ms: 21_500 }],
+      ...SCHEDULE,
+      text: 'With four workers again, P2 builds m7.o and then starts on m10.o.',
       ask: 'crash',
       suggestions: [{ label: 'Crash P3 too', action: 'crash', target: 'P3' }],
     }),
@@ -96,10 +124,13 @@ export const lesson: Lesson = {
       run: 'many',
       unit: 's',
       reveal: {
+        from: { ms: 5000 },
         to: BUILT,
-        ...SCHEDULE,
-        figures: ['schedule-excerpt'],
         highlight: ['big.o'],
+        ties: [
+          { sentence: 'The short', at: jobsLeft(2) },
+          { sentence: 'With file', at: BUILT },
+        ],
       },
       metric: 'makespanSeconds',
       choices: [
@@ -108,13 +139,18 @@ export const lesson: Lesson = {
         answer('More than 12 s', '>', 12),
       ],
       because:
-        'Six times as many workers still need {metric:makespanSeconds}. They cannot shorten the critical path, which is serial: this is **Amdahl’s law**. The grey rest is file I/O, as all workers queue at F.',
+        'The short jobs are soon done, but more workers cannot shorten the critical path: this is **Amdahl’s law**. With file I/O, the build still takes {metric:makespanSeconds}.',
     },
     {
       id: 'crash',
       question: 'P2 now crashes and stays down. Which jobs run again?',
       run: 'crash',
-      reveal: { to: { ms: 21_500 }, highlight: ['m10.o', 'M: Requeued'] },
+      reveal: {
+        from: { ms: 9890 },
+        to: { ms: 24_000 },
+        highlight: ['m10.o'],
+        ties: [{ sentence: 'When P2', at: { ...started('m10.o'), nth: 2 } }],
+      },
       metric: 'targetsRebuilt',
       choices: [
         answer('Both m7.o and m10.o', '=', 2),
@@ -122,11 +158,11 @@ export const lesson: Lesson = {
         answer('Neither of them', '=', 0),
       ],
       because:
-        'm7.o is safe on F. When M’s probe of P2 times out, M gives m10.o to another worker. Compiling is **idempotent**, so running a job again does no harm.',
+        'The finished m7.o is safe on F. When P2 stays silent, M gives m10.o to P3. Compiling is **idempotent**, so running a job again does no harm.',
     },
   ],
   invariants: ['prerequisites-first', 'same-output', 'make-finishes'],
-  suggestions: [{ label: 'Use eight workers', set: { processors: 8 } }],
+  suggestions: [EIGHT_WORKERS],
   outcomes: [
     outcome('The build fails', {
       when: [{ occurs: { kind: 'makeFailed' } }],
@@ -178,7 +214,14 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Keep workers busy, and start the critical path first',
-    picture: { run: 'critical-first', at: BUILT, ...SCHEDULE },
+    picture: {
+      run: 'as-given',
+      at: BUILT,
+      ...SCHEDULE,
+      show: { cards: false },
+      highlight: ['big.o'],
+      compare: { run: 'critical-first', at: BUILT, highlight: ['big.o'], place: 'below' },
+    },
     sources:
       'Parallel make on a processor pool follows Baalbergen’s work on Amoeba (1986). All job times are invented, so the speedups are illustrations. Times are counted from the first job, after make has read the makefile.',
     text: 'Speedup is limited by the number of processors, the critical path and any shared server. Idempotent jobs make recovery simple: run them again.',

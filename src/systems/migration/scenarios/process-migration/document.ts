@@ -14,6 +14,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const kilobytes = parameter('addressSpaceKB')
 /** When the owner returns, and the copy time per KB without pauses. */
@@ -205,5 +206,6 @@ export const processMigration = scenarioDocument({
       note: 'Recalled; the upper end of a range. A program that writes little is at the lower end of it.',
     }),
   ],
+  view: { stage },
   ...lesson,
 })

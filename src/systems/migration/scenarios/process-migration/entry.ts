@@ -27,8 +27,8 @@ export const entry: LibraryEntry = {
     'checkpoint',
   ],
   moment: {
-    step: 'turned-back',
-    says: 'Each round copies only the pages dirtied during the one before, so the rounds shrink.',
+    step: 'round',
+    says: 'The program keeps running, and dirtying pages, while its memory is copied.',
   },
   code: ['migration/model/mover.ts', 'migration/model/hand-over.ts'],
   mutants: [

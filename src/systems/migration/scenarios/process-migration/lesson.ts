@@ -14,6 +14,19 @@ const CRASH_OLD = { label: 'Crash Old now', action: 'crash', target: 'Old' } as 
 const CRASH_FROZEN = { ...CRASH_OLD, label: 'Crash Old during the freeze', at: FROZEN }
 const DIRTY_FASTER = { label: 'Dirty pages faster', set: { dirtyKBps: 600 } }
 const TIMELINE = { figures: ['timeline'], show: { cards: false } }
+const heard = (nth: number) => ({ kind: 'change:value', entity: 'C.client/heard', nth })
+const roundEnded = (nth: number) => ({ kind: 'roundEnded', nth })
+const copied = (nth: number) => ({
+  kind: 'moveClose',
+  entity: 'New.room/send*/move*',
+  where: { result: 'done' },
+  nth,
+})
+const FIRST_ADD = { kind: 'sendOpen', entity: 'C.client/send2' }
+const RESUMED = { kind: 'guestThawed' }
+const AFTERWARDS = { ms: 2300 }
+const ADDS = { lanes: ['C', 'Old', 'New'], messages: ['ADD'] }
+const COPYING = { ...WHERE, show: { messages: ['PAGES'] } }
 
 export const lesson: Lesson = {
   runs: [
@@ -25,36 +38,45 @@ export const lesson: Lesson = {
     step.withoutButtons('problem', 'A running program must move', {
       aliases: ['steady', 'back', 'room'],
       run: 'pre-copy',
-      from: { kind: 'sendOpen', entity: 'C.client/send2' },
-      at: { kind: 'change:value', entity: 'C.client/heard', nth: 3 },
-      text: 'A program on Old counts the ADD requests of its client C. Old’s owner wants the machine back, so the program must **migrate** to New with its 256 KB of memory.\n\nC should notice only a short pause.',
-      show: { messages: ['ADD'] },
-      highlight: ['Old: To copy', 'New'],
+      from: FIRST_ADD,
+      at: heard(3),
+      show: ADDS,
+      text: 'A program on Old counts the ADD requests of its client C. Old’s owner wants the machine back, so the program must **migrate** to New. C should notice only a short pause.',
+      keywords: { ADD: 'ADD' },
     }),
     step('team', 'A team shares one address space', {
       run: 'pre-copy',
-      at: { kind: 'change:value', entity: 'C.client/heard', nth: 5 },
-      text: 'In V, processes that share an address space form a **team**; today we call them threads. Here the counter serves C, while the worker keeps writing to its **working set**.\n\nBoth use the same memory, so the whole team must move together.',
-      figures: ['team'],
-      show: { cards: false },
-      highlight: ['counter', 'worker'],
+      from: heard(3),
+      at: heard(6),
+      show: ADDS,
+      text: 'The program has two processes: the counter serves C, and the worker computes. Both write to the same memory, drawn as blue cells. Such processes form a **team**; today we call them threads. The whole team must move with its memory.',
+      ties: [{ sentence: 'Both write', at: heard(4), highlight: ['Old: Amount'] }],
+      keywords: { cells: 'Old: Memory 1' },
       suggestions: [{ label: 'Double the address space', set: { addressSpaceKB: 512 } }],
     }),
     step('round', 'Pre-copy: copy while the program runs', {
       run: 'pre-copy',
-      at: { kind: 'moveClose', entity: 'New.room/send*/move*', where: { result: 'done' }, nth: 20 },
-      text: 'Old copies the memory to New while the program keeps serving C.\n\nA page that the program modifies meanwhile is **dirty**: New’s copy may be out of date, so the page must be sent again.',
-      figures: ['memory'],
-      highlight: ['Old: Dirty', 'Old: running'],
+      from: { ms: 300 },
+      at: copied(20),
+      ...COPYING,
+      text: 'Old copies the memory to New, while the program keeps serving C. A page that the program changes meanwhile is **dirty** (marked ×). New’s copy of it is out of date, so it must be sent again.',
+      ties: [{ sentence: 'A page', at: copied(8), highlight: ['Old: Amount'] }],
+      keywords: { 'marked ×': '×' },
       suggestions: [CRASH_OLD, DIRTY_FASTER],
     }),
     step('turned-back', 'Dirty pages are copied again', {
       aliases: ['one-round', 'hardly-changed'],
       run: 'pre-copy',
-      at: { kind: 'roundBegun', where: { round: 0 } },
-      text: 'Each round copies only the pages dirtied during the round before. A shorter round leaves less time to dirty pages, so the rounds shrink.\n\nOld then **freezes** the program and copies the few pages that remain.',
-      figures: ['rounds'],
-      highlight: ['final copy', 'Old: frozen'],
+      from: copied(20),
+      at: FROZEN,
+      ...COPYING,
+      text: 'Each round copies the pages that became dirty during the one before. Round 1 leaves 40 KB. Round 2 is shorter, so it leaves only 11 KB. After round 3, Old **freezes** the program, with just 5 KB still to send.',
+      ties: [
+        { sentence: 'Round 1', at: roundEnded(1), highlight: ['Old: Amount'] },
+        { sentence: 'Round 2', at: roundEnded(2), highlight: ['Old: Amount'] },
+        { sentence: 'After round', at: FROZEN, highlight: ['Amount'] },
+      ],
+      keywords: { '5 KB': '×' },
     }),
     step('thawed', 'The handover', {
       aliases: [
@@ -70,24 +92,51 @@ export const lesson: Lesson = {
       ],
       run: 'pre-copy',
       from: FROZEN,
-      at: { kind: 'countHeard', after: MOVED },
-      text: 'During the freeze, REPLY-PENDING tells C to wait. Old sends the kernel state and TAKE OVER.\n\nNew resumes the program with the **same process identifiers** and broadcasts its location, so C retransmits there. Old deletes its copy only when New confirms.',
+      at: MOVED,
       show: {
-        messages: ['freeze', 'PAGES', 'KERNEL STATE', 'TAKE OVER', 'resume', 'NEW LOCATION', 'ADD'],
+        ...ADDS,
+        messages: ['freeze', 'PAGES', 'KERNEL STATE', 'TAKE OVER', 'resume', 'delete copy'],
       },
-      highlight: ['TAKE OVER', 'NEW LOCATION'],
-      invariants: ['one-copy-runs', 'counted-in-order'],
+      text: 'Old sends the last PAGES, and the kernel’s state of the processes. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy only when New confirms that it is RUNNING.',
+      highlight: ['TAKE OVER'],
+      ties: [
+        { sentence: 'On TAKE', at: RESUMED },
+        { sentence: 'Old deletes', at: MOVED },
+      ],
+      keywords: { PAGES: 'PAGES', 'TAKE OVER': 'TAKE OVER', RUNNING: 'RUNNING' },
+      invariants: ['one-copy-runs'],
       suggestions: [
-        { ...CRASH_OLD, label: 'Crash Old after the handover' },
+        {
+          ...CRASH_OLD,
+          label: 'Crash Old after the handover',
+          at: { kind: 'countHeard', after: MOVED },
+        },
         { label: 'Lose the handover’s reply', set: { happens: 'word-lost' } },
       ],
     }),
+    step.withoutButtons('client', 'The client finds the program again', {
+      run: 'pre-copy',
+      historyFrom: FROZEN,
+      from: MOVED,
+      at: { kind: 'countHeard', after: MOVED },
+      show: { ...ADDS, messages: ['freeze', 'resume', 'NEW LOCATION', 'ADD'] },
+      text: 'C sent an ADD during the freeze, and REPLY-PENDING told it to wait. New has since broadcast the NEW LOCATION. So C repeats its ADD there, and the count goes on from 39 to 40.',
+      ties: [
+        {
+          sentence: 'So C',
+          at: { kind: 'countHeard', after: MOVED },
+          highlight: ['C: Last reply'],
+        },
+      ],
+      keywords: { ADD: 'ADD', 'REPLY-PENDING': 'REPLY-PENDING', 'NEW LOCATION': 'NEW LOCATION' },
+      invariants: ['counted-in-order'],
+    }),
     step('ask-freeze', 'What if Old freezes first?', {
       aliases: ['frozen-first', 'frozen-bare', 'taken-for-dead', 'end'],
+      from: { ms: 250 },
       at: { kind: 'roundBegun' },
+      ...COPYING,
       text: 'Pre-copy froze the program for {metric:freezeMs@pre-copy}. **Stop-and-copy** freezes it first and sends each page only once, at about 300 KB per second.',
-      figures: ['memory'],
-      highlight: ['Old: frozen'],
       ask: 'freeze',
       suggestions: [{ ...CRASH_FROZEN, at: { ms: 750 } }],
     }),
@@ -109,10 +158,10 @@ export const lesson: Lesson = {
         'old-dies',
         'stuck',
       ],
-      at: { ms: 1550 },
-      text: 'Pre-copy has finished round 1, so New has a version of every page. Round 2 is sending the dirty pages again.',
-      figures: ['rounds'],
-      highlight: ['New'],
+      from: { ms: 1300 },
+      at: roundEnded(1),
+      ...COPYING,
+      text: 'We return to pre-copy. After round 1, New has a version of every page.',
       ask: 'crash',
     }),
   ],
@@ -123,10 +172,11 @@ export const lesson: Lesson = {
       run: 'stop-and-copy',
       unit: 'ms',
       reveal: {
-        to: { ms: 2300 },
-        ...TIMELINE,
+        from: FROZEN,
+        to: AFTERWARDS,
         highlight: ['frozen*'],
-        compare: { run: 'pre-copy', at: { ms: 2300 }, highlight: ['frozen*'], place: 'below' },
+        ties: [{ sentence: 'That takes', at: RESUMED }],
+        keywords: { frozen: 'frozen*' },
       },
       metric: 'freezeMs',
       choices: [
@@ -135,17 +185,20 @@ export const lesson: Lesson = {
         answer('Over 500 ms', '>', 500),
       ],
       because:
-        'The program is frozen while all 256 KB are copied: **{metric:freezeMs}** instead of {metric:freezeMs@pre-copy}. The migration ends sooner than with pre-copy, but C gets no service during it.',
+        'The program is frozen while all 256 KB are copied. That takes **{metric:freezeMs}**, and C waits throughout.',
     },
     {
       id: 'crash',
       question: 'New crashes during round 2. Where does the program run afterwards?',
       run: 'crash',
       reveal: {
-        to: { ms: 2500 },
-        figures: ['timeline'],
+        from: roundEnded(1),
+        to: AFTERWARDS,
         highlight: ['Old: running'],
-        invariants: ['program-kept'],
+        ties: [
+          { sentence: 'Until', at: { kind: 'crash' } },
+          { sentence: 'The transfer', at: { kind: 'migrationEnded' } },
+        ],
       },
       metric: 'runningCopyState',
       choices: [
@@ -208,12 +261,19 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Pre-copy keeps the freeze short',
-    picture: 'ask-freeze',
+    picture: {
+      run: 'stop-and-copy',
+      at: AFTERWARDS,
+      ...TIMELINE,
+      highlight: ['frozen*'],
+      compare: { run: 'pre-copy', at: AFTERWARDS, highlight: ['frozen*'], place: 'below' },
+    },
     sources:
       'Teams follow descriptions of V; each program here is one team. Pre-copy follows Theimer, Lantz and Cheriton, “Preemptable Remote Execution Facilities for the V-System” (1985). The costs of copying kernel state are written from memory of the paper and not checked against it. The costs of copying pages are fitted.',
     text: 'Pre-copy transfers more data in exchange for a short freeze. The source keeps its copy until the destination confirms, so a failed transfer can be aborted.',
     today: 'Live migration of virtual machines in Xen, KVM and VMware.',
-    omits: 'The model has no devices, paging or post-copy migration. The workload is invented.',
+    omits:
+      'The model has no devices, paging or post-copy migration. The workload is invented. The picture shows how many pages are dirty, but not which.',
     next: 'parallel-make',
   },
   // A source in doubt retries indefinitely.

@@ -13,6 +13,7 @@ import {
 } from '../shared.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 /** Edit, format, print, archive, compute. */
 const SCRIPTS = {
@@ -128,5 +129,6 @@ export const oneMachineImage = scenarioDocument({
     metric('lookupFrames', 'Frames spent finding file servers'),
     metric('scriptMs', 'Time spent in commands', 'ms'),
   ],
+  view: { stage },
   ...lesson,
 })

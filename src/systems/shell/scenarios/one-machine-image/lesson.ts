@@ -13,6 +13,13 @@ const NO_FAULT = [{ never: { kind: 'crash' } }, { never: { kind: 'lost' } }]
 const RENAME = { label: 'Rename F1, and run them again', set: { change: 'rename' } }
 const crashOf = (label: string, target: string) =>
   ({ label, action: 'crash', target, at: { ms: 4900 } }) as const
+const READS = {
+  machines: ['W', 'F*'],
+  lanes: ['W', 'F*'],
+  messages: ['LOCATE', 'READ*', 'stale hint'],
+}
+const HINT_FAILED = { kind: 'hintFailed' }
+const READING_AGAIN = { kind: 'quorumReadBegun', after: { kind: 'crash' } }
 
 export const lesson: Lesson = {
   runs: [
@@ -26,16 +33,23 @@ export const lesson: Lesson = {
       run: 'network',
       from: { ms: 0 },
       at: ended(5),
-      text: 'In a **network operating system** the user says which machine has each file and device, as in F1:paper. All five commands work.',
       ...COMMANDS,
+      text: 'In a **network operating system**, the user names the machine of every file and device. Two commands edit and format F1:paper. Two more send files to the printer L and the tape T. The last computes on N1.',
+      ties: [
+        { sentence: 'Two commands', at: ended(2), highlight: ['F1'] },
+        { sentence: 'Two more', at: ended(4), highlight: ['L', 'T'] },
+        { sentence: 'The last', at: ended(5) },
+      ],
+      keywords: { 'F1:paper': 'F1: paper' },
       suggestions: [RENAME],
+      invariants: [],
     }),
     step.withoutButtons('moved', 'The files move to F2', {
+      from: { ms: 3900 },
       at: { ms: 4900 },
-      text: 'An administrator moves the files from F1 to F2. The user is not told, and the commands still say **F1:paper**.',
-      figures: ['topology'],
-      show: USED,
-      highlight: ['F1', 'F2'],
+      ...COMMANDS,
+      text: 'After these commands have run, an administrator moves the files from F1 to F2.',
+      highlight: ['F2: Served files'],
       ask: 'move',
     }),
     step('plain', 'Names without a host', {
@@ -43,8 +57,9 @@ export const lesson: Lesson = {
       run: 'distributed',
       from: { ms: 0 },
       at: ended(5),
-      text: 'In a **distributed operating system** the same five commands name no machine. The system finds the same servers by itself.',
       ...COMMANDS,
+      text: 'In a **distributed operating system** the same five commands name no machine. The system finds the same servers by itself.',
+      ties: [{ sentence: 'The system', at: ended(3) }],
       invariants: ['no-address-in-program'],
       suggestions: [RENAME, crashOf('Crash the printer', 'L')],
     }),
@@ -52,27 +67,37 @@ export const lesson: Lesson = {
       run: 'distributed',
       from: { kind: 'quorumReadBegun' },
       at: { kind: 'quorumReadEnded' },
-      text: 'The echo command must read **paper** before it appends to it. W multicasts LOCATE, and remembers the server that answers as a **hint**. The read then returns version 1 of the file, v1.',
-      show: { machines: ['W', 'F*'] },
-      highlight: ['HERE', 'W: Hint'],
+      show: READS,
+      text: 'The first command must read the file paper, so W multicasts LOCATE. F1 answers HERE, and W remembers that as a **hint**. The READ goes to F1, which returns version 1 of the file (v1).',
+      highlight: ['W: Hint'],
+      ties: [
+        { sentence: 'F1 answers', at: { kind: 'sendClose', after: { kind: 'serversSought' } } },
+        { sentence: 'The READ', at: { kind: 'quorumReadEnded' } },
+      ],
+      keywords: { LOCATE: 'LOCATE', HERE: 'HERE', READ: 'READ*' },
       suggestions: [{ label: 'Keep no hints', set: { hints: 'off' } }],
     }),
     step('hint', 'A stale hint is harmless', {
       run: 'distributed',
       from: { kind: 'commandBegun', where: { command: 6 } },
       at: READ_AFTER_HINT,
-      text: 'After the move, F1 answers NO FILE. W drops the hint, asks the group again and reads from F2. The command has not changed.',
-      show: { machines: ['W', 'F*'] },
+      show: READS,
+      text: 'The files have moved to F2, and the same command runs again. W follows its hint, but F1 answers NO FILE. W repeats LOCATE, corrects the hint and reads from F2. The user notices nothing.',
       highlight: ['NO FILE', 'W: Hint'],
+      ties: [
+        { sentence: 'W follows', at: HINT_FAILED },
+        { sentence: 'W repeats', at: READ_AFTER_HINT },
+      ],
+      keywords: { 'NO FILE': 'NO FILE', LOCATE: 'LOCATE' },
       suggestions: [crashOf('Crash F2 after the move', 'F2')],
     }),
     step('end', 'The hinted server crashes', {
+      historyFrom: { ms: 1990 },
       from: { ms: 3900 },
-      at: { kind: 'quorumReadBegun', after: { kind: 'crash' } },
-      text: 'Now three servers have copies, and a read compares the versions of two, a **majority**. W’s hint still lists F1 first.',
-      figures: ['topology'],
-      show: { machines: ['W', 'F*'], lanes: ['W', 'F*'] },
-      highlight: ['F1', 'W: Hint'],
+      at: READING_AGAIN,
+      show: READS,
+      text: 'Now three servers have copies, and a read needs two, a **majority**. W has used F1 and F2 so far.',
+      highlight: ['W: Hint'],
       ask: 'dead-hint',
       suggestions: [crashOf('Crash F2 too', 'F2')],
     }),
@@ -90,7 +115,16 @@ export const lesson: Lesson = {
       ],
       because:
         'Each name still points to F1, which no longer has the files. Every script with such a name must be edited.',
-      reveal: { to: ended(10), figures: ['commands'], highlight: ['fails'] },
+      reveal: {
+        from: { ms: 4900 },
+        to: ended(10),
+        highlight: ['fails'],
+        invariants: [],
+        ties: [
+          { sentence: 'Each name', at: ended(6) },
+          { sentence: 'Every script', at: ended(9) },
+        ],
+      },
     },
     {
       id: 'dead-hint',
@@ -104,7 +138,13 @@ export const lesson: Lesson = {
       ],
       because:
         'A crashed server cannot say NO FILE. W retransmits until it times out, drops F1 from its hint, and reads version 2 from F2 and F3.',
-      reveal: { to: READ_AFTER_HINT, figures: ['sequence'], highlight: ['stale hint'] },
+      reveal: {
+        historyFrom: { ms: 3900 },
+        from: READING_AGAIN,
+        to: READ_AFTER_HINT,
+        highlight: ['stale hint'],
+        ties: [{ sentence: 'W retransmits', at: HINT_FAILED, highlight: ['W: Hint'] }],
+      },
     },
   ],
   invariants: ['no-address-in-program', 'printed-once'],
@@ -170,16 +210,10 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Keep locations out of names',
-    picture: {
-      run: 'network',
-      at: ended(10),
-      figures: ['commands'],
-      show: { cards: false },
-      compare: { run: 'distributed', at: ended(10), place: 'below' },
-    },
+    picture: { run: 'distributed', at: ended(10), ...COMMANDS },
     sources:
       'The distinction between network and distributed operating systems is that of Mullender’s 1988 survey. Locating a server by multicast, and caching it as a hint, follows the V system.',
-    text: 'The files have moved to F2 in both runs. When names contain no location, files and services can move without breaking any command.',
+    text: 'The files have moved to F2, and all five commands still work. When names contain no location, files and services can move without breaking any command.',
     today: 'DNS names, service discovery and object stores.',
     omits: 'All files move together, and hosts trust each other.',
     next: 'message-exchange',

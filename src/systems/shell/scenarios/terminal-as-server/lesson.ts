@@ -5,7 +5,6 @@ const FIRST_KEY = { kind: 'keyPressed' }
 const ENTER = { kind: 'keyPressed', nth: 40 }
 const READ = { kind: 'lineConsumed' }
 const THREE_PROGRAMS = { hosts: 3, lines: 2 }
-const TERMINAL = { figures: ['terminal'], show: { cards: false } }
 const EDITOR = { cards: false, machines: ['W', 'L', 'E'] }
 const CRASH_EDITOR = {
   label: 'Crash the editor’s host',
@@ -15,6 +14,9 @@ const CRASH_EDITOR = {
 } as const
 const MID_LINE = { label: 'Change programs in mid-line', set: { handover: 'mid-line' } }
 const NO_FAULT = [{ never: { kind: 'crash' } }, { never: { kind: 'lost' } }]
+const STAGE = { figures: ['topology'] }
+const echoed = (nth: number) => ({ kind: 'keyEchoed', nth })
+const START = { ms: 0 }
 
 export const lesson: Lesson = {
   runs: [
@@ -30,10 +32,13 @@ export const lesson: Lesson = {
       aliases: ['start', 'pixels', 'remote-line'],
       run: 'login',
       from: FIRST_KEY,
-      at: { kind: 'keyEchoed', nth: 2 },
-      text: 'The user types at workstation W, but the editor runs on E.\n\nWith **remote login**, each KEY travels through the login host L to the editor. It appears on the screen only when its **echo** has come back: four frames for every key.',
-      show: EDITOR,
-      highlight: ['L: ECHO*'],
+      at: echoed(1),
+      ...STAGE,
+      show: { machines: ['W', 'L', 'E'] },
+      text: 'The user types at workstation W, but the editor runs on E. With **remote login**, each KEY travels through the login host L to the editor. It appears on the screen only when its **echo** has come back: four frames for every key.',
+      highlight: ['KEY*', 'ECHO*'],
+      ties: [{ sentence: 'It appears', at: echoed(1) }],
+      keywords: { KEY: 'KEY*', 'come back': 'ECHO*' },
       suggestions: [
         CRASH_EDITOR,
         MID_LINE,
@@ -42,46 +47,68 @@ export const lesson: Lesson = {
     }),
     step.withoutButtons('ask', 'The programs become the clients', {
       run: 'server',
-      from: { ms: 0 },
+      from: START,
       at: { ms: 50 },
-      text: 'Now W runs a **terminal server**. A program that wants input sends it GET LINE and waits for the reply, just as it would read a file.',
-      show: { cards: false },
+      ...STAGE,
+      text: 'Now W runs a **terminal server**. A program that wants input sends it GET LINE, just as it would read a file. All three requests wait at W.',
       highlight: ['GET LINE'],
+      ties: [
+        { sentence: 'All three', at: { kind: 'inputAwaited', nth: 3 }, highlight: ['W: Requests'] },
+      ],
+      keywords: { 'GET LINE': 'GET LINE' },
     }),
     step('local', 'Typing stays local', {
       run: 'server',
-      at: { kind: 'keyEchoed', nth: 16 },
-      text: 'W echoes the keys itself and collects them in a line buffer. No keystroke crosses the network.\n\nThe three requests wait at W. The **input focus** decides which one gets the line.',
-      ...TERMINAL,
-      highlight: ['line buffer', 'editor E'],
+      historyFrom: START,
+      from: { ms: 50 },
+      at: echoed(16),
+      ...STAGE,
+      text: 'W echoes the keys itself, and collects them in a line buffer. No keystroke crosses the network. The **input focus** decides which program will get the line: here, the editor.',
+      highlight: ['W: Line buffer', 'GET LINE'],
+      ties: [{ sentence: 'The', at: echoed(12), highlight: ['E: Input focus'] }],
+      keywords: { 'line buffer': 'W: Line buffer', 'the editor': 'focus' },
     }),
     step('line', 'One reply carries the line', {
       aliases: ['remote-end', 'frames'],
       run: 'server',
+      from: echoed(16),
+      at: READ,
+      ...STAGE,
+      text: 'The user finishes the line. At Enter, W asks whether the editor is still alive. Then it answers the waiting request with the whole LINE.',
+      highlight: ['LINE'],
+      ties: [
+        { sentence: 'At Enter', at: ENTER },
+        { sentence: 'Then it', at: READ, highlight: ['E: Line read'] },
+      ],
+      keywords: { LINE: 'LINE' },
+    }),
+    step.withoutButtons('traffic', 'A line needs far fewer frames', {
+      run: 'server',
       from: ENTER,
       at: READ,
-      text: 'At Enter, W checks that the editor is alive, and replies with the whole LINE.\n\nRemote login needs {metric:framesPerLine@login} frames for the same 40 keys, and would need half as many without the login host.',
       show: EDITOR,
+      compare: { run: 'login', from: FIRST_KEY, at: echoed(40), place: 'below' },
+      text: 'The terminal server delivers the LINE with these four frames, however many keys it has.\n\nRemote login needs {metric:framesPerLine@login} frames for the same 40 keys.',
       highlight: ['LINE'],
-      compare: {
-        run: 'login',
-        from: FIRST_KEY,
-        at: { kind: 'keyEchoed', nth: 40 },
-        place: 'below',
-      },
+      keywords: { LINE: 'LINE' },
     }),
     step('second', 'Changing programs is local', {
       run: 'server',
-      at: { kind: 'keyEchoed', nth: 51 },
-      text: 'The user moves the focus from the editor E to the mailer M. That sends no message: W simply answers M’s waiting request with the next line.',
-      ...TERMINAL,
-      highlight: ['mailer M'],
+      from: { ms: 5100 },
+      at: { ...READ, nth: 2 },
+      ...STAGE,
+      text: 'The user moves the focus from the editor E to the mailer M. That takes no message. W simply answers M’s waiting request with the next LINE.',
+      highlight: ['LINE', 'M: Input focus'],
+      ties: [{ sentence: 'W simply', at: { ...READ, nth: 2 } }],
+      keywords: { focus: 'focus', LINE: 'LINE' },
     }),
     step('end', 'The editor’s host crashes', {
+      historyFrom: START,
+      from: { ms: 1500 },
       at: { ms: 2500 },
+      ...STAGE,
       text: 'E crashes while the user is halfway through a line for the editor.',
-      ...TERMINAL,
-      highlight: ['line buffer'],
+      highlight: ['GET LINE'],
       ask: 'crash',
       suggestions: [{ label: 'Use remote login instead', set: { style: 'circuit' } }],
     }),
@@ -99,16 +126,16 @@ export const lesson: Lesson = {
         answer('It is given to the mailer', '=', 0),
       ],
       because:
-        'The line never left W, so it survives the crash and goes to the next program with the focus.\n\nThat is also a hazard: the mailer reads text that was meant for the editor.',
+        'E does not answer, so W keeps the line. It goes to the next program with the focus. That is also a hazard: it was meant for the editor.',
       reveal: {
-        from: ENTER,
+        from: { ms: 2500 },
         to: READ,
-        figures: ['sequence'],
-        show: {
-          machines: ['W', 'E', 'M'],
-          messages: ['Enter', 'ALIVE?', 'LINE', 'line kept', 'focus M'],
-        },
-        highlight: ['line kept', 'M: Read'],
+        show: { messages: ['ALIVE?', 'LINE'] },
+        highlight: ['LINE'],
+        ties: [
+          { sentence: 'E does', at: { kind: 'readerWithdrawn' }, highlight: ['W: Line buffer'] },
+          { sentence: 'It goes', at: READ, highlight: ['M: Line read'] },
+        ],
       },
     },
   ],
@@ -127,9 +154,9 @@ export const lesson: Lesson = {
         ...NO_FAULT,
       ],
       witness: READ,
-      show: { cards: true, machines: ['W', 'L', 'E', 'M'] },
-      highlight: ['M: Read'],
+      ...STAGE,
       text: 'The keys of the first half have already gone to the editor. So the mailer reads only the second half.',
+      highlight: ['M: Line read'],
     }),
     outcome('The line stays whole', {
       when: [
@@ -139,10 +166,9 @@ export const lesson: Lesson = {
         ...NO_FAULT,
       ],
       witness: { ...READ, entity: 'M.*' },
-      figures: ['sequence'],
-      show: { cards: true, machines: ['W', 'E', 'M'] },
-      highlight: ['LINE', 'M: Read'],
+      ...STAGE,
       text: 'W still has the first half of the line when the focus moves, so the mailer gets all of it.',
+      highlight: ['LINE', 'M: Line read'],
     }),
     outcome('Every key brings back pixels', {
       when: [is('style', 'bitmap'), ...NO_FAULT],
@@ -155,7 +181,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Programs ask the terminal for input',
-    picture: 'local',
+    picture: 'line',
     sources:
       'The idea is from Mullender (1988) on remote login, the terminal as a server and bit-mapped displays. The protocol and the typing workload are invented. Waiting programs also probe W periodically; those frames are counted but not drawn.',
     text: 'When the terminal is a server, programs on any host ask it for input, echo stays local, and unread input survives their crashes.',

@@ -21,7 +21,10 @@ export const entry: LibraryEntry = {
     'andrew/model/afs2-client.ts',
     'whole-file-transfer/model/bullet-client.ts',
   ],
-  moment: { step: 'times', says: 'A cached whole file is read again without any request.' },
+  moment: {
+    step: 'whole-file',
+    says: 'One request brings the whole file into the client’s cache.',
+  },
   mutants: [
     mutant.withoutFaults('transferring the data', 'services-agree', {
       args: { 'volume-server': { omit: 'transfer' } },

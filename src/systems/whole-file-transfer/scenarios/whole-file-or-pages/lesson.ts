@@ -12,20 +12,15 @@ const WHOLE = 'Whole-file transfer'
 const PART = { fileKB: 64, readPercent: 1, opens: 1 }
 const withServer = (server: string): NonNullable<StoryStep['show']> => ({
   machines: ['C', server],
-  cards: false,
-})
-const END = { kind: 'runEnd' }
-const wholeFileBelow = (at: StoryStep['at']): NonNullable<StoryStep['compare']> => ({
-  run: 'crash',
-  at,
-  figures: ['whole-file-copies'],
-  place: 'below',
 })
 const CRASH = [
   { label: 'Crash C before it closes', action: 'crash', target: 'C', at: { ms: 220_000 } },
 ] as const
 const NO_FAULT = { never: { kind: 'intervention' } }
 const found = (state: string, path: string) => ({ kind: 'sampleFound', where: { state, path } })
+const fetched = (nth: number) => ({ kind: 'fileServerCalled', where: { call: 'read' }, nth })
+const HALF_WRITTEN = { kind: 'sampleEdited' }
+const BOTH = { machines: ['C', 'P', 'A'], lanes: ['C', 'P', 'A'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -40,70 +35,91 @@ export const lesson: Lesson = {
       aliases: ['problem', 'pages-alone'],
       run: 'pages',
       from: OPENING,
-      at: { kind: 'fileServerCalled', where: { call: 'read' }, nth: 2 },
-      figures: ['sequence', 'page-copies'],
+      at: READ,
       show: withServer('P'),
-      text: 'A program on C reads a file of four pages. In the **remote access model**, the file stays on the server P. C looks up the name, and then sends one READ for each page as the program needs it. C has no cache, so it holds only the current page.',
-      highlight: ['READ*'],
-      suggestions: [{ label: 'Crash P during the read', action: 'crash', target: 'P' }],
+      text: 'A program on C reads a file of four pages. In the **remote access model**, the file stays on the server P. C looks up the name, and sends one READ for each page that the program needs. It has no cache, and keeps only the current page.',
+      ties: [
+        { sentence: 'C looks', at: fetched(1) },
+        { sentence: 'It has', at: fetched(3) },
+      ],
+      keywords: { READ: 'READ*' },
+      suggestions: [
+        { label: 'Crash P during the read', action: 'crash', target: 'P', at: fetched(2) },
+      ],
     }),
     step('whole-file', 'The whole file at open', {
       aliases: ['too-large', 'whole-file-alone', 'immutable', 'immutable-alone'],
       run: 'whole',
       from: OPENING,
       at: READ,
-      figures: ['sequence', 'whole-file-copies'],
       show: withServer('A'),
-      text: 'In the **upload/download model**, C fetches the directory to find the name, and then fetches the whole file from the server A with one request. The program then reads the copy in C’s cache.',
+      text: 'In the **upload/download model**, the file moves to the client. C finds its name in a DIRECTORY from the AFS server A. One more request brings the whole FILE into C’s cache, where the program reads it.',
       highlight: ['FILE'],
+      ties: [
+        { sentence: 'C finds', at: { kind: 'fileServerCalled', after: OPENING } },
+        { sentence: 'One more', at: READ, highlight: ['C: Read time'] },
+      ],
+      keywords: { DIRECTORY: 'DIRECTORY', FILE: 'FILE' },
       suggestions: [{ label: 'Crash A once C has the file', action: 'crash', target: 'A' }],
     }),
     step('times', 'Each request has a fixed cost', {
       run: 'pages',
+      from: READ_AGAIN,
       at: READ_AGAIN,
       figure: 'times',
       show: { cards: false },
-      compare: { run: 'whole', at: READ_AGAIN, highlight: ['Read again*'] },
+      compare: { run: 'whole', from: READ_AGAIN, at: READ_AGAIN, highlight: ['Read again*'] },
       text: 'The program reads the whole file twice. This page client has no cache, so it pays for a request per page, both times. The whole-file client fetches the file once, and its second read is a cache hit.',
     }),
-    step('part', 'Reading part of a file', {
-      at: OPENING,
-      figure: 'whole-file-copies',
+    step.withoutButtons('one-page', 'Reading part of a file', {
+      run: 'part-pages',
+      from: OPENING,
+      at: READ,
+      show: withServer('P'),
+      text: 'Now the file has 16 pages, and the program needs only the first. With page transfer, that takes two requests and {metric:readMs}.',
+      ties: [{ sentence: 'With page', at: READ, highlight: ['C: Read time'] }],
+    }),
+    step('part', 'One page from a whole-file server', {
+      from: OPENING,
+      at: { kind: 'fileServerCalled', after: OPENING },
       show: withServer('A'),
-      compare: {
-        run: 'part-pages',
-        at: READ,
-        figures: ['page-copies'],
-        show: withServer('P'),
-      },
-      text: 'A program opens a 64 KB file and reads only its first page. With page transfer, that takes {metric:readMs@part-pages}.',
+      text: 'The program reads the same page from A, also with two requests. From P, it took {metric:readMs@part-pages}.',
       ask: 'part',
       suggestions: [{ label: 'Read the whole file', set: { readPercent: 100 } }],
     }),
-    step('close', 'When does the server see a write?', {
+    step('close', 'Pages are written one by one', {
       aliases: ['closed'],
       run: 'pages',
       from: EDITING,
       at: CLOSED,
       show: { ...withServer('P'), messages: ['WRITE*', 'half written', 'closed'] },
-      compare: {
-        run: 'whole',
-        from: EDITING,
-        at: CLOSED,
-        show: withServer('A'),
-        highlight: ['STORE'],
-      },
-      text: 'C rewrites the file, half at a time. P receives each page as it is written. A receives the whole file in one STORE, when C closes it, so others see all the changes at once: **session semantics**.',
-      highlight: ['WRITE*'],
+      text: 'C rewrites the file of four pages, and pauses halfway. Each WRITE changes P’s file at once. When C closes the file, nothing is left to send.',
+      ties: [
+        { sentence: 'Each WRITE', at: HALF_WRITTEN, highlight: ['P: new'] },
+        { sentence: 'When C', at: CLOSED },
+      ],
+      keywords: { WRITE: 'WRITE*' },
       suggestions: CRASH,
+    }),
+    step.withoutButtons('store', 'A whole file is stored at close', {
+      run: 'whole',
+      from: EDITING,
+      at: CLOSED,
+      show: withServer('A'),
+      text: 'C makes the same edit to A’s file. The writes change only C’s cache. Closing sends the whole file in one STORE, so others see all the changes at once: **session semantics**.',
+      highlight: ['STORE'],
+      ties: [
+        { sentence: 'The writes', at: HALF_WRITTEN, highlight: ['C: new'] },
+        { sentence: 'Closing', at: CLOSED },
+      ],
+      keywords: { STORE: 'STORE' },
     }),
     step('edit', 'A crash in the middle of an edit', {
       aliases: ['crashed'],
-      at: { ms: 200_001 },
-      figure: 'page-copies',
-      compare: wholeFileBelow({ ms: 200_001 }),
-      show: { cards: false },
-      text: 'P and A hold the same file, and C is about to rewrite it on both. C has cached A’s file, but keeps no pages of P’s. Nothing has been written yet.',
+      from: EDITING,
+      at: { ms: 200_011.9 },
+      show: { ...BOTH, messages: ['GETATTR', 'WRITE*'] },
+      text: 'P and A hold the same file. C opens it on both, to rewrite it. Only P must be asked (GETATTR), since A’s file is cached.',
       ask: 'crash',
       suggestions: [{ label: 'Let C finish the edit', set: { happens: 'nothing' } }],
     }),
@@ -113,7 +129,12 @@ export const lesson: Lesson = {
       id: 'part',
       question: 'How long does it take with whole-file transfer?',
       run: 'part-whole',
-      reveal: { to: READ },
+      reveal: {
+        historyFrom: OPENING,
+        from: { kind: 'fileServerCalled', after: OPENING },
+        to: READ,
+        ties: [{ sentence: 'A sends', at: READ, highlight: ['C: Read time'] }],
+      },
       metric: 'readMs',
       unit: 'ms',
       choices: [
@@ -122,13 +143,22 @@ export const lesson: Lesson = {
         answer('Several times as long', '>', 60),
       ],
       because:
-        'Both clients make two requests, but A sends all 16 pages before the program sees its first byte. P sends only the page that is needed.',
+        'A sends all 16 pages before the program sees its first byte, and 15 of them are never read.',
     },
     {
       id: 'crash',
       question: 'C writes the first half, and crashes before closing. What do the servers hold?',
       run: 'crash',
-      reveal: { to: END, highlight: ['new'], compare: wholeFileBelow(END) },
+      reveal: {
+        historyFrom: EDITING,
+        from: { ms: 200_011.9 },
+        to: { ms: 240_000 },
+        ties: [
+          { sentence: 'Each WRITE', at: HALF_WRITTEN },
+          { sentence: 'The changes', at: { kind: 'crash' }, highlight: ['C: lost'] },
+        ],
+        keywords: { WRITE: 'WRITE*', lost: 'C: lost' },
+      },
       metric: 'recoveredState',
       choices: [
         answer('P has a mixture, and A the old file', '=', 'mixed-old-old'),
@@ -136,7 +166,7 @@ export const lesson: Lesson = {
         answer('Both of them have the new file', '=', 'new-new-new'),
       ],
       because:
-        'Each WRITE changed P’s file at once, so it is now half new and half old. The changes for A were only in C’s cache and are lost with it, so A’s file is intact.',
+        'Each WRITE changes P’s file at once, which leaves it half new. The changes for A are lost with C’s cache, so A’s file is intact.',
     },
   ],
   invariants: ['services-agree', 'atomic-close', 'cached-open-is-local'],
@@ -144,8 +174,7 @@ export const lesson: Lesson = {
   outcomes: [
     outcome('P holds a half-written file', {
       witness: found('mixed', 'pages*'),
-      figures: ['page-copies'],
-      show: { machines: ['C', 'P'] },
+      show: withServer('P'),
       text: 'Each WRITE changed the file at once, and the remaining pages never arrive. Page-by-page writes are not atomic.',
       lesson: 'half-done-work',
     }),
@@ -166,8 +195,7 @@ export const lesson: Lesson = {
     outcome('Both servers get the whole edit', {
       when: [is('service', 'all'), NO_FAULT, { occurs: found('new', 'pages*') }],
       witness: found('new', 'whole-file*'),
-      figures: ['page-copies', 'whole-file-copies'],
-      show: { cards: false },
+      show: BOTH,
       text: 'P receives the remaining pages, and A the whole file when C closes it.',
     }),
     outcome('The cost of pages grows with the file', {
@@ -180,8 +208,7 @@ export const lesson: Lesson = {
     outcome('Fetching the whole file costs the same', {
       when: [is('service', 'whole-file'), is('readPercent', 100), is('opens', 1), NO_FAULT],
       witness: READ,
-      figures: ['whole-file-copies'],
-      show: { cards: false },
+      show: withServer('A'),
       text: 'A sends every page, however many the program reads. Opening and reading take {metric:readMs}, and now no page is wasted.',
     }),
   ],

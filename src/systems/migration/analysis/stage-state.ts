@@ -1,0 +1,99 @@
+/** The state that the stage draws: the team and its memory, on the source and on the destination. */
+import type { Chip, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
+import { hostsOf } from '../../execution/analysis/load-table.ts'
+
+const ON_STAGE = { stageOnly: true }
+const [ROWS, COLUMNS] = [3, 12]
+const PRESENT: Chip = { text: '•', tone: 'request' }
+const DIRTY: Chip = { text: '×', tone: 'timer' }
+
+export function showTeam(lesson: Lesson, at: number, host: string, tone: Tone): void {
+  const team = tone === 'muted' ? [] : ['counter', 'worker']
+  lesson.row(
+    at,
+    host,
+    'Team',
+    team.map((text) => ({ text, tone })),
+    ON_STAGE,
+  )
+}
+
+/** The shares are of the whole memory. The trace counts pages but does not name them, so the dirty ones come first. */
+function showMemory(
+  lesson: Lesson,
+  at: number,
+  host: string,
+  [present, dirty]: readonly [number, number],
+  summary: Chip,
+): void {
+  const cells = Array.from({ length: Math.ceil(present * ROWS * COLUMNS) }, (_, i) =>
+    i < dirty * ROWS * COLUMNS ? DIRTY : PRESENT,
+  )
+  for (let row = 0; row < ROWS; row++)
+    lesson.row(
+      at,
+      host,
+      `Memory ${row + 1}`,
+      cells.slice(row * COLUMNS, (row + 1) * COLUMNS),
+      ON_STAGE,
+    )
+  lesson.row(at, host, 'Amount', [summary], ON_STAGE)
+}
+
+/** `progress` has the number of pages that are left in each round. */
+export function describeMemories(
+  lesson: Lesson,
+  progress: readonly LessonRecord<'change:value'>[],
+): void {
+  const [[source], [destination]] = [hostsOf(lesson, 'mover'), hostsOf(lesson, 'taker')]
+  const mover = Object.values(lesson.setup.programs ?? {}).find(
+    ({ program }) => program === 'mover',
+  )
+  if (!source || !destination || !mover) return
+  const total = Number(mover.args.kilobytes)
+  const holders = new Set([source])
+  let rounds: number[] = []
+  let [left, dirtied, hasMoved] = [0, 0, false]
+  const show = (at: number): void => {
+    const received = rounds.map((pages, i) => (i === rounds.length - 1 ? pages - left : pages))
+    const dirty = hasMoved || rounds.length === 0 ? 0 : dirtied + (rounds.length > 1 ? left : 0)
+    const own: Chip =
+      dirty > 0 ? { text: `${dirty} KB dirty (×)`, tone: 'timer' } : `${total} KB of memory`
+    for (const host of [source, destination])
+      if (!holders.has(host)) showMemory(lesson, at, host, [0, 0], '')
+      else if (host === source) showMemory(lesson, at, host, [1, dirty / total], own)
+      else
+        showMemory(lesson, at, host, [(received[0] ?? 0) / total, dirty / total], {
+          text: `received ${received.filter(Boolean).join(' + ') || 0} KB`,
+          tone: 'request',
+        })
+  }
+  show(0)
+  showTeam(lesson, 0, source, 'strong')
+  showTeam(lesson, 0, destination, 'muted')
+  const records = lesson.records(
+    'migrationBegun',
+    'roundBegun',
+    'change:pagesWritten',
+    'guestThawed',
+    'migrationEnded',
+    'crash',
+  )
+  for (const record of [...records, ...progress].sort((a, b) => a.index - b.index)) {
+    if (record.type === 'migrationBegun') holders.add(destination)
+    else if (record.type === 'roundBegun') {
+      rounds.push(record.pages)
+      left = record.pages
+    } else if (record.type === 'change:value') left = Math.min(left, record.after)
+    else if (record.type === 'change:pagesWritten') dirtied = record.after
+    else if (record.type === 'guestThawed') hasMoved ||= record.hasMoved
+    else if (record.type === 'crash') holders.delete(record.host)
+    else if (record.outcome !== 'stayed') {
+      if (mover.args.oldCopy !== 'kept') holders.delete(source)
+    } else if (!hasMoved) {
+      holders.delete(destination)
+      rounds = []
+    }
+    show(record.index)
+  }
+}
