@@ -9,6 +9,8 @@ import { describeDisks, describeProcessing, isTransferDetail } from './transfers
 
 /** More clients than this share a lane. */
 const WORKERS_APART = 4
+/** The plot of progress spans at least this, so that runs share a scale. */
+const LEAST_SECONDS = 4
 
 function describeCache(lesson: Lesson): void {
   const hasWrites = lesson.records('writeBegun').length > 0
@@ -135,18 +137,20 @@ function describeProgress(lesson: Lesson, measured: readonly string[], progress:
     x: {
       label: 'Time since the first request (s)',
       min: 0,
-      max: Math.max(1, ...ends.map(([seconds = 0]) => seconds)),
+      max: Math.max(LEAST_SECONDS, ...ends.map(([seconds = 0]) => seconds)),
     },
     y: { label: 'Pages', min: 0, max: Math.max(1, ...ends.map(([, pages = 0]) => pages)) },
     series: measured.map((host) => ({
       label: labelOf(host),
+      tone: servers.has(host) ? 'request' : 'reply',
       points: now.past(progress.get(host) ?? []).map(({ point }) => point),
     })),
   }))
 }
 
-/** The disk reads that serve a file reader, with the host of each. */
-function readersOf(lesson: Lesson): ReadonlyMap<RecordIndex, string> {
+/** The disk reads that serve the unmeasured clients, with the host of each. */
+function otherReaders(lesson: Lesson): ReadonlyMap<RecordIndex, string> {
+  const measured = new Set(lesson.records('passBegun').map(({ host }) => host))
   const senders = new Map<EntityId, string>()
   for (const { exchange, type, program, from } of lesson.packets)
     if (type === 'SEND' && program === 'file-reader')
@@ -162,7 +166,8 @@ function readersOf(lesson: Lesson): ReadonlyMap<RecordIndex, string> {
     const key = `${record.host} ${record.block}`
     const reader = wanted.get(key)
     if (record.type !== 'diskOpen') wanted.set(key, serving.get(record.entity))
-    else if (wanted.delete(key) && reader) readers.set(record.index, reader)
+    else if (wanted.delete(key) && reader && !measured.has(reader))
+      readers.set(record.index, reader)
   }
   return readers
 }
@@ -181,13 +186,11 @@ export function describeLesson(lesson: Lesson): void {
     if (!packet.isReply) return isRead ? 'READ' : 'WRITE'
     return packet.code !== 'ok' ? 'ERROR' : isRead ? 'DATA' : 'ACK'
   })
-  const readers = readersOf(lesson)
-  const measured = new Set(lesson.records('passBegun').map(({ host }) => host))
-  describeServerStage(lesson, readers, measured)
+  describeServerStage(lesson)
   describeDisks(
     lesson,
     lesson.records('readBegun', 'writeBegun')[0]?.index ?? 0,
-    new Map([...readers].filter(([, host]) => !measured.has(host))),
+    otherReaders(lesson),
   )
   // One bar covers a request's processing, including the pause while its block crosses the network.
   // With several clients, the bars of their requests would merge.

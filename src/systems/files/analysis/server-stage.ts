@@ -1,12 +1,9 @@
-/** The state that the stages of page servers draw, and the chart of their disks. */
-import type { Chip, EntityId, Lesson, RecordIndex, Tone } from '../../../analysis/api.ts'
+/** The state that the stages of page servers draw: clients' times, open requests and disks. */
+import type { Chip, EntityId, Lesson, Tone } from '../../../analysis/api.ts'
 import { count, hostName } from '../../../analysis/api.ts'
 
 const ON_STAGE = { stageOnly: true }
 const LASTING = { ...ON_STAGE, durable: true }
-/** The chart of the disks always spans this time, so that runs can be compared. */
-const CHART_NS = 215e6
-const BARS_SHOWN = 200
 
 const inMs = (ns: number): string => `${Math.round(ns / 1e6)} ms`
 
@@ -99,61 +96,12 @@ function describeDiskState(lesson: Lesson): void {
   }
 }
 
-function describeDiskChart(
-  lesson: Lesson,
-  readers: ReadonlyMap<RecordIndex, string>,
-  toneOf: (client: string) => Tone,
-): void {
-  const origin = lesson.records('readBegun')[0]?.time ?? 0
-  const ends = new Map(lesson.records('diskClose').map(({ span, time }) => [span, time]))
-  const reads = lesson.records('diskOpen').flatMap(({ index, host, time }) => {
-    const reader = readers.get(index)
-    if (!reader) return []
-    const tone = reader === host ? 'request' : toneOf(reader)
-    return { index, host, from: time, to: ends.get(index) ?? time, label: `for ${reader}`, tone }
-  })
-  const disks = lesson.setup.hosts.filter((host) => host.disks?.length).map(({ name }) => name)
-  const messages = lesson.packets.flatMap(({ type, sent, arrivals: [arrival], exchange }) => {
-    const client = hostName(lesson.trace, exchange)
-    if (!arrival || disks.includes(client) || (type !== 'SEND' && type !== 'REPLY')) return []
-    const [from, to] = [lesson.trace.time(sent), lesson.trace.time(arrival.at)]
-    return { index: sent, from, to, label: '', tone: arrival.lost ? 'loss' : toneOf(client) }
-  })
-  lesson.figure('disks', (now) => {
-    const from = Math.max(origin, now.time - CHART_NS)
-    const bars = now
-      .past(reads, BARS_SHOWN)
-      .filter(({ to }) => to > from)
-      // A bar that has only just begun has no room for its label.
-      .map((bar) => (now.time < (bar.from + 3 * bar.to) / 4 ? { ...bar, label: '' } : bar))
-    return {
-      type: 'gantt',
-      title: 'The pages that each disk reads, and the messages',
-      origin,
-      from,
-      to: from + CHART_NS,
-      rows: [
-        ...disks.map((name) => ({
-          label: `${name} disk`,
-          bars: bars.filter(({ host }) => host === name),
-        })),
-        { label: 'Messages', bars: now.past(messages, BARS_SHOWN).filter(({ to }) => to > from) },
-      ],
-    }
-  })
-}
-
-/** `readers` names the client of each disk read, and `measured` the clients whose speeds are compared. */
-export function describeServerStage(
-  lesson: Lesson,
-  readers: ReadonlyMap<RecordIndex, string>,
-  measured: ReadonlySet<string>,
-): void {
+export function describeServerStage(lesson: Lesson): void {
   describeClients(lesson)
   describeDiskState(lesson)
   if (lesson.processes('file-reader').length === 0) return
+  const measured = new Set(lesson.records('passBegun').map(({ host }) => host))
   const toneOf = (client: string): Tone => (measured.has(client) ? 'reply' : 'timer')
   for (const { name, role } of lesson.setup.hosts)
     if (role === 'file-server') describeRequests(lesson, name, toneOf)
-  describeDiskChart(lesson, readers, toneOf)
 }

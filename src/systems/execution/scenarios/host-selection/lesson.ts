@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       from: ASKED,
       at: ASKED,
       ...STAGE,
-      text: 'A **run server** R picks the lowest load in its table, and that host must accept. The table changes only when R polls the hosts, every 5 s. A ! marks an outdated entry.',
+      text: 'A **run server** R picks the lowest load in its table, and that host must accept. The table changes only when R polls the hosts, every 5 s. Outdated entries are marked “!”.',
       ask: 'herd',
     }),
     step('ask-five', 'Counting placements avoids the herd', {

@@ -146,7 +146,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'fresh-news',
-      question: 'How often does that happen now?',
+      question: 'How often does a job now wait beside an idle processor?',
       run: 'one-queue',
       unit: '%',
       reveal: {
@@ -164,7 +164,7 @@ export const lesson: Lesson = {
         answer('Much more often', '>', 60),
       ],
       because:
-        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits only while all processors are busy.',
+        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits only while all processors are busy, so the share falls almost to 0 %.',
     },
     {
       id: 'server-down',

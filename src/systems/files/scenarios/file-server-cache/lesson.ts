@@ -13,6 +13,7 @@ const reads = (first: number, last = first) =>
   }) satisfies Partial<StoryStep>
 const toScale = (client: string): NonNullable<StoryStep['show']> => ({
   machines: ['F', client],
+  lanes: ['F*', client],
   messages: ['READ', 'WRITE', 'disk *', 'hit', 'miss', 'evict*', 'block dirty'],
   axis: 'time',
 })
@@ -28,11 +29,9 @@ const WARMED = {
 }
 const SAVER = {
   machines: ['F', 'S'],
-  lanes: ['F*', 'S'],
-  messages: ['WRITE', 'READ', '*dirty*', 'restart', '* data', 'disk read'],
+  lanes: ['F', 'S'],
+  messages: ['WRITE', 'READ', '*dirty*', 'restart', '* data'],
 }
-/** Both kinds of write are drawn up to this instant, and so on one scale. */
-const AFTER_WRITE = { ms: 9045 }
 const WARMING = { figures: ['cache', 'hit-ratio'], show: { cards: false } }
 
 export const lesson: Lesson = {
@@ -66,10 +65,9 @@ export const lesson: Lesson = {
     }),
     step.withoutButtons('hit', 'A hit needs no disk access', {
       run: 'twelve',
-      historyFrom: reads(9).from,
       ...reads(10),
       show: toScale('C1'),
-      text: 'More misses have filled the cache, and C1 reads block 79 again. This is a **hit**: the disk stays idle, and the block moves to the most recently used end. The DATA arrives in a third of the time.',
+      text: 'More misses have filled the cache, and C1 reads block 79 again. This is a **hit**: the disk stays idle, and the block moves to the most recently used end. The DATA arrives after 10 ms instead of 28 ms.',
       highlight: ['F: 79'],
       ties: [
         { sentence: 'This is', at: { kind: 'cacheHit' }, highlight: ['hit'] },
@@ -79,10 +77,9 @@ export const lesson: Lesson = {
     }),
     step.withoutButtons('evict', 'A full cache evicts a block', {
       run: 'twelve',
-      historyFrom: reads(11).from,
       ...reads(12),
       show: toScale('C1'),
-      text: 'After another hit, C1 asks for block 35. That is a miss, and the cache is full. F evicts the **least recently used** block, 80, from the left end, and 35 enters on the right. Blocks that are used often never reach the left end.',
+      text: 'Soon C1 asks for block 35. That is a miss, and the cache is full. F evicts the **least recently used** block, 80, from the left end, and 35 enters on the right. Blocks that are used often never reach the left end.',
       ties: [
         {
           sentence: 'That is',
@@ -98,7 +95,7 @@ export const lesson: Lesson = {
       from: { ms: 1000 },
       at: { ms: 8800 },
       ...WARMING,
-      text: 'Now ten clients use 512 blocks, and F’s cache has room for 128. They send 80 % of their requests to the same 64 blocks, their **working set**. These blocks stay in the cache, so the **hit ratio** climbs to {metric:cacheHitPercent}.',
+      text: 'Now ten clients use 512 blocks, and F’s cache has room for 128. They send 80 % of their requests to the same 64 blocks, their **working set**. These blocks stay in the cache, so the **hit ratio** climbs to about 80 %.',
       highlight: ['hit ratio'],
       ties: [{ sentence: 'These blocks', at: { kind: 'cacheHit', nth: 150 } }],
       suggestions: [
@@ -110,14 +107,14 @@ export const lesson: Lesson = {
       from: { ms: 1000 },
       at: { ms: 2000 },
       ...WARMING,
-      text: 'With 128 blocks, the hit ratio was {metric:cacheHitPercent@small}. The same clients start again, with a cache of 256 blocks.',
+      text: 'With 128 blocks, the hit ratio was about 80 %. The same clients start again, with a cache of 256 blocks.',
       ask: 'doubled',
     }),
     step.withoutButtons('on-disk', 'Write-through waits for the disk', {
       aliases: ['in-memory', 'at-risk'],
       run: 'through',
       from: SAVING,
-      at: AFTER_WRITE,
+      at: SAVED,
       show: toScale('S'),
       text: 'The cache has 128 blocks again, and the client S sends a WRITE. With **write-through**, F puts the block on its disk at once. Only then does it send the ACK, so the cache does not make writes faster.',
       highlight: ['disk write'],
@@ -130,9 +127,9 @@ export const lesson: Lesson = {
     step.withoutButtons('delayed-write', 'A delayed write does not wait', {
       run: 'delayed',
       from: SAVING,
-      at: AFTER_WRITE,
+      at: SAVED,
       show: toScale('S'),
-      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty** (starred): newer in memory than on disk, like 16 that C1 wrote earlier. S gets its ACK much sooner.',
+      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty** (starred): newer in memory than on disk. C1’s earlier writes have left sixteen others dirty. S gets its ACK after 10 ms instead of 30 ms.',
       ties: [
         {
           sentence: 'Until then',
@@ -146,7 +143,7 @@ export const lesson: Lesson = {
     step('saved', 'What does an ACK guarantee?', {
       aliases: ['power', 'serves', 'there', 'gone', 'lucky', 'uncached', 'undelayed'],
       historyFrom: SAVING,
-      from: AFTER_WRITE,
+      from: SAVED,
       at: { ms: 14_000 },
       show: SAVER,
       text: 'F delays writes. It has acknowledged all of C1’s writes, and then one from S.',
@@ -162,12 +159,12 @@ export const lesson: Lesson = {
       reveal: { from: { ms: 2000 }, to: { ms: 8800 }, highlight: ['hit ratio'] },
       metric: 'cacheHitPercent',
       choices: [
-        answer('It hardly changes', '<', 89),
-        answerBetween('It rises to about 92 %', 89, 96),
-        answer('It rises to almost 100 %', '>', 96),
+        answer('It stays below 90 %', '<', 90),
+        answerBetween('It rises to about 95 %', 90, 97),
+        answer('It rises to almost 100 %', '>', 97),
       ],
       because:
-        'It reaches {metric:cacheHitPercent}. The working set already fitted into the smaller cache. The extra memory holds only blocks that are seldom read again.',
+        'The working set already fitted, so the curve is almost the same. The other blocks are read so seldom that the extra memory has not even filled. When full, it would still lack most of them.',
       unit: '%',
     },
     {
@@ -177,7 +174,7 @@ export const lesson: Lesson = {
       run: 'delayed',
       reveal: {
         from: { ms: 14_000 },
-        to: { kind: 'runEnd' },
+        to: READ_BACK,
         highlight: ['* dirty blocks lost', 'old data'],
         ties: [
           { sentence: 'Every', at: REBOOT },

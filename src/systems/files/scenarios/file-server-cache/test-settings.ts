@@ -4,8 +4,8 @@ export const settings: TestSettings = {
   otherAnswers: [
     {
       prediction: 'doubled',
-      parameters: { localityPercent: 20, writes: 'delayed' },
-      answer: /quarter/,
+      parameters: { localityPercent: 100 },
+      answer: /almost/,
     },
     { prediction: 'lost', parameters: { cacheKB: 0 }, answer: /^None/ },
   ],

@@ -22,8 +22,8 @@ export const entry: LibraryEntry = {
   ],
   code: ['files/model/file-server/server.ts', 'files/model/file-reader.ts'],
   moment: {
-    step: 'ahead',
-    says: 'While one page travels, the server’s disk reads the next.',
+    step: 'both-begin',
+    says: 'The diskless workstation has three pages when the one with a disk has two.',
   },
   mutants: [
     mutant('replying with an error', 'file-requests-finish', {

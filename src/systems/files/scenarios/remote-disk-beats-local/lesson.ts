@@ -12,7 +12,13 @@ const START = { kind: 'readBegun' }
 const NO_FAULT = { never: { kind: 'intervention' } }
 const RANDOM = { label: 'Read the pages at random', set: { access: 'random' } }
 const BOTH_READ = { witness: { kind: 'runEnd' }, figures: ['page-time'] }
-const DISKS = { figure: 'disks' }
+const READS = {
+  lanes: ['W disk', 'D', 'F*'],
+  axis: 'time',
+  messages: ['D: READ', 'disk read', 'read-ahead', 'read for N*'],
+} as const
+const REMOTE = { ...READS, lanes: ['D', 'F*'] }
+const WITHOUT_READ_AHEAD = { run: 'plain', from: START, at: remotePage(4), place: 'below' } as const
 
 export const lesson: Lesson = {
   runs: [
@@ -26,41 +32,43 @@ export const lesson: Lesson = {
       run: 'plain',
       from: START,
       at: localPage(2),
-      ...DISKS,
+      show: READS,
       text: 'W reads a file from its own small disk, which takes 40 ms a page. The **diskless workstation** D asks the file server F, whose large disk takes 20 ms. D has three pages when W has two.',
       ties: [
         { sentence: 'The', at: { kind: 'cacheMiss', entity: 'F.files' }, highlight: ['D'] },
         { sentence: 'D has', at: localPage(2), highlight: ['Pages read'] },
       ],
+      keywords: { asks: 'READ' },
     }),
     step('first-page', 'A remote read costs disk plus network', {
       aliases: ['waits', 'local-first'],
       run: 'plain',
-      from: localPage(2),
-      at: remotePage(8),
-      formerlyAt: [remotePage(2)],
-      ...DISKS,
-      text: 'F’s disk is idle while a page travels to D and the next request comes back. These are the gaps between its reads, of about 6 ms each. A page thus takes 26 ms: the network adds less than the faster disk saves.',
+      from: START,
+      at: remotePage(2),
+      show: REMOTE,
+      text: 'Look closer at D. Its READ travels to F, the disk works for 20 ms, and the DATA travels back. The messages add about 6 ms, which is less than the faster disk saves. But while they travel, the disk is idle.',
       ties: [
-        { sentence: 'These are', at: remotePage(5) },
-        { sentence: 'A page thus', at: remotePage(8), highlight: ['D: Pace'] },
+        { sentence: 'The messages', at: remotePage(1), highlight: ['D: Pace'] },
+        { sentence: 'But while', at: remotePage(2), highlight: ['D: Pace', 'F: Disk activity'] },
       ],
-      keywords: { 'its reads': 'for D' },
+      keywords: { READ: 'READ', DATA: 'DATA' },
       suggestions: [{ label: 'Crash F', action: 'crash', target: 'F' }],
     }),
     step('ahead', 'The server reads ahead', {
       aliases: ['ahead-of-many', 'anywhere'],
       from: START,
       at: remotePage(1),
-      ...DISKS,
+      show: { ...REMOTE, cards: false },
+      compare: WITHOUT_READ_AHEAD,
       text: 'With **read-ahead**, F starts to read the next page as soon as it has sent one, before D asks for it.',
+      keywords: { 'read the next page': 'read-ahead' },
       ask: 'page',
       suggestions: [RANDOM],
     }),
     step('remote-done-cold', 'The remote reader finishes first', {
       aliases: ['remote-done-warm', 'rate'],
       run: 'ahead',
-      from: remotePage(9),
+      from: remotePage(4),
       at: localPage(PAGES),
       figure: 'progress',
       text: 'Both go on to read a file of 60 pages. D finishes first, although every page crosses the network. W needs almost twice as long with its own disk.',
@@ -71,13 +79,23 @@ export const lesson: Lesson = {
     }),
     step('end', 'A server is shared', {
       from: START,
-      at: localPage(1),
-      ...DISKS,
+      at: { ms: 720 },
+      figure: 'progress',
       text: 'D alone kept F’s disk {metric:diskBusyPercent@alone} busy. Now nine more clients each read five pages a second from F.',
       ask: 'crossover',
       suggestions: [
         { label: 'Let the others read one page a second', set: { neighbourPagesPerSecond: 1 } },
       ],
+    }),
+    step.withoutButtons('queue', 'Requests queue for the shared disk', {
+      run: 'shared',
+      from: { ...START, entity: 'D.remote', nth: 20 },
+      at: remotePage(20),
+      show: REMOTE,
+      text: 'Here is one of D’s pages. Its READ waits at F, while the disk reads for the other clients. The DATA is late because of this queue, not because of the network.',
+      highlight: ['read for N*'],
+      ties: [{ sentence: 'The DATA', at: remotePage(20) }],
+      keywords: { READ: 'READ', DATA: 'DATA' },
     }),
   ],
   predictions: [
@@ -87,11 +105,12 @@ export const lesson: Lesson = {
         'The disk takes 20 ms per page, and the messages about 6 ms. How long does D now need per page?',
       run: 'ahead',
       reveal: {
+        historyFrom: START,
         from: remotePage(1),
-        to: remotePage(9),
+        to: remotePage(4),
         ties: [
-          { sentence: 'The gaps', at: remotePage(3) },
-          { sentence: 'A page', at: remotePage(9), highlight: ['D: Pace'] },
+          { sentence: 'The disk', at: remotePage(2) },
+          { sentence: 'A page', at: remotePage(4) },
         ],
       },
       metric: 'pageMs',
@@ -102,20 +121,19 @@ export const lesson: Lesson = {
         answer('The sum of the two, about 26 ms', '>', 23.5),
       ],
       because:
-        'The gaps almost close, because the disk works while the messages travel. A page takes 22 ms instead of 26 ms.',
+        'The disk now works while the messages travel, so its gaps almost close. A page takes 22 ms instead of 26 ms.',
     },
     {
       id: 'crossover',
       question: 'Which reads its file faster now: D from the server, or W from its own disk?',
       run: 'shared',
       reveal: {
-        from: localPage(1),
-        to: localPage(5),
+        from: { ms: 720 },
+        to: remotePage(PAGES),
         ties: [
-          { sentence: 'D’s requests', at: remotePage(2), highlight: ['for N*'] },
-          { sentence: 'W’s disk', at: localPage(5), highlight: ['Pages read'] },
+          { sentence: 'W’s disk', at: localPage(PAGES) },
+          { sentence: 'D now', at: remotePage(PAGES), highlight: ['Pace'] },
         ],
-        keywords: { 'other clients': 'for N*' },
       },
       metric: 'remoteToLocalRatio',
       choices: [
@@ -124,7 +142,7 @@ export const lesson: Lesson = {
         answer('W is now clearly faster', '>', 1.15),
       ],
       because:
-        'D’s requests queue at F while its disk reads for the other clients. W’s disk is slower, but it is not shared, so W pulls ahead.',
+        'W’s disk is slower, but it is not shared, and W finishes first. D falls behind, and speeds up only when the others stop.',
     },
   ],
   invariants: ['not-faster-than-disk', 'file-requests-finish'],
@@ -153,7 +171,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'A fast remote disk can beat a slow local one',
-    picture: 'ahead',
+    picture: 'both-begin',
     text: 'A remote disk beats a local one if it saves more time than the network adds. Read-ahead widens its lead. The advantage ends when clients queue for the server.',
     today: 'Cloud block storage, iSCSI and network boot all put the disk across a network.',
     omits: 'Every disk access takes the same time here, and clients have no caches.',

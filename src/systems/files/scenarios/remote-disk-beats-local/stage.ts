@@ -16,7 +16,7 @@ const READER = {
 
 export const stage: StagePlan = {
   layout: 'cable',
-  share: 0.42,
+  share: 0.36,
   links: [
     ['W disk', 'W'],
     ['F disk', 'F'],
@@ -33,6 +33,6 @@ export const stage: StagePlan = {
       inside: [{ state: 'Queue heading' }, { state: 'Requests', as: 'cells', room: 4 }],
     },
     { ...DISK, names: ['F'] },
-    { names: ['N*'], shape: 'workstation', label: 'Other clients', crowd: [138, 138] },
+    { names: ['N*'], shape: 'workstation', label: 'Other clients', crowd: [138, 132] },
   ],
 }

@@ -91,7 +91,7 @@ export const lesson: Lesson = {
       from: { ms: 3150 },
       at: opened(2),
       show: ALL_LANES,
-      text: 'W2 opens the file again, and may not use its copy. It fetches version 1, and gets a new callback. W3 will do the same at its next open.',
+      text: 'W2 opens the file again, and knows that its copy is out of date. It fetches version 1, and gets a new callback. W3 will do the same at its next open.',
       highlight: ['DATA v1'],
       ties: [{ sentence: 'It fetches', at: opened(2), highlight: ['W2: Version'] }],
       keywords: { 'version 1': 'version 1' },
@@ -103,7 +103,7 @@ export const lesson: Lesson = {
       ...THREE_OPENS,
       show: { lanes: ['F', 'W1'], cards: false },
       compare: { run: 'waiting', ...THREE_OPENS },
-      text: 'W1 opens an unchanged file three times.\n\nAbove, it has no callback, and must **validate** its copy by asking F for the latest version number. That takes six messages.\n\nBelow, it has a callback, and sends none.',
+      text: 'Later, W1 opens an unchanged file three times.\n\nAbove, it has no callback, and must **validate** its copy by asking F for the latest version number. That takes six messages.\n\nBelow, it has a callback, and sends none.',
       highlight: ['VALIDATE'],
     }),
     step('state', 'Callbacks make the server stateful', {
@@ -147,7 +147,7 @@ export const lesson: Lesson = {
       from: { ...SAVING, nth: 2 },
       at: opened(3),
       show: ALL_LANES,
-      text: 'W1 stores version 2, and again F sends no invalidation. But W2 now validates its copy before it uses it. It learns of version 2, and fetches it. Another remedy is a **lease**: a callback that expires.',
+      text: 'W1 stores version 2, and again F sends no invalidation. But W2 is unsure of its copy, and validates it. It learns of version 2, and fetches it. Another remedy is a **lease**: a callback that expires.',
       highlight: ['DATA v2'],
       ties: [
         { sentence: 'But W2', at: { kind: 'fileChecking', entity: 'W2.user' } },

@@ -37,6 +37,10 @@ const SAVING = {
   lanes: ['Group', 'Transaction', 'W1', 'F*'],
   messages: ['job *', 'T2*', 'make -j4', 'PREPARE', 'in doubt', 'COMMIT'],
 }
+const FIRST_RESULT = {
+  lanes: ['W1', 'P1', 'F*'],
+  messages: ['WRITE main.o', 'PREPARE', 'in doubt', 'commit T2', 'COMMIT'],
+}
 
 export const lesson: Lesson = {
   runs: [
@@ -64,7 +68,7 @@ export const lesson: Lesson = {
       figures: ['sequence'],
       show: {
         lanes: ['Transaction', 'W1', 'F*'],
-        messages: ['T1*', 'PREPARE', 'in doubt', 'COMMIT'],
+        messages: ['T1*', 'PREPARE', 'in doubt', 'commit T1', 'COMMIT'],
       },
     }),
     step('read', 'A read asks a majority', {
@@ -110,13 +114,13 @@ export const lesson: Lesson = {
       show: COMPILERS,
     }),
     step('crash', 'A file server crashes', {
+      when: REPLICATED,
       from: ALL_COMPILING,
       at: CRASH,
-      when: REPLICATED,
+      figures: ['sequence'],
+      show: { ...FIRST_RESULT, messages: ['make -j4', 'cc *'] },
       text: 'F1 crashes before any compiler has saved its result.',
       keywords: { 'F1 crashes': 'crashed' },
-      figures: ['sequence'],
-      show: SAVING,
       ask: 'build',
     }),
     step('behind', 'The majority has the new files', {
@@ -151,10 +155,11 @@ export const lesson: Lesson = {
         answer('It fails, and so does every later command', '>', 1),
       ],
       because:
-        'P1 times out on F1, and writes main.o to F2 and F3, a **majority**. W1, which coordinates its job, asks these two to PREPARE it. Both say YES, as all who take part must. So W1 sends COMMIT.',
+        'P1 writes main.o to F2 and F3, a **majority**. W1, which coordinates its job, asks these two to PREPARE it. Both say YES, as all who take part must. So W1 sends COMMIT.',
       reveal: {
         from: PROPOSED,
         to: FIRST_RESULT_SAVED,
+        show: FIRST_RESULT,
         ties: [
           {
             sentence: 'Both say',
