@@ -29,9 +29,7 @@ export const BODIES: Readonly<Record<MachineShape, Body>> = {
       sketch.path(d, { stroke: 'busy', weight: 4 * detail })
       sketch.rect(
         { ...box, height: box.height - stand },
-        paint === CRASHED
-          ? paint
-          : { ...paint, stroke: 'busy', dashed: false, weight: 3.5 * detail },
+        paint === CRASHED ? paint : { ...paint, stroke: 'busy', weight: 3.5 * detail },
         7 * detail,
       )
     },
@@ -95,8 +93,8 @@ export const cornerOf = (shape: MachineShape, { width, height }: Box): number =>
 const CRASHED: Paint = { fill: 'sunken', stroke: 'loss', dashed: true, weight: 3 }
 
 function paintOf(tone: Tone): Paint {
-  const { ink: _ink, ...paint } = TONES[tone]
-  return { ...paint, ...(tone === 'plain' && { fill: 'paper' }), weight: 2 }
+  const { fill, stroke } = TONES[tone]
+  return { fill: tone === 'plain' ? 'paper' : fill, stroke, weight: 2 }
 }
 
 export function drawBody(
