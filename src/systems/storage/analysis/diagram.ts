@@ -1,6 +1,13 @@
 /** Stable storage in the Lesson view: each disk has a row with its copy and a lane with its accesses. */
 
-import type { Chip, EntityId, Lesson, LessonRecord, RecordIndex } from '../../../analysis/api.ts'
+import type {
+  Chip,
+  EntityId,
+  Lesson,
+  LessonRecord,
+  RecordIndex,
+  Tone,
+} from '../../../analysis/api.ts'
 import { NONE } from '../../../analysis/api.ts'
 import { DiskHistory } from './disk-history.ts'
 import { describeStableWork } from './stable-work.ts'
@@ -135,11 +142,64 @@ function markIfUnwritten(lesson: Lesson, write: LessonRecord, lane: string): voi
   if (!isChanged) lesson.mark(close, lane, 'not written', 'loss')
 }
 
+interface Access {
+  readonly lane: string
+  readonly open: LessonRecord
+  readonly label: string
+  readonly tone: Tone
+}
+
+/** The chart has room for this many disk accesses: an update, a crash and a repair. */
+const ACCESSES_SHOWN = 10.2
+
+/** The accesses since the update began, on an axis that is the same in every run. */
+function describeChart(
+  lesson: Lesson,
+  lanes: readonly string[],
+  accesses: readonly Access[],
+): void {
+  const { trace } = lesson
+  const endOf = ({ index }: LessonRecord): number =>
+    trace.time(Math.min(trace.closeOf(index), trace.length - 1))
+  const [first] = lesson.records('diskOpen')
+  const length = first ? ACCESSES_SHOWN * (endOf(first) - first.time) : 1
+  const origin = lesson.records('stablePutOpen')[1]?.time ?? 0
+  const outages = lesson.records('crash', 'reboot')
+  lesson.figure('accesses', ({ time, past }) => {
+    const from = time < origin ? 0 : Math.max(origin, time - length)
+    const barsOf = (name: string) =>
+      accesses
+        .filter(({ lane, open }) => lane === name && from <= open.time && open.time < time)
+        .map(({ open, label, tone }) => ({
+          from: open.time,
+          to: endOf(open),
+          label: label.replace(/ .*/, ''),
+          tone,
+        }))
+    return {
+      type: 'gantt',
+      title: 'Disk accesses (bad: a read with a wrong checksum)',
+      origin: Math.min(origin, from),
+      from,
+      to: Math.max(time, from + length),
+      rows: lanes.map((label) => ({ label, bars: barsOf(label) })),
+      markers: past(outages)
+        .filter((each) => each.time >= from)
+        .map(({ type, time: at }) =>
+          type === 'crash'
+            ? { at, label: 'crash', tone: 'loss' }
+            : { at, label: 'Cleanup', tone: 'reply' },
+        ),
+    }
+  })
+}
+
 function describeAccesses(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): void {
   const { trace } = lesson
   const words = new Map(lesson.records('contentNamed').map(({ hash, label }) => [hash, label]))
   // The first boot's Cleanup finds nothing to repair.
   const start = lesson.records('stablePutOpen', 'intervention')[0]?.index ?? 0
+  const accesses: Access[] = []
   const written = new Set<EntityId>()
   const putting = new Map<string, string | undefined>()
   for (const record of lesson.records(
@@ -156,14 +216,16 @@ function describeAccesses(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>):
       const value = (end && words.get(end.hash)) ?? ''
       const lane = lanes.get(entity) ?? host
       const isReadBack = written.delete(entity)
+      const add = (label: string, tone: Tone): void => {
+        lesson.span(record, close, lane, label, { tone })
+        accesses.push({ lane, open: record, label, tone })
+      }
       if (record.access === 'write') {
         written.add(entity)
-        lesson.span(record, close, lane, `write ${putting.get(host) ?? value}`, { tone: 'strong' })
+        add(`write ${putting.get(host) ?? value}`, 'strong')
         markIfUnwritten(lesson, record, lane)
-      } else if (end?.outcome === 'badChecksum')
-        lesson.span(record, close, lane, 'bad read', { tone: 'loss' })
-      else
-        lesson.span(record, close, lane, isReadBack ? 'verify' : `read ${value}`, { tone: 'plain' })
+      } else if (end?.outcome === 'badChecksum') add('bad read', 'loss')
+      else add(isReadBack ? 'verify' : `read ${value}`, 'plain')
       continue
     }
     putting.set(host, type === 'stablePutOpen' ? words.get(record.digest) : undefined)
@@ -176,6 +238,26 @@ function describeAccesses(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>):
           : 'StableGet'
     lesson.phase(record, label)
     lesson.status(record, host, label, 'pending')
+  }
+  describeChart(lesson, [...lanes.values()], accesses)
+}
+
+const OLD: Chip = { text: 'old', tone: 'plain' }
+const NEW: Chip = { text: 'new', tone: 'request' }
+
+/** Each copy's block and checksum, for the stage. The model does not say where a block tears, so it is drawn half and half. */
+function describeBlocks(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): void {
+  const update = lesson.records('stablePutOpen')[1]
+  const newValue = lesson.records('contentNamed').find(({ hash }) => hash === update?.digest)?.label
+  for (const { record, since, text, isGood } of blockChanges(lesson)) {
+    const lane = lanes.get(lesson.trace.parentOf(record.entity))
+    if (!lane) continue
+    const show = (label: string, ...chips: Chip[]): void =>
+      lesson.row(since, record.host, `${lane} ${label}`, chips, { durable: true, stageOnly: true })
+    const part: Chip =
+      !isGood || text === 'garbage' ? { text: '?', tone: 'loss' } : text === newValue ? NEW : OLD
+    show('block', ...(text === 'torn' ? [NEW, NEW, OLD, OLD] : [part, part, part, part]))
+    show('checksum', isGood ? { text: 'matches', tone: 'reply' } : { text: 'wrong', tone: 'loss' })
   }
 }
 
@@ -191,6 +273,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.node(name, { lane: true, card: false, order: lesson.setup.hosts.length })
   describeAccesses(lesson, lanes)
   describeHistory(lesson, lanes)
+  describeBlocks(lesson, lanes)
   for (const server of servers) lesson.work((work) => describeStableWork(lesson, work, server))
   for (const { record, since, text, isGood } of blockChanges(lesson)) {
     const lane = lanes.get(trace.parentOf(record.entity))

@@ -11,6 +11,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const isSet: readonly Condition[] = [above('cutAfter', 0)]
 /** Disk accesses from the first put to the second. */
@@ -121,5 +122,6 @@ export const stableStorage = scenarioDocument({
       tolerancePercent: 10,
     }),
   ],
+  view: { stage },
   ...lesson,
 })

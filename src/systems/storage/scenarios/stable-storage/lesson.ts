@@ -2,13 +2,7 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const SECOND_PUT = { kind: 'stablePutOpen', nth: 2 }
-const RECOVERED = { kind: 'cleanupClose', nth: 2 }
 const DOWN = { kind: 'reboot', entity: 'S' }
-const HISTORY = { figures: ['update'], show: { cards: false } }
-const LANES = { cards: false, lanes: ['S', 'Disk *'] }
-const TO_SCALE = { ...LANES, axis: 'time' as const }
-const WITH_COPIES = { ...TO_SCALE, cards: true, network: false }
-const IN_ORDER = { run: 'one-by-one', from: SECOND_PUT, at: { ms: 345 }, place: 'below' } as const
 const VALUES = [
   answer('100, the old value', '=', 'old'),
   answer('70, the new value', '=', 'new'),
@@ -16,6 +10,8 @@ const VALUES = [
 ]
 const READ_BACK = { kind: 'stableGetClose', nth: -1 }
 const repaired = (rule: string) => ({ kind: 'cleanupRule', where: { rule } })
+const CRASH = { kind: 'crash' }
+const CHART = { figures: ['accesses'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -27,23 +23,30 @@ export const lesson: Lesson = {
     run('between', 'A crash between the writes', { overrides: { cutAfter: 1.5 } }),
   ],
   story: [
+    step('first-safe', 'Write one copy, then the other', {
+      aliases: ['put', 'operations'],
+      run: 'no-crash',
+      from: SECOND_PUT,
+      at: { kind: 'stablePutClose', nth: 2 },
+      ...CHART,
+      text: '**Stable storage** keeps a block on two disks. Here StablePut changes a balance from 100 to 70. It writes disk 1, and **verifies** the block by reading it back. Only then does it write and verify disk 2.',
+      ties: [
+        { sentence: 'It writes', at: { ms: 326.2 }, highlight: ['S: Disk 1'] },
+        { sentence: 'Only then', at: { ms: 377 }, highlight: ['S: Disk 2'] },
+      ],
+    }),
     step('problem', 'Disk writes are not atomic', {
       run: 'in-order',
       from: SECOND_PUT,
       at: { ms: 345 },
-      text: 'The server S crashes while it changes a balance from 100 to 70. The block is **torn**: part old, part new, and its checksum no longer matches.\n\n**Stable storage** survives this by keeping a copy on each of two disks.',
-      show: WITH_COPIES,
-      highlight: ['torn'],
+      ...CHART,
+      text: 'Why two copies? Watch the same write again. This time S crashes in the middle. The block is **torn**: part new, part old, so its checksum is wrong. Disk 2 still has the old balance.',
+      ties: [
+        { sentence: 'This time', at: CRASH },
+        { sentence: 'The block', at: { ms: 330 }, highlight: ['torn'] },
+      ],
+      keywords: { crashes: 'crashed', new: 'new', wrong: 'wrong' },
       suggestions: [{ label: 'Make disk 2 fail too', action: 'wreck', target: 'S/disk2' }],
-    }),
-    step('first-safe', 'Write one copy, then the other', {
-      aliases: ['put', 'operations'],
-      run: 'no-crash',
-      from: { kind: 'stablePutOpen' },
-      at: { kind: 'stablePutClose' },
-      text: 'Earlier, StablePut stored the 100. It wrote disk 1 and **verified** the block by reading it back, because a disk may not report a bad write.\n\nOnly then did it write and verify disk 2.',
-      show: { network: false, lanes: ['Disk *'], axis: 'time' },
-      highlight: ['write *'],
     }),
     step('cleanup', 'Recovery repairs the bad copy', {
       aliases: [
@@ -57,11 +60,15 @@ export const lesson: Lesson = {
       ],
       run: 'in-order',
       from: DOWN,
-      at: { ms: 524 },
-      text: 'After the crash, **Cleanup** reads both copies. Disk 1 fails its checksum on each attempt, so Cleanup overwrites it from disk 2.\n\nThe balance is 100, as if the write had never begun.',
-      show: { ...LANES, cards: true, network: false },
-      highlight: ['copy 2 → 1'],
-      invariants: ['old-or-new', 'pair-equal'],
+      at: { ms: 527.5 },
+      formerlyAt: [{ ms: 524 }],
+      ...CHART,
+      text: 'After a restart, **Cleanup** reads both copies. Disk 1 fails its checksum three times. So Cleanup overwrites it from disk 2. The balance is 100, as if the write had never begun.',
+      ties: [
+        { sentence: 'Disk 1 fails', at: { ms: 451.4 }, highlight: ['wrong'] },
+        { sentence: 'So Cleanup', at: { ms: 502.2 }, highlight: ['S: Disk 1'] },
+      ],
+      keywords: { fails: 'bad read' },
       suggestions: [
         {
           label: 'Crash S again during the repair',
@@ -76,47 +83,50 @@ export const lesson: Lesson = {
       aliases: ['at-once'],
       from: SECOND_PUT,
       at: { ms: 324 },
-      text: 'To save time, S writes 70 to both disks at once (top), instead of one after the other (bottom).',
-      figures: ['sequence', 'copies'],
-      show: TO_SCALE,
-      compare: IN_ORDER,
-      highlight: ['write *'],
-      ask: 'concurrent',
+      ...CHART,
+      text: 'To save time, S writes 70 to both disks at once.',
       suggestions: [
         { label: 'Write one disk after the other', set: { copies: 'one-after-the-other' } },
       ],
+      ask: 'concurrent',
     }),
     step('always-one', 'One complete copy at every instant', {
       run: 'second',
-      at: RECOVERED,
-      text: 'With the writes in order, a crash tears at most one copy. Here S crashes during the second write, so Cleanup repairs disk 2. A dark cell has just changed.\n\nStableGet reads disk 1, and disk 2 only if that copy is bad. So the balance changes at one instant.',
-      ...HISTORY,
-      highlight: ['torn'],
-      invariants: ['old-or-new'],
+      historyFrom: SECOND_PUT,
+      from: { ms: 345 },
+      at: { ms: 552.2 },
+      ...CHART,
+      text: 'With the writes in order, a crash tears at most one copy. Here it tears the second, when disk 1 already has 70. Cleanup repairs disk 2, and so completes the write.',
+      ties: [
+        { sentence: 'Here it', at: { ms: 376 }, highlight: ['torn'] },
+        { sentence: 'Cleanup repairs', at: { ms: 552.1 }, highlight: ['S: Disk 2'] },
+      ],
+      keywords: { tears: 'torn' },
       suggestions: [{ label: 'Crash during the first write instead', set: { cutAfter: 1 } }],
     }),
     step('end', 'What if both copies are good?', {
       from: SECOND_PUT,
       at: { ms: 357 },
+      ...CHART,
       text: 'This time S crashes after it has written 70 to disk 1, and before it begins to write disk 2.',
-      show: WITH_COPIES,
-      highlight: ['crashed'],
-      ask: 'between',
+      keywords: { crashes: 'crashed' },
       suggestions: [{ label: 'Do not compare good copies', set: { cleanupCompares: 'off' } }],
+      ask: 'between',
     }),
   ],
   predictions: [
     {
       id: 'concurrent',
-      question:
-        'S crashes at the same instant in both runs. What does recovery find in the top one?',
+      question: 'S crashes before the writes end. What does recovery find?',
       run: 'at-once',
       reveal: {
-        to: RECOVERED,
-        ...HISTORY,
-        highlight: ['torn'],
-        compare: { run: 'one-by-one', at: RECOVERED, place: 'below' },
-        invariants: ['old-or-new'],
+        historyFrom: SECOND_PUT,
+        from: { ms: 324 },
+        to: { ms: 527.45 },
+        ...CHART,
+        highlight: [],
+        ties: [{ sentence: 'One crash', at: { ms: 326 }, highlight: ['torn'] }],
+        keywords: { tears: 'torn' },
       },
       metric: 'recoveredState',
       choices: VALUES,
@@ -127,11 +137,17 @@ export const lesson: Lesson = {
       id: 'between',
       question: 'What is the balance after Cleanup?',
       run: 'between',
-      reveal: { to: RECOVERED, ...HISTORY, highlight: ['repair disk 2'] },
+      reveal: {
+        historyFrom: SECOND_PUT,
+        from: { ms: 357 },
+        to: { ms: 464 },
+        ...CHART,
+        ties: [{ sentence: 'Cleanup copies', at: { ms: 463.9 }, highlight: ['S: Disk 2'] }],
+      },
       metric: 'recoveredState',
       choices: VALUES,
       because:
-        'If two good copies differ, the first is the newer. Cleanup copies it to disk 2 and so completes the interrupted write.',
+        'Disk 1 is written first, so if two good copies differ, it has the newer one. Cleanup copies it to disk 2, and so completes the write.',
     },
   ],
   invariants: ['old-or-new', 'pair-equal'],
@@ -172,15 +188,15 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Two copies make one write atomic',
     picture: {
-      run: 'in-order',
-      at: RECOVERED,
-      ...HISTORY,
-      highlight: ['repair *'],
-      compare: { run: 'between', at: RECOVERED, place: 'below', highlight: ['repair *'] },
+      run: 'second',
+      from: SECOND_PUT,
+      at: { ms: 400 },
+      ...CHART,
+      highlight: ['S: Disk 1'],
     },
+    text: 'Two checksummed copies, written one after the other, make a write atomic: recovery always has one complete value to restore.',
     sources:
       'The operations follow Lampson and Sturgis, “Crash Recovery in a Distributed Data Storage System” (1979). The limits of three reads and sixteen writes are this model’s own.',
-    text: 'Two checksummed copies, written one after the other, make a write atomic: recovery always has one complete value to restore.',
     today: 'InnoDB’s doublewrite buffer, duplicate superblocks, and scrubbing in ZFS and RAID.',
     omits:
       'The model has no disk caches that reorder writes, and no corruption that a checksum misses.',
