@@ -1,12 +1,13 @@
 /** Optimistic concurrency control in the Lesson view: page trees and the chain of versions. */
 
-import type { EntityId, Lesson, Now } from '../../../analysis/api.ts'
+import type { Chip, EntityId, Lesson, Now } from '../../../analysis/api.ts'
 import { firstCutOff, hostName } from '../../../analysis/api.ts'
 import { describeWork } from './booking-work.ts'
+import { describeNewestVersion, describeSets } from './stage-state.ts'
 import { accessSets, advance, pageGrid, type TreeState, treeGraph } from './trees.ts'
 
 const STATUSES = {
-  committed: ['committed', 'strong'],
+  committed: ['committed', 'reply'],
   conflict: ['aborted', 'loss'],
   failed: ['failed', 'loss'],
   unknown: ['outcome unknown', 'loss'],
@@ -126,6 +127,8 @@ function describeTrees(lesson: Lesson, clerks: readonly EntityId[]): void {
     const tree = history[place]
     if (tree) history.splice(place + 1, 0, { ...tree, index, outcome: 'aborted' })
   }
+  describeSets(lesson, histories)
+  describeNewestVersion(lesson, histories)
   const pages = Number(
     Object.values(lesson.setup.programs ?? {}).find(({ program }) => program === 'tree-server')
       ?.args.pages,
@@ -185,6 +188,30 @@ const share = (label: string, value: number) => ({
 function describeValidations(lesson: Lesson): void {
   const [compared, conflicts] = [lesson.records('treeOvertaken'), lesson.records('treeConflict')]
   const expected = expectedConflicts(lesson)
+  const failures = new Set(
+    conflicts.map(({ index, client }) =>
+      compared.findLast((each) => each.client === client && each.index < index),
+    ),
+  )
+  lesson.figure('conflicts', (now) => {
+    const [all, failed] = [now.past(compared).length, now.past(conflicts).length]
+    return {
+      type: 'grid',
+      title:
+        all === 0
+          ? 'One square for each pair of transactions'
+          : `${failed} of ${all} pairs conflict (×)`,
+      columns: 25,
+      cells: compared.map(
+        (each, i): Chip =>
+          i >= all
+            ? ''
+            : failures.has(each)
+              ? { text: '×', tone: 'loss' }
+              : { text: ' ', tone: 'reply' },
+      ),
+    }
+  })
   lesson.figure('validations', (now) => {
     const [all, failed] = [now.past(compared).length, now.past(conflicts).length]
     return {

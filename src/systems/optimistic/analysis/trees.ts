@@ -24,8 +24,8 @@ export interface TreeState {
 }
 
 const ROOT_TONES = { open: 'pending', committed: 'strong', aborted: 'loss' } as const
-const firstOf = (range: string): number => Number.parseInt(range, 10)
-const isLeaf = (range: string): boolean => range.endsWith(' 1')
+export const firstOf = (range: string): number => Number.parseInt(range, 10)
+export const isLeaf = (range: string): boolean => range.endsWith(' 1')
 
 function childrenOf(range: string, pages: number): string[] {
   const span = Number(range.split(' ')[1]) / FAN_OUT

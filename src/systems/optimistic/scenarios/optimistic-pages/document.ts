@@ -3,6 +3,7 @@ import { process, tolerated } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const CLERK = {
   server: { process: 'files' },
@@ -71,5 +72,6 @@ export const optimisticPages = scenarioDocument({
       note: 'C1 keeps one pair while C2 tries all 190, so there is no sampling error.',
     }),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -5,16 +5,15 @@ const committed = (nth: number) => ({ kind: 'bookingEnded', where: { outcome: 'c
 const ABORTED = { kind: 'bookingEnded', where: { outcome: 'conflict' } }
 const END = { kind: 'runEnd' }
 const TREES = { figures: ['trees'], show: { cards: false } }
-const SETS = { figures: ['accesses'], show: { cards: false } }
 const ONE_PAGE = { workload: 'same-page', pagesTouched: 1, rounds: 1 }
-const CLERKS = {
-  figures: ['sequence', 'accesses'],
-  show: {
-    cards: false,
-    machines: ['C*', 'F'],
-    messages: ['READ *', 'WRITE *', 'COMMIT *', 'ABORT'],
-  },
+const BEGUN = { kind: 'bookingBegun' }
+const WORKED = { ms: 179 }
+const FIRST_ENDED = { kind: 'bookingEnded' }
+const WORK = {
+  lanes: ['C*', 'F'],
+  messages: ['READ *', 'WRITE *', 'COMMIT *', 'ABORT', 'conflict'],
 }
+const COMMITS = { lanes: ['F', 'B'], messages: ['COMMIT *', 'TEST-AND-SET *', 'SET', 'TAKEN'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -32,71 +31,106 @@ export const lesson: Lesson = {
       run: 'unvalidated',
       from: { kind: 'bookingBegun' },
       at: committed(2),
-      text: 'Each page of a file counts the seats sold on one flight. Two clerks read 0, write 1 and commit: one booking is a **lost update**. No serial order of the two gives this result.\n\n**Optimistic concurrency control** prevents this without locks, by checking at commit.',
-      ...CLERKS,
-      highlight: ['Result'],
-      suggestions: [{ label: 'Turn validation on', set: { validation: 'reads-and-writes' } }],
+      show: WORK,
+      text: 'Each page of a file counts the seats sold on one flight. The clerks C1 and C2 each sell a seat on page p0. Both read 0 and write 1. Both commit, yet the file says 1: one booking is a **lost update**.',
+      ties: [
+        { sentence: 'Both read', at: { ms: 146 } },
+        { sentence: 'Both commit', at: committed(2), highlight: ['Newest'] },
+      ],
+      keywords: { read: 'Read set', write: 'Write set' },
       invariants: ['serializable-versions'],
+      suggestions: [{ label: 'Turn validation on', set: { validation: 'reads-and-writes' } }],
     }),
     step('concurrent', 'Each clerk works on a private version', {
       aliases: ['copy'],
       run: 'apart',
-      at: { ms: 179 },
-      text: 'The file is a tree of pages. A version copies only the pages that it touches and the index above them. It shares the rest with its base, v0.\n\nNeither clerk waits for the other or sees the other’s changes.',
-      ...TREES,
-      highlight: ['C*’s version'],
+      from: BEGUN,
+      at: WORKED,
+      show: WORK,
+      text: '**Optimistic concurrency control** uses no locks, and checks at commit. C1 reads and writes two pages in a private version. C2 does the same with two others. The file itself has not changed.',
+      ties: [
+        { sentence: 'C1 reads', at: { ms: 109 }, highlight: ['C1: Write set'] },
+        { sentence: 'C2 does', at: { ms: 149 }, highlight: ['C2: Write set'] },
+      ],
+      keywords: { reads: 'Read set', writes: 'Write set' },
       suggestions: [
         { label: 'Crash C1 before it commits', action: 'crash', target: 'C1', at: { ms: 139 } },
       ],
     }),
     step('test-and-set', 'One test-and-set decides the order', {
       run: 'apart',
-      from: { ms: 179 },
-      at: { kind: 'bookingEnded' },
-      text: 'To commit, F asks the block server B to make the version the successor of v0, unless there already is one.\n\nC1’s version gets SET and becomes v1. C2’s gets TAKEN, so F must **validate** it against v1.',
-      show: { messages: ['COMMIT *', 'TEST-AND-SET *', 'SET', 'TAKEN'] },
-      highlight: ['SET', 'TAKEN', 'B: Chain'],
-      invariants: ['one-chain'],
+      from: WORKED,
+      at: FIRST_ENDED,
+      show: COMMITS,
+      text: 'Both clerks commit. For each, F asks B to make its version the next after v0. C1’s request gets SET, and its version becomes v1. C2’s finds the place TAKEN.',
+      ties: [
+        { sentence: 'C1’s', at: { ms: 379.6 }, highlight: ['v1'] },
+        { sentence: 'C2’s', at: { ms: 380.1 }, highlight: ['TAKEN'] },
+      ],
+      keywords: { SET: 'SET', TAKEN: 'TAKEN' },
       suggestions: [{ label: 'Split the test-and-set in two', set: { testAndSet: 'split' } }],
     }),
     step('validate', 'Validation compares reads with writes', {
       run: 'apart',
-      at: { kind: 'treeOvertaken' },
-      text: 'C2 is valid if it could have run after C1 with the same result.\n\nThat holds here: no page in C1’s **write set** is in C2’s **read set**.',
-      ...SETS,
-      highlight: ['C1 wrote', 'C2 read'],
+      historyFrom: WORKED,
+      from: FIRST_ENDED,
+      at: { ms: 385 },
+      show: COMMITS,
+      text: 'So F must **validate** C2: would it have read the same values if it had run after C1?\n\nIt would, because no page in C1’s write set is in C2’s read set.',
+      keywords: { 'write set': 'Write set', 'read set': 'Read set' },
+      highlight: ['C1: Write set', 'C2: Read set'],
     }),
     step('merge', 'A valid version is merged', {
       run: 'apart',
+      historyFrom: { ms: 379 },
+      from: { ms: 385 },
       at: committed(2),
-      text: 'F links C1’s changed pages into C2’s tree and commits it. The newest version contains the bookings of both clerks.',
+      show: { ...COMMITS, messages: [...COMMITS.messages, 'merge'] },
+      text: 'F merges C1’s changes into C2’s version, and asks B again. This time it gets SET. The newest version, v2, has the bookings of both clerks.',
+      ties: [
+        { sentence: 'This time', at: { ms: 490.3 }, highlight: ['v2'] },
+        { sentence: 'The newest', at: committed(2), highlight: ['Newest'] },
+      ],
+      keywords: { SET: 'SET' },
+    }),
+    step.withoutButtons('sharing', 'Versions share their pages', {
+      run: 'apart',
+      at: committed(2),
       ...TREES,
+      text: 'Versions are cheap, because the file is a tree. A version copies only the pages that it touches, and the index above them. It shares the rest with v0.\n\nThe merge copied no page: it set one pointer to C1’s pages.',
       highlight: ['merged'],
+      keywords: { copies: 'index of *', pointer: 'merged' },
     }),
     step('skew', 'The clerks write different pages', {
-      at: { kind: 'treeCommitted' },
-      text: 'This time both clerks read pages 0 and 1, and each writes one of them. C1 has committed.',
-      ...SETS,
-      ask: 'lost',
+      from: BEGUN,
+      at: WORKED,
+      show: WORK,
+      text: 'This time both clerks read p0 and p1, and each writes one of them. C1 commits first.',
+      keywords: { read: 'Read set', writes: 'Write set' },
       suggestions: [{ label: 'Validate only the writes', set: { validation: 'writes' } }],
+      ask: 'lost',
     }),
     step('retry', 'The loser retries', {
       aliases: ['conflict'],
       run: 'same-page',
-      from: { ms: 179 },
+      historyFrom: WORKED,
+      from: { ms: 335 },
       at: committed(2),
-      text: 'Here both clerks booked the same flight, and C2 was aborted. It starts again from the newest version, reads C1’s booking and writes 2.\n\nThe result equals that of a serial execution.',
-      ...CLERKS,
-      show: { ...CLERKS.show, machines: ['C2', 'F'] },
-      highlight: ['ABORT', '2 sold'],
-      invariants: ['serializable-versions'],
+      show: WORK,
+      text: 'Here are the two bookings on p0 again, now with validation. F aborts C2. C2 starts again, reads 1 and writes 2. Both seats are counted.',
+      ties: [
+        { sentence: 'F aborts', at: { ms: 336.2 }, highlight: ['ABORT'] },
+        { sentence: 'C2 starts', at: { ms: 343.5 } },
+        { sentence: 'Both seats', at: committed(2), highlight: ['Newest'] },
+      ],
+      keywords: { aborts: 'ABORT', reads: 'C2: Read set', writes: 'C2: Write set' },
       suggestions: [{ label: 'Turn validation off', set: { validation: 'off' } }],
     }),
     step.withoutButtons('odds', 'When optimism pays', {
-      at: { ms: 179 },
-      text: 'Each conflict wastes a transaction’s work, so the method pays only if conflicts are rare.',
-      ...SETS,
-      figures: ['pages'],
+      from: BEGUN,
+      at: WORKED,
+      figures: ['conflicts'],
+      text: 'A conflict wastes work, so conflicts must be rare.',
       ask: 'odds',
     }),
   ],
@@ -105,7 +139,19 @@ export const lesson: Lesson = {
       id: 'lost',
       question: 'What happens when F validates C2?',
       run: 'skew',
-      reveal: { to: ABORTED, highlight: ['page 0'], invariants: ['serializable-versions'] },
+      reveal: {
+        historyFrom: WORKED,
+        from: WORKED,
+        to: { ms: 379.7 },
+        ties: [
+          {
+            sentence: 'C1 wrote',
+            at: { kind: 'treeConflict' },
+            highlight: ['C1: p0 = 1', 'C2: p0 = 0'],
+          },
+        ],
+        highlight: ['ABORT'],
+      },
       metric: 'aborts',
       choices: [
         answer('C2 is merged and commits', '=', 0),
@@ -113,14 +159,14 @@ export const lesson: Lesson = {
         answer('Only C2 is aborted', '=', 1),
       ],
       because:
-        'C1 wrote page 0, which C2 read, so C2 acted on an outdated value. Comparing only the writes would let both commit, an anomaly called **write skew**.',
+        'C1 wrote p0, which C2 read, so C2 acted on an outdated value. Comparing only the writes would let both commit, an anomaly called **write skew**.',
     },
     {
       id: 'odds',
       question:
         'Two concurrent clerks each update 2 random pages of 20. How often do they conflict?',
       run: 'random',
-      reveal: { to: END, figures: ['validations'] },
+      reveal: { to: END },
       metric: 'conflictPercent',
       unit: '%',
       choices: [
@@ -129,7 +175,7 @@ export const lesson: Lesson = {
         answer('More than half of the time', '>', 45),
       ],
       because:
-        'The second clerk avoids the first one’s pages with probability 18/20 × 17/19, so 19.5 % conflict on average. This run is a random sample, so its share differs a little. Larger transactions conflict far more often.',
+        'The second avoids the first one’s pages with probability 18/20 × 17/19, so 19.5 % conflict on average, and a sample differs a little. Larger transactions conflict far more often.',
     },
   ],
   invariants: ['serializable-versions', 'one-chain'],
@@ -178,15 +224,10 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Work first, validate at commit',
-    picture: {
-      run: 'apart',
-      at: committed(2),
-      ...SETS,
-      compare: { run: 'skew', at: ABORTED, place: 'right' },
-    },
+    picture: { run: 'same-page', from: WORKED, at: committed(2), show: WORK },
+    text: 'Work on a private version, validate at commit, and retry after a conflict. Nobody waits or deadlocks, but frequent conflicts waste work.',
     sources:
       'The page trees, the test-and-set and the merge follow Mullender and Tanenbaum, “A Distributed File Service Based on Optimistic Concurrency Control” (1985). The booking workload is this model’s own.',
-    text: 'Work on a private version, validate at commit, and retry after a conflict. Nobody waits or deadlocks, but frequent conflicts waste work.',
     today:
       'FoundationDB validates reads at commit. Apache Iceberg commits a copied tree with one atomic swap.',
     omits:
