@@ -9,7 +9,14 @@ import type {
   LessonRecord,
 } from '../../../analysis/api.ts'
 import { pushTo } from '../../../analysis/api.ts'
-import { directoryFigure, partsFigure, type VersionLabel, versionsFigure } from './figures.ts'
+import {
+  directoryFigure,
+  partsFigure,
+  type VersionLabel,
+  versionsAcross,
+  versionsFigure,
+} from './figures.ts'
+import { describeBlocks, describeParts } from './stage-state.ts'
 import { describeWork, unconfirmed } from './version-work.ts'
 
 const ROLES = {
@@ -141,6 +148,10 @@ function describeStores(lesson: Lesson, label: VersionLabel): void {
         onDisk ? label(version) : { text: `${label(version)} in RAM`, tone: 'pending' },
     )
     lesson.row(record, host, 'Files', chips, { durable: true })
+    const unsaved = [...files].flatMap(([version, onDisk]): Chip[] =>
+      onDisk ? [] : [{ text: label(version), tone: 'timer' }],
+    )
+    lesson.row(record, host, 'Only in RAM', unsaved, { stageOnly: true })
   }
   for (const record of lesson.records('nameLinked')) {
     if (record.entry !== 1) continue
@@ -176,6 +187,7 @@ function describeDirectories(lesson: Lesson, label: VersionLabel): void {
     if (record.base !== 0)
       lesson.row(record, record.host, 'Edit', [`${label(record.base)} → ${label(record.version)}`])
   lesson.figure('versions', versionsFigure(lesson, label))
+  lesson.figure('edits', versionsAcross(lesson, label))
   lesson.figure('directory', directoryFigure(lesson, label))
 }
 
@@ -255,4 +267,6 @@ export function describeLesson(lesson: Lesson): void {
   describeStores(lesson, label)
   describeDirectories(lesson, label)
   describeReads(lesson, label)
+  describeBlocks(lesson, label)
+  describeParts(lesson, label)
 }

@@ -8,7 +8,11 @@ const linksOf = (lesson: Lesson) =>
   lesson.records('nameLinked').filter(({ entry, version }) => entry === 1 && version !== 0)
 
 /** Edits branch downwards. Column 1 holds only the first version and the name, so that no arrow crosses a box. */
-export function versionsFigure(lesson: Lesson, label: VersionLabel): FigureSource {
+export function versionsFigure(
+  lesson: Lesson,
+  label: VersionLabel,
+  mayStraighten = true,
+): FigureSource {
   const [edits, links] = [lesson.records('basedOn'), linksOf(lesson)]
   const places = new Map<number, Place>()
   const authors = new Map<number, readonly string[]>()
@@ -21,7 +25,7 @@ export function versionsFigure(lesson: Lesson, label: VersionLabel): FigureSourc
     authors.set(version, base === 0 ? [] : [...(authors.get(base) ?? []), host])
   }
   // A history without branches is a straight line, with the name beside it.
-  const isLinear = columns === 2
+  const isLinear = mayStraighten && columns === 2
   if (isLinear) for (const [version, [, y]] of places) places.set(version, [0, y])
   return ({ past }) => {
     const made = past(edits)
@@ -72,36 +76,63 @@ export function versionsFigure(lesson: Lesson, label: VersionLabel): FigureSourc
   }
 }
 
+/** The same from left to right, to fit under the stage, with room for two rival edits and a retry. */
+export function versionsAcross(lesson: Lesson, label: VersionLabel): FigureSource {
+  const source = versionsFigure(lesson, label, false)
+  return (now) => {
+    const figure = source(now)
+    if (figure.type !== 'graph') return figure
+    const nodes = figure.nodes.map(({ at: [x, y] = [0, 0], ...node }): Graph['nodes'][number] => ({
+      ...node,
+      at: [node.label === 'name' ? Math.max(3, y) : y, x],
+    }))
+    const spaces = [0, 2]
+      .filter((row) => !nodes.some(({ at }) => at?.[1] === row))
+      .map((row) => ({ id: `${row}`, note: ' ', at: [1, row] as const, hidden: true }))
+    return { ...figure, nodes: [...nodes, ...spaces] }
+  }
+}
+
+export const directoryRecords = (lesson: Lesson, server: string) =>
+  lesson
+    .records('intentionKept', 'nameLinked', 'rolledForward', 'crash', 'diskLost')
+    .filter(({ host }) => host === server)
+
+export function directoryAfter(
+  records: Readonly<ReturnType<typeof directoryRecords>>,
+  label: VersionLabel,
+): Record<'memory' | 'commit' | 'directory', Chip> {
+  const lost: Chip = { text: 'lost', tone: 'loss' }
+  let [memory, commit, directory]: [Chip, Chip, Chip] = ['empty', 'empty', 'empty']
+  let intended = ''
+  let isCommitting = false
+  for (const record of records) {
+    if (record.type === 'crash') memory = lost
+    else if (record.type === 'diskLost') commit = directory = lost
+    else if (record.type === 'intentionKept') isCommitting = true
+    else if (record.type === 'rolledForward') [commit, directory] = ['empty', `name → ${intended}`]
+    else if (record.entry === 1) {
+      intended = label(record.version)
+      memory = `name → ${intended}`
+      if (isCommitting) commit = { text: `set name to ${intended}`, tone: 'strong' }
+      else directory = memory
+      isCommitting = false
+    }
+  }
+  return { memory, commit, directory }
+}
+
 /** What the first directory server holds in memory and in its two kinds of disk block. */
 export function directoryFigure(lesson: Lesson, label: VersionLabel): FigureSource {
   const server = lesson.records('directoryMode')[0]?.host ?? ''
-  const records = lesson
-    .records('intentionKept', 'nameLinked', 'rolledForward', 'crash', 'diskLost')
-    .filter(({ host }) => host === server)
+  const records = directoryRecords(lesson, server)
   const box = (name: string, chip: Chip): Layer => ({
     label: name,
     note: chipText(chip),
     tone: chipTone(chip),
   })
-  const lost: Chip = { text: 'lost', tone: 'loss' }
   return ({ past }) => {
-    let [memory, commit, directory]: [Chip, Chip, Chip] = ['empty', 'empty', 'empty']
-    let intended = ''
-    let isCommitting = false
-    for (const record of past(records)) {
-      if (record.type === 'crash') memory = lost
-      else if (record.type === 'diskLost') commit = directory = lost
-      else if (record.type === 'intentionKept') isCommitting = true
-      else if (record.type === 'rolledForward')
-        [commit, directory] = ['empty', `name → ${intended}`]
-      else if (record.entry === 1) {
-        intended = label(record.version)
-        memory = `name → ${intended}`
-        if (isCommitting) commit = { text: `set name to ${intended}`, tone: 'strong' }
-        else directory = memory
-        isCommitting = false
-      }
-    }
+    const { memory, commit, directory } = directoryAfter(past(records), label)
     return {
       type: 'layers',
       title: `Directory server ${server}`,

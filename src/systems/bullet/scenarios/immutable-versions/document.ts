@@ -11,6 +11,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const FIRST_SAVE_MS = 1000
 const FIRST_READ_MS = 4000
@@ -187,5 +188,6 @@ export const immutableVersions = scenarioDocument({
       note: 'No measurement is known of what a read during a save returned. A file of the mean size, 12 KB, needs only one request, so even one that is overwritten is read whole.',
     },
   ],
+  view: { stage },
   ...lesson,
 })

@@ -4,10 +4,8 @@ import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 const READ = { kind: 'versionRead', entity: 'R1.reader' }
 const SAVED = { kind: 'saveEnded', where: { save: 2 } }
 const READING = { ms: 4000 }
-const PARTS = {
-  figures: ['sequence', 'parts'],
-  show: { cards: false, machines: ['F1', 'R1'], messages: ['READ *', 'LOOKUP', 'name → *'] },
-}
+/** The lanes stay the same, whichever messages a step is about. */
+const showing = (...messages: string[]) => ({ lanes: ['F1', 'W', 'R1'], messages })
 const F2_FAILS = [
   { kind: 'crash', entity: 'F2' },
   { kind: 'isolated', where: { machines: 'F2' } },
@@ -31,14 +29,13 @@ export const lesson: Lesson = {
       run: 'in-place',
       from: READING,
       at: READ,
-      text: 'R1 reads a file from the server F1 in three parts, #1 to #3. Meanwhile W overwrites it in place. A small ring marks a request that waits while F1 is busy.\n\nR1 ends up with old and new parts. This **torn read** returns a file that nobody ever wrote.',
-      ...PARTS,
-      show: {
-        cards: false,
-        machines: ['F1', 'W', 'R1'],
-        messages: ['READ *', 'WRITE *', 'torn read'],
-      },
-      highlight: ['torn read', 'R1 has read'],
+      show: showing('R1: READ *', 'WRITE *', 'torn read'),
+      text: 'R1 reads a file from F1 in three parts. Meanwhile W overwrites the file, on F1 and on its replica F2. (A ring marks a request that waits.) R1 ends up with one old part and two new ones. This **torn read** returns a file that nobody ever wrote.',
+      ties: [
+        { sentence: 'Meanwhile', at: { ms: 4547 }, highlight: ['F1: Parts of v1'] },
+        { sentence: 'R1 ends', at: READ, highlight: ['Parts read'] },
+      ],
+      keywords: { new: 'R1: Parts read' },
       suggestions: [{ label: 'Make the files immutable', set: { files: 'immutable' } }],
     }),
     step('name', 'An update creates a new version', {
@@ -46,14 +43,13 @@ export const lesson: Lesson = {
       run: 'immutable',
       from: { kind: 'saveBegun', where: { save: 2 } },
       at: SAVED,
-      text: 'In Amoeba’s Bullet server, a committed file is **immutable**: it never changes. So W writes a new file and commits it as v2, beside the v1 that R1 is reading.\n\nLINK then points the name at v2. In Amoeba, a separate directory server keeps the names.',
-      ...PARTS,
-      show: {
-        cards: false,
-        machines: ['F1', 'W'],
-        messages: ['WRITE *', 'COMMIT *', 'LINK *', 'name → *'],
-      },
-      highlight: ['name → v2'],
+      show: showing('WRITE *', 'COMMIT *', 'LINK *', 'name → *'),
+      text: 'In Amoeba’s Bullet server, a committed file is **immutable**: it never changes. So W writes a new file, v2, beside the v1 that R1 is reading. LINK then points the name at v2.',
+      ties: [
+        { sentence: 'So W', at: { ms: 4456 }, highlight: ['F1: Parts of v2'] },
+        { sentence: 'LINK then', at: SAVED, highlight: ['F1: Name'] },
+      ],
+      keywords: { new: 'F1: Parts of v2', LINK: 'LINK *' },
       suggestions: [
         {
           label: 'Crash F1 during the save',
@@ -70,29 +66,39 @@ export const lesson: Lesson = {
     }),
     step.withoutButtons('parts', 'The name changes during a read', {
       aliases: ['one-colour', 'reading'],
-      from: READING,
-      at: { ms: 5000 },
-      text: 'R1 looked up the name and has read two parts. Now the name refers to v2.',
-      ...PARTS,
-      highlight: ['name → v2'],
+      historyFrom: READING,
+      from: SAVED,
+      at: { ms: 4870 },
+      show: showing('R1: READ *', 'R1: LOOKUP', 'name → *'),
+      text: 'The name changes to v2 when R1 has read two of the three parts.',
+      highlight: ['F1: Name'],
       ask: 'mixed',
     }),
     step('copied', 'Replication is just copying', {
       run: 'immutable',
       from: SAVED,
-      at: { ms: 5400 },
-      text: 'F1 copies v2 to F2 in the background. A copy of a version can never go stale, so a reader may use any server that has it.',
-      show: { machines: ['F1', 'F2'], messages: ['COPY *', 'COMMIT *'] },
-      highlight: ['COPY v2', 'F2: Files'],
+      at: { ms: 5600 },
+      show: { lanes: ['F1', 'F2'], messages: ['COPY *', 'COMMIT *'] },
+      text: 'Meanwhile F1 copies v2 to F2, part by part. A copy of a version can never go stale, so a reader may use any server that has it.',
+      ties: [{ sentence: 'A copy', at: { ms: 5300 }, highlight: ['F2: Parts of v2'] }],
+      keywords: { copies: 'COPY *' },
     }),
     step('own-copy', 'A cached version needs no validation', {
       aliases: ['again'],
       run: 'immutable',
       from: { ms: 14_000 },
       at: { ...READ, where: { outcome: 'ownCopy' } },
-      text: 'R1 reads v2 and keeps it in its **cache**. Later, LOOKUP returns v2 again, so R1 uses its copy.\n\nOnly the name is checked. The contents need no validation or invalidation.',
-      show: { machines: ['F1', 'R1'] },
-      highlight: ['R1: Cache', 'cache hit *'],
+      show: showing('R1: LOOKUP', 'R1: READ *', 'cache hit *'),
+      text: 'R1 opens the file again. It reads v2, and keeps it in its **cache**. Later, LOOKUP still returns v2, so R1 uses its copy. Only the name is checked, never the contents.',
+      ties: [
+        { sentence: 'It reads', at: { ...READ, nth: 2 }, highlight: ['R1: Cache'] },
+        {
+          sentence: 'Later',
+          at: { ...READ, where: { outcome: 'ownCopy' } },
+          highlight: ['cache hit *'],
+        },
+      ],
+      keywords: { LOOKUP: 'LOOKUP' },
       suggestions: [
         {
           label: 'Crash F1 before the last lookup',
@@ -106,13 +112,10 @@ export const lesson: Lesson = {
       aliases: ['cut', 'crash'],
       from: { kind: 'saveBegun', where: { save: 2 } },
       at: { ms: 5990 },
+      show: showing('COMMIT *', 'LINK *', 'name → *'),
       text: 'To reply sooner, this lone server keeps new files in RAM for up to a minute. Names go to disk at once.',
-      show: {
-        machines: ['F1', 'W', 'R1'],
-        lanes: ['F1', 'W'],
-        messages: ['COMMIT *', 'LINK *', 'name → *'],
-      },
-      highlight: ['F1: Files', 'F1: Name'],
+      keywords: { RAM: 'Only in RAM' },
+      highlight: ['F1: Name'],
       suggestions: [{ label: 'Reply only after the disk write', set: { replyAfterDisk: 'on' } }],
       ask: 'survives',
     }),
@@ -122,6 +125,11 @@ export const lesson: Lesson = {
       id: 'mixed',
       question: 'What does R1 get when it asks for the third part?',
       run: 'immutable',
+      reveal: {
+        to: READ,
+        highlight: [],
+        ties: [{ sentence: 'R1 gets', at: READ, highlight: ['Parts read'] }],
+      },
       metric: 'versionsMixed',
       choices: [
         answer('The old part, from v1', '=', 1),
@@ -130,7 +138,6 @@ export const lesson: Lesson = {
       ],
       because:
         'R1 asks for each part by its version, not by the name, and v1 is untouched. R1 gets a consistent **snapshot** without any lock.',
-      reveal: { to: READ, highlight: ['R1 has read'], invariants: ['one-version-a-read'] },
     },
     {
       id: 'survives',
@@ -147,7 +154,9 @@ export const lesson: Lesson = {
       reveal: {
         from: { kind: 'crash' },
         to: { ...READ, where: { outcome: 'failed' } },
-        show: { machines: ['F1', 'W', 'R1'], lanes: ['F1', 'R1'] },
+        historyFrom: { kind: 'crash' },
+        show: showing('R1: LOOKUP', 'R1: READ *', 'restart', 'read failed'),
+        ties: [{ sentence: 'The name', at: { ms: 14003 } }],
         highlight: ['NOT FOUND', 'F1: Name'],
       },
     },
@@ -190,25 +199,23 @@ export const lesson: Lesson = {
     outcome('Every read gets one whole version', {
       when: [is('files', 'immutable'), metricIs('versionsMixed', '=', 1)],
       witness: { ...READ, where: { outcome: 'whole' } },
-      figures: ['sequence', 'parts'],
       show: { machines: ['F1', 'W', 'R1'], messages: ['READ *', 'LINK *', 'name → *'] },
-      highlight: ['R1 has read'],
+      highlight: ['Parts read'],
       text: 'A save writes a new version and leaves the old one untouched, so all the parts that R1 reads belong together.',
     }),
   ],
   takeaway: {
     title: 'Only the name changes',
     picture: {
-      run: 'in-place',
+      run: 'immutable',
+      from: READING,
       at: READ,
-      figures: ['parts'],
-      show: { cards: false },
-      highlight: ['R1 has read'],
-      compare: { run: 'immutable', at: READ, place: 'right', highlight: ['R1 has read'] },
+      show: showing('R1: READ *', 'name → *'),
+      highlight: ['F1: Name'],
     },
+    text: 'Immutable files can be replicated and cached without a consistency protocol. All change moves into the mapping from names to versions.',
     sources:
       'The file server follows Amoeba’s Bullet server. The size of a request, the sweep that writes files to disk and the lifetime of unnamed files come from the Amoeba 5 sources.',
-    text: 'Immutable files can be replicated and cached without a consistency protocol. All change moves into the mapping from names to versions.',
     today:
       'Git objects, container image layers and the files of log-structured databases are immutable.',
     omits:

@@ -10,6 +10,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const TROUBLE_MS = 3900
 const RESTART_MS = 500
@@ -184,5 +185,6 @@ export const swapTheName = scenarioDocument({
       note: 'Exact counts of our own. No measurement is known of updates that a directory of the time refused.',
     },
   ],
+  view: { stage },
   ...lesson,
 })

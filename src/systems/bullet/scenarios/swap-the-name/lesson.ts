@@ -6,23 +6,8 @@ const BOTH_EDITED = { kind: 'basedOn', nth: 3 }
 const BOTH_ANSWERED = { kind: 'saveEnded', nth: 3 }
 const EDITED = { kind: 'basedOn', nth: 2 }
 const SAVED = { kind: 'saveEnded', nth: 2 }
-const END = { kind: 'runEnd' }
-const SWAPS = {
-  figures: ['sequence', 'versions'],
-  show: {
-    cards: false,
-    machines: ['D1', 'E*'],
-    messages: ['SWAP *', 'SET *', 'CONFLICT', 'name → *'],
-  },
-}
-const BLOCKS = {
-  figures: ['sequence', 'directory'],
-  show: {
-    cards: false,
-    machines: ['D1', 'E1'],
-    messages: ['SWAP *', '* block', 'restart', 'redo'],
-  },
-}
+const SWAPS = { figures: ['edits'] }
+const BLOCKS = { show: { lanes: ['D1', 'E1'], messages: ['SWAP *', '* block', 'restart', 'redo'] } }
 const REFUSED = { kind: 'swapRefused' }
 
 export const lesson: Lesson = {
@@ -44,75 +29,95 @@ export const lesson: Lesson = {
     step('problem', 'Only the name can change', {
       aliases: ['named'],
       run: 'one-editor',
-      from: { kind: 'saveBegun', nth: 2 },
-      at: SAVED,
-      text: 'Files are immutable, so the editor E1 commits its edit of v1 to the file server F1 as a new file, v2. Its SWAP then asks the **directory server** D1 to point the name at v2.\n\nA reader gets all of v1 or all of v2, so the update is **atomic**.',
+      from: { ms: 4040 },
+      at: { ms: 4400 },
       ...SWAPS,
-      show: {
-        cards: false,
-        machines: ['D1', 'F1', 'E1'],
-        messages: ['COMMIT *', 'SWAP *', 'name → *'],
-      },
-      highlight: ['name', 'name → v2'],
+      text: 'Files are immutable, and a **directory server** says which one a name refers to. E1 stores its edit of v1 as a new file, v2. Its SWAP then points the name at v2. The update is **atomic**: a reader gets all of v1 or all of v2.',
+      ties: [
+        { sentence: 'E1 stores', at: EDITED, highlight: ['F1: v2'] },
+        { sentence: 'Its SWAP', at: { ms: 4118 }, highlight: ['Memory'] },
+      ],
+      keywords: { SWAP: 'SWAP *' },
+      highlight: ['SWAP v1→v2'],
       suggestions: [
         { label: 'Crash E1 before its SWAP', action: 'crash', target: 'E1', at: EDITED },
       ],
-    }),
-    step('race', 'Two editors work at once', {
-      aliases: ['written-over', 'compare'],
-      at: BOTH_EDITED,
-      text: 'E1 and E2 have both read v1, and each has stored its edit as a new file.',
-      figures: ['versions'],
-      show: { cards: false },
-      ask: 'lost',
-      suggestions: [{ label: 'Compare before setting the name', set: { comparison: 'on' } }],
-    }),
-    step('refused', 'Compare-and-swap detects the conflict', {
-      aliases: ['swap'],
-      run: 'compared',
-      from: EDITED,
-      at: BOTH_ANSWERED,
-      text: 'SWAP v1→v2 means: “if the name still refers to v1, point it at v2.” D1 does this **compare-and-swap** in one atomic step.\n\nE1 also expects v1, but the name has changed. It gets a CONFLICT, and E2’s edit is safe.',
-      ...SWAPS,
-      highlight: ['CONFLICT'],
-      suggestions: [{ label: 'Set the name without comparing', set: { comparison: 'off' } }],
-    }),
-    step('retried', 'The loser retries on the new version', {
-      run: 'compared',
-      from: BOTH_ANSWERED,
-      at: { kind: 'saveEnded', nth: 4 },
-      text: 'E1 discards v3, looks up the name again and repeats its edit on v2. This time the swap succeeds, and v4 contains both edits.\n\nNobody held a lock: this is **optimistic concurrency control**.',
-      ...SWAPS,
-      show: { cards: false, machines: ['D1', 'E1'], messages: ['LOOKUP', 'SWAP *', 'name → *'] },
-      highlight: ['SWAP v2→v4', 'v4'],
-      invariants: ['no-lost-update'],
     }),
     step.withoutButtons('both-know', 'One disk write commits the swap', {
       aliases: ['partner-first', 'commit-point', 'rolled'],
       run: 'one-editor',
       from: EDITED,
       at: SAVED,
-      text: 'The swap must also be atomic on disk. Here one editor works alone. D1 records its swap in a single **commit block** and replies OK.\n\nThe directory block, where the name is normally kept, is updated afterwards.',
       ...BLOCKS,
-      highlight: ['commit block', 'Commit block'],
+      text: 'The same swap must also be atomic on disk. D1 records it in a single **commit block**. Then it replies OK. The directory block, where the name is normally kept, will be updated afterwards.',
+      ties: [
+        { sentence: 'D1 records', at: { ms: 4118 }, highlight: ['Commit block'] },
+        { sentence: 'Then it', at: SAVED, highlight: ['Commit block'] },
+      ],
+      keywords: { OK: 'OK' },
     }),
     step('end', 'D1 crashes between the two writes', {
       aliases: ['silent', 'alone', 'fork', 'one-again', 'crash', 'back', 'last-look'],
-      from: EDITED,
+      historyFrom: EDITED,
+      from: SAVED,
       at: { ms: 4600 },
-      text: 'D1 has lost its memory, and the two blocks on its disk disagree.',
       ...BLOCKS,
-      highlight: ['crashed'],
+      text: 'D1 crashes and loses its memory, while the two blocks on its disk disagree.',
+      keywords: { crashes: 'crashed' },
       suggestions: [],
       ask: 'after-crash',
+    }),
+    step('race', 'Two editors work at once', {
+      aliases: ['written-over', 'compare'],
+      from: { ms: 4040 },
+      at: BOTH_EDITED,
+      ...SWAPS,
+      text: 'Start again from v1, with two editors. E2 stores its edit as v2, and E1 its own as v3.',
+      suggestions: [{ label: 'Compare before setting the name', set: { comparison: 'on' } }],
+      ask: 'lost',
+    }),
+    step('refused', 'Compare-and-swap detects the conflict', {
+      aliases: ['swap'],
+      run: 'compared',
+      from: BOTH_EDITED,
+      at: { ms: 4153 },
+      ...SWAPS,
+      text: 'SWAP v1→v2 is a **compare-and-swap**: “if the name still refers to v1, point it at v2.” E2 is first, and gets OK. E1 also expects v1, so it gets a CONFLICT, and E2’s edit is safe.',
+      ties: [
+        { sentence: 'E2 is', at: SAVED },
+        { sentence: 'E1 also', at: { ms: 4152.9 } },
+      ],
+      keywords: { OK: 'OK', CONFLICT: 'CONFLICT' },
+      highlight: ['SWAP v*', 'D1: OK', 'CONFLICT'],
+      suggestions: [{ label: 'Set the name without comparing', set: { comparison: 'off' } }],
+    }),
+    step('retried', 'The loser retries on the new version', {
+      run: 'compared',
+      from: BOTH_ANSWERED,
+      at: { ms: 5600 },
+      ...SWAPS,
+      text: 'E1 discards v3. It repeats its edit on v2, which gives v4. This time the swap succeeds, and both edits count. Nobody held a lock: this is **optimistic concurrency control**.',
+      ties: [
+        { sentence: 'It repeats', at: { kind: 'basedOn', nth: 4 } },
+        { sentence: 'This time', at: { kind: 'saveEnded', nth: 4 } },
+      ],
+      keywords: { swap: 'SWAP *' },
+      highlight: ['SWAP v2→v4', 'D1: OK'],
     }),
   ],
   predictions: [
     {
       id: 'lost',
       question:
-        'Suppose that D1 simply sets the name for each editor in turn. Which edits does the named file contain in the end?',
+        'D1 simply sets the name for each in turn. Which edits does the named file contain in the end?',
       run: 'unconditional',
+      reveal: {
+        from: BOTH_EDITED,
+        to: { ms: 4400 },
+        highlight: ['SET v2', 'SET v3', 'D1: OK'],
+        ties: [{ sentence: 'Both', at: BOTH_ANSWERED }],
+        keywords: { OK: 'OK' },
+      },
       metric: 'lostUpdates',
       choices: [
         answer('Only one of the two edits', '=', 1),
@@ -120,8 +125,7 @@ export const lesson: Lesson = {
         answer('Neither of the edits', '>', 1),
       ],
       because:
-        'Both editors get OK. But v3 was made from v1, so it lacks E2’s edit. Setting the name atomically does not prevent this **lost update**.',
-      reveal: { from: EDITED, to: BOTH_ANSWERED, ...SWAPS, highlight: ['v2'] },
+        'Both editors get OK. But v3 was made from v1, so it lacks E2’s edit: a **lost update**.',
     },
     {
       id: 'after-crash',
@@ -137,7 +141,13 @@ export const lesson: Lesson = {
         'Recovery finds the swap in the commit block and **redoes** it in the directory block. It then empties the commit block. The OK that E1 received stays true.',
       reveal: {
         to: { kind: 'directoryMode', entity: 'D1.names#*' },
-        highlight: ['redo', 'Directory block'],
+        ties: [
+          {
+            sentence: 'Recovery',
+            at: { kind: 'rolledForward', where: { isRecovery: true } },
+            highlight: ['redo', 'Directory block'],
+          },
+        ],
       },
     },
   ],
@@ -162,23 +172,16 @@ export const lesson: Lesson = {
         { occurs: { kind: 'intentionKept', after: REFUSED } },
       ],
       witness: { kind: 'nameLinked', nth: -1, after: REFUSED },
-      figures: ['versions'],
-      show: { machines: ['D*', 'E*'] },
+      ...SWAPS,
       text: 'D1 refuses a swap that expects an old version. The editor discards its file and repeats the edit on the newest one.',
     }),
   ],
   takeaway: {
     title: 'Write a new version, then compare-and-swap',
-    picture: {
-      run: 'unconditional',
-      at: END,
-      figures: ['versions'],
-      show: { cards: false },
-      compare: { run: 'compared', at: END, place: 'right' },
-    },
+    picture: 'retried',
+    text: 'Write the new version first, then switch the name with one atomic compare-and-swap. Readers see the old or the new version, and a concurrent editor must retry.',
     sources:
       'The directory follows Amoeba’s directory server, SOAP, and the files follow its Bullet server. The steps use one directory server. By default the model has two, and each stores an update before the other commits it. Their timeout of 30 s comes from the Amoeba 5 sources.',
-    text: 'Write the new version first, then switch the name with one atomic compare-and-swap. Readers see the old or the new version, and a concurrent editor must retry.',
     today:
       'Git updates branches this way, and Apache Iceberg commits tables by swapping one pointer.',
     omits:
