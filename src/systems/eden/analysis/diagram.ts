@@ -7,6 +7,8 @@ export function describeLesson(lesson: Lesson): void {
   const { trace } = lesson
   const hostName = (process: EntityId): string => trace.nameOf(trace.parentOf(process))
   const hosts = [...new Set(lesson.processes('eden-node').map(hostName))]
+  // The node that would take over keeps its lane, so that the lanes are the same with and without a crash.
+  for (const host of hosts.slice(0, 2)) lesson.node(host, { lane: true })
   lesson.omit('variables', 'states', 'timeouts', 'duplicates')
   // A retransmission is drawn if it is the first copy to arrive, or if the network loses it.
   const firstToArrive = new Map<EntityId, EntityId>()
@@ -44,7 +46,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.row(0, process, 'Disk', [], { durable: true })
   for (const record of lesson.records('ejectActivated', 'ejectChanged')) {
     lesson.row(record, record.host, 'Memory', messagesIn(record.contents))
-    if (record.type === 'ejectActivated') lesson.status(record, record.host, 'active', 'strong')
+    if (record.type === 'ejectActivated') lesson.status(record, record.host, 'active', 'request')
   }
   for (const record of lesson.records('ejectDeactivated')) {
     lesson.status(record, record.host, record.reason, 'muted')

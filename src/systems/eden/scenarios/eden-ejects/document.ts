@@ -3,6 +3,7 @@ import { process } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const nodes = { processes: 'node' }
 
@@ -74,5 +75,6 @@ export const document = scenarioDocument({
     metric('reactivationMs', 'Time to reactivate', 'ms'),
     metric('checkpoints', 'Checkpoints'),
   ],
+  view: { stage },
   ...lesson,
 })

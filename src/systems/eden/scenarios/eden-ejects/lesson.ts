@@ -2,10 +2,10 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const REACTIVATED = { kind: 'ejectActivated', nth: 2 }
-const DONE = { kind: 'ejectReturned', nth: -1 }
 const BEFORE_CRASH = { ms: 2999 }
-const DELIVERY = { machines: ['A', 'H1', 'K'] }
-const OBJECT = { figure: 'object', show: { cards: false } }
+const DELIVERY = { lanes: ['A', 'H1', 'H2', 'K'] }
+const INVOKED = { kind: 'ejectInvoked' }
+const READ = { kind: 'ejectReturned', entity: 'A*', nth: -1 }
 
 export const lesson: Lesson = {
   runs: [
@@ -18,26 +18,46 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'An object that outlives its machine', {
       run: 'no-crash',
-      at: { kind: 'ejectReturned', nth: 2 },
-      ...OBJECT,
-      text: 'In Eden a mailbox is an object, or **Eject**: operations together with their state. Its **active form** runs in the memory of some node. Its **passive form** is a copy of the state on the disk of K, its **checksite**.\n\nClients hold only a **capability**, a name that includes no location.',
-      suggestions: [{ label: 'Crash H1', action: 'crash', target: 'H1' }],
+      from: { ms: 250 },
+      at: { ms: 250.9 },
+      show: DELIVERY,
+      text: 'In Eden a mailbox is an object that can run on any node. So far it is **passive**: it lies empty on the disk of K, its **checksite**.\n\nA holds a **capability**, a name without a location. So it may hand the message m1 to any node, here H1.',
+      highlight: ['A: Capability', 'DELIVER m1'],
+      suggestions: [
+        {
+          label: 'Crash H1 after two messages',
+          action: 'crash',
+          target: 'H1',
+          at: { kind: 'ejectReturned', nth: 2 },
+        },
+      ],
     }),
     step.withoutButtons('activate', 'An invocation activates the object', {
       run: 'no-crash',
-      from: { kind: 'ejectInvoked' },
+      historyFrom: INVOKED,
+      from: { ms: 250.9 },
       at: { kind: 'ejectReturned' },
       show: DELIVERY,
-      text: 'At first the mailbox is only passive. A invokes DELIVER through its capability. K records the node H1 as the holder and sends it the state. H1 activates the mailbox, which keeps the message m1 in memory.',
-      highlight: ['A: Capability', 'STATE', 'H1: Memory'],
+      text: 'H1 does not have the mailbox, so it claims it. K notes where it will run, and sends its STATE. The mailbox is now **active** on H1, and keeps m1 in memory.',
+      ties: [
+        { sentence: 'K notes', at: { ms: 352.4 }, highlight: ['Holder'] },
+        { sentence: 'The mailbox is', at: { kind: 'ejectChanged' }, highlight: ['H1: Memory'] },
+      ],
+      keywords: { claims: 'CLAIM', STATE: 'STATE' },
+      highlight: ['CLAIM', 'STATE'],
     }),
     step('checkpoint', 'The object checkpoints itself', {
       run: 'no-crash',
       from: { kind: 'ejectInvoked', nth: 2 },
       at: { kind: 'ejectReturned', nth: 2 },
       show: DELIVERY,
-      text: 'A **checkpoint** writes the whole state to K’s disk. That takes 100 ms, so each object chooses when to do it. This mailbox checkpoints after every second message.',
-      highlight: ['CHECKPOINT', 'K: Disk'],
+      text: 'A delivers m2. The mailbox takes a **checkpoint**: it writes its whole state to K’s disk. That takes 100 ms, so this mailbox does it only after every second message.',
+      ties: [
+        { sentence: 'The mailbox takes', at: { ms: 356.5 } },
+        { sentence: 'That takes', at: { ms: 457.1 }, highlight: ['K: Disk'] },
+      ],
+      keywords: { delivers: 'DELIVER *' },
+      highlight: ['DELIVER m2', 'CHECKPOINT'],
       suggestions: [
         {
           label: 'Crash K before the checkpoint',
@@ -49,38 +69,47 @@ export const lesson: Lesson = {
     }),
     step('unsaved', 'What survives a crash?', {
       aliases: ['crash'],
-      from: { kind: 'ejectInvoked', nth: 2 },
+      historyFrom: { ...INVOKED, nth: 2 },
+      from: { ...INVOKED, nth: 3 },
       at: BEFORE_CRASH,
       show: DELIVERY,
-      text: 'The mailbox has acknowledged a third message, m3.',
+      text: 'A delivers a third message, m3, and gets OK.',
+      keywords: { OK: 'OK' },
       highlight: ['DELIVER m3'],
-      ask: 'recovered',
       suggestions: [
         { label: 'Move the mailbox before the crash', set: { moveAfter: 3 } },
         { label: 'Never checkpoint', set: { checkpoint: 'never' } },
       ],
+      ask: 'recovered',
     }),
     step('reactivated', 'The same capability finds it on another node', {
       aliases: ['probe', 'race', 'partition'],
       run: 'every',
       from: BEFORE_CRASH,
-      at: { kind: 'ejectReturned', entity: 'A*', nth: -1 },
-      show: { machines: ['A', 'H1', 'H2', 'K'] },
-      text: 'A’s READ gets no answer from H1, so A tries H2 with the same capability. H2 finds H1 silent too, takes over and **reactivates** the mailbox from the state on K’s disk.',
-      highlight: ['A: Capability', 'TAKE OVER', 'activate'],
+      at: READ,
+      show: { ...DELIVERY, messages: ['A: READ *', 'CLAIM', 'PROBE', 'TAKE OVER', 'activate'] },
+      text: 'How did it get there? A gets no answer from H1, and tries H2. K says that the mailbox is AT H1, but H2’s PROBE goes unanswered. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
+      ties: [
+        { sentence: 'K says', at: { ms: 3704 } },
+        { sentence: 'So H2', at: REACTIVATED },
+      ],
+      keywords: { 'AT H1': 'AT H1', PROBE: 'PROBE', STATE: 'STATE' },
+      highlight: ['TAKE OVER', 'STATE'],
     }),
     step.withoutButtons('durable', 'Checkpoint before replying', {
-      run: 'no-crash',
+      run: 'each',
       from: { kind: 'ejectInvoked', nth: 3 },
-      at: { kind: 'ejectReturned', nth: 3 },
-      show: { ...DELIVERY, lanes: DELIVERY.machines, cards: false },
-      compare: {
-        run: 'each',
-        from: { kind: 'ejectInvoked', nth: 3 },
-        at: { kind: 'ejectReturned', nth: 3 },
-        highlight: ['CHECKPOINT'],
+      at: READ,
+      show: {
+        ...DELIVERY,
+        messages: ['DELIVER *', 'CHECKPOINT', 'disk write', 'TAKE OVER', 'activate'],
       },
-      text: 'If the mailbox checkpoints before every reply, OK means that the message is on disk, and a crash loses nothing. The price is that every delivery waits for the disk.',
+      text: 'Suppose that the mailbox checkpoints before every reply. Then OK means that m3 is on disk, but every delivery waits 100 ms. The same crash now loses nothing.',
+      ties: [
+        { sentence: 'Then OK', at: { kind: 'ejectReturned', nth: 3 }, highlight: ['K: m3'] },
+        { sentence: 'The same', at: REACTIVATED, highlight: ['m3'] },
+      ],
+      keywords: { checkpoints: 'CHECKPOINT', OK: 'OK', crash: 'crashed' },
     }),
   ],
   predictions: [
@@ -88,13 +117,20 @@ export const lesson: Lesson = {
       id: 'recovered',
       question: 'H1 now crashes. What does the mailbox hold when a client next invokes it?',
       run: 'every',
+      reveal: {
+        historyFrom: { ...INVOKED, nth: 3 },
+        from: BEFORE_CRASH,
+        to: READ,
+        show: { ...DELIVERY, messages: ['DELIVER *', 'A: READ *', 'activate'] },
+        highlight: ['COUNT *'],
+        ties: [{ sentence: 'The mailbox', at: REACTIVATED, highlight: ['H2: Memory'] }],
+      },
       metric: 'lettersRecovered',
       choices: [
         answer('All three messages', '=', 3),
         answer('No messages at all', '=', 0),
         answer('Only m1 and m2', '=', 2),
       ],
-      reveal: { to: DONE, ...OBJECT, highlight: ['*m3*'], invariants: ['last-checkpoint'] },
       because:
         'The mailbox comes back on H2, from its last checkpoint. But m3 was only in H1’s memory, so it is lost although A received an OK.',
     },
@@ -105,7 +141,6 @@ export const lesson: Lesson = {
     outcome('Two copies are active', {
       when: [metricIs('incarnations', '>', 1)],
       witness: REACTIVATED,
-      figures: ['object'],
       text: 'Silence does not tell a partition from a crash. Clients of the two copies now use different mailboxes.',
       lesson: 'slow-or-dead',
     }),
@@ -126,7 +161,6 @@ export const lesson: Lesson = {
     outcome('Messages since the last checkpoint are lost', {
       when: [metricIs('lettersLost', '>', 0)],
       witness: REACTIVATED,
-      figures: ['object'],
       show: { machines: ['A', 'H*', 'K', 'B'] },
       text: 'The mailbox comes back from K’s disk. Of the acknowledged messages, it recovers {metric:lettersRecovered} and loses {metric:lettersLost}.',
       lesson: 'snapshots',
@@ -134,7 +168,6 @@ export const lesson: Lesson = {
     outcome('The mailbox comes back with every message', {
       when: [metricIs('lettersLost', '=', 0)],
       witness: { kind: 'ejectActivated', after: { kind: 'crash', entity: 'H1' } },
-      figures: ['object'],
       text: 'The next invocation activates it from K’s disk, which has every acknowledged message.',
     }),
   ],
@@ -142,10 +175,10 @@ export const lesson: Lesson = {
     title: 'The name outlives the machine',
     picture: {
       run: 'every',
-      at: DONE,
-      ...OBJECT,
-      highlight: ['*m3*'],
-      compare: { run: 'each', at: DONE, place: 'right', highlight: ['*m3*'] },
+      from: { ...INVOKED, nth: 2 },
+      at: READ,
+      show: { ...DELIVERY, messages: ['DELIVER *', 'CHECKPOINT', 'TAKE OVER', 'activate'] },
+      highlight: ['A: Capability'],
     },
     text: 'An object’s name outlives any machine, but its state survives only as far as its last **checkpoint**. To make an update durable, checkpoint before replying.',
     today: 'Virtual actors in Orleans, and Cloudflare’s Durable Objects.',
