@@ -1,5 +1,5 @@
-/** The first client's pages: where each is now, and which of its loads faulted. */
-import type { Chip, Edge, EntityId, Lesson } from '../../../analysis/api.ts'
+/** The clients' pages: where each is now, and which of the first client's loads faulted. */
+import type { Chip, Edge, EntityId, Figure, Lesson, Now, Slots } from '../../../analysis/api.ts'
 import { hostName } from '../../../analysis/api.ts'
 
 const PAGES_SHOWN = 5
@@ -67,6 +67,52 @@ export function describePaging(lesson: Lesson, client: EntityId, home: EntityId)
     }
   })
   describeLoads(lesson, client)
+  lesson.row(
+    0,
+    home,
+    'Pages',
+    pages.map((page) => `page ${page}`),
+    { stageOnly: true, durable: true },
+  )
+  for (const each of lesson.processes('object-mapper')) {
+    describeAddresses(lesson, each, pages)
+    describeCounter(lesson, each)
+  }
+}
+
+/** A client's address space on the stage, from the time at which it maps the object. */
+function describeAddresses(lesson: Lesson, client: EntityId, pages: readonly number[]): void {
+  const mapped = lesson.records('mappingOpened').find(({ entity }) => entity === client)
+  lesson.row(0, client, 'Addresses', [], { stageOnly: true })
+  if (!mapped) return
+  const history: Memory[] = [{ index: mapped.index, resident: [] }, ...historyOf(lesson, client)]
+  for (const { index, resident, faulting } of history) {
+    const chips = pages.map((page): Chip => {
+      if (resident.includes(page)) return { text: `page ${page}: resident`, tone: 'request' }
+      return page === faulting
+        ? { text: `page ${page}: fault`, tone: 'timer' }
+        : { text: `page ${page}: absent`, tone: 'muted' }
+    })
+    lesson.row(index, client, 'Addresses', chips, { stageOnly: true })
+  }
+}
+
+/** The counter, which is on page 0, as the client last saw it. */
+function describeCounter(lesson: Lesson, client: EntityId): void {
+  let usesCounter = false
+  for (const record of lesson.records(
+    'mappingOpened',
+    'mappedLoad',
+    'mappedStore',
+    'mappedPageDropped',
+  )) {
+    if (record.entity !== client) continue
+    if (record.type === 'mappingOpened') usesCounter = record.purpose !== 'scanning'
+    else if (usesCounter && record.page === 0)
+      lesson.row(record, client, 'Counter', 'value' in record ? [`${record.value}`] : [], {
+        stageOnly: true,
+      })
+  }
 }
 
 /** The table of page replacement: under each load, whether it faulted and which page it evicted. */
@@ -85,7 +131,7 @@ function describeLoads(lesson: Lesson, client: EntityId): void {
   }
   const result = (isFault: boolean): Chip =>
     isFault ? { text: 'fault', tone: 'timer' } : { text: 'hit', tone: 'reply' }
-  lesson.figure('references', (now) => {
+  const tableAt = (now: Now): Figure & Slots => {
     const past = now.past(loads, LOADS_SHOWN)
     return {
       type: 'slots',
@@ -99,5 +145,16 @@ function describeLoads(lesson: Lesson, client: EntityId): void {
         },
       ],
     }
+  }
+  lesson.figure('references', tableAt)
+  // Empty columns for the loads to come keep the table in place.
+  const length = Math.min(LOADS_SHOWN, loads.length)
+  lesson.figure('loads', (now) => {
+    const table = tableAt(now)
+    const rows = table.rows.map((row) => ({
+      ...row,
+      cells: Array.from({ length }, (_, i) => row.cells[i] ?? ''),
+    }))
+    return { ...table, rows }
   })
 }

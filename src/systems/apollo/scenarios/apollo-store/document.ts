@@ -3,6 +3,7 @@ import { process } from '../../../../document/machine-parts.ts'
 import { bound, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const NODES = ['A', 'B', 'C']
 
@@ -51,5 +52,6 @@ export const apolloStore = scenarioDocument({
     metric('staleReads', 'Stale reads'),
     metric('storedCounter', 'Counter on disk'),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -3,13 +3,13 @@ import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const SCANNED = { kind: 'mappingClosed', entity: 'A.*' }
 const UPDATING = { kind: 'mappingOpened', where: { purpose: 'updating' } }
-const ON_A = { machines: ['A', 'C'], network: false }
+const LANES = { lanes: ['A', 'B', 'C'] }
 const FIVE_PAGES = { pages: 5, updates: 'off' }
 const UPDATES = {
-  network: false,
   messages: ['WRITE LOCK', 'store *', 'PAGE OUT', 'disk write', 'error'],
 }
 const closed = (outcome: string) => ({ kind: 'mappingClosed', where: { outcome } })
+const MAPPED = { ms: 3.9 }
 
 export const lesson: Lesson = {
   runs: [
@@ -22,44 +22,74 @@ export const lesson: Lesson = {
     step('problem', 'A single-level store', {
       aliases: ['map'],
       run: 'locks',
-      at: { kind: 'diskOpen', after: { kind: 'mappedPageIn' } },
-      figure: 'address-space',
-      show: { cards: false },
-      text: 'In a **single-level store** there is no read call. A maps an object from the disk of C, its **home node**, into its address space, and uses ordinary loads and stores. A’s memory caches the pages that it has touched.',
+      from: { ms: 0 },
+      at: MAPPED,
+      show: LANES,
+      text: 'In a **single-level store**, a file is used as memory. A maps an object from the disk of C, its **home node**, and learns its unique identifier (UID). It locks version v1 for reading. No page has moved yet.',
+      ties: [
+        { sentence: 'A maps', at: { ms: 2.5 }, highlight: ['A: Addresses'] },
+        { sentence: 'It locks', at: { ms: 3.85 }, highlight: ['Locks'] },
+      ],
+      keywords: { maps: 'MAP', UID: 'UID' },
     }),
     step('fault', 'A page fault is served over the network', {
       aliases: ['local'],
       run: 'locks',
-      from: { kind: 'mappingOpened' },
+      historyFrom: { ms: 0 },
+      from: MAPPED,
       at: { kind: 'mappedPageIn' },
-      show: ON_A,
-      text: 'A maps the object, learns its unique identifier (UID) and locks it; no data moves. Its first load causes a **page fault**, which becomes a PAGE IN request and a disk read at C. The program sees only a slow load.',
-      highlight: ['page fault', 'PAGE IN*'],
+      show: LANES,
+      text: 'A’s program loads from page 0, which is absent. The **page fault** becomes a PAGE IN request, and a disk read at C. The page arrives, and the program sees only a slow load.',
+      ties: [
+        { sentence: 'The page fault', at: { ms: 4.9 } },
+        {
+          sentence: 'The page arrives',
+          at: { kind: 'mappedPageIn' },
+          highlight: ['page 0: resident'],
+        },
+      ],
+      keywords: { 'PAGE IN': 'PAGE IN*' },
+      highlight: ['PAGE IN #0', 'PAGE v1'],
       suggestions: [{ label: 'Make A the home node', set: { home: 'a' } }],
     }),
     step('hit', 'A resident page needs no message', {
       run: 'locks',
       from: { kind: 'mappedFault', nth: 2 },
       at: { kind: 'mappedLoad', nth: 6 },
-      show: ON_A,
+      show: LANES,
       text: 'The other two pages fault in the same way. All three are now **resident** in A’s memory, so a second scan of the object only hits.',
-      highlight: ['hit*', 'A: Resident'],
+      ties: [
+        {
+          sentence: 'All three',
+          at: { kind: 'mappedPageIn', nth: 3 },
+          highlight: ['A: Addresses'],
+        },
+      ],
+      keywords: { fault: 'page fault' },
+      highlight: ['hit*'],
     }),
     step('ask-faults', 'How many faults?', {
-      at: { kind: 'mappedLoad', nth: 4 },
-      figure: 'references',
-      show: { cards: false },
-      text: 'Now A has memory for only four pages, and has filled it. From now on each fault evicts the least recently used page.',
-      ask: 'faults',
+      from: { ms: 36 },
+      at: { kind: 'mappedLoad', nth: 3 },
+      figures: ['loads'],
+      text: 'Now A has memory for only four pages. When it is full, a fault evicts the least recently used page.',
+      keywords: { fault: 'fault' },
       suggestions: [{ label: 'Read the pages at random', set: { access: 'random' } }],
+      ask: 'faults',
     }),
     step('lock', 'One writer at a time', {
       run: 'locks',
       from: UPDATING,
-      at: { kind: 'homeUpdated' },
+      at: { ms: 685.3 },
+      formerlyAt: [{ kind: 'homeUpdated' }],
       show: UPDATES,
-      text: 'A takes a write lock and adds 1 to a counter in the object. B wants to add 10, but the object is IN USE, so B must retry. C accepts A’s PAGE OUT because it is based on the current version, and raises the version to v2.',
-      highlight: ['IN USE', 'C: Object'],
+      text: 'A takes a write lock, to add 1 to a counter in the object. B wants to add 10, but the object is IN USE. A writes its page back with PAGE OUT, and C raises the version to v2.',
+      ties: [
+        { sentence: 'B wants', at: { ms: 622.9 }, highlight: ['Locks'] },
+        { sentence: 'A writes', at: { kind: 'homeUpdated' }, highlight: ['C: Object'] },
+      ],
+      keywords: { 'IN USE': 'IN USE', 'PAGE OUT': 'PAGE OUT' },
+      highlight: ['IN USE', 'PAGE OUT'],
       suggestions: [
         {
           label: 'Crash A while it holds the lock',
@@ -68,15 +98,30 @@ export const lesson: Lesson = {
           at: { kind: 'mappedStore' },
         },
       ],
-      invariants: ['one-writer'],
+    }),
+    step.withoutButtons('stale', 'A’s copy goes stale', {
+      run: 'locks',
+      from: { ms: 820 },
+      at: { ms: 940 },
+      show: UPDATES,
+      text: 'B retries, and gets the lock. It adds 10 and writes v3. Nobody tells A, whose resident page still says 1.',
+      ties: [
+        { sentence: 'It adds', at: { kind: 'homeUpdated', nth: 2 }, highlight: ['C: Object'] },
+        { sentence: 'Nobody', at: { ms: 936 }, highlight: ['A: Counter'] },
+      ],
     }),
     step('validate', 'Locking validates the cache', {
       run: 'locks',
       from: { kind: 'mappingOpened', nth: -1 },
       at: { kind: 'mappedLoad', nth: -1 },
-      show: ON_A,
-      text: 'B has since had its turn and written v3. When A locks the object again, the GRANT carries that version. A discards its stale pages, and its next load faults and fetches the new counter.',
-      highlight: ['GRANT v3', 'discard stale'],
+      show: LANES,
+      text: 'A locks the object again. The GRANT says v3, so A discards its stale pages. Its next load faults, and fetches the new counter.',
+      ties: [
+        { sentence: 'The GRANT', at: { ms: 1191.75 }, highlight: ['discard stale'] },
+        { sentence: 'Its next', at: { kind: 'mappedLoad', nth: -1 }, highlight: ['A: Counter'] },
+      ],
+      keywords: { GRANT: 'GRANT *', faults: 'page fault' },
+      highlight: ['GRANT v3'],
       suggestions: [
         {
           label: 'Crash B while it holds the lock',
@@ -85,16 +130,15 @@ export const lesson: Lesson = {
           at: { kind: 'mappedStore', entity: 'B.*' },
         },
       ],
-      invariants: ['locked-page-current'],
     }),
     step('ask-clash', 'What if nobody locks?', {
       from: UPDATING,
-      at: { kind: 'mappedStore' },
-      show: { network: false, messages: ['PAGE IN*', 'load *', 'store *', 'PAGE OUT', 'CLASH'] },
-      text: 'Without locks, A and B have both loaded the counter 0 from version 1.',
+      at: { ms: 660 },
+      show: { messages: ['PAGE IN*', 'load *', 'store *', 'PAGE OUT', 'CLASH'] },
+      text: 'Without locks, A and B both load the counter 0 from v1. C checks the version of each page that comes back.',
       highlight: ['load 0'],
-      ask: 'clash',
       suggestions: [{ label: 'Turn locking on', set: { locking: 'on' } }],
+      ask: 'clash',
     }),
   ],
   predictions: [
@@ -102,11 +146,14 @@ export const lesson: Lesson = {
       id: 'faults',
       question: 'A scans an object of five pages twice. How many of its ten loads fault?',
       run: 'tight',
+      reveal: {
+        to: SCANNED,
+        ties: [{ sentence: 'Each page', at: { kind: 'mappedLoad', nth: 6 } }],
+      },
       metric: 'pageFaults',
       choices: [answer('Five', '=', 5), answer('Six', '=', 6), answer('All ten', '=', 10)],
       because:
-        'Each page is evicted just before it is needed again, so every load crosses the network. With one more page of memory, the second scan only hits.',
-      reveal: { to: SCANNED, compare: { run: 'roomy', at: SCANNED, place: 'below' } },
+        'Each page is evicted just before it is needed again. With one more page of memory, only {metric:pageFaults@roomy} loads would fault.',
     },
     {
       id: 'clash',
@@ -120,7 +167,12 @@ export const lesson: Lesson = {
       ],
       because:
         'B’s page is based on v1, but the object is already at v2. C refuses it with CLASH and merges nothing; recovery is left to the program.',
-      reveal: { to: { kind: 'mappingClosed', entity: 'B.*' }, highlight: ['CLASH', 'C: Object'] },
+      reveal: {
+        to: { kind: 'mappingClosed', entity: 'B.*' },
+        highlight: ['CLASH', 'C: Object'],
+        ties: [{ sentence: 'B’s page', at: { ms: 717.2 } }],
+        keywords: { CLASH: 'CLASH' },
+      },
     },
   ],
   invariants: ['one-writer', 'locked-page-current'],
@@ -135,7 +187,6 @@ export const lesson: Lesson = {
     }),
     outcome('The lock is not released', {
       witness: closed('still locked'),
-      show: { network: false },
       highlight: ['*: Locks'],
       text: 'These locks do not expire. Another client finds the object IN USE, retries for 20 s and then reports an error.',
     }),
@@ -149,8 +200,7 @@ export const lesson: Lesson = {
     outcome('Random loads can hit', {
       when: [is('access', 'random'), is('updates', 'off')],
       witness: SCANNED,
-      figures: ['references'],
-      show: { cards: false },
+      figures: ['loads'],
       text: 'The loads no longer follow the order of eviction, and {metric:pageFaults} of them fault.',
     }),
     outcome('Both updates count', {
@@ -163,7 +213,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'A remote file can be memory that faults',
-    picture: 'problem',
+    picture: 'fault',
     text: 'Demand paging makes a remote object look like memory. Locks and version stamps keep cached pages current; without locks, conflicts are only detected.',
     today: 'mmap maps remote files into memory, and conditional writes with ETags detect clashes.',
     omits: 'The model omits read-ahead, naming, locating objects and recovery of the home node.',
