@@ -34,16 +34,23 @@ const layouts = new WeakMap<LessonModel, Map<string, StageLayout>>()
 
 /** The layout does not depend on the instant, so it is kept while a run plays. */
 export function stageLayout(
-  { model, show }: Moment,
+  { model, show, highlights }: Moment,
   plan: StagePlan,
   { width, height }: Size,
 ): StageLayout {
   const { whole = model } = model
   const known = layouts.get(whole) ?? new Map<string, StageLayout>()
-  const key = JSON.stringify([width, height, show.machines])
+  // A step also names the machines that it highlights, alone or as a group.
+  const highlighted = [
+    ...whole.cards.filter(({ name }) => highlights.ofName(name).length > 0),
+    ...whole.groups.flatMap(({ label, members }) =>
+      highlights.of(label).length > 0 ? members : [],
+    ),
+  ]
+  const named = [...(show.machines ?? []), ...highlighted.map(({ name }) => name)]
+  const key = JSON.stringify([width, height, named])
   const layout =
-    known.get(key) ??
-    layOutStage(plan, actorsOf(whole, plan, show.machines ?? []), { width, height })
+    known.get(key) ?? layOutStage(plan, actorsOf(whole, plan, named), { width, height })
   if (known.size > SIZES_KEPT) known.clear()
   layouts.set(whole, known.set(key, layout))
   return layout
