@@ -33,23 +33,6 @@ function describeLedger(lesson: Lesson, hosts: readonly string[]): void {
       all.filter(({ host }) => host === label || i === hosts.length),
     ),
   }))
-  const ends = lesson.records('logWritten', 'crash')
-  const completed = lesson.records('logForced').flatMap(({ host, index, sequence }) => {
-    const end = ends.find(
-      (each) =>
-        each.host === host &&
-        each.index > index &&
-        (each.type === 'crash' || each.sequence >= sequence),
-    )
-    return end?.type === 'logWritten' ? end : []
-  })
-  for (const host of hosts)
-    for (const [label, all] of [
-      ['Sent', messages],
-      ['Forced', completed],
-    ] as const)
-      for (const [count, at] of [0, ...all.filter((each) => each.host === host)].entries())
-        lesson.row(at, host, label, [`${count}`], { stageOnly: true, durable: true })
   lesson.figure('ledger', (now) => ({
     type: 'table',
     title: 'Cost of the commit protocol',

@@ -13,6 +13,10 @@ const CLIENT = {
 export const stage: StagePlan = {
   layout: 'graph',
   share: 0.54,
+  links: [
+    ['A', 'C'],
+    ['B', 'C'],
+  ],
   machines: [
     {
       ...CLIENT,

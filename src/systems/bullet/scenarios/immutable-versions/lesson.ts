@@ -46,7 +46,7 @@ export const lesson: Lesson = {
       show: showing('WRITE *', 'COMMIT *', 'LINK *', 'name → *'),
       text: 'In Amoeba’s Bullet server, a committed file is **immutable**: it never changes. So W writes a new file, v2, beside the v1 that R1 is reading. LINK then points the name at v2.',
       ties: [
-        { sentence: 'So W', at: { ms: 4456 }, highlight: ['F1: Parts of v2'] },
+        { sentence: 'So W', at: { ms: 4797 }, highlight: ['F1: Parts of v2'] },
         { sentence: 'LINK then', at: SAVED, highlight: ['F1: Name'] },
       ],
       keywords: { new: 'F1: Parts of v2', LINK: 'LINK *' },
@@ -80,7 +80,7 @@ export const lesson: Lesson = {
       at: { ms: 5600 },
       show: { lanes: ['F1', 'F2'], messages: ['COPY *', 'COMMIT *'] },
       text: 'Meanwhile F1 copies v2 to F2, part by part. A copy of a version can never go stale, so a reader may use any server that has it.',
-      ties: [{ sentence: 'A copy', at: { ms: 5300 }, highlight: ['F2: Parts of v2'] }],
+      ties: [{ sentence: 'A copy', at: { ms: 5400 }, highlight: ['F2: Parts of v2'] }],
       keywords: { copies: 'COPY *' },
     }),
     step('own-copy', 'A cached version needs no validation', {

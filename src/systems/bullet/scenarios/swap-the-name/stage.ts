@@ -4,6 +4,8 @@ export const stage: StagePlan = {
   layout: 'graph',
   share: 0.57,
   links: [
+    ['E1', 'D1'],
+    ['E2', 'D1'],
     ['D1', 'D1 disk'],
     ['D2', 'D2 disk'],
   ],
@@ -57,6 +59,7 @@ export const stage: StagePlan = {
     },
     {
       names: ['R*'],
+      label: 'Readers',
       shape: 'workstation',
       width: 130,
       background: true,

@@ -10,6 +10,11 @@ const MESSAGES = { as: 'cells', room: 3, large: true } as const
 export const stage: StagePlan = {
   layout: 'graph',
   share: 0.5,
+  links: [
+    ['H1', 'K'],
+    ['H2', 'K'],
+    ['H3', 'K'],
+  ],
   machines: [
     { ...CLIENT, names: ['A'], label: 'Client', at: [[0, 1]] },
     { ...CLIENT, names: ['B'], background: true, at: [[0, 4]] },

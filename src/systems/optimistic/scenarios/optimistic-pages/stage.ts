@@ -3,6 +3,13 @@ import type { StagePlan } from '../../../../trace/stage-plan.ts'
 export const stage: StagePlan = {
   layout: 'graph',
   share: 0.54,
+  links: [
+    ['C1', 'F'],
+    ['C2', 'F'],
+    ['C3', 'F'],
+    ['C4', 'F'],
+    ['F', 'B'],
+  ],
   machines: [
     {
       names: ['C*'],

@@ -20,7 +20,6 @@ const TERMINATION = [
   'in doubt',
 ]
 const THREE_PHASE = { ...TWO, variant: 'three-phase' }
-const UNLOCKED = { ms: 830 }
 
 export const lesson: Lesson = {
   runs: [
@@ -45,12 +44,12 @@ export const lesson: Lesson = {
     step('presumed-abort', 'What does a commit cost?', {
       aliases: ['problem', 'update', 'early-page', 'prepare', 'read-only', 'ledger'],
       run: 'presumed-abort',
-      from: BEGUN,
       at: FORGOTTEN,
-      text: 'A commit costs messages and **forced** log writes, which wait for the disk. Each machine counts its own. The ACKs only tell C that it may forget the transaction. The total is {metric:messagesSent@presumed-abort} messages and {metric:forcedWrites@presumed-abort} forced writes.',
+      ...PROTOCOL,
+      text: 'A commit costs messages, and **forced** log writes (dark), which wait for the disk. The ACKs only tell C that nobody will ask again, so that it may forget the transaction. The total is {metric:messagesSent@presumed-abort} messages and {metric:forcedWrites@presumed-abort} forced writes.',
       ties: [
         { sentence: 'The ACKs', at: { ms: 850.3 }, highlight: ['ACK'] },
-        { sentence: 'The total', at: FORGOTTEN, highlight: ['Sent', 'Forced'] },
+        { sentence: 'The total', at: FORGOTTEN },
       ],
       keywords: { ACKs: 'ACK' },
       suggestions: [
@@ -83,33 +82,27 @@ export const lesson: Lesson = {
     step('delay', 'Delayed commit frees the locks sooner', {
       aliases: ['delayed', 'group', 'delayed-commit'],
       run: 'delayed',
-      historyFrom: BEGUN,
-      from: { ms: 812 },
-      at: UNLOCKED,
-      text: 'In Camelot, a participant does not force COMMIT. It frees its lock while the dashed record is still only in memory. A lock is held for {metric:lockHoldMs@delayed} instead of {metric:lockHoldMs@presumed-abort}.',
-      ties: [{ sentence: 'It frees', at: { ms: 827 }, highlight: ['Locks', 'unforced COMMIT'] }],
-      suggestions: [{ label: 'Make the disk twice as slow', set: { forceMs: 30 } }],
-    }),
-    step.withoutButtons('late-ack', 'The ACK waits for the disk', {
-      run: 'delayed',
-      historyFrom: BEGUN,
-      from: UNLOCKED,
       at: FORGOTTEN,
-      text: 'A crash could erase an unforced record, so C must remember the decision. A participant sends its ACK only after the record has reached the disk. This commit took {metric:forcedWrites@delayed} forced writes instead of {metric:forcedWrites@presumed-abort}.',
+      ...PROTOCOL,
+      figures: ['lock-time'],
+      compare: { ...BASELINE, highlight: ['held'] },
+      text: 'Camelot presumes abort, but a participant does not force COMMIT. So P1’s lock is held for one disk write less. Its ACK waits until the record is on disk: if P1 crashes first, C still knows the decision.',
       ties: [
-        { sentence: 'A participant', at: { ms: 950.3 }, highlight: ['ACK'] },
-        { sentence: 'This commit', at: FORGOTTEN, highlight: ['Forced'] },
+        { sentence: 'So P1', at: { ms: 823 } },
+        { sentence: 'Its ACK', at: { ms: 946.1 } },
       ],
-      keywords: { ACK: 'ACK' },
+      keywords: { held: 'held', ACK: 'ACK' },
+      highlight: ['held'],
+      suggestions: [{ label: 'Make the disk twice as slow', set: { forceMs: 30 } }],
     }),
     step('precommit', 'Three-phase commit adds a round', {
       run: 'three-phase',
-      historyFrom: BEGUN,
-      from: { ms: 790 },
+      from: BEGUN,
       at: FORGOTTEN,
-      show: { messages: ['PREPARE', 'PRECOMMIT', 'COMMIT'] },
-      text: 'Before it commits, C sends PRECOMMIT, which tells the participants that every vote was YES. That makes {metric:messagesSent@three-phase} messages instead of {metric:messagesSent@presumed-abort}, and {metric:forcedWrites@three-phase} forced writes instead of {metric:forcedWrites@presumed-abort}.',
-      ties: [{ sentence: 'That makes', at: FORGOTTEN, highlight: ['Sent', 'Forced'] }],
+      show: { cards: false, messages: ['PREPARE', 'PRECOMMIT', 'COMMIT', 'log PRECOMMIT'] },
+      compare: BASELINE,
+      text: 'Before it commits, C sends PRECOMMIT, which tells the participants that every vote was YES. Each machine logs it; only these extra writes are drawn. The cost rises to {metric:messagesSent@three-phase} messages and {metric:forcedWrites@three-phase} forced writes.',
+      ties: [{ sentence: 'The cost', at: FORGOTTEN }],
       keywords: { YES: 'YES' },
       highlight: ['PRECOMMIT'],
       suggestions: [
@@ -125,8 +118,7 @@ export const lesson: Lesson = {
       historyFrom: { ms: 794 },
       from: { ms: 850 },
       at: { ms: 861 },
-      formerlyAt: [LAST_DECISION],
-      text: 'Both participants log PRECOMMIT. Then C crashes, and stays down.',
+      text: 'C crashes for good after PRECOMMIT. In this **quorum variant**, only a majority of the participants may act.',
       keywords: { crashes: 'crashed' },
       suggestions: [
         { label: 'Crash P2 together with C', action: 'crash', target: 'P2', at: { kind: 'crash' } },
@@ -161,7 +153,7 @@ export const lesson: Lesson = {
       reveal: {
         historyFrom: { kind: 'crash' },
         from: { kind: 'crash' },
-        to: { ms: 3560 },
+        to: LAST_DECISION,
         show: {
           messages: ['STATE?', 'PRECOMMIT', 'COMMIT', 'log COMMIT', 'in doubt'],
         },
@@ -179,7 +171,7 @@ export const lesson: Lesson = {
         answer('They commit without C', '=', 'committed'),
       ],
       because:
-        'P1 takes over and asks for P2’s state. Both are precommitted, so nobody can have aborted. P1 repeats the PRECOMMIT round and commits. One alone, without a majority, would have to wait.',
+        'P1 takes over and asks for P2’s state. Both are precommitted, so nobody can have aborted. P1 repeats the PRECOMMIT round and commits.',
     },
   ],
   invariants: ['log-before-page', 'one-decision'],
@@ -212,8 +204,9 @@ export const lesson: Lesson = {
       ],
       witness: FORGOTTEN,
       figures: ['lock-time'],
-      text: 'Every forced write now takes {switch:forceMs}, so the lock is held longer. But it is still released before the participant’s COMMIT is written, which saves one such write.',
+      show: { cards: false },
       highlight: ['unforced'],
+      text: 'Every forced write now takes {switch:forceMs}, so the lock is held longer. But it is still released before the participant’s COMMIT is written, which saves one such write.',
     }),
   ],
   takeaway: {

@@ -8,8 +8,6 @@ const SITE = {
   outside: [
     { state: 'status', width: 120 },
     { state: 'Locks', as: 'lock', width: 120 },
-    { state: 'Sent', as: 'cells', label: 'sent', large: true, width: 104 },
-    { state: 'Forced', as: 'cells', label: 'forced', large: true, width: 104 },
   ],
 } as const
 

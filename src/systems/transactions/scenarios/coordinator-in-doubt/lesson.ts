@@ -53,7 +53,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: { ms: 181 },
       show: SITES,
-      text: 'In **two-phase commit**, only the coordinator C decides. Each participant logs PREPARED on its disk and votes YES. Then C crashes. The participants are **in doubt**: they keep x locked, and may neither commit nor abort.',
+      text: 'A transaction has updated x at three participants. In **two-phase commit**, only the coordinator C decides. Each participant logs PREPARED on its disk and votes YES. Then C crashes. The participants are **in doubt**: they keep x locked, and may neither commit nor abort.',
       ties: [
         { sentence: 'Each participant', at: { kind: 'voted' }, highlight: ['P*: Log'] },
         { sentence: 'Then C', at: CRASH, highlight: ['P*: Lock x'] },
@@ -85,7 +85,7 @@ export const lesson: Lesson = {
       run: 'before',
       historyFrom: { ms: 4700 },
       from: { ms: 5100 },
-      at: { ms: 5694 },
+      at: { kind: 'sendClose', entity: 'B.visitor/send1' },
       show: { ...AT_P2, messages: ['READ', 'DECISION?', 'in doubt', 'blocked', 'restart'] },
       text: 'C is down for five seconds. After its restart it finds no COMMIT in its log, so it answers ABORTED (**presumed abort**). P2 releases x and serves the clients, which have waited up to {metric:lockWaitMs@before}.',
       ties: [

@@ -50,7 +50,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: { kind: 'workEnded' },
       figures: ['ordered-states'],
-      text: 'Without a crash, each write takes the disk to a new state. Two states are half done, and a crash could leave either. **Atomicity** allows only the first and the last of the four: none of the writes, or all.',
+      text: 'Without a crash, each write takes the disk to a new state. Two states are half done: one lacks the credit, and both lack the history entry. **Atomicity** allows only the first and the last of the four: none of the writes, or all.',
       ties: [
         { sentence: 'Two states', at: { ...WRITTEN, nth: 2 } },
         { sentence: 'Atomicity', at: { kind: 'workEnded' }, highlight: ['before', 'after'] },
@@ -70,7 +70,7 @@ export const lesson: Lesson = {
       at: { kind: 'workEnded' },
       formerlyAt: [END],
       figures: ['ordered-states'],
-      text: 'Writes in order give the four states below. A **write-back** cache keeps the writes in memory, and later puts them on the disk in any order.',
+      text: 'Writes in order give four states. A **write-back** cache keeps the writes in memory, and later puts them on the disk in any order.',
       highlight: ['In memory'],
       suggestions: [
         { ...CRASH_F, label: 'Crash F just after its last OK', at: { kind: 'workEnded' } },
@@ -206,7 +206,7 @@ export const lesson: Lesson = {
     },
     sources:
       'The argument that transactions reduce the number of states after a crash follows Tanenbaum and van Renesse, “Distributed Operating Systems” (1985). The number of states is counted by simulating a crash at every point.',
-    text: 'A crash can stop a series of writes anywhere. A transaction reduces all those states to two, by making one atomic write decide.',
+    text: 'A crash can stop a series of writes anywhere. After recovery, a transaction reduces all those states to two, by making one atomic write decide.',
     today: 'Journaling file systems such as ext4 and NTFS, and database transactions.',
     omits:
       'The model has no concurrent transactions, and its journal is never longer than one sector.',

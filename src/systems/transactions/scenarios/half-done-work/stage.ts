@@ -3,7 +3,10 @@ import type { StagePlan } from '../../../../trace/stage-plan.ts'
 export const stage: StagePlan = {
   layout: 'graph',
   share: 0.46,
-  links: [['F', 'F disk']],
+  links: [
+    ['C', 'F'],
+    ['F', 'F disk'],
+  ],
   machines: [
     { names: ['C'], label: 'Client', shape: 'workstation', width: 76, at: [[0, 0]] },
     {
@@ -22,8 +25,8 @@ export const stage: StagePlan = {
       at: [[58, 0]],
       colour: 'Sum',
       inside: [
-        { state: 'Disk', as: 'cells', room: 3, label: 'Files' },
         { state: 'Sum', label: 'X + Y =', large: true },
+        { state: 'Disk', as: 'cells', room: 3, label: 'Files' },
         { state: 'Journal', as: 'cells', room: 3, label: 'Journal' },
       ],
     },

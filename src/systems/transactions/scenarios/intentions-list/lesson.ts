@@ -75,10 +75,10 @@ export const lesson: Lesson = {
       from: { ms: 1509 },
       at: { kind: 'crash', entity: 'F' },
       ...WRITES,
-      text: 'F now applies the list. It writes 5 to account A. Before it can write B, it crashes, so $5 is missing. The list and the flag survive.',
+      text: 'F now applies the list. It writes 5 to account A. Before its write to B takes effect, it crashes, so $5 is missing. The list and the flag survive.',
       ties: [
         { sentence: 'It writes', at: { ms: 1560 }, highlight: ['A = 5'] },
-        { sentence: 'Before it', at: CRASH, highlight: ['*crash'] },
+        { sentence: 'Before its', at: CRASH, highlight: ['*crash'] },
       ],
       keywords: { crashes: 'crashed' },
     }),
@@ -176,10 +176,10 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'One flag commits many writes',
-    picture: { run: 'once', at: FINISHED, ...WRITES, highlight: ['set flag'] },
+    picture: { run: 'once', at: { ...APPLIED, nth: 3 }, ...WRITES, highlight: ['set flag'] },
+    text: 'Write the intentions, set one flag, then apply them. Because redo is idempotent, any number of crashes leaves all of the transaction or none.',
     sources:
       'The intentions list and the opening balances follow Lampson and Sturgis, “Crash Recovery in a Distributed Data Storage System” (1979). The protocol is written from memory of that paper.',
-    text: 'Write the intentions, set one flag, then apply them. Because redo is idempotent, any number of crashes leaves all of the transaction or none.',
     today: 'The write-ahead logs of PostgreSQL and SQLite, and file system journals.',
     omits: 'The model has no concurrent transactions, undo logging or checkpoints.',
     next: 'two-phase-commit',

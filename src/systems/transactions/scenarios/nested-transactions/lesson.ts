@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       from: BOOKED,
       at: FORGOTTEN,
       ...TREE,
-      text: 'W commits T1. B, which only an aborted child used, takes no part. A, C and D prepare and vote. Then they log COMMIT and release their locks. Only now are the children committed for good.',
+      text: 'W commits the trip. Hotel B, which only an aborted child used, takes no part. A, C and D prepare and vote. Then they log COMMIT and release their locks. Only now are the children committed for good.',
       ties: [
         { sentence: 'A, C', at: { kind: 'voted', nth: 3 } },
         {

@@ -10,6 +10,7 @@ const CRASH = { kind: 'crash' }
 const HELD = { kind: 'resourceHeld' }
 const A_IS_FREE = { ms: 2847 }
 const PROBES = { messages: ['PROBE', 'ABORT', 'abort'] }
+const VOTED = { ms: 538.3 }
 
 export const lesson: Lesson = {
   runs: [
@@ -50,14 +51,28 @@ export const lesson: Lesson = {
       from: { ms: 150 },
       at: { ms: 200 },
       text: 'Each machine has a **transaction manager**, which knows the local servers that work for T1.\n\nThe requests have joined the managers in a tree: W is the parent of A and B, and B is the parent of R1. W knows nothing of R1.',
-      highlight: ['LOCK T1', 'UPDATE T1'],
+      highlight: ['WINDOW T1', 'FILE T1', 'B: UPDATE T1'],
+    }),
+    step.withoutButtons('vote', 'A commit follows the tree', {
+      run: 'commit',
+      from: { kind: 'ownerCommits' },
+      at: VOTED,
+      show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
+      text: 'When the program ends, the managers run **two-phase commit**. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. The open file needs no log, and is simply freed.',
+      ties: [
+        { sentence: 'PREPARE travels', at: { ms: 504.3 } },
+        { sentence: 'The update', at: { ms: 538.1 } },
+      ],
+      keywords: { PREPARE: 'PREPARE', YES: 'YES' },
+      highlight: ['PREPARE', 'YES'],
     }),
     step.withoutButtons('links', 'What does a normal commit cost?', {
       aliases: ['protocols', 'commit'],
-      historyFrom: START,
-      from: { ms: 200 },
-      at: { ms: 250 },
-      text: 'When the program ends, the managers run **two-phase commit** along the tree. A has two servers, whose state is **volatile**: it needs no log.',
+      historyFrom: { kind: 'ownerCommits' },
+      from: VOTED,
+      at: { ms: 538.5 },
+      show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
+      text: 'A is next. Its window server and lock server have only **volatile** state, which needs no log.',
       highlight: ['A: Resources'],
       ask: 'links',
     }),
@@ -107,10 +122,11 @@ export const lesson: Lesson = {
       question: 'How many commit messages pass between W and A?',
       run: 'commit',
       reveal: {
-        from: { kind: 'ownerCommits' },
+        historyFrom: VOTED,
+        from: { ms: 538.5 },
         to: ENDED,
-        show: { messages: ['PREPARE', 'END'] },
-        highlight: ['VOLATILE'],
+        show: { lanes: ['W', 'A'], messages: ['PREPARE', 'END', 'log *', 'free *'] },
+        highlight: ['END', 'ACK'],
         ties: [
           { sentence: 'A’s manager', at: { ms: 540.3 } },
           { sentence: 'END and', at: { ms: 596.4 } },
@@ -124,7 +140,7 @@ export const lesson: Lesson = {
         answer('None, since A logs nothing', '=', 0),
       ],
       because:
-        'A’s manager answers PREPARE with one vote, VOLATILE. END and ACK follow. Its servers are only told the result: **one-phase commit**.',
+        'A’s manager answers PREPARE for both servers, with VOLATILE. END and ACK follow. The servers never vote, and just free their resources.',
     },
   ],
   invariants: ['nothing-bears-the-tid', 'one-decision'],
@@ -160,7 +176,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Transactions as the unit of clean-up',
     picture: 'sweep',
-    text: 'If every request carries a transaction id, one mechanism cleans up after any client. Servers with only volatile state take part without voting or logging.',
+    text: 'If every request carries a transaction id, one mechanism cleans up after any client. Servers with only volatile state take part without voting or logging: for them it is a **one-phase commit**.',
     today:
       'ZooKeeper sessions, etcd leases and Kubernetes owner references tie resources to an owner’s lifetime.',
     omits:
