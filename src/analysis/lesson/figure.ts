@@ -73,6 +73,8 @@ export interface Gantt {
   readonly type: 'gantt'
   /** The time that the axis calls 0; by default the start of the run. */
   readonly origin?: number
+  /** The least height of a row, 52 by default. Lower rows give a flat chart larger type, but fewer labels fit its bars. */
+  readonly rowHeight?: number
   readonly from: number
   readonly to: number
   readonly rows: readonly (OfMachine & {

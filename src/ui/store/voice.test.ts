@@ -40,7 +40,7 @@ test('each tie lights up what it names in its turn, and nothing moves for that',
   const lit = framesOfNext(await after(1)).map((frame) =>
     pictureRuns(frame)[0].step.highlight.join(),
   )
-  expect([...new Set(lit)]).toEqual(['', 'REPLY*', 'lost,blocked in Send'])
+  expect([...new Set(lit)]).toEqual(['', 'REPLY*', 'lost,waiting'])
   expect(await playbackProblems(lesson)).toEqual([])
 })
 

@@ -1,8 +1,9 @@
 /** RPC failure semantics in the Lesson view: executions and the server's duplicate filter. */
 
-import { type Chip, hostName, type Lesson } from '../../../analysis/api.ts'
+import { type Chip, count, hostName, type Lesson } from '../../../analysis/api.ts'
 import { Field } from '../../../trace/fields.ts'
 import { describeWork } from './account-work.ts'
+import { describeCallState, ON_STAGE } from './call-state.ts'
 import { describeCalls } from './calls.ts'
 
 function describeDuplicateFilter(lesson: Lesson): void {
@@ -30,6 +31,7 @@ function describeDuplicateFilter(lesson: Lesson): void {
 
 export function describeLesson(lesson: Lesson): void {
   describeCalls(lesson, 'account-client', 'account-server')
+  describeCallState(lesson, 'account-client', 'account-server')
   lesson.work((work) => describeWork(lesson, work))
   for (const server of lesson.processes('account-server')) {
     const balance = lesson.setup.programs?.[lesson.trace.nameOf(server)]?.args.balance
@@ -47,6 +49,11 @@ export function describeLesson(lesson: Lesson): void {
   })
   for (const record of lesson.records('executed')) {
     const isRepeat = record.executions > 1
+    const text = `${record.name.replace('send', '#')} executed ${count(record.executions, 'time')}`
+    lesson.row(record, record.server, 'Executions', [{ text, tone: isRepeat ? 'loss' : 'plain' }], {
+      ...ON_STAGE,
+      durable: true,
+    })
     lesson.mark(
       record,
       record.server,

@@ -1,5 +1,6 @@
 /** Send, Receive and Reply in the Lesson view. */
 import { type Edge, hostName, type Layer, type Lesson, type Now } from '../../../analysis/api.ts'
+import { outcomeOf } from '../../../trace/kinds.ts'
 import { describeWork } from './call-work.ts'
 import { describeCalls, stateLabel } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'
@@ -14,17 +15,29 @@ function addKernelsFigure(lesson: Lesson): void {
   const exchange = steps.find(({ entity }) => trace.parentOf(entity) === client)?.entity
   const edges: Readonly<Record<string, readonly Edge[]>> = {
     sendOpen: [{ from: 'client', to: near, label: 'Send()', tone: 'request' }],
-    received: [
-      { from: near, to: far, label: 'REQUEST', tone: 'request' },
-      { from: far, to: 'server', label: 'Receive() returns', tone: 'request' },
-    ],
+    received: [{ from: far, to: 'server', label: 'Receive() returns', tone: 'request' }],
     replied: [{ from: 'server', to: far, label: 'Reply()', tone: 'reply' }],
     packet: [{ from: far, to: near, label: 'REPLY', tone: 'reply' }],
+    failed: [{ from: near, to: 'client', label: 'Send() fails', tone: 'loss' }],
     sendClose: [{ from: near, to: 'client', label: 'Send() returns', tone: 'reply' }],
   }
-  const own = steps.filter(
-    (step) => step.entity === exchange && (step.type !== 'sendClose' || step.result === 'replied'),
-  )
+  const own = steps
+    .filter(({ entity }) => entity === exchange)
+    .filter((step) => step.type !== 'sendClose' || outcomeOf(step.result) !== 'nobody-waits')
+    .map((step) => ({
+      index: step.index,
+      type: step.type === 'sendClose' && step.result !== 'replied' ? 'failed' : step.type,
+    }))
+  const requests = lesson.packets
+    .filter((packet) => packet.exchange === exchange && packet.type === 'SEND')
+    .map(({ sent }, retry) => ({
+      index: sent,
+      label: retry ? `REQUEST (retry ${retry})` : 'REQUEST',
+    }))
+  const latestRequest = (now: Now): Edge[] =>
+    now
+      .past(requests, 1)
+      .map(({ index, label }) => ({ from: near, to: far, label, tone: 'request', message: index }))
   const reply = lesson.packets
     .filter((packet) => packet.exchange === exchange && packet.type === 'REPLY')
     .filter(({ arrivals }) => arrivals.some(({ lost }) => !lost))
@@ -41,13 +54,16 @@ function addKernelsFigure(lesson: Lesson): void {
     changes.filter(({ entity }) => entity === process),
   )
   const box = (label: string, states: typeof changes, now: Now): Layer => {
-    if (now.past(own, 1)[0]?.type === 'sendClose') return { label }
+    const last = label === 'client' && now.past(own, 1)[0]?.type
+    if (last === 'sendClose') return { label, note: 'has the reply', tone: 'reply' }
+    if (last === 'failed') return { label, note: 'has an error', tone: 'loss' }
     const [note] = stateLabel(now.past(states, 1)[0]?.after ?? '')
     return { label, note, tone: note.startsWith('blocked') ? 'pending' : 'plain' }
   }
   /** The server's first call, until its Reply takes the arrow's place. */
   const receiveCall = (now: Now): Edge[] =>
     now.past(ofServer).some(({ after }) => after === 'receiving') &&
+    now.past(ofServer, 1)[0]?.after !== 'dead' &&
     !now.past(own).some(({ type }) => type === 'replied')
       ? [{ from: 'server', to: far, label: 'Receive()', tone: 'pending' }]
       : []
@@ -62,8 +78,8 @@ function addKernelsFigure(lesson: Lesson): void {
         boxes: [box('server', ofServer, now), near === far ? null : kernel(far)],
       },
     ],
-    arrows: [...now.past(own), ...now.past(reply)]
-      .flatMap(({ type }) => edges[type] ?? [])
+    arrows: latestRequest(now)
+      .concat([...now.past(own), ...now.past(reply)].flatMap(({ type }) => edges[type] ?? []))
       .concat(receiveCall(now))
       .filter(({ from, to }) => from !== to),
   }))

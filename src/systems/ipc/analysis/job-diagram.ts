@@ -1,8 +1,30 @@
 /** Failure detection in the Lesson view: a long job, which becomes an orphan once its client stops waiting. */
-import { type Lesson, NONE } from '../../../analysis/api.ts'
+import { argumentsOf, type Lesson, NONE } from '../../../analysis/api.ts'
 import type { RecordName } from '../../../trace/named-record.ts'
+import { describeCallState, ON_STAGE } from './call-state.ts'
 import { describeCalls } from './calls.ts'
 import { describeWork } from './job-work.ts'
+
+type JobRecords = Readonly<Record<'begun' | 'abandoned' | 'replied' | 'end', number>>
+
+/** A job that is cut short fills its bar at the server's usual speed. */
+function describeProgress(
+  lesson: Lesson,
+  server: number,
+  { begun, abandoned, replied, end }: JobRecords,
+): void {
+  const { trace } = lesson
+  const from = trace.time(begun)
+  const usualNs = Number(argumentsOf(lesson, server).serviceMs) * 1e6
+  const options = {
+    ...ON_STAGE,
+    during: [from, replied === NONE ? from + usualNs : trace.time(replied)],
+  } as const
+  lesson.row(begun, server, 'Work', ['running the job'], options)
+  if (abandoned < end)
+    lesson.row(abandoned, server, 'Work', [{ text: 'running an orphan', tone: 'group' }], options)
+  if (end !== NONE) lesson.row(end, server, 'Work', ['idle'], ON_STAGE)
+}
 
 function describeJobs(lesson: Lesson): void {
   const { trace } = lesson
@@ -26,6 +48,12 @@ function describeJobs(lesson: Lesson): void {
       lesson.span(first(entity, 'sendOpen'), first(entity, 'sendClose'), entity, 'waiting', {
         tone: 'pending',
       })
+      describeProgress(lesson, server, {
+        begun: index,
+        abandoned,
+        end,
+        replied: first(entity, 'replied', index),
+      })
       if (abandoned < end) lesson.span(abandoned, end, server, 'has an orphan', { tone: 'group' })
     }
   }
@@ -33,6 +61,7 @@ function describeJobs(lesson: Lesson): void {
 
 export function describeLesson(lesson: Lesson): void {
   describeCalls(lesson, 'job-client', 'job-server')
+  describeCallState(lesson, 'job-client', 'job-server', /^send1$/)
   describeJobs(lesson)
   lesson.nameMessages(({ program, type, code, arrivals, field }) => {
     if (program !== 'job-client') return undefined

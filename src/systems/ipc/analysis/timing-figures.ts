@@ -7,6 +7,8 @@ interface Activity extends GanttBar {
   readonly row: string
 }
 
+type Chart = Extract<Figure, { type: 'gantt' }>
+
 const ACTIVITIES_IN_VIEW = 36
 const SHORT_CALL_NS = 10e6
 const TONES: Readonly<Record<string, Tone>> = {
@@ -14,8 +16,12 @@ const TONES: Readonly<Record<string, Tone>> = {
   copy: 'group',
   scheduling: 'timer',
   cleanup: 'muted',
-  kernel: 'request',
+  kernel: 'plain',
+  REQUEST: 'request',
 }
+
+/** Rounding to 5 µs hides the signal's travel time, which is no part of the budget. */
+const rounded = (micros: number): number => Math.round(micros / 5) * 5
 
 function activityOf({ stage, owner }: LessonRecord<'burstOpen'>, isBudget: boolean): string {
   if (stage.startsWith('after')) return 'cleanup'
@@ -87,7 +93,7 @@ export function addTimingFigures(lesson: Lesson): void {
       .past(activities, ACTIVITIES_IN_VIEW)
       .filter(({ from }) => from >= start && from < now.time)
   }
-  lesson.figure('timing', (now) => {
+  const timing = (now: Now): Chart => {
     const [shown, call] = [ofLatestCall(now), latestCall(now)]
     const end = call ? lesson.trace.closeOf(call.index) : NONE
     // The axis stays still from step to step of a short call.
@@ -104,7 +110,9 @@ export function addTimingFigures(lesson: Lesson): void {
         bars: joinAdjacent(shown.filter(({ row }) => row === label)),
       })),
     }
-  })
+  }
+  lesson.figure('timing', timing)
+  lesson.figure('budget', (now) => withTotals(timing(now), now.time))
   lesson.figure('costs', (now) => {
     const [shown, origin] = [ofLatestCall(now), latestCall(now)?.time ?? 0]
     return {
@@ -123,9 +131,38 @@ export function addTimingFigures(lesson: Lesson): void {
     }
   })
   addTotalsFigures(lesson, ofLatestCall)
-  lesson.figure('processors', (now) =>
-    processorTime(ofLatestCall(now), latestCall(now)?.time ?? now.time, now.time),
-  )
+  lesson.figure('processors', (now) => {
+    const [start, end] = [latestCall(now)?.time ?? now.time, timing(now).to]
+    // The scale is that of the finished call, so the bars grow.
+    const max = activities
+      .filter(({ row, from }) => row !== 'Network' && from >= start && from < end)
+      .reduce((sum, { from, to }) => sum + (Math.min(to, end) - from) / 1e6, 0)
+    return {
+      ...processorTime(ofLatestCall(now), start, now.time),
+      max: Math.max(max, (end - start) / 1e6),
+    }
+  })
+}
+
+/** Adds a row in which the bars of each activity are laid end to end. */
+function withTotals(chart: Chart, time: number): Chart {
+  const totals = new Map<string, number>()
+  for (const { label, from, to } of chart.rows
+    .flatMap(({ bars }) => bars)
+    .sort((a, b) => a.from - b.from))
+    totals.set(label, (totals.get(label) ?? 0) + Math.min(to, time) - from)
+  let end = chart.from
+  const bars = [...totals].map(([activity, ns]): GanttBar => {
+    end += ns
+    const label = `${activity} ${brief(rounded(ns / 1000))} µs`
+    return { from: end - ns, to: end, label, tone: TONES[activity] ?? 'reply' }
+  })
+  return {
+    ...chart,
+    rowHeight: 34,
+    title: `Time since the call: ${brief(rounded((time - (chart.origin ?? 0)) / 1000) / 1000)} ms`,
+    rows: [...chart.rows, { label: 'Added up', bars }],
+  }
 }
 
 /** The processor time of all machines, beside the time that the call has taken. */
@@ -141,7 +178,7 @@ function processorTime(activities: readonly Activity[], start: number, end: numb
     rows: [
       {
         label: 'Processor time',
-        parts: [...totals].map(([label, ns]) => ({ label, value: ns / 1e6, tone: 'request' })),
+        parts: [...totals].map(([label, ns]) => ({ label, value: ns / 1e6, tone: 'plain' })),
       },
       { label: 'Duration of the call', parts: [{ value: (end - start) / 1e6, tone: 'pending' }] },
     ],
@@ -185,7 +222,7 @@ function addTotalsFigures(lesson: Lesson, ofLatestCall: (now: Now) => Activity[]
       unit: 'µs',
       rows: [...totals].map(([label, value]) => ({
         label,
-        parts: [{ value, tone: TONES[label] ?? 'reply' }],
+        parts: [{ value: rounded(value), tone: TONES[label] ?? 'reply' }],
       })),
     }
   })

@@ -1,5 +1,6 @@
 /** Page access and bulk transfer in the Lesson view: granted segments and numbered data packets. */
 import type { EntityId, Lesson, LessonRecord, MessageStyle } from '../../../analysis/api.ts'
+import { describeCallState } from './call-state.ts'
 import { describeWork } from './call-work.ts'
 import { describeCalls } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'
@@ -9,6 +10,7 @@ import {
   addStagesFigure,
   PACKET_BYTES,
 } from './transfer-figures.ts'
+import { describeLoadState, describePageState } from './transfer-state.ts'
 import { addWindowFigure } from './window-figure.ts'
 
 const CLIENTS = ['page-client', 'program-loader']
@@ -104,6 +106,7 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
     }
   }
   addWindowFigure(lesson, numbers, acks)
+  if (loaders.size > 0) describeLoadState(lesson, numbers, acks)
   return styles
 }
 
@@ -112,6 +115,8 @@ export function describeLesson(lesson: Lesson): void {
   describeCalls(lesson, 'page-client', 'page-server')
   describeCalls(lesson, 'program-loader', 'program-server')
   lesson.work((work) => describeWork(lesson, work, ...CLIENTS))
+  describeCallState(lesson, 'page-client', 'page-server')
+  describePageState(lesson)
   addTimingFigures(lesson)
   const styles = describeTransfers(lesson)
   addMemoryFigure(lesson)

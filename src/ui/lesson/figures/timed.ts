@@ -111,7 +111,13 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
       gantt.rows.map(({ label }) => label),
       14,
     ) + 16
-  if (canvas.lacks(Math.max(540, labels / 0.25), AXIS_HEIGHT + 52 * gantt.rows.length)) return
+  if (
+    canvas.lacks(
+      Math.max(540, labels / 0.25),
+      AXIS_HEIGHT + (gantt.rowHeight ?? 52) * gantt.rows.length,
+    )
+  )
+    return
   const now = Math.min(canvas.time, gantt.to)
   const height = box.height - AXIS_HEIGHT
   const rows = keep(

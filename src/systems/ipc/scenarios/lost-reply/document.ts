@@ -12,6 +12,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 export const lostReply = scenarioDocument({
   id: 'lost-reply',
@@ -98,5 +99,6 @@ export const lostReply = scenarioDocument({
     }),
   ],
   cuts: { target: 'S', action: 'crash', restartMs: 50, outcome: 'executions' },
+  view: { stage },
   ...lesson,
 })

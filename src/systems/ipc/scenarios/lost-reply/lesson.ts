@@ -14,6 +14,7 @@ const SENT = { kind: 'packetOut', entity: 'A.client/send1/SEND.1' }
 const REPLIED = { kind: 'packetOut', entity: 'A.client/send1/REPLY.1' }
 const SENT_AGAIN = { kind: 'packetOut', entity: 'A.client/send1/SEND.2' }
 const RECOGNIZED = { kind: 'duplicate', entity: 'A.client/send1/SEND.2' }
+const ARRIVED_AGAIN = { kind: 'packetIn', entity: 'A.client/send1/SEND.2' }
 
 export const lesson: Lesson = {
   runs: [
@@ -36,6 +37,7 @@ export const lesson: Lesson = {
       text: 'A local call executes once. In a **remote procedure call** (RPC), the request or the reply can be lost.\n\nClient A asks to raise the balance on server S from 100 to 105.',
       ties: [{ sentence: 'Client A asks', at: SENT, highlight: ['S: Balance'] }],
       keywords: { request: 'ADD*' },
+      run: 'unfiltered',
     }),
     step('executed', 'The server executes the request', {
       from: CALLED,
@@ -43,6 +45,7 @@ export const lesson: Lesson = {
       text: 'The request carries **sequence number** #1. S executes it, and the balance becomes 105.\n\nA will not know that until the reply arrives.',
       ties: [{ sentence: 'S executes it', at: EXECUTED, highlight: ['execute', 'S: Balance'] }],
       keywords: { request: 'ADD*' },
+      run: 'unfiltered',
     }),
     step('lost', 'The reply is lost', {
       aliases: ['frames'],
@@ -51,15 +54,16 @@ export const lesson: Lesson = {
       text: 'S sends its REPLY. It never reaches A, which stays blocked.\n\nTo A, a lost reply looks the same as a lost request or a crashed server. It cannot tell whether S executed the request.',
       ties: [
         { sentence: 'S sends', at: REPLIED, highlight: ['REPLY*'] },
-        { sentence: 'It never', at: LOST, highlight: ['lost', 'blocked in Send'] },
+        { sentence: 'It never', at: LOST, highlight: ['lost', 'waiting'] },
       ],
       keywords: { REPLY: 'REPLY*', 'never reaches': 'lost' },
+      run: 'unfiltered',
     }),
     step('again', 'The client times out and retransmits', {
       historyFrom: CALLED,
       from: LOST,
-      at: SENT_AGAIN,
-      text: 'After a **timeout** of {switch:retransmitMs}, A sends request #1 again. Suppose that S keeps no record of earlier requests.',
+      at: ARRIVED_AGAIN,
+      text: 'After a **timeout** of {switch:retransmitMs}, A sends request #1 again. S keeps no record of earlier requests.',
       keywords: { timeout: 'timeout', 'request #1': 'ADD*' },
       highlight: ['timeout'],
       ask: 'unfiltered',
@@ -69,11 +73,10 @@ export const lesson: Lesson = {
       from: SENT_AGAIN,
       at: RECOGNIZED,
       when: [FILTERED],
-      text: 'The remedy is a **duplicate filter**, which holds each client’s latest sequence number and reply.\n\nS finds #1 there, so it executes nothing. It will resend the saved reply instead.',
+      text: 'Now S has a **duplicate filter**, which holds each client’s latest sequence number and reply.\n\nS finds #1 there, so it executes nothing. The balance stays at 105.',
       ties: [{ sentence: 'S finds #1', at: RECOGNIZED, highlight: ['duplicate'] }],
       keywords: { '#1': 'ADD*' },
       highlight: ['S: Duplicate filter'],
-      invariants: ['executed-at-most-once'],
     }),
     step('duplicate-forgotten', 'The server executes the request again', {
       historyFrom: CALLED,
@@ -95,10 +98,10 @@ export const lesson: Lesson = {
       from: CALLED,
       at: ANSWERED,
       when: [is('operation', 'not')],
-      text: 'S sends a REPLY again. A receives it, and its call returns. The number of executions is **{metric:executions}**.\n\nA server that answers every duplicate with the saved reply provides **at-most-once** semantics.',
+      text: 'S sends its REPLY again. A receives it, and its call returns.\n\nA server that answers every duplicate with the saved reply provides **at-most-once** semantics.',
       ties: [{ sentence: 'A receives', at: ANSWERED, highlight: ['A: Result', 'S: Balance'] }],
       keywords: { REPLY: 'REPLY*' },
-      invariants: ['executed-at-most-once', 'requests-finish'],
+      invariants: ['executed-at-most-once'],
     }),
     step('answered-idempotent', 'An idempotent request is safe to repeat', {
       from: CALLED,
@@ -110,12 +113,24 @@ export const lesson: Lesson = {
     step('crash', 'What if the server crashes?', {
       historyFrom: CALLED,
       from: LOST,
-      at: SENT_AGAIN,
-      text: 'The duplicate filter and the balance are in memory. The reply is lost again, and S reboots before A retransmits.',
-      show: { network: false },
-      highlight: ['crashed', 'S: Duplicate filter'],
+      at: { kind: 'timerEnd', where: { outcome: 'fired' } },
+      text: 'The filter and the balance are only in memory. S crashes and restarts. After its timeout, A sends #1 again.',
+      highlight: ['crashed'],
       suggestions: [{ label: 'Keep the filter on disk', set: { duplicateTable: 'kept' } }],
       ask: 'rebooted',
+    }),
+    step('binding', 'A restarted server can refuse the call', {
+      run: 'checked',
+      historyFrom: CALLED,
+      from: SENT_AGAIN,
+      at: RETURNED,
+      text: 'Now each request says which boot of S the client looked up: its **binding**.\n\nS has rebooted since, so it refuses the retransmission with a NACK.\n\nThe call fails. Nothing ran twice, but A cannot tell whether it ran once.',
+      ties: [
+        { sentence: 'S has rebooted', at: ARRIVED_AGAIN },
+        { sentence: 'The call fails', at: RETURNED, highlight: ['call fails', 'S: Executions'] },
+      ],
+      keywords: { retransmission: 'ADD*', 'call fails': 'call fails' },
+      suggestions: [],
     }),
   ],
   predictions: [
@@ -137,23 +152,22 @@ export const lesson: Lesson = {
         answer('It keeps rising', '>', 2),
       ],
       because:
-        'S takes the retransmission for a new request and executes it again.\n\nRetransmission alone gives **at-least-once** semantics. That is safe only for an **idempotent** request, such as SET 105, which has the same effect when repeated.',
+        'S takes the retransmission for a new request and executes it again: **at-least-once** semantics.\n\nThat is safe only for an **idempotent** request, such as “set the balance to 105”.',
     },
     {
       id: 'rebooted',
       question: 'How many times is the request executed in all?',
       run: 'rebooted',
       reveal: {
-        to: EXECUTED_AGAIN,
-        show: { cards: false },
-        highlight: ['execute again'],
-        compare: {
-          run: 'checked',
-          from: CALLED,
-          at: RETURNED,
-          highlight: ['call fails'],
-          place: 'below',
-        },
+        to: RETURNED,
+        ties: [
+          {
+            sentence: 'The crash erased',
+            at: EXECUTED_AGAIN,
+            highlight: ['execute again', 'S: Executions'],
+          },
+        ],
+        keywords: { 'executes #1 again': 'execute again' },
       },
       metric: 'executions',
       choices: [
@@ -162,7 +176,7 @@ export const lesson: Lesson = {
         answer('Twice: the retransmission looks new', '=', 2),
       ],
       because:
-        'The crash erased the filter, so S executes #1 again.\n\nA’s **binding** is the server address that it looked up. Below, S refuses a binding from before its reboot. That keeps at-most-once, but A gets an error and cannot tell what happened.',
+        'The crash erased the filter, so S executes #1 again.\n\nThe balance is 105 only because it was reset too. On a disk, it would be 110.',
     },
   ],
   invariants: ['executed-at-most-once', 'requests-finish'],

@@ -27,8 +27,8 @@ export const entry: LibraryEntry = {
     'Cheriton',
   ],
   moment: {
-    step: 'returned',
-    says: 'Two frames are enough: the reply also acknowledges the request.',
+    step: 'blocked',
+    says: 'Send blocks the client while the server receives its request.',
   },
   code: ['ipc/model/client.ts', 'ipc/model/server.ts'],
   mutants: [

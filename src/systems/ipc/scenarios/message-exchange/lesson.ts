@@ -5,11 +5,15 @@ import { MASKED } from '../shared.ts'
 const CALLED = { kind: 'sendOpen', entity: 'A.client/send1' }
 const KERNELS = { figures: ['kernels'], show: { cards: false } }
 const LOCAL = is('place', 'local')
-const BLOCKED = { kind: 'packetOut', entity: 'A.client/send1/SEND.1' }
 const RECEIVED = { kind: 'received', entity: 'A.client/send1' }
 const REPLIED = { kind: 'sendClose', entity: 'A.client/send1', where: { result: 'replied' } }
 const REPLY_ON_WIRE = { ms: 2.15 }
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
+const SENT = { kind: 'packetOut', entity: 'A.client/send1/SEND.1' }
+const ANSWERED = { kind: 'replied', entity: 'A.client/send1' }
+const LOST = { kind: 'lost' }
+
+const ADDED_UP = { from: CALLED, figures: ['processors'], place: 'below' as const }
 
 export const lesson: Lesson = {
   runs: [
@@ -24,57 +28,69 @@ export const lesson: Lesson = {
     step('send', 'The client calls Send', {
       aliases: ['problem'],
       at: CALLED,
-      text: 'A client and a server share no memory, so they communicate by **message passing**. The V kernel offers three calls: Send, Receive and Reply.\n\nThe client passes a 32-byte request to **Send**. It names the server’s process, not its machine.',
       ...KERNELS,
+      text: 'A client and a server share no memory, so they communicate by **message passing**, through their kernels.\n\nThe client passes its request to **Send**. It names the server’s process, not its machine.',
+      keywords: { Send: 'Send()' },
       highlight: ['Send()'],
     }),
     step('blocked', 'Send blocks the client', {
       aliases: ['blocked-here'],
       run: 'remote',
       from: CALLED,
-      at: BLOCKED,
-      text: 'Here the server is on another machine. Send is **synchronous**: the client waits until the server has received the request and replied.',
-      highlight: ['blocked in Send'],
-    }),
-    step('received', 'The server receives the message', {
-      aliases: ['crossing'],
       at: RECEIVED,
       ...KERNELS,
-      text: 'The server has called **Receive**, and blocked. When the REQUEST arrives, Receive returns and the server runs.',
-      highlight: ['Receive() returns', 'client'],
+      text: 'Send is **synchronous**: the client is blocked until the reply comes.\n\nA’s kernel sends the REQUEST over the Ethernet.\n\nThe server has been waiting in **Receive**, which now returns the request.',
+      ties: [
+        { sentence: 'A’s kernel', at: SENT, highlight: ['client'] },
+        { sentence: 'The server has', at: RECEIVED, highlight: ['client', 'Receive() returns'] },
+      ],
+      keywords: { REQUEST: 'REQUEST' },
+    }),
+    step('received', 'The server calls Reply', {
+      aliases: ['crossing'],
+      historyFrom: CALLED,
+      from: RECEIVED,
+      at: ANSWERED,
+      ...KERNELS,
+      text: 'The server passes its answer to **Reply**. Frames can be lost, so A’s kernel must learn that its request arrived.',
+      highlight: ['Reply()'],
+      keywords: { Reply: 'Reply()' },
       ask: 'frames',
     }),
     step('received-here', 'The server receives the message', {
       from: CALLED,
       at: RECEIVED,
       when: [LOCAL],
+      ...KERNELS,
       text: 'On one machine, the kernel hands the REQUEST over without using the network. **Receive** returns, and the server runs.',
-      highlight: ['Receive() returns', 'REQUEST'],
+      highlight: ['Receive() returns'],
     }),
-    step('reply', 'The server replies', {
-      aliases: ['reply-here'],
-      at: REPLY_ON_WIRE,
-      figures: ['timing'],
-      show: { cards: false },
-      text: 'With two machines again, the REPLY is on the network. Each kernel copies its packet out first, and cleans up afterwards.',
-      highlight: ['REPLY'],
-      ask: 'overlap',
-    }),
-    step('returned', 'Send returns with the reply', {
+    step('returned', 'The same calls work on one machine', {
       aliases: ['returned-here'],
       run: 'remote',
       from: CALLED,
       at: REPLIED,
-      text: 'The REPLY unblocks the client after **{metric:exchangeMs@remote}**.\n\nThe same three calls work on one machine. The kernel then copies the messages in memory, and the exchange takes {metric:exchangeMs@local}.',
+      text: 'Below, both processes run on A. The programs are the same, but the kernel copies REQUEST and REPLY in memory.\n\nSend blocks for **{metric:exchangeMs@remote}** between two machines, and for only **{metric:exchangeMs@local}** on one.',
+      ties: [{ sentence: 'Send blocks', at: REPLIED }],
+      keywords: { REQUEST: 'REQUEST', REPLY: 'REPLY' },
       show: { cards: false, axis: 'time', messages: ['Send()', 'REQUEST', 'REPLY'] },
       compare: { run: 'local', from: CALLED, at: REPLIED, place: 'below' },
-      invariants: ['received-once', 'requests-finish'],
+    }),
+    step('reply', 'What does a remote exchange cost?', {
+      aliases: ['reply-here'],
+      from: CALLED,
+      at: SENT,
+      figures: ['timing'],
+      show: { cards: false },
+      compare: { ...ADDED_UP, at: SENT },
+      text: 'Between two machines, each kernel builds its packet, copies it to the network, and cleans up once it is on its way.',
+      ask: 'overlap',
     }),
     step('failure', 'What if no reply comes?', {
       from: CALLED,
-      at: { kind: 'lost' },
-      text: 'The client’s kernel starts a timer with every remote request. Here S crashes just before the request arrives.',
-      highlight: ['crashed'],
+      at: LOST,
+      ...KERNELS,
+      text: 'S crashes just before the REQUEST arrives. A’s kernel has a timer for every remote request.',
       suggestions: [{ label: 'Reboot S', action: 'reboot', target: 'S' }],
       ask: 'crashed',
     }),
@@ -82,10 +98,16 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'frames',
-      question:
-        'The client’s kernel must learn that the request arrived. How many Ethernet frames does one exchange need?',
+      question: 'How many Ethernet frames does one exchange need?',
       run: 'remote',
-      reveal: { to: REPLY_ON_WIRE, ...KERNELS, highlight: ['REQUEST', 'REPLY'] },
+      reveal: {
+        to: RETURNED,
+        ties: [
+          { sentence: 'The REPLY', at: REPLY_ON_WIRE, highlight: ['REPLY'] },
+          { sentence: 'Send returns', at: RETURNED, highlight: ['Send() returns'] },
+        ],
+        keywords: { REQUEST: 'REQUEST', REPLY: 'REPLY' },
+      },
       metric: 'framesPerExchange',
       choices: [
         answer('Two: the request and the reply', '=', 2),
@@ -94,19 +116,20 @@ export const lesson: Lesson = {
         answer('None: it is copied in memory', '=', 0),
       ],
       because:
-        'The REPLY also acknowledges the REQUEST, so two frames are enough.\n\n**Reply** does not block, so the server is already back in Receive.',
+        'The REPLY also acknowledges the REQUEST, so two frames are enough.\n\nSend returns. Reply does not block, so the server is already back in Receive.',
     },
     {
       id: 'overlap',
       question:
-        'Add up the processor time on both machines until Send returns. How does it compare with the duration of the call?',
+        'How does the time on both processors, added up, compare with the duration of the call?',
       run: 'remote',
       reveal: {
         to: RETURNED,
-        figures: ['timing'],
-        show: { cards: false },
-        highlight: ['cleanup', 'REQUEST', 'REPLY'],
-        compare: { at: RETURNED, figures: ['processors'], place: 'below' },
+        compare: { ...ADDED_UP, at: RETURNED },
+        ties: [
+          { sentence: 'Each kernel', at: RECEIVED, highlight: ['cleanup'] },
+          { sentence: 'That work', at: RETURNED, highlight: ['cleanup', 'REQUEST', 'REPLY'] },
+        ],
       },
       metric: 'cpuOverlapMs',
       unit: 'ms',
@@ -116,13 +139,17 @@ export const lesson: Lesson = {
         answer('More: at times both work at once', '>', 0.25),
       ],
       because:
-        'Each kernel does its cleanup while the packet travels and the other machine handles it. That work uses processor time, but does not delay the call.',
+        'Each kernel cleans up while the other machine handles its packet.\n\nThat work does not delay the call.',
     },
     {
       id: 'crashed',
       question: 'What happens to the client?',
       run: 'crashed',
-      reveal: { to: RETURNED, highlight: ['call fails'], invariants: ['requests-finish'] },
+      reveal: {
+        to: RETURNED,
+        ties: [{ sentence: 'After five', at: RETURNED, highlight: ['Send() fails'] }],
+        keywords: { 'Send fails': 'Send() fails' },
+      },
       metric: 'clientOutcomeState',
       choices: [
         answer('Send stays blocked forever', '=', 'waiting'),
@@ -130,7 +157,7 @@ export const lesson: Lesson = {
         answer('Send returns a reply as usual', '=', 'executed'),
       ],
       because:
-        'A’s kernel retransmits after each timeout and finally reports an error. The kernel can hide where a server is, but not that it has failed.',
+        'A’s kernel sends the REQUEST again every 100 ms.\n\nAfter five retries, Send fails. The kernel can hide where a server is, but not that it has failed.',
     },
   ],
   invariants: ['received-once', 'requests-finish'],
@@ -156,7 +183,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Three calls and two messages',
-    picture: { run: 'remote', at: REPLIED, ...KERNELS },
+    picture: { run: 'remote', from: CALLED, at: REPLIED, ...KERNELS },
     sources:
       'The calls and their timings follow Cheriton and Zwaenepoel, “The Distributed V Kernel and its Performance for Diskless Workstations” (1983). The processor costs are fitted to its Tables 4-1, 5-1 and 5-2.',
     text: 'Send, Receive and Reply form a synchronous **request-reply protocol**. The same calls work locally and remotely, and the reply doubles as the acknowledgement.',

@@ -3,6 +3,7 @@ import { process } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const PACKETS = 'Cheriton and Zwaenepoel 1983, section 3.4'
 const TABLE = 'Cheriton and Zwaenepoel 1983, Table 6-1'
@@ -118,5 +119,6 @@ export const pageRead = scenarioDocument({
       tolerancePercent: 8,
     }),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -23,8 +23,8 @@ export const entry: LibraryEntry = {
     'round trips',
   ],
   moment: {
-    step: 'rides',
-    says: 'One packet is the data, the reply and the acknowledgement.',
+    step: 'denied',
+    says: 'The server may write only into the segment that the request grants.',
   },
   code: ['ipc/model/page-client.ts', 'ipc/model/page-server.ts', 'ipc/model/send-page.ts'],
   mutants: [

@@ -7,8 +7,9 @@ const RETURNED = { kind: 'sendClose', entity: 'W.client/send1' }
 const CALLED_AGAIN = { kind: 'sendOpen', entity: 'W.client/send2' }
 const RETURNED_AGAIN = { kind: 'sendClose', entity: 'W.client/send2' }
 const CORRECT = { trespass: 'none' }
-const WITH_SEGMENT = { figures: ['sequence', 'segment'], show: { network: false } }
 const ONE_CALL = { from: CALLED, at: RETURNED, show: { cards: false, axis: 'time' } } as const
+const WRITTEN = { kind: 'segmentWritten' }
+const TRESPASSED = { ...WRITTEN, entity: 'W.client/send2' }
 
 export const lesson: Lesson = {
   runs: [
@@ -30,17 +31,18 @@ export const lesson: Lesson = {
       aliases: ['ask', 'grant'],
       from: CALLED,
       at: { kind: 'received', entity: 'W.client/send1' },
-      text: 'Diskless workstation W keeps its files on server F. A page has {switch:pageBytes}, but a V message holds only 32.\n\nSo the request grants a **segment**: a buffer in W’s memory that F may access until it replies.',
-      ...WITH_SEGMENT,
-      highlight: ['segment: *'],
+      text: 'Diskless workstation W keeps its files on server F. A page has {switch:pageBytes}, but a message of the V kernel holds only 32.\n\nSo the request grants a **segment**: a buffer in W’s memory that F may access until it replies.',
+      ties: [{ sentence: 'So the request', at: { kind: 'packetOut' }, highlight: ['W: Buffer'] }],
+      keywords: { request: 'READ' },
     }),
     step('moves', 'The server moves the page', {
-      from: CALLED,
-      at: { kind: 'placed' },
-      text: 'F writes the page into the segment with **MoveTo**, which returns only when F knows that the data has arrived. Then F replies.',
-      ...WITH_SEGMENT,
-      highlight: ['DATA'],
+      from: { kind: 'received' },
+      at: WRITTEN,
+      text: 'F calls **MoveTo**, which sends the page as DATA and returns only when F knows that it has arrived. Then F replies.',
+      highlight: ['DATA', 'W: Buffer'],
       ask: 'frames',
+      historyFrom: CALLED,
+      keywords: { DATA: 'DATA' },
     }),
     step('rides', 'The reply can carry the page', {
       aliases: ['returned', 'wire'],
@@ -49,33 +51,41 @@ export const lesson: Lesson = {
       highlight: ['REPLY + page'],
       text: 'With **piggybacking**, the page travels in the REPLY, which has to be sent anyway. If it is lost, W repeats its request, so no ACK is needed.\n\nTwo packets replace four, and a read takes **{metric:pageReadMs@read}** instead of {metric:pageReadMs@move}.',
       compare: { run: 'move', ...ONE_CALL, place: 'below' },
+      ties: [{ sentence: 'Two packets', at: RETURNED }],
+      keywords: { REPLY: 'REPLY*' },
     }),
     step('rode', 'For a write, the request carries it', {
       aliases: ['written'],
       run: 'write',
       ...ONE_CALL,
       highlight: ['WRITE + page'],
-      text: 'To write a page, F would have to fetch it from the segment with **MoveFrom**, as in the lower run.\n\nPiggybacking the page on the request again saves a round trip: **{metric:pageWriteMs@write}** instead of {metric:pageWriteMs@fetch}.',
+      text: 'Below, F must ask for the page with MOVE-FROM, and W sends it as DATA.\n\nAbove, the page travels in the WRITE request. That again saves a round trip: **{metric:pageWriteMs@write}** instead of {metric:pageWriteMs@fetch}.',
       compare: { run: 'fetch', ...ONE_CALL, place: 'below' },
+      ties: [{ sentence: 'Above', at: { kind: 'received' } }],
+      keywords: { WRITE: 'WRITE*' },
     }),
-    step('refused', 'The segment protects the client', {
+    step('refused', 'A faulty server could write anywhere', {
       aliases: ['trespassed'],
       run: 'unchecked',
       from: CALLED_AGAIN,
-      at: RETURNED_AGAIN,
-      text: 'A bug makes F call MoveTo with an address beyond the segment. Unchecked, the DATA overwrites W’s other data.\n\nThe kernel therefore checks every transfer against the segment, and **denies access** to the rest of W’s memory.',
-      ...WITH_SEGMENT,
-      show: { cards: false },
-      highlight: ['DATA', 'overwritten'],
-      compare: {
-        run: 'checked',
-        from: CALLED_AGAIN,
-        at: RETURNED_AGAIN,
-        highlight: ['* denied'],
-        place: 'below',
-      },
+      at: TRESPASSED,
+      text: 'W asks for page 2. A bug makes F call MoveTo with an address beyond the segment.\n\nIf nobody checks that address, the DATA overwrites other data in W’s memory.',
       suggestions: [{ label: 'Turn the access check on', set: { grantCheck: 'on' } }],
       invariants: ['segment-bounds'],
+      ties: [{ sentence: 'If nobody', at: TRESPASSED, highlight: ['DATA', 'overwritten'] }],
+      keywords: { DATA: 'DATA', overwrites: 'overwritten' },
+    }),
+    step('denied', 'The segment protects the client', {
+      run: 'checked',
+      from: CALLED_AGAIN,
+      at: RETURNED_AGAIN,
+      text: 'Now the kernel checks every transfer against the segment.\n\nThe faulty MoveTo is **denied**, and sends nothing.\n\nPage 2 arrives in the segment as usual, and W’s other data is intact.',
+      ties: [
+        { sentence: 'The faulty', at: { kind: 'moveRefused' }, highlight: ['* denied'] },
+        { sentence: 'Page 2', at: RETURNED_AGAIN, highlight: ['* denied', 'W: Beyond'] },
+      ],
+      keywords: { denied: '* denied' },
+      suggestions: [],
     }),
   ],
   predictions: [
@@ -83,15 +93,18 @@ export const lesson: Lesson = {
       id: 'frames',
       question: 'How many packets does the whole read take?',
       run: 'move',
-      reveal: { to: RETURNED, highlight: ['ACK', 'REPLY'] },
+      reveal: {
+        to: RETURNED,
+        ties: [
+          { sentence: 'MoveTo waits', at: { kind: 'moveClose' }, highlight: ['ACK'] },
+          { sentence: 'The REPLY', at: RETURNED, highlight: ['REPLY', 'W: Access'] },
+        ],
+        keywords: { ACK: 'ACK', REPLY: 'REPLY' },
+      },
       metric: 'framesPerPage',
-      choices: [
-        answer('Four: the data is acknowledged', '=', 4),
-        answer('Three: nothing is acknowledged', '=', 3),
-        answer('Six: every packet is acknowledged', '=', 6),
-      ],
+      choices: [answer('Three', '=', 3), answer('Four', '=', 4), answer('Six', '=', 6)],
       because:
-        'MoveTo waits for an ACK, and only then can F reply. The REPLY itself acknowledges the request, and ends F’s access to the segment.\n\nEvery page costs two round trips.',
+        'MoveTo waits for an ACK.\n\nThe REPLY acknowledges the request, and ends F’s access. Every page costs two round trips.',
     },
   ],
   invariants: ['segment-bounds', 'same-bytes'],
@@ -116,7 +129,6 @@ export const lesson: Lesson = {
     outcome('The kernel denies the illegal transfer', {
       when: [is('trespass', 'outside'), UNDISTURBED],
       witness: { ...RETURNED_AGAIN, after: { kind: 'moveRefused' } },
-      ...WITH_SEGMENT,
       highlight: ['* denied'],
       text: 'F’s MoveTo beyond the segment fails, and only the page that W asked for is transferred.',
     }),

@@ -3,6 +3,7 @@ import { process } from '../../../../document/machine-parts.ts'
 import { bound, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const TABLE = 'Cheriton and Zwaenepoel 1983, Table 6-3'
 const SUM = 'Cheriton and Zwaenepoel 1983, Table 5-2: a MoveTo of 1 KB plus an exchange'
@@ -109,5 +110,6 @@ export const programLoad = scenarioDocument({
       tolerancePercent: 20,
     }),
   ],
+  view: { stage },
   ...lesson,
 })

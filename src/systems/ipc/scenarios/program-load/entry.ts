@@ -26,8 +26,8 @@ export const entry: LibraryEntry = {
     'acknowledgement',
   ],
   moment: {
-    step: 'placed-window',
-    says: 'A blast overruns a slow receiver, and a window of two packets does not.',
+    step: 'selective',
+    says: 'The receiver keeps what follows a lost packet, so only that one is sent again.',
   },
   code: ['ipc/model/program-loader.ts', 'ipc/model/move-image.ts'],
   mutants: [

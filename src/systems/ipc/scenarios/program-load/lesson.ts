@@ -8,13 +8,14 @@ const MOVING = { kind: 'moveOpen' }
 const MOVED = { kind: 'moveClose' }
 const EIGHT_PACKETS = { transferKB: 8, network: 'eth10' }
 const SLOW_RECEIVER = [{ time: 0, action: 'slow', target: 'W', amount: 40 }] as const
-const TO_SCALE = { cards: false, axis: 'time' } as const
 const DATA_AND_ACKS = ['#*', 'ACK*']
 const THIRD_PLACED = { kind: 'placed', nth: 3 }
-const GAP_REPORTED = { kind: 'packetIn', entity: 'W.loader/send1/MOVE-ACK.1' }
-const FOURTH_ARRIVED = { kind: 'transmitClose', nth: 7 }
+const FIRST_ACK = { kind: 'packetIn', entity: 'W.loader/send1/MOVE-ACK.1' }
 const LOADED = { ...RETURNED, where: { result: 'replied' } }
-const MEMORY_BELOW = { figures: ['memory'], place: 'below' as const }
+const PLACED = { kind: 'placed' }
+const DROPPED = { kind: 'overrun' }
+const PACKETS = { messages: [...DATA_AND_ACKS, 'discards *', 'keeps *'] }
+const SIXTH_PLACED = { ...PLACED, nth: 6 }
 
 export const lesson: Lesson = {
   runs: [
@@ -45,10 +46,12 @@ export const lesson: Lesson = {
       run: 'stop-and-wait',
       from: CALLED,
       at: THIRD_PLACED,
-      text: 'Workstation W loads an 8 KB program from server F, but a packet carries only 1 KB.\n\nThe simplest **bulk transfer** protocol is **stop-and-wait**: F sends packet #1, and waits for its acknowledgement (ACK) before it sends #2.',
-      show: { cards: false },
-      compare: { at: THIRD_PLACED, ...MEMORY_BELOW },
-      highlight: ['ACK'],
+      text: 'Workstation W loads an 8 KB program from server F, but a packet carries only 1 KB.\n\nIn **stop-and-wait**, F sends packet #1 and waits.\n\nOnly when W’s acknowledgement (ACK) arrives does F send the next.',
+      ties: [
+        { sentence: 'In stop', at: PLACED, highlight: ['#1'] },
+        { sentence: 'Only when', at: FIRST_ACK, highlight: ['ACK'] },
+      ],
+      keywords: { 'packet #1': '#1', ACK: 'ACK' },
     }),
     step('stages', 'Stop-and-wait does one thing at a time', {
       aliases: ['placed-one'],
@@ -56,13 +59,14 @@ export const lesson: Lesson = {
       at: RETURNED,
       text: 'Every packet passes three stages: F copies it to its interface, the network carries it, and W copies it into memory. Its short ACK returns the same way.\n\nWhile one stage works, the other two are idle. The load takes **{metric:loadMs}**.',
       figures: ['stages'],
-      show: { cards: false },
       suggestions: [{ label: 'Let F send four packets ahead', set: { protocol: 'window' } }],
+      ties: [{ sentence: 'The load takes', at: RETURNED }],
+      keywords: { packet: '#1', ACK: 'ACK' },
     }),
     step('placed', 'Blast: send without waiting', {
       aliases: ['loaded'],
-      at: { kind: 'packetOut', where: { packetType: 'DATA' } },
-      text: 'In a **blast protocol**, F sends all eight packets without waiting for an ACK, and W acknowledges only the last.\n\nF’s interface holds one packet, so F copies the next only when the network has carried this one.',
+      at: PLACED,
+      text: 'In a **blast**, F sends all eight packets without waiting for an ACK. Its interface holds one packet, so F copies the next as soon as the network has carried this one.',
       figures: ['stages'],
       show: { cards: false },
       compare: { run: 'stop-and-wait', at: RETURNED, place: 'below' },
@@ -70,22 +74,48 @@ export const lesson: Lesson = {
     }),
     step('acknowledged', 'A packet of the blast is lost', {
       from: MOVING,
-      at: GAP_REPORTED,
-      text: 'Packet 5 is lost. W accepts packets only in order, and its ACK is **cumulative**: “ACK 5” says that W has everything before packet 5.',
-      show: { cards: false, messages: DATA_AND_ACKS },
-      compare: { at: GAP_REPORTED, ...MEMORY_BELOW },
+      at: { kind: 'packetIn', entity: 'W.loader/send1/DATA.8' },
+      text: 'Packet 5 is lost, and W accepts packets only in order. Its one ACK is **cumulative**: it names the packet that W needs next.',
+      show: { messages: DATA_AND_ACKS },
       highlight: ['lost'],
       ask: 'resent',
+      keywords: { lost: 'lost' },
     }),
-    step('placed-window', 'A slow receiver needs a window', {
+    step('selective', 'Resend only what is missing', {
+      run: 'selective',
+      historyFrom: MOVING,
+      from: { kind: 'lost' },
+      at: MOVED,
+      show: PACKETS,
+      text: 'With **selective retransmission**, W keeps packets 6 to 8, and leaves a gap in its memory.\n\nIts ACK lists what it has.\n\nF resends only packet 5, which fills the gap.',
+      ties: [
+        { sentence: 'Its ACK', at: FIRST_ACK, highlight: ['keeps *'] },
+        { sentence: 'F resends', at: { ...PLACED, nth: 8 }, highlight: ['W: 5'] },
+      ],
+      keywords: { keeps: 'keeps *', ACK: 'ACK*' },
+      suggestions: [],
+    }),
+    step('placed-window', 'A blast overruns a slow receiver', {
       run: 'overrun',
-      at: { kind: 'overrun' },
-      text: 'A slow W has only two receive buffers. In a blast, both are still full when packet 4 arrives, so W drops it.\n\nA **sliding window** provides **flow control**: F may have only two packets unacknowledged, and each ACK moves the window on. Packet 4 now finds a free buffer.',
-      figures: ['window'],
-      show: { cards: false },
-      highlight: ['dropped'],
-      compare: { run: 'window', at: FOURTH_ARRIVED, place: 'below' },
+      at: DROPPED,
+      text: 'Now W is slow. A packet waits in one of two receive buffers until W has copied it into memory.\n\nBoth buffers are still full when packet 4 arrives, so W must drop it.',
       suggestions: [{ label: 'Give W eight buffers', set: { nicBuffers: 8 } }],
+      from: MOVING,
+      ties: [{ sentence: 'Both buffers', at: DROPPED, highlight: ['W: Buffers', 'W drops: 4'] }],
+      figures: ['stages'],
+    }),
+    step('window', 'A slow receiver needs a window', {
+      run: 'window',
+      from: MOVING,
+      at: SIXTH_PLACED,
+      text: 'With a **sliding window** of two, F may have only two packets unacknowledged.\n\nEach ACK moves the window on by one. This is **flow control**.\n\nThe window has reached 5–6. Every packet has found a free buffer.',
+      ties: [
+        { sentence: 'Each ACK', at: FIRST_ACK, highlight: ['F: Window'] },
+        { sentence: 'The window has', at: SIXTH_PLACED, highlight: ['F: Window', 'F: 5', 'F: 6'] },
+      ],
+      keywords: { ACK: 'ACK', window: 'F: Window' },
+      suggestions: [],
+      figures: ['stages'],
     }),
   ],
   predictions: [
@@ -93,7 +123,13 @@ export const lesson: Lesson = {
       id: 'slower',
       question: 'How long does the blast take, compared with stop-and-wait?',
       run: 'blast',
-      reveal: { to: RETURNED, compare: { run: 'stop-and-wait', at: RETURNED, place: 'below' } },
+      reveal: {
+        to: RETURNED,
+        ties: [
+          { sentence: 'F now copies', at: THIRD_PLACED },
+          { sentence: 'The load takes', at: RETURNED },
+        ],
+      },
       metric: 'loadMs',
       choices: [
         answerBetween('About two thirds as long', 17, 26),
@@ -101,7 +137,7 @@ export const lesson: Lesson = {
         answer('Very nearly as long', '>', 26),
       ],
       because:
-        'The stages now overlap: F copies the next packet while W copies this one. Each machine must still copy all eight, so the load takes **{metric:loadMs@blast}** instead of {metric:loadMs@stop-and-wait}.',
+        'F now copies the next packet while W copies this one.\n\nThe load takes **{metric:loadMs@blast}** instead of {metric:loadMs@stop-and-wait}.',
     },
     {
       id: 'resent',
@@ -109,16 +145,10 @@ export const lesson: Lesson = {
       run: 'loss',
       reveal: {
         to: MOVED,
-        figures: ['sequence'],
-        show: { cards: false, messages: [...DATA_AND_ACKS, 'discards *', 'keeps *'] },
+        show: PACKETS,
         highlight: ['discards *'],
-        compare: {
-          run: 'selective',
-          from: MOVING,
-          at: MOVED,
-          place: 'below',
-          highlight: ['keeps *'],
-        },
+        ties: [{ sentence: 'F sends', at: { ...PLACED, nth: 5 } }],
+        keywords: { discarded: 'discards *' },
       },
       metric: 'packetsResent',
       choices: [
@@ -127,7 +157,7 @@ export const lesson: Lesson = {
         answer('Packets 5 to 8', '=', 4),
       ],
       because:
-        'W has discarded 6 to 8, so F resumes from the gap. This is **go-back-N**.\n\nWith **selective retransmission**, W keeps them and lists them in its ACK, so F resends only packet 5.',
+        'W has discarded 6 to 8, and “ACK 5” asks for packet 5.\n\nF sends everything from the gap again. This is **go-back-N**.',
     },
   ],
   invariants: ['same-bytes', 'requests-finish'],
@@ -153,26 +183,19 @@ export const lesson: Lesson = {
         metricIs('packetsResent', '=', 0),
       ],
       witness: { kind: 'accepted', entity: '*/DATA.*', nth: -1 },
-      figures: ['window'],
+      figures: ['stages'],
       text: 'The packets wait in W’s buffers, and none is dropped. A longer blast would need still more buffers, whereas a window works for any length.',
     }),
     outcome('The stages overlap', {
       when: [is('protocol', 'window'), UNDISTURBED],
       witness: LOADED,
       figures: ['stages'],
-      show: { cards: false },
       text: 'F may send {switch:windowPackets} before it needs an ACK, so both machines copy at the same time. The load takes **{metric:loadMs}**.',
     }),
   ],
   takeaway: {
     title: 'Keep several packets in flight',
-    picture: {
-      run: 'stop-and-wait',
-      from: CALLED,
-      at: RETURNED,
-      show: { ...TO_SCALE, messages: DATA_AND_ACKS },
-      compare: { run: 'blast', from: CALLED, at: RETURNED, place: 'below' },
-    },
+    picture: 'placed',
     sources:
       'The protocols follow Zwaenepoel, “Protocols for Large Data Transfers over Local Networks” (1985), whose copy costs the 8 KB runs use; that paper is quoted from memory. The default 64 KB load, on a slower network and slower machines, predicts Table 6-3 of Cheriton and Zwaenepoel (1983). Their kernel sent a blast and recovered by go-back-N.',
     text: 'Stop-and-wait pays for a round trip after every packet. A blast waits once, so the sender and the receiver work in parallel. It is fastest when losses are rare and the receiver can keep up.',

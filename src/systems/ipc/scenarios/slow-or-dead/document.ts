@@ -10,6 +10,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 /** When S starts the job, whatever the parameters. */
 const BEGINS_MS = 3.255
@@ -102,5 +103,6 @@ export const slowOrDead = scenarioDocument({
     }),
   ],
   cuts: { target: 'S', action: 'crash', outcome: 'executions', set: { world: 'slow' } },
+  view: { stage },
   ...lesson,
 })

@@ -16,11 +16,17 @@ const OUTAGE = [
   { time: 380e6, action: 'reboot', target: 'A' },
 ] as const
 const CALL = ['RUN*', 'REPLY*', 'waiting', 'job', 'call fails']
-const TO_SCALE = { cards: false, axis: 'time' as const, messages: [...CALL, 'timeout'] }
-const WITH_EFFECT = { ...TO_SCALE, messages: [...CALL, 'timeout', 'takes effect', 'discarded'] }
-const WITH_ORPHAN = { ...TO_SCALE, messages: [...WITH_EFFECT.messages, 'has an orphan'] }
-const HEARTBEATS = { cards: false, messages: ['RUN', 'REPLY*', 'job', 'call fails'] }
-const ORPHANS = { cards: false, messages: ['RUN*', 'LOOKUP, *', 'job', '*orphan', 'discarded'] }
+const TO_SCALE = { axis: 'time' as const, messages: [...CALL, 'timeout'] }
+const COMPARED = { ...TO_SCALE, cards: false }
+const WITH_ORPHAN = {
+  ...TO_SCALE,
+  messages: [...CALL, 'takes effect', 'discarded', 'has an orphan'],
+}
+const HEARTBEATS = { messages: ['RUN', 'REPLY*', 'job', 'call fails'] }
+const ORPHANS = { messages: ['RUN', 'new RUN', 'REPLY', 'job', '*orphan', 'discarded'] }
+const RETRANSMITTED = { kind: 'packetOut', entity: `${JOB}/SEND.2` }
+const HEARD = { kind: 'change:retries', entity: JOB, where: { after: 0 } }
+const A_REBOOTS = { kind: 'reboot', entity: 'A' }
 
 export const lesson: Lesson = {
   runs: [
@@ -42,10 +48,11 @@ export const lesson: Lesson = {
       aliases: ['asked', 'nothing-said'],
       run: 'slow',
       from: CALLED,
-      at: { ms: 90 },
-      text: 'Client A asks server S to run a long job, and blocks. It should not wait forever if S crashes.\n\nA needs a **failure detector**, but all that it can observe is messages and silence.',
-      show: { axis: 'time', messages: CALL },
-      highlight: ['waiting'],
+      at: { ms: 150 },
+      text: 'Client A asks server S to RUN a long job. A should not wait forever if S crashes, so it starts a timer.\n\nAfter a **timeout** of 100 ms, A sends RUN again. Its only **failure detector** is to count such unanswered retries.',
+      show: TO_SCALE,
+      ties: [{ sentence: 'After a', at: RETRANSMITTED, highlight: ['timeout', 'A: Retries'] }],
+      keywords: { RUN: 'RUN', timer: 'Timer', timeout: 'timeout' },
     }),
     step('given-up', 'Slow and crashed look the same', {
       aliases: [
@@ -58,9 +65,8 @@ export const lesson: Lesson = {
       run: 'slow',
       from: CALLED,
       at: RETURNED,
-      text: 'A retransmits RUN after each **timeout** of 100 ms, and gives up after two retries.\n\nA’s lane is the same in both runs. Below, it is right to suspect a crash. Above, S is only busy: a **false suspicion**.',
-      show: TO_SCALE,
-      highlight: ['call fails'],
+      text: 'Above, S is only slow. Below, it crashes. A hears nothing in either run.\n\nAfter two unanswered retries, the call fails. Below, A is right to suspect a crash. Above, it is a **false suspicion**.',
+      show: COMPARED,
       compare: {
         run: 'crashed',
         from: CALLED,
@@ -68,45 +74,85 @@ export const lesson: Lesson = {
         highlight: ['call fails'],
         place: 'below',
       },
+      ties: [{ sentence: 'After two', at: RETURNED, highlight: ['call fails'] }],
+      keywords: { 'call fails': 'call fails' },
     }),
     step('done-unheard', 'What becomes of the job?', {
       aliases: ['done-and-dead', 'too-late'],
       from: CALLED,
       at: RETURNED,
-      text: 'The slow server has received RUN three times, and filters duplicates. A’s call has failed.',
-      show: WITH_EFFECT,
+      text: 'The slow server receives RUN three times, and filters duplicates. Once the call fails, the job is an **orphan**: nobody waits for it.',
+      show: TO_SCALE,
       highlight: ['call fails'],
       ask: 'executed',
     }),
     step('pending', 'Heartbeats let a slow job finish', {
-      aliases: ['alive', 'answered-reply-pending', 'answered-probe', 'detector', 'suspected'],
+      aliases: ['alive', 'answered-reply-pending', 'answered-probe'],
       run: 'slow-heard',
       from: CALLED,
       at: RETURNED,
-      text: 'Now S’s kernel answers each retransmission with REPLY-PENDING. This **heartbeat** resets A’s retry count, so A waits as long as the job takes.\n\nIf S crashes, the heartbeats stop and A gives up. A partition would look just the same.',
+      text: 'Now S’s kernel answers each retry with REPLY-PENDING, which means “still working”.\n\nThis **heartbeat** sets A’s count of retries back to 0.\n\nSo A waits as long as the job takes, and the call returns.',
       show: HEARTBEATS,
-      compare: { run: 'crashed-heard', from: CALLED, at: RETURNED, place: 'below' },
       suggestions: [
         { label: 'Cut S off during the job', action: 'isolate', target: 'S', at: { ms: 150 } },
       ],
+      ties: [
+        { sentence: 'This heartbeat', at: HEARD, highlight: ['A: Retries'] },
+        { sentence: 'So A waits', at: RETURNED, highlight: ['A: Activity'] },
+      ],
+      keywords: { 'REPLY-PENDING': 'REPLY-PENDING' },
+    }),
+    step('suspected', 'A crash stops the heartbeats', {
+      aliases: ['detector'],
+      run: 'crashed-heard',
+      historyFrom: CALLED,
+      from: HEARD,
+      at: RETURNED,
+      show: { messages: [...HEARTBEATS.messages, 'timeout'] },
+      text: 'This time, A hears only one heartbeat.\n\nS crashes, and two retries go unanswered.\n\nThe call fails. It is still only a suspicion, because a broken network would look the same.',
+      ties: [
+        { sentence: 'S crashes', at: S_CRASHES, highlight: ['crashed'] },
+        { sentence: 'The call fails', at: RETURNED, highlight: ['call fails', 'A: Retries'] },
+      ],
+      keywords: { heartbeat: 'REPLY-PENDING', 'call fails': 'call fails' },
+      suggestions: [],
     }),
     step('end', 'Clients crash too', {
-      aliases: ['reborn', 'orphan-ended', 'orphan-done', 'orphan'],
+      aliases: ['reborn', 'orphan-done', 'orphan'],
       run: 'orphan',
       from: CALLED,
       at: REPLIED,
-      text: 'A crashes, restarts, looks S up and submits the job again. Above, the new request waits behind the orphan.\n\nEvery packet carries its sender’s **boot number**. Below, S sees the higher number and kills the orphan, so the new job starts at once. This is a form of **reincarnation**.',
+      text: 'A client’s crash also leaves an orphan.\n\nA restarts and sends a new RUN, which must wait until the orphan has finished.\n\nS then runs the job again, so it takes effect twice.',
       show: ORPHANS,
-      highlight: ['has an orphan'],
-      compare: {
-        run: 'exterminated',
-        from: CALLED,
-        at: REPLIED,
-        highlight: ['LOOKUP, boot 2', 'kills the orphan'],
-        place: 'below',
-      },
       suggestions: [{ label: 'Let S kill orphans', set: { orphanExtermination: 'on' } }],
-      invariants: ['no-orphans'],
+      invariants: [],
+      ties: [
+        { sentence: 'A restarts', at: A_REBOOTS, highlight: ['has an orphan'] },
+        {
+          sentence: 'S then runs',
+          at: { kind: 'executed', nth: 2 },
+          highlight: ['S: Jobs executed'],
+        },
+      ],
+      keywords: { orphan: 'has an orphan', 'new RUN': 'new RUN' },
+    }),
+    step('orphan-ended', 'The server can kill the orphan', {
+      run: 'exterminated',
+      historyFrom: CALLED,
+      from: A_REBOOTS,
+      at: { ms: 600 },
+      show: { messages: [...ORPHANS.messages, 'LOOKUP, *'] },
+      text: 'Every packet carries its sender’s **boot number**. After its restart, A looks S up with “boot 2”.\n\nS sees the higher number and kills the orphan. This is called **reincarnation**.\n\nThe new job starts at once, but what the orphan did is not undone.',
+      ties: [
+        { sentence: 'S sees', at: { kind: 'orphanEnded' }, highlight: ['kills the orphan'] },
+        {
+          sentence: 'The new job',
+          at: { kind: 'received', after: A_REBOOTS },
+          highlight: ['kills the orphan'],
+        },
+      ],
+      keywords: { 'kills the orphan': 'kills the orphan', 'boot 2': 'LOOKUP, *' },
+      suggestions: [],
     }),
   ],
   predictions: [
@@ -116,8 +162,12 @@ export const lesson: Lesson = {
       run: 'slow',
       reveal: {
         to: DISCARDED,
-        show: { cards: false, messages: WITH_ORPHAN.messages },
-        highlight: ['takes effect', 'discarded'],
+        show: WITH_ORPHAN,
+        ties: [
+          { sentence: 'The job takes', at: { kind: 'executed' }, highlight: ['takes effect'] },
+          { sentence: 'A discards', at: DISCARDED, highlight: ['discarded', 'takes effect'] },
+        ],
+        keywords: { REPLY: 'REPLY' },
       },
       metric: 'executions',
       choices: [
@@ -126,7 +176,7 @@ export const lesson: Lesson = {
         answer('Three times: once for each RUN', '=', 3),
       ],
       because:
-        'A timeout cancels nothing. The job is now an **orphan**, a computation that nobody waits for. It takes effect, and its reply is discarded.\n\nSo a failed call may still have been executed.',
+        'The job takes effect, because a timeout cancels nothing.\n\nA discards the late REPLY. So a failed call may still have been executed.',
     },
   ],
   invariants: ['refused-not-done', 'requests-finish'],
@@ -160,20 +210,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Silence proves nothing',
-    picture: {
-      run: 'slow',
-      from: CALLED,
-      at: { ms: 600 },
-      show: WITH_ORPHAN,
-      highlight: ['call fails'],
-      compare: {
-        run: 'crashed',
-        from: CALLED,
-        at: RETURNED,
-        highlight: ['call fails'],
-        place: 'below',
-      },
-    },
+    picture: 'given-up',
     sources:
       'REPLY-PENDING follows the V kernel (Cheriton and Zwaenepoel 1983, section 3.2). That paper gives no timer values and has no boot numbers; those here are our own. ENQUIRE and ALIVE follow Amoeba’s source code.',
     text: 'A timeout gives a **suspicion**, never proof: the server may be slow, crashed or unreachable, and the request may or may not have taken effect.',

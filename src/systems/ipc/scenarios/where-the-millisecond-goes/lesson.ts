@@ -6,9 +6,11 @@ const REPLIED = { kind: 'sendClose', entity: 'A.client/send1', where: { result: 
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
 const CALLED = { kind: 'sendOpen', entity: 'A.client/send1' }
 const RECEIVED = { kind: 'received', entity: 'A.client/send1' }
-const TIMING = { figures: ['timing'], show: { cards: false } }
-const COSTS = { ...TIMING, figures: ['costs'] }
+const BUDGET = { figures: ['budget'], show: { cards: false } }
 const BASELINE = { run: 'ethernet', at: RETURNED, place: 'below' } as const
+const SENT = { kind: 'packetOut' }
+const ARRIVED = { kind: 'change:buffersUsed', entity: 'S/interface', where: { after: 0 } }
+const COSTS = { protocol: 'protocol', hardware: 'hardware', scheduling: 'scheduling' }
 
 export const lesson: Lesson = {
   runs: [
@@ -20,45 +22,55 @@ export const lesson: Lesson = {
     step('request', 'What makes a remote call slow?', {
       from: CALLED,
       at: REPLIED,
-      text: 'Client A makes a **null RPC**: server S does no work and replies at once. The call still takes **{metric:nullRpcMs}**, all of it overhead.\n\nEach arrow runs from kernel to kernel, but its packet is on the cable for only {metric:frameMicros}. Where does the rest go?',
+      text: 'Client A makes a **null RPC**: server S does no work and replies at once.\n\nThe call still takes **{metric:nullRpcMs}**, all of it overhead. Where does that time go?',
       show: { cards: false, axis: 'time', messages: ['REQUEST', 'Reply()', 'REPLY'] },
+      ties: [{ sentence: 'The call still', at: REPLIED }],
+      keywords: { replies: 'REPLY' },
     }),
     step('wire', 'The protocol and the hardware', {
       aliases: ['protocol'],
-      at: { kind: 'change:buffersUsed', entity: 'S/interface', where: { after: 0 } },
-      text: 'A’s kernel builds the packet. The **protocol** costs {switch:protocolMicros} per message, half at each end. At {switch:mips}, that is only {metric:instructionsInBudget} instructions.\n\nThe **hardware**, two interfaces and the cable, then takes {switch:hardwareMicros} to carry it to S.',
-      ...COSTS,
-      highlight: ['hardware*'],
+      at: ARRIVED,
+      text: 'A’s kernel builds the packet. The **protocol** has a budget of {switch:protocolMicros} per message, half at each end. That is only {metric:instructionsInBudget} instructions.\n\nThe **hardware**, two interfaces and the cable, takes {switch:hardwareMicros} to carry the packet to S.',
+      ...BUDGET,
+      from: CALLED,
+      ties: [{ sentence: 'The hardware', at: ARRIVED, highlight: ['Network: hardware'] }],
+      keywords: { protocol: 'protocol', hardware: 'hardware' },
     }),
     step('scheduling', 'Scheduling the server', {
       at: RECEIVED,
       text: 'S’s kernel runs its half of the protocol, then wakes the server process. This **scheduling**, a context switch, costs {switch:schedulingMicros}.\n\nOnly now does the server see the request.',
-      ...COSTS,
-      highlight: ['scheduling*'],
+      ...BUDGET,
+      highlight: ['CPU of S: scheduling'],
+      ties: [{ sentence: 'Only now', at: RECEIVED }],
+      keywords: { protocol: 'protocol', scheduling: 'scheduling' },
     }),
     step('leg', 'Would a faster network help?', {
       aliases: ['null-call'],
-      at: { kind: 'packetOut' },
-      text: 'The reply has yet to come back. Replace the Ethernet with a network that takes no time at all.',
-      ...TIMING,
+      at: SENT,
+      text: 'The reply has the same costs as the request. Above, the Ethernet is replaced with a network that takes no time at all.',
+      ...BUDGET,
       compare: { ...BASELINE, at: RECEIVED },
       suggestions: [{ label: 'Also shorten the protocol', set: { protocolMicros: 50 } }],
       ask: 'free-wire',
     }),
     step('answer', 'The three costs add up', {
       at: REPLIED,
-      text: 'Back on the Ethernet, the request and the reply each meet all three costs. None of them overlap, so they add up to the **{metric:nullRpcMs}** of the call.',
-      ...TIMING,
-      compare: { at: REPLIED, figures: ['latency'], place: 'below' },
+      text: 'Back on the Ethernet, the reply pays for protocol, hardware and scheduling, just as the request did.\n\nNone of them overlap, so they add up to the **{metric:nullRpcMs}** of the call.',
+      ...BUDGET,
+      from: RECEIVED,
+      ties: [{ sentence: 'None of', at: REPLIED }],
+      keywords: COSTS,
     }),
     step('heavyweight', 'Software can cost far more', {
       run: 'heavyweight',
       at: RETURNED,
-      text: 'If waking a process takes ten times as long, the call takes **{metric:nullRpcMs}** on the same Ethernet.\n\nThis is why fast RPC systems use lightweight processes, or threads.',
-      figures: ['latency'],
-      show: { cards: false },
+      text: 'Above, scheduling takes ten times as long, as it may for a process with its own address space.\n\nThe call takes **{metric:nullRpcMs}** on the same Ethernet. This is why fast RPC systems use lightweight processes, or threads.',
+      ...BUDGET,
       compare: BASELINE,
       suggestions: [{ label: 'Make the network infinitely fast', set: { hardwareMicros: 0 } }],
+      ties: [{ sentence: 'The call takes', at: RETURNED }],
+      keywords: { scheduling: 'scheduling' },
+      figures: ['latency'],
     }),
   ],
   predictions: [
@@ -66,7 +78,12 @@ export const lesson: Lesson = {
       id: 'free-wire',
       question: 'How much of the call’s time does that save?',
       run: 'free-wire',
-      reveal: { to: RETURNED, compare: BASELINE },
+      reveal: {
+        to: RETURNED,
+        compare: BASELINE,
+        ties: [{ sentence: 'Protocol and', at: RETURNED }],
+        keywords: { Protocol: 'protocol', scheduling: 'scheduling' },
+      },
       metric: 'nullRpcMs',
       unit: 'ms',
       choices: [
@@ -92,15 +109,13 @@ export const lesson: Lesson = {
     outcome('A faster network leaves the software’s costs', {
       when: [is('hardwareMicros', 0), UNDISTURBED],
       witness: REPLIED,
-      figures: ['latency'],
-      show: { cards: false },
+      ...BUDGET,
       text: 'A call still takes **{metric:nullRpcMs}**: {metric:protocolMs} in the protocol and {metric:schedulingMs} in scheduling. Of the hardware, only the signal’s travel time is left.',
     }),
     outcome('The call is still the sum of its costs', {
       when: [UNDISTURBED],
       witness: REPLIED,
-      figures: ['latency'],
-      show: { cards: false },
+      ...BUDGET,
       text: 'A call takes **{metric:nullRpcMs}**: {metric:protocolMs} in the protocol, {metric:schedulingMs} in scheduling and {metric:hardwareMs} in the hardware.',
     }),
     {
@@ -114,12 +129,12 @@ export const lesson: Lesson = {
     picture: {
       run: 'ethernet',
       at: RETURNED,
-      ...TIMING,
-      compare: { at: RETURNED, figures: ['shares'], place: 'below' },
+      ...BUDGET,
+      highlight: ['Added up: protocol *', 'Added up: scheduling *'],
     },
     sources:
       'The three costs are inputs, taken from Mullender’s 1988 survey of distributed operating systems. The cost of scheduling a heavyweight process is an assumption.',
-    text: 'On a local network, **software** dominates the latency of a small RPC. Fast calls need a short protocol path and cheap context switches.',
+    text: 'On a local network, **software** dominates the latency of a small RPC: protocol and scheduling take far longer than the hardware. Fast calls need a short protocol path and cheap context switches.',
     today: 'RDMA and DPDK bypass the kernel and poll, to avoid these two costs.',
     omits: 'The model has no marshalling, caches or queueing.',
     next: 'lost-reply',

@@ -1,0 +1,100 @@
+/** The state of a transfer that only a stage draws: the memory of both machines, and the packets between them. */
+import type { Chip, Lesson, LessonRecord, When } from '../../../analysis/api.ts'
+import { ON_STAGE } from './call-state.ts'
+import { PACKET_BYTES } from './transfer-figures.ts'
+import { type Counts, MOST_PACKETS, staysInBuffers } from './window-figure.ts'
+
+const OTHER_DATA: Chip = { text: 'other data', tone: 'muted' }
+const OVERWRITTEN: Chip = { text: 'overwritten', tone: 'loss' }
+const PAGES_DRAWN = 4
+
+export function describePageState(lesson: Lesson): void {
+  const [server] = lesson.processes('page-server')
+  if (server === undefined) return
+  let grant: LessonRecord<'granted'> | undefined
+  let other = OTHER_DATA
+  for (const record of lesson.records('granted', 'segmentWritten', 'sendClose')) {
+    const show = (label: string, chip: Chip): void =>
+      lesson.row(record, record.host, label, [chip], ON_STAGE)
+    const page = { text: record.name.replace('send', 'page '), tone: 'request' } as const
+    if (record.type === 'granted') {
+      grant = record
+      const isFull = record.rights === 'read'
+      show('Buffer', isFull ? page : 'empty')
+      show('Access', { text: `F may ${isFull ? 'read' : 'write'} the segment`, tone: 'muted' })
+      const file = Array.from({ length: PAGES_DRAWN }, (_, i) => `page ${i + 1}`)
+      lesson.row(
+        record,
+        server,
+        'File',
+        file.map((text) => (text === page.text ? page : text)),
+        ON_STAGE,
+      )
+    } else if (record.type === 'sendClose') show('Access', 'F has no access')
+    else if (grant && record.start + record.bytes <= grant.start + grant.bytes) show('Buffer', page)
+    else other = OVERWRITTEN
+    show('Beyond', other)
+  }
+}
+
+/** `numbers` has the number of each data packet; `acks`, how many packets each ACK covers. */
+export function describeLoadState(lesson: Lesson, numbers: Counts, acks: Counts): void {
+  const [[grant], [server]] = [lesson.records('granted'), lesson.processes('program-server')]
+  if (!grant || server === undefined) return
+  const total = Math.ceil(grant.bytes / PACKET_BYTES)
+  /** The numbers of the few packets that are drawn, which include the latest. */
+  const around = (latest: number): number[] =>
+    Array.from(
+      { length: Math.min(total, MOST_PACKETS) },
+      (_, i) => Math.max(0, latest - MOST_PACKETS) + i + 1,
+    )
+  const onClient = (at: When, label: string, chips: Chip[]): void =>
+    lesson.row(at, grant.host, label, chips, ON_STAGE)
+  const packet = (number: number): Chip => ({ text: String(number), tone: 'request' })
+
+  const placed = new Set<number>()
+  let furthest = 0
+  for (const record of [grant, ...lesson.records('placed')]) {
+    const number = numbers.get(record.entity) ?? 0
+    placed.add(number)
+    furthest = Math.max(furthest, number)
+    onClient(
+      record,
+      'Memory',
+      around(furthest).map((each) => (placed.has(each) ? packet(each) : '')),
+    )
+  }
+
+  const stays = staysInBuffers(lesson, numbers)
+  const changes = stays.flatMap((stay) => [stay.index, stay.until].map((at) => ({ at, stay })))
+  const held = new Set<(typeof stays)[number]>()
+  onClient(grant, 'Buffers', [])
+  for (const { at, stay } of changes.sort((a, b) => a.at - b.at)) {
+    if (!held.delete(stay)) held.add(stay)
+    onClient(
+      at,
+      'Buffers',
+      [...held].map(({ number }) => packet(number)),
+    )
+  }
+
+  let [sent, acknowledged] = [0, 0]
+  for (const record of lesson.records('granted', 'packetOut', 'packetIn')) {
+    if (record.type === 'packetIn')
+      acknowledged = Math.max(acknowledged, acks.get(record.entity) ?? 0)
+    else sent = Math.max(sent, numbers.get(record.entity) ?? 0)
+    const cells = around(sent).map(
+      (number): Chip => ({
+        text: String(number),
+        tone: number <= acknowledged ? 'reply' : number <= sent ? 'request' : 'muted',
+      }),
+    )
+    const awaited = sent > acknowledged + 1 ? `${acknowledged + 1}–${sent}` : sent
+    const state: Chip =
+      sent > acknowledged
+        ? { text: `awaits ACK for ${awaited}`, tone: 'request' }
+        : { text: `${acknowledged} of ${total} acknowledged`, tone: 'reply' }
+    lesson.row(record, server, 'Program', cells, ON_STAGE)
+    lesson.row(record, server, 'Window', [state], ON_STAGE)
+  }
+}

@@ -1,0 +1,32 @@
+import type { StagePlan } from '../../../../trace/stage-plan.ts'
+
+export const stage: StagePlan = {
+  layout: 'cable',
+  share: 0.44,
+  machines: [
+    {
+      names: ['A'],
+      label: 'Client',
+      shape: 'workstation',
+      width: 210,
+      colour: 'Activity',
+      inside: [
+        { state: 'Activity', large: true },
+        { state: 'Result', label: 'Result', large: true },
+        { state: 'Timer', as: 'timer', label: 'timer', width: 180 },
+      ],
+    },
+    {
+      names: ['S'],
+      label: 'Server',
+      shape: 'processor',
+      width: 340,
+      colour: 'Activity',
+      inside: [
+        { state: 'Balance', label: 'Balance', large: true },
+        { state: 'Executions' },
+        { state: 'Duplicate filter', as: 'cells', label: 'Duplicate filter', width: 300 },
+      ],
+    },
+  ],
+}
