@@ -23,14 +23,14 @@ test('a station has no processor, but its backoff can be chosen', async ({ app, 
 })
 
 test('reference values do not give away an open question', async ({ app }) => {
-  await app.openLesson('ethernet-collision')
+  await app.openLesson('ethernet-under-load')
   await app.page.emulateMedia({ reducedMotion: 'reduce' })
-  for (let i = 0; i < 3; i++) await app.page.keyboard.press('PageDown')
-  await expect(app.story).toContainText('Above what cable length')
+  for (let i = 0; i < 2; i++) await app.page.keyboard.press('PageDown')
+  await expect(app.story).toContainText('How much of the 10 Mb/s')
   await app.more('Results and state')
   await app.page.getByText('Reference values and metrics').click()
   await expect(app.story).toContainText('Hidden until you predict.')
-  await expect(app.story).not.toContainText('6,650')
+  await expect(app.story).not.toContainText(/9\.5[78]/)
 })
 
 test('greyed once a station does not back off any more', async ({ app }) => {

@@ -1,4 +1,4 @@
-import type { Bars, Lesson, LessonRecord, Packet, Tone } from '../../../analysis/api.ts'
+import type { Bars, Chip, Lesson, LessonRecord, Packet, Tone } from '../../../analysis/api.ts'
 import { hostName } from '../../../analysis/api.ts'
 import { describeWork } from './link-work.ts'
 import { addWindowFigure } from './window-figure.ts'
@@ -67,7 +67,8 @@ function addFigures(lesson: Lesson): void {
   lesson.figure('stream', (now) => ({
     type: 'bars',
     title: 'Which writes (a, b, …) each packet and each read contains',
-    unit: 'B',
+    unit: 'bytes',
+    max: writes.slice(0, PIECES_MAX).reduce((sum, { bytes }) => sum + bytes, 0),
     rows: cuts.map(([label, pieces, tone]) => ({
       label,
       parts: now.past(rowsOf(writes, pieces, '', PIECES_MAX)).map(({ parts }) => ({
@@ -121,8 +122,14 @@ export function describeLesson(lesson: Lesson): void {
     lesson.status(record, record.host, text, STATE_TONES[record.state])
     if (record.state === 'broken') lesson.mark(record, record.host, 'aborts', 'loss')
   }
-  for (const record of lesson.records('linkBuffers'))
+  for (const record of lesson.records('linkBuffers')) {
     lesson.row(record, record.host, 'Buffers', [`${record.buffers}`])
+    const reserved = Array.from(
+      { length: record.buffers },
+      (): Chip => ({ text: '•', tone: 'timer' }),
+    )
+    lesson.row(record, record.host, 'Reserved', reserved, { stageOnly: true })
+  }
   for (const record of lesson.records('linkTimeout'))
     lesson.mark(record, record.host, 'timeout', 'timer')
   const totals = new Map<string, number>()

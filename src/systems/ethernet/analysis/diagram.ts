@@ -16,6 +16,17 @@ function stateAfter(record: LessonRecord<(typeof EVENTS)[number]>): [string, Ton
   return record.outcome === 'abandoned' ? ['gave up', 'loss'] : ['idle', 'muted']
 }
 
+/** A station's backoff range lasts until its frame is sent or abandoned. */
+function describeRanges(lesson: Lesson): void {
+  for (const record of lesson.records('backoffOpen', 'frameDone')) {
+    const range =
+      record.type === 'backoffOpen'
+        ? [{ text: `0–${record.window - 1}`, tone: 'timer' as const }]
+        : []
+    lesson.row(record, record.host, 'Range', range, { stageOnly: true })
+  }
+}
+
 export function describeLesson(lesson: Lesson): void {
   if (lesson.setup.networks) return
   const stations = lesson.setup.hosts.map(({ name }) => name)
@@ -45,6 +56,7 @@ export function describeLesson(lesson: Lesson): void {
       `${record.host}’s frame arrives ${record.type === 'accepted' ? 'intact' : 'damaged'}.`,
     )
   lesson.defaultFigure('space-time')
+  describeRanges(lesson)
   addLoadFigures(lesson)
   lesson.work((work) => describeWork(lesson, work))
 }

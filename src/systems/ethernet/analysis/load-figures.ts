@@ -5,6 +5,7 @@ import { lastAttemptsOf } from './losses.ts'
 
 const SAMPLES = 80
 const ROWS_MAX = 6
+const STATIONS_DRAWN = 4
 const LONG_WAIT_BITS = 512
 
 const countUntil = (records: readonly LessonRecord[], ns: number): number =>
@@ -95,8 +96,8 @@ function backoffFigure(lesson: Lesson): FigureSource {
 }
 
 /** Each attempt is drawn as what it turns out to be: a frame, a lost frame or a collision. */
-function contentionFigure(lesson: Lesson): FigureSource {
-  const stations = lesson.setup.hosts.slice(0, ROWS_MAX).map(({ name }) => name)
+function attemptsOf(lesson: Lesson, rows: number): Schedule {
+  const stations = lesson.setup.hosts.slice(0, rows).map(({ name }) => name)
   const collided = new Set(lesson.records('collision').map(({ entity }) => entity))
   const { lastAttempts, losses } = lastAttemptsOf(lesson)
   const lost = new Set([...losses.keys()].map((frame) => lastAttempts.get(frame)?.entity))
@@ -125,13 +126,41 @@ function contentionFigure(lesson: Lesson): FigureSource {
     else if (lost.has(entity)) schedule.begin(record, host, 'lost', 'loss')
     else schedule.begin(record, host, 'frame', 'request')
   }
-  return schedule.figure('Frames, collisions and backoffs (in slots)', 90)
+  return schedule
+}
+
+/** The first few stations, above the cable on which frames alternate with contention for it. */
+function channelFigure(lesson: Lesson): FigureSource {
+  const collided = new Set(lesson.records('collision').map(({ entity }) => entity))
+  const schedule = new Schedule(['Cable'])
+  let isContended = false
+  for (const record of lesson.records('transmitOpen', 'transmitClose', 'crash')) {
+    const collides = collided.has(record.entity)
+    if (collides && !isContended && record.type === 'transmitOpen')
+      schedule.begin(record, 'Cable', 'contention', 'loss')
+    else if (collides || (record.type === 'crash' && !isContended)) continue
+    else if (record.type === 'transmitOpen') schedule.begin(record, 'Cable', record.host, 'request')
+    else schedule.end(record, 'Cable')
+    isContended = collides
+  }
+  const cable = schedule.figure('What each station does, and whose frame is on the cable', 24)
+  const stations = attemptsOf(lesson, STATIONS_DRAWN).figure('', 200)
+  return (now) => {
+    const [above, below] = [stations(now), cable(now)]
+    return above.type === 'gantt' && below.type === 'gantt'
+      ? { ...below, rowHeight: 36, rows: [...above.rows, ...below.rows] }
+      : below
+  }
 }
 
 export function addLoadFigures(lesson: Lesson): void {
   const sent = lesson.records('frameDone').filter(({ outcome }) => outcome === 'sent')
   lesson.figure('goodput', goodputFigure(lesson))
   lesson.figure('shares', sharesFigure(lesson, sent))
-  lesson.figure('contention', contentionFigure(lesson))
+  lesson.figure(
+    'contention',
+    attemptsOf(lesson, ROWS_MAX).figure('Frames, collisions and backoffs (in slots)', 90),
+  )
+  lesson.figure('channel', channelFigure(lesson))
   lesson.figure('backoff', backoffFigure(lesson))
 }

@@ -1,6 +1,15 @@
-import { brief, type Lesson } from '../../../analysis/api.ts'
+import { brief, type Lesson, type Tone } from '../../../analysis/api.ts'
 import { describeWork } from './read-work.ts'
 import { describeStructure } from './structure.ts'
+
+/** Every other cost is that of Unix. */
+const COST_TONES: Readonly<Record<string, Tone>> = {
+  total: 'strong',
+  'file service': 'request',
+  'network messages': 'request',
+  'local messages': 'timer',
+  'slow daemon': 'timer',
+}
 
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('states', 'repeats', 'duplicates')
@@ -50,9 +59,7 @@ export function describeLesson(lesson: Lesson): void {
       rows: parts.map(([label, value]) => ({
         // The record's word is part of the fingerprint.
         label: label.replace('process switches', 'context switches'),
-        parts: [
-          { value: Math.max(0, value) / 1000, tone: label === 'total' ? 'strong' : 'request' },
-        ],
+        parts: [{ value: Math.max(0, value) / 1000, tone: COST_TONES[label] ?? 'group' }],
       })),
     }
   })

@@ -38,7 +38,7 @@ function arrowsOf({ trace, packets }: Lesson, now: Now, since: number): Edge[] {
   return sent.flatMap(({ from, type, code, arrivals: [arrival] }): Edge[] => {
     if (!arrival) return []
     const isReply = type !== 'SEND'
-    const tone = isReply ? 'reply' : 'request'
+    const tone = !isReply ? 'request' : type === 'REPLY' && code === 'ok' ? 'reply' : 'loss'
     const [near, far] = [hostName(trace, from), hostName(trace, arrival.to)]
     // A kernel answers by itself for a process that has crashed.
     const source = type === 'NACK' ? near : trace.nameOf(from)
@@ -55,7 +55,8 @@ function arrowsOf({ trace, packets }: Lesson, now: Now, since: number): Edge[] {
   })
 }
 
-function structureOf(lesson: Lesson): (now: Now) => Layers & { title: string } {
+/** Brief labels have about the same width for every kind of kernel, so the boxes keep their size between runs. */
+function structureOf(lesson: Lesson, isBrief = false): (now: Now) => Layers & { title: string } {
   const { trace, setup } = lesson
   const names = (program: string): string[] => namesOf(lesson, program)
   const [[client = ''], [service = '']] = [names('layered-client'), names('layered-service')]
@@ -79,7 +80,12 @@ function structureOf(lesson: Lesson): (now: Now) => Layers & { title: string } {
     const kernel = (host: string, span: number): Layer => {
       const contents = isInside && host === hostOf(service) ? ', with the file service' : ''
       const label = `${host}’s ${BUILDS[build]?.kernel ?? 'kernel'}${contents}`
-      return { id: host, label, machine: host, span, tone: 'strong' }
+      const briefLabel = !isInside
+        ? (BUILDS[build]?.kernel ?? '')
+        : contents
+          ? 'monolithic kernel, with the file service'
+          : 'kernel'
+      return { id: host, label: isBrief ? briefLabel : label, machine: host, span, tone: 'strong' }
     }
     const relays = (host: string): Layer[] =>
       daemons
@@ -124,6 +130,7 @@ function structureOf(lesson: Lesson): (now: Now) => Layers & { title: string } {
 export function describeStructure(lesson: Lesson): void {
   const structure = structureOf(lesson)
   lesson.figure('structures', structure)
+  lesson.figure('kernels', structureOf(lesson, true))
   // The server's machine alone is small enough to share the picture with another run.
   lesson.figure('server', (now) => {
     const { columns, boundaries = [] } = structure(now)

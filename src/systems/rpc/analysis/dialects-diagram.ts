@@ -1,5 +1,5 @@
-import type { EntityId, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import { hostName } from '../../../analysis/api.ts'
+import type { EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
+import { count, hostName } from '../../../analysis/api.ts'
 import { describeServiceWork } from './call-work.ts'
 import { showCallStatus, transportStyle } from './calls.ts'
 
@@ -8,8 +8,6 @@ const NAMES: Readonly<Record<string, string>> = {
   amoeba: 'Amoeba',
   'birrell-nelson': 'Birrell–Nelson',
 }
-
-const TONES: Readonly<Record<string, Tone>> = { Amoeba: 'reply', 'Birrell–Nelson': 'group' }
 
 const LOOKUP: Readonly<Record<string, string>> = {
   GETPID: 'LOOKUP',
@@ -41,11 +39,25 @@ function showSavedReplies(lesson: Lesson): ReadonlyMap<EntityId, Saved> {
       saved.set(exchange, { from: record })
   }
   for (const { from, to } of saved.values()) {
-    lesson.span(from, to, from.replier, 'saved', { tone: 'pending' })
-    lesson.row(from, from.replier, 'Saved', [from.name.replace('send', 'reply ')])
+    lesson.span(from, to, from.replier, 'saved', { tone: 'timer' })
+    lesson.row(from, from.replier, 'Saved', [
+      { text: from.name.replace('send', 'reply '), tone: 'timer' },
+    ])
     if (to) lesson.row(to, from.replier, 'Saved', [])
   }
   return saved
+}
+
+/** The packets of each client's calls, in both directions. */
+function countPackets(lesson: Lesson): void {
+  for (const client of lesson.processes('service-client')) {
+    const own = lesson.packets.filter(
+      ({ entity, exchange, type }) =>
+        entity !== exchange && lesson.trace.parentOf(exchange) === client && !LOOKUP[type],
+    )
+    for (const [i, { sent }] of own.entries())
+      lesson.row(sent, client, 'Packets', [count(i + 1, 'packet')], { stageOnly: true })
+  }
 }
 
 function addCallsFigure(lesson: Lesson, saved: ReadonlyMap<EntityId, Saved>): void {
@@ -76,7 +88,7 @@ function addCallsFigure(lesson: Lesson, saved: ReadonlyMap<EntityId, Saved>): vo
       const held = from ? Math.min(to?.time ?? now.time, now.time) - from.time : 0
       return {
         label: `${protocolOf(lesson, host)}, ${name.replace('send', 'call ')}: ${length} packets`,
-        parts: [{ value: held / 1e6, tone: TONES[protocolOf(lesson, host)] ?? 'request' }],
+        parts: [{ value: held / 1e6, tone: 'timer' }],
       }
     }),
   }))
@@ -110,9 +122,11 @@ function addPacketsFigure(lesson: Lesson, saved: ReadonlyMap<EntityId, Saved>): 
         index: sent,
         text: type,
         tone:
-          hostName(trace, from) === hostName(trace, client)
-            ? ('request' as const)
-            : ('reply' as const),
+          type === 'ACK'
+            ? ('group' as const)
+            : hostName(trace, from) === hostName(trace, client)
+              ? ('request' as const)
+              : ('reply' as const),
       })),
       ...freed.flatMap(({ index, cause }) =>
         cause
@@ -161,6 +175,7 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages((packet) => {
     if (packet.request === 'take over')
       return ['SEND', 'REQUEST', 'CALL'].includes(packet.type) ? 'TAKE OVER' : null
+    if (packet.type === 'ACK') return { label: 'ACK', tone: 'group', isReply: true }
     const label = LOOKUP[packet.type]
     return label ? { label, tone: 'muted' } : transportStyle(packet)
   })
@@ -182,6 +197,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.status(record, record.server, record.name.replace('send', 'ran call '), 'strong')
   }
   const saved = showSavedReplies(lesson)
+  countPackets(lesson)
   addCallsFigure(lesson, saved)
   addPacketsFigure(lesson, saved)
   lesson.work((work) => describeServiceWork(lesson, work))

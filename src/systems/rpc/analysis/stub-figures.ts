@@ -72,6 +72,7 @@ function cableArrows({ sent, answered }: Call, packets: readonly Sending[]): Edg
   )
   if (!request) return []
   const isCall = request.code === 'call'
+  if (sent && !isCall) return []
   const again = ({ isRetransmission }: Sending): string => (isRetransmission ? ' again' : '')
   const asked = isCall ? `3. CALL(${values(sent)})` : request.code.toUpperCase()
   const edges: Edge[] = [
@@ -110,12 +111,13 @@ function stubsFigure(
   packets: readonly Sending[],
   client: Machine,
   server: Machine,
+  notes: Readonly<Record<string, string>>,
 ): Figure {
   const { procedure, before, sent, read, answered, restored, afterRemote, failure } = call
   const arrow = (when: unknown, from: string, to: string, label: string, tone: Tone): Edge[] =>
     when ? [{ from, to, label, tone }] : []
   const stub = (label: string, when: unknown) =>
-    ({ label, tone: when ? 'group' : 'plain' }) as const
+    ({ label, note: notes[label] ?? '', tone: when ? 'group' : 'plain' }) as const
   return {
     type: 'layers',
     title: 'The path of a remote procedure call',
@@ -256,11 +258,25 @@ export function addStubFigures(lesson: Lesson): void {
       index: packet.sent,
       code: codes?.[packet.field('operation')] ?? 'ok',
     }))
-  lesson.figure('stubs', (now) => {
+  const stubs = (now: Now, notes = {}): Figure => {
     const call = latest(now)
     const { begun = now.prefix } = call
     const own = now.past(packets, 16).filter(({ index }) => index > begun)
-    return stubsFigure(call, own, client, server)
+    return stubsFigure(call, own, client, server, notes)
+  }
+  lesson.figure('stubs', (now) => stubs(now))
+  const [bindings, exports] = [
+    lesson.records('interfaceBound'),
+    lesson.records('interfaceExported'),
+  ]
+  lesson.figure('binding', (now) => {
+    const [[bound], exported] = [now.past(bindings, 1), now.past(exports, 2)]
+    const id = exported.at(-1)?.exporter
+    return stubs(now, {
+      'client stub': bound ? `bound to id ${bound.exporter}` : 'not bound',
+      'server stub':
+        id === undefined ? '' : `${exported.length > 1 ? 'rebooted:' : 'exports'} id ${id}`,
+    })
   })
   // The next call begins at the instant of a return, and has no bytes yet.
   const marshalled = calls.filter(({ sent }) => sent)

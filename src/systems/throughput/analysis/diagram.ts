@@ -1,8 +1,18 @@
-import { type Lesson, type LessonRecord, Schedule, type Tone } from '../../../analysis/api.ts'
+import {
+  brief,
+  type Lesson,
+  type LessonRecord,
+  Schedule,
+  type Tone,
+  withIdleTime,
+} from '../../../analysis/api.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import { describeWork } from './transfer-work.ts'
 
 const LAYERS = 'checksum'
+const CHART_HEIGHT = 120
+/** A stage that has only just begun is too short to draw. */
+const SLIVER_NS = 20_000
 
 /** A packet keeps its colour through the stages; packet 0 is an ACK. */
 const barOf = (packet: number): [string, Tone] =>
@@ -66,7 +76,36 @@ function addStagesFigure(lesson: Lesson, first: LessonRecord | undefined): void 
       for (const row of type === 'crash' ? atSender : [record.stage, LAYERS])
         stages.end(record, row)
   }
-  lesson.figure('stages', stages.figure('The stages that packets #1, #2, … pass', 33))
+  const chart = stages.figure('The stages that packets #1, #2, … pass', 33)
+  lesson.figure('stages', chart)
+  const deliveries = lesson
+    .records('bulkDelivered')
+    .filter(({ host }, _, all) => host === all[0]?.host)
+  const ends = lesson.records('bulkEnded').filter(({ host }) => host === first?.host)
+  const wire = `${brief(1000 / lesson.setup.cable.bitNs)} Mb/s wire`
+  const setting = deliveries[0]
+    ? `${wire}, ${Math.round(deliveries[0].bytes / 1000)} KB packets`
+    : wire
+  lesson.figure('throughput', (now) => {
+    const [plain, idle] = [chart(now), withIdleTime(chart)(now)]
+    if (plain.type !== 'gantt' || idle.type !== 'gantt') return plain
+    const bytes = now.past(deliveries).reduce((sum, each) => sum + each.bytes, 0)
+    const ns = (now.past(ends)[0] ?? now).time - (first?.time ?? 0)
+    const rows = [...plain.rows.slice(0, -1), ...idle.rows.slice(-1)]
+    return {
+      ...plain,
+      title:
+        bytes > 0
+          ? `${setting}: throughput ${Number(((8000 * bytes) / ns).toPrecision(2))} Mb/s`
+          : setting,
+      // Compared charts have the same type, with or without the checksum's row.
+      rowHeight: CHART_HEIGHT / rows.length,
+      rows: rows.map((row) => ({
+        ...row,
+        bars: row.bars.filter(({ from }) => from < now.time - SLIVER_NS),
+      })),
+    }
+  })
 }
 
 export function describeLesson(lesson: Lesson): void {

@@ -13,7 +13,7 @@ const endOf = ({ trace }) => trace.length - 1
 
 test('the Ethernet lessons’ cable carries a signal whenever a station sends', async () => {
   for (const id of ['ethernet-collision', 'ethernet-under-load']) {
-    const model = await modelOf(id, id.endsWith('load') ? { parameters: { runMs: 20 } } : {})
+    const model = await cardsOf(id, id.endsWith('load') ? { parameters: { runMs: 20 } } : {})
     const sending = model.cards.flatMap(({ statuses }) =>
       statuses.filter(({ text }) => text === 'sending'),
     )
@@ -23,10 +23,21 @@ test('the Ethernet lessons’ cable carries a signal whenever a station sends', 
   }
 })
 
+test('a signal spreads along the cable of a declared stage', async () => {
+  const model = await modelOf('ethernet-collision')
+  const [early, late] = [4000, 8000].map((time) => {
+    const cursor = { time, ordinal: -1 }
+    const [{ sketch }] = sceneOf([{ model, cursor }], { to: cursor, figures: ['topology'] }, LAPTOP)
+    return sketch.shapes.find(({ fill }) => fill === 'request').box.width
+  })
+  expect(model.stage).toBeDefined()
+  expect(late / early).toBeCloseTo(2, 1)
+})
+
 test('lost, refused and cut off differ in sign, word and colour', async () => {
   const cut = [{ time: 0, action: 'cut', target: 'cable', amount: 115 }]
   const models = await Promise.all([
-    modelOf('lost-reply'),
+    cardsOf('lost-reply'),
     modelOf('reply-implosion'),
     modelOf('ordered-multicast', { interventions: cut, parameters: { lossPercent: 0 } }),
   ])

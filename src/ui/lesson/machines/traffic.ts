@@ -24,6 +24,12 @@ export interface Cable {
   readonly bus: Box
 }
 
+/** What signals need of a cable, which the cards and a declared stage both have. */
+interface TappedCable {
+  readonly cards: readonly Pick<PlacedCard, 'node' | 'port' | 'tap'>[]
+  readonly bus: Box
+}
+
 /** Each has a sign, a word and a colour of its own. */
 export const FATES: Readonly<Record<Fate, { readonly sign: string; readonly tone: Tone }>> = {
   lost: { sign: '×', tone: 'loss' },
@@ -163,7 +169,7 @@ function drawWaiting(sketch: Sketch, moment: Moment, cable: Cable, all: readonly
 }
 
 /** Through the taps if they stand in the cable's order, so that a signal reaches a machine where it is drawn. */
-export function metreScale({ cards, bus }: Cable, metres: number): (metre: number) => number {
+export function metreScale({ cards, bus }: TappedCable, metres: number): (metre: number) => number {
   const ends = [
     [0, bus.x],
     [metres, bus.x + bus.width],
@@ -192,10 +198,10 @@ export function metreScale({ cards, bus }: Cable, metres: number): (metre: numbe
 }
 
 /** Each signal has a stripe of the cable, so that two that overlap are both seen. A jam is red and dashed. */
-function drawSignals(
+export function drawSignals(
   sketch: Sketch,
   { model }: Moment,
-  cable: Cable,
+  cable: TappedCable,
   signals: readonly CableSignal[],
 ): void {
   const xOf = metreScale(cable, model.setup.cable.metres)
@@ -207,14 +213,15 @@ function drawSignals(
       height: bus.height / stripes,
     }
     const sender = cable.cards.find(({ node }) => node.host === host)
-    if (sender) sketch.line(sender.port, sender.tap, { stroke: 'request', weight: 4 })
+    // A sender has the same colour as in the space-time diagram.
+    const colour =
+      model.setup.hosts.findIndex(({ entity }) => entity === host) % 2 ? 'reply' : 'request'
+    if (sender) sketch.line(sender.port, sender.tap, { stroke: colour, weight: 4 })
     for (const { from, to, jam } of stretches) {
       const box = { ...stripe, x: xOf(from) - 1, width: xOf(to) - xOf(from) + 2 }
       sketch.rect(
         box,
-        jam
-          ? { fill: 'loss-tint', stroke: 'loss', dashed: true }
-          : { fill: i % 2 ? 'reply' : 'request' },
+        jam ? { fill: 'loss-tint', stroke: 'loss', dashed: true } : { fill: colour },
         1,
       )
     }
@@ -225,7 +232,7 @@ function drawSignals(
 function nameSignals(
   sketch: Sketch,
   { model: { trace }, highlights }: Moment,
-  cable: Cable,
+  cable: TappedCable,
   signals: readonly CableSignal[],
 ): void {
   const [first] = signals

@@ -1,10 +1,12 @@
 /** The stage that an author has declared. Without a declaration, the cards in ../machines are the stage. */
 
+import { signalsAt } from '../../../analysis/lesson/cable.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
 import { cardView } from '../machines/card-view.ts'
 import { networkTitle, patternsOf } from '../machines/topology.ts'
+import { drawSignals } from '../machines/traffic.ts'
 import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import {
@@ -60,6 +62,15 @@ function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, bu
   const drops = [...machines.values()].filter(({ node, slot }) => node === slot.nodes[0])
   for (const { port, tap } of drops) sketch.line(port, tap, { stroke: 'wire', weight: 2 })
   sketch.rect(bus, { fill: 'coax', stroke: 'wire' }, bus.height / 2)
+  const { model, prefix, time } = moment
+  // Stations send frames that are not messages.
+  if (model.setup.hosts.some(({ station }) => station))
+    drawSignals(
+      sketch,
+      moment,
+      { cards: [...machines.values()], bus },
+      signalsAt(model, prefix, time),
+    )
   const [network] = networksOf(moment.model.setup)
   if (!network || moment.model.setup.protocol) return
   sketch.highlight(bus, patternsOf(moment, network), bus.height / 2)

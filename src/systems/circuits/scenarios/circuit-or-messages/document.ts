@@ -3,6 +3,7 @@ import { process } from '../../../../document/machine-parts.ts'
 import { bound, is, metric, parameter } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const shared = bound(
   'transport',
@@ -56,5 +57,6 @@ export const circuitOrMessages = scenarioDocument({
     metric('straddles', 'Packets that mix writes', ''),
     metric('setupMs', 'Set-up time', 'ms'),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -29,6 +29,9 @@ const aborts = (host: string) => ({
   entity: `${host}.*`,
   where: { state: 'broken' },
 })
+const WRITTEN = { kind: 'linkWritten' }
+const BEFORE_REBOOT = { ms: 45 }
+const arrival = (nth: number) => ({ kind: 'packetIn', nth })
 
 export const lesson: Lesson = {
   runs: [
@@ -55,36 +58,61 @@ export const lesson: Lesson = {
       aliases: ['problem', 'writes', 'reads'],
       run: 'circuit',
       at: LAST_READ,
-      text: 'A **virtual circuit** joins A’s six writes, a to f, into one **byte stream**. It fills each packet with the next bytes, and B reads whatever has arrived, up to 350 bytes.\n\nThe reads do not match the writes, so B needs its own **framing** to find them.',
+      text: 'A **virtual circuit** joins A’s six writes, a to f, into one **byte stream**.\n\nIt fills its packets with the next bytes, whichever writes they belong to.\n\nB’s reads return what has arrived, up to 350 bytes. They do not match the writes, so B needs its own **framing**.',
       ...STREAM,
+      ties: [
+        { sentence: 'It fills', at: { kind: 'packetFilled' } },
+        { sentence: 'B’s reads', at: LAST_READ },
+      ],
+      keywords: { 'six writes': 'A’s writes: a', packets: 'packets: abc', reads: 'B’s reads: ab' },
     }),
     step('whole', 'Messages keep their boundaries', {
       aliases: ['fragments', 'boundaries'],
       ...BOTH_STREAMS,
-      text: 'A **message transport** starts a new packet for each write, and splits only a write that is too long for one.\n\nIt needs more packets here, but each read returns exactly one write.',
+      text: 'A **message transport**, below, starts a new packet for each write. It splits only c, which is too long for one.\n\nIt needs more packets, but each read returns exactly one write.',
     }),
     step('window', 'A window controls the flow', {
       run: 'slow-reader',
       from: { kind: 'linkWritten' },
       at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.6' },
-      text: 'Now B reads slowly. It has buffers for a **sliding window** of three packets, so A sends three and waits, even after they are acknowledged.\n\nOnly when B has read them does it send a WINDOW UPDATE, which slides the window. This **flow control** keeps a fast writer from overrunning a slow reader.',
-      figures: ['sequence', 'window'],
-      show: { messages: ['DATA*', 'ACK*', 'WINDOW UPDATE', 'reads *'] },
-      highlight: ['window', 'WINDOW UPDATE', 'B: Buffers'],
+      text: 'Now B reads slowly, and has three buffers. So A has a **sliding window** of three packets.\n\nA sends them and waits, even after the ACK.\n\nOnce B has read them, its WINDOW UPDATE moves the window to 4–6. This **flow control** protects a slow reader.',
+      figures: ['sequence'],
+      show: { messages: ['DATA*', 'ACK*', 'WINDOW UPDATE', 'reads 684 B'] },
       suggestions: [
         { label: 'Use a window of one', set: { bufferPackets: 1 } },
         { label: 'Crash the writer', action: 'crash', target: 'A' },
       ],
+      ties: [
+        {
+          sentence: 'A sends',
+          at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.3' },
+          highlight: ['B: Buffers'],
+        },
+        {
+          sentence: 'Once B',
+          at: { kind: 'packetOut', entity: 'A.writer/link1/DATA.4' },
+          highlight: ['A: 4', 'A: 5', 'A: 6'],
+        },
+      ],
+      keywords: {
+        'three buffers': 'B: Reserved',
+        'sliding window': 'A: Window',
+        'WINDOW UPDATE': 'WINDOW UPDATE',
+      },
     }),
     step('open', 'A circuit must be opened and closed', {
       aliases: ['close'],
       run: 'call-on-circuit',
       from: START,
       at: END,
-      text: 'The two ends must agree to reserve those buffers, and later to free them.\n\nOne short request and its reply therefore take seven frames. Five of them only open and close the circuit.',
+      text: 'OPEN and ACCEPT make both ends reserve their buffers.\n\nOne short request and its REPLY follow.\n\nThree more frames close the circuit and free the buffers. Only two of the seven frames carried data.',
       show: { messages: PACKETS },
-      highlight: ['OPEN', 'ACCEPT', 'CLOSE', 'ACK'],
       suggestions: [{ label: 'Make three requests on the circuit', set: { rounds: 3 } }],
+      ties: [
+        { sentence: 'One short', at: arrival(3), highlight: ['DATA*'] },
+        { sentence: 'Three more', at: arrival(7), highlight: ['DATA*', 'REPLY*'] },
+      ],
+      keywords: { OPEN: 'OPEN', ACCEPT: 'ACCEPT', request: 'DATA*', REPLY: 'REPLY*' },
     }),
     step.withoutButtons('short', 'The same exchange as messages', {
       from: START,
@@ -96,21 +124,24 @@ export const lesson: Lesson = {
     }),
     step.withoutButtons('crash', 'A circuit is state on two machines', {
       from: START,
-      at: { ms: 45 },
-      text: 'In a remote login, B has echoed a keystroke and waits for the next. It sends nothing while it waits.',
+      at: BEFORE_REBOOT,
+      text: 'In a remote login, B echoes a keystroke and waits silently for the next.',
       show: { messages: [...PACKETS, 'restart'] },
       highlight: ['B: Buffers'],
       ask: 'half-open',
     }),
     step('keepalive', 'A probe finds the half-open circuit', {
       run: 'keepalive',
-      from: START,
+      from: BEFORE_REBOOT,
       at: END,
-      text: 'With **keepalive**, B sends a PROBE after two seconds of silence.\n\nNothing on A knows the circuit any more, so every PROBE is ignored (ø). B gives up and frees its buffers. In TCP, A would answer the first probe with a reset.',
+      text: 'With **keepalive**, B sends a PROBE after two seconds of silence.\n\nA no longer knows the circuit, and ignores every PROBE. (TCP would answer with a reset.)\n\nB aborts the circuit and frees its buffers.',
       show: { messages: [...PACKETS, 'PROBE', 'restart', 'aborts'] },
-      highlight: ['PROBE', 'B: Buffers'],
-      invariants: ['links-end'],
       suggestions: [{ label: 'Turn keepalive off', set: { keepalive: 'off' } }],
+      ties: [
+        { sentence: 'A no longer', at: { kind: 'linkTimeout', entity: 'B.*' } },
+        { sentence: 'B aborts', at: aborts('B'), highlight: ['aborts', 'B: Buffers'] },
+      ],
+      keywords: { PROBE: 'PROBE', aborts: 'aborts' },
     }),
   ],
   predictions: [
@@ -121,13 +152,19 @@ export const lesson: Lesson = {
       metric: 'framesPerRequest',
       choices: [answer('Two', '=', 2), answer('Three', '=', 3), answer('Four or more', '>=', 4)],
       because:
-        'The reply acknowledges the request, and one ACK acknowledges the reply. There is nothing to open or close.',
-      reveal: { to: { kind: 'packetIn', nth: -1 } },
+        'The REPLY acknowledges the request.\n\nOne ACK acknowledges the REPLY. There is nothing to open or close.',
+      reveal: {
+        to: arrival(-1),
+        ties: [
+          { sentence: 'The REPLY', at: arrival(2), highlight: ['REPLY*'] },
+          { sentence: 'One ACK', at: arrival(-1), highlight: ['ACK'] },
+        ],
+        keywords: { REPLY: 'REPLY*', ACK: 'ACK' },
+      },
     },
     {
       id: 'half-open',
-      question:
-        'Suppose that A now reboots. What happens to the eight buffers that B has reserved for the circuit?',
+      question: 'If A reboots, what happens to B’s eight buffers?',
       run: 'half-open',
       metric: 'buffersHeld',
       choices: [
@@ -137,7 +174,12 @@ export const lesson: Lesson = {
       ],
       because:
         'A has forgotten the circuit and will never send CLOSE. To B it looks merely idle, so it stays **half-open**.',
-      reveal: { to: END, highlight: ['B: Buffers', 'circuit open'] },
+      reveal: {
+        to: END,
+        ties: [
+          { sentence: 'A has', at: { kind: 'reboot' }, highlight: ['B: Buffers', 'circuit open'] },
+        ],
+      },
     },
   ],
   invariants: ['stream-prefix', 'links-end'],
@@ -173,7 +215,7 @@ export const lesson: Lesson = {
     outcome('A window of one is stop-and-wait', {
       when: [is('bufferPackets', 1), UNDISTURBED],
       witness: { kind: 'packetIn', entity: 'A.writer/link1/DATA.3' },
-      figures: ['sequence', 'window'],
+      figures: ['sequence'],
       text: 'A must wait after every packet until B has read it. If B reads at once, its ACK carries the window update. The whole transfer takes {metric:transferMs}.',
     }),
     outcome('The requests share one set-up', {
@@ -208,7 +250,6 @@ export const lesson: Lesson = {
       from: START,
       at: END,
       show: { cards: false, messages: PACKETS },
-      highlight: ['OPEN', 'ACCEPT', 'CLOSE', 'ACK'],
       compare: {
         run: 'call-as-messages',
         from: START,

@@ -9,6 +9,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 export const ethernetCollision = scenarioDocument({
   id: 'ethernet-collision',
@@ -58,7 +59,7 @@ export const ethernetCollision = scenarioDocument({
     ],
     quiesces: [is('backoff', 'on')],
   },
-  view: { wire: true },
+  view: { wire: true, stage },
   metrics: [
     metric('attemptsMax', 'Most attempts for one frame'),
     metric('framesAbandoned', 'Frames dropped after 16 attempts'),

@@ -1,4 +1,4 @@
-import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
+import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { atLeast, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const collision = (station: string) => ({ kind: 'collision', entity: `${station}/frame1/try1` })
@@ -10,6 +10,10 @@ const CRASH_S2 = {
   at: { ms: 0.015 },
 } as const
 const UNDISTURBED = { never: { kind: 'intervention' } }
+const START = { ms: 0 }
+const accepted = (station: string) => ({ kind: 'accepted', entity: `${station}/frame1` })
+const DAMAGED = { kind: 'damaged', entity: 'S1/frame1' }
+const GAVE_UP = { kind: 'frameDone', nth: 2 }
 
 export const lesson: Lesson = {
   runs: [
@@ -21,39 +25,66 @@ export const lesson: Lesson = {
     step.withoutButtons('first', 'One cable, no coordinator', {
       run: 'standard',
       at: { ms: 0.008 },
-      text: 'Stations share one cable, and overlapping signals destroy each other. Ethernet’s first rule is **carrier sense**: listen before sending.\n\nS1 hears nothing and starts. Time runs across and the cable down; the signal has not yet reached S2.',
+      text: 'Stations share one cable, and overlapping signals destroy each other. The first rule is **carrier sense**: listen before sending.\n\nS1 hears nothing and starts. The chart shows how its frame spreads towards S2 as time passes.',
       highlight: ['frame from S1'],
+      keywords: { 'its frame': 'frame from S1' },
+      ties: [{ sentence: 'The chart', at: { ms: 0.004 } }],
     }),
     step('heard', 'S2 starts too, and detects the collision', {
       aliases: ['second', 'second-by-chance', 'heard-on-3'],
       run: 'standard',
       at: { ms: 0.019 },
-      text: 'Because of this **propagation delay**, S2 finds the cable idle and starts just before S1’s signal arrives.\n\nThe second rule is **collision detection**: keep listening while sending. S2 hears S1. It finishes the **preamble** that begins every frame, sends a short **jam signal** and stops.',
-      highlight: ['S2: collision detected', 'jamming'],
+      text: 'S1’s signal takes time to travel, so S2 still finds the cable idle, and starts.\n\nThe second rule is **collision detection**: S2 keeps listening, and hears S1.\n\nIt finishes the **preamble** that begins every frame, and sends a short **jam signal**.',
+      ties: [
+        { sentence: 'The second', at: collision('S2'), highlight: ['S2: collision detected'] },
+        {
+          sentence: 'It finishes',
+          at: { ms: 0.018 },
+          highlight: ['S2: collision detected', 'jamming'],
+        },
+      ],
+      keywords: { 'S1’s signal': 'frame from S1', 'collision detection': 'collision detected' },
     }),
     step('news', 'S1 detects the collision too', {
       run: 'standard',
       at: collision('S1'),
-      text: 'S2’s signal has to travel back, so a whole **round trip** has passed when S1 hears it.\n\nS1 detects the collision only because it is still sending.',
-      highlight: ['S1: collision detected'],
-      invariants: ['every-collision-seen'],
+      text: 'S2 stops, and **defers** to the busy cable. Its signal has yet to travel back.\n\nS1 detects the collision after a whole **round trip**, and only because it is still sending.',
       suggestions: [
         { label: 'Send frames of only 8 bytes', set: { padding: 'off', frameBytes: 8 } },
       ],
+      ties: [
+        { sentence: 'S1 detects', at: collision('S1'), highlight: ['S1: collision detected'] },
+      ],
+      keywords: { collision: 'collision detected' },
     }),
     step('unnoticed', 'A longer cable', {
       aliases: ['too-short'],
       at: { ms: 0.03 },
-      text: 'With its preamble, a 64-byte frame lasts 57.6 µs, and a signal takes 4.33 µs per km.',
+      text: 'A signal takes 35 µs to cross 8 km, and S1’s frame lasts 58 µs. S2 again starts just before the signal arrives.',
       ask: 'silent',
+      from: START,
     }),
     step('through', 'Each station waits a random time', {
       aliases: ['draw', 'draw-on-3', 'through-by-chance'],
       run: 'standard',
-      at: { kind: 'accepted', entity: 'S1/frame1' },
-      text: 'The third rule is **exponential backoff**: wait 0 or 1 slot times, and double the range after each further collision.\n\nBack on the 2.5 km cable, S2 draws 0 and sends first. S1 draws 1, then senses S2’s frame and **defers** until it has passed. Both frames arrive.',
-      highlight: ['Backoff slots', 'received'],
+      at: accepted('S1'),
+      text: 'The third rule is **exponential backoff**: wait 0 or 1 slots of 51 µs, and double that range after each further collision.\n\nBack on the short cable, S2 draws 0 and sends first.\n\nS1 draws 1, then hears S2 and defers. Both frames are received.',
       suggestions: [{ label: 'Add a third station', set: { stations: 3 } }, CRASH_S2],
+      historyFrom: START,
+      from: collision('S1'),
+      ties: [
+        {
+          sentence: 'Back on',
+          at: { kind: 'transmitOpen', entity: 'S2/frame1/try2' },
+          highlight: ['S2: Backoff slots'],
+        },
+        { sentence: 'S1 draws', at: accepted('S2'), highlight: ['received'] },
+      ],
+      keywords: {
+        backoff: 'backoff *',
+        'S2 draws 0': 'frame from S2',
+        'S1 draws 1': 'frame from S1',
+      },
     }),
     step('same-wait', 'Must the wait be random?', {
       aliases: ['given-up'],
@@ -61,6 +92,8 @@ export const lesson: Lesson = {
       text: 'Suppose that both stations always wait exactly one slot after a collision.',
       highlight: ['Backoff slots'],
       ask: 'fixed-backoff',
+      historyFrom: START,
+      from: collision('S2'),
     }),
   ],
   predictions: [
@@ -70,9 +103,15 @@ export const lesson: Lesson = {
       run: 'fixed',
       reveal: {
         to: { kind: 'runEnd' },
-        figures: ['contention'],
-        highlight: ['Attempt', 'gave up'],
-        invariants: ['quiesces'],
+        ties: [
+          {
+            sentence: 'Equal waits',
+            at: { kind: 'collision', entity: 'S1/frame1/try2' },
+            highlight: ['Attempt'],
+          },
+          { sentence: 'Both stations', at: GAVE_UP, highlight: ['Attempt'] },
+        ],
+        keywords: { 'give up': 'gave up' },
       },
       metric: 'framesAbandoned',
       choices: [
@@ -81,22 +120,28 @@ export const lesson: Lesson = {
         answer('Neither gets through', '=', 2),
       ],
       because:
-        'Equal waits recreate the collision, until both stations give up after 16 attempts. Randomness is what breaks the symmetry.',
+        'Equal waits recreate the collision every time.\n\nBoth stations give up after 16 attempts; the chart shows the last three. Only randomness breaks the symmetry.',
     },
     {
       id: 'silent',
-      question: 'Above what cable length can S1 miss a collision?',
+      question: 'Who detects the collision?',
       run: 'long',
-      reveal: { to: { kind: 'damaged', entity: 'S1/frame1' }, highlight: ['damaged'] },
-      metric: 'silentLossFromMetres',
-      unit: 'm',
+      reveal: {
+        to: DAMAGED,
+        ties: [
+          { sentence: 'S1 has', at: { ms: 0.069 }, highlight: ['S1: idle'] },
+          { sentence: 'It never', at: DAMAGED, highlight: ['damaged'] },
+        ],
+        keywords: { damaged: 'damaged' },
+      },
+      metric: 'silentLosses',
       choices: [
-        answer('About 2.5 km', '<=', 4000),
-        answerBetween('About 6.7 km', 4000.001, 9000),
-        answer('More than 10 km', '=', 'none'),
+        answer('Both stations', '=', 0),
+        answer('Only S2', '=', 1),
+        answer('Neither station', '=', 2),
       ],
       because:
-        'A frame must outlast a round trip: 57.6 µs covers 6.65 km and back. On a longer cable, even by two metres, S1 has finished when S2’s signal arrives. It never learns that its frame was damaged.',
+        'S1 has finished when S2’s signal arrives.\n\nIt never learns that its frame is damaged. A frame must outlast a round trip, so this cable is too long.',
     },
   ],
   invariants: ['every-collision-seen', 'no-intact-overlap'],

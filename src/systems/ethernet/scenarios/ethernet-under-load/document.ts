@@ -2,6 +2,7 @@ import { type Figure, scenarioDocument } from '../../../../document/document.ts'
 import { bound, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 /** For none to eight long frames in eight: the lower end of the band of half a megabit in which the curve's label stands. */
 const BANDS = [8, 8.5, 9, 9, 9, 9, 9.5, 9.5, 9.5]
@@ -180,5 +181,6 @@ export const ethernetUnderLoad = scenarioDocument({
       seeds: 1,
     },
   ],
+  view: { stage },
   ...lesson,
 })

@@ -23,7 +23,7 @@ export const entry: LibraryEntry = {
     'access delay',
   ],
   moment: {
-    step: 'plateau',
+    step: 'all-at-once',
     says: 'Every station wants the cable all the time, and nothing collapses.',
   },
   mutants: [

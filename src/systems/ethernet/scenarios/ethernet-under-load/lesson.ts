@@ -1,7 +1,7 @@
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { atMost, is, type Lesson } from '../../../../document/shorthand.ts'
 
-const CONTENTION = { figures: ['contention'], show: { cards: false } }
+const CONTENTION = { figures: ['channel'] }
 const END = { kind: 'runEnd' }
 const SHORTEST = { label: 'Use 64-byte frames', set: { frameBytes: 64 } }
 const sent = (nth: number) => ({ kind: 'frameDone', where: { outcome: 'sent' }, nth })
@@ -11,6 +11,8 @@ const CURVES = {
   figures: ['plot:stations'],
   show: { cards: false },
 }
+const START = { ms: 0 }
+const backsOff = (window: number) => ({ kind: 'backoffOpen', where: { window } })
 
 export const lesson: Lesson = {
   runs: [
@@ -26,23 +28,36 @@ export const lesson: Lesson = {
       aliases: ['all-ask', 'by-chance', 'first-collision'],
       run: 'short',
       at: sent(3),
-      text: 'Four stations all have frames to send: the network is **saturated**. They start together, collide, and each waits a random number of slots: its **backoff**.\n\nOnce one station starts alone, the others defer until its frame ends. The sender then takes {switch:turnaroundMicros} to prepare its next frame.',
+      text: 'Four stations all have frames to send: the network is **saturated**.\n\nThey collide (red), and each waits a random number of slots: its **backoff**.\n\nThis contention ends when one starts alone. The others defer until its frame has passed.',
       ...CONTENTION,
-      highlight: ['frame'],
       suggestions: [SHORTEST, { label: 'Crash S1 now', action: 'crash', target: 'S1' }],
+      ties: [
+        { sentence: 'They collide', at: backsOff(2) },
+        { sentence: 'This contention', at: sent(1) },
+      ],
+      keywords: {
+        collide: 'collision',
+        backoff: '* slot*',
+        contention: 'contention',
+        frame: 'frame',
+      },
     }),
     step('range', 'Backoff adapts to the load', {
       run: 'crowd',
-      at: { kind: 'backoffOpen', where: { window: 16 } },
-      text: 'With 24 stations there are many more collisions. Each one doubles the range from which a station draws its backoff.\n\nThe retries spread out, although no station knows how many others there are.',
-      figures: ['backoff'],
-      show: { cards: false },
+      at: { ms: 0.3 },
+      text: 'With 24 stations there are many more collisions.\n\nEach one doubles the **range** from which a station draws its backoff: 0–1 slots, then 0–3, then 0–7.\n\nThe retries spread out until one station starts alone, although none knows how many others there are.',
+      figures: ['channel'],
+      from: START,
+      ties: [
+        { sentence: 'Each one', at: backsOff(4), highlight: ['Range'] },
+        { sentence: 'The retries', at: { ms: 0.28 }, highlight: ['Range'] },
+      ],
+      keywords: { collisions: 'collision', range: 'Range' },
     }),
     step('first-frame', 'Does Ethernet collapse?', {
-      at: { ms: 0.6 },
-      text: 'One station has the cable, and the other 23 will contend for it again. A collision is over within about 15 µs, and a 1,518-byte frame takes 1,200 µs.',
-      figures: ['topology'],
-      highlight: ['sending'],
+      at: { ms: 0.4 },
+      text: 'A collision is over within 15 µs, and a long frame takes 1,200 µs. After every frame, the 24 stations contend again.',
+      figures: ['channel'],
       ask: 'useful',
     }),
     step('plateau', 'Frame size matters most', {
@@ -52,23 +67,34 @@ export const lesson: Lesson = {
     }),
     step('fair', 'Is the cable shared fairly?', {
       at: { kind: 'collision', entity: 'S2/frame2/try1' },
-      text: 'Now only two stations compete. A success resets the winner’s backoff range, while the loser’s keeps growing.',
-      figures: ['contention'],
-      highlight: ['*: Attempt', 'collision'],
+      text: 'Only two stations compete. S2 wins the first contention, and its success resets its range. Then they collide again.',
+      figures: ['channel'],
       ask: 'capture',
+      from: START,
+    }),
+    step('captured', 'One station can starve the other', {
+      run: 'two',
+      from: sent(6),
+      at: { ms: 1000 },
+      figures: ['shares'],
+      show: { cards: false },
+      text: 'Over a whole second, one station sends hundreds of frames in a row while the other sends none.\n\nThe roles can change when the loser gives up its frame after 16 attempts, and starts afresh.',
+      ties: [{ sentence: 'The roles', at: { kind: 'frameDone', where: { outcome: 'abandoned' } } }],
     }),
   ],
   predictions: [
     {
       id: 'useful',
-      question: 'All 24 stations send such frames nonstop. How much of the 10 Mb/s carries data?',
+      question: 'How much of the 10 Mb/s carries data?',
       run: 'crowd',
       reveal: {
-        to: { ms: 80 },
-        figures: ['goodput'],
-        show: { cards: false },
-        highlight: ['goodput'],
-        invariants: ['channel-progress'],
+        to: sent(6),
+        highlight: ['Cable'],
+        ties: [
+          { sentence: 'Frames fill', at: sent(3) },
+          { sentence: 'In the long', at: sent(6) },
+        ],
+        keywords: { Frames: 'Cable: S*', collision: 'collision' },
       },
       metric: 'goodputMbps',
       unit: 'Mb/s',
@@ -78,14 +104,20 @@ export const lesson: Lesson = {
         answer('More than 7 Mb/s', '>', 7),
       ],
       because:
-        'The **goodput** is {metric:goodputMbps}, because a collision wastes only the start of a frame. The often quoted limit of 37% applies to slotted ALOHA, where it wastes a whole frame.',
+        'Frames fill nearly all of the cable’s time, because a collision wastes only the start of one.\n\nIn the long run, the useful data rate, or **goodput**, is {metric:goodputMbps}.',
     },
     {
       id: 'capture',
-      question:
-        'S1 is colliding for the third time in a row, and the previous winner S2 for the first time. Who usually sends next?',
+      question: 'Who usually sends next?',
       run: 'two',
-      reveal: { to: { ms: 1000 }, figures: ['shares'], show: { cards: false } },
+      reveal: {
+        to: sent(6),
+        ties: [
+          { sentence: 'S2 draws', at: backsOff(8), highlight: ['S1: Range'] },
+          { sentence: 'Each further', at: sent(4), highlight: ['S1: Range'] },
+        ],
+        keywords: { range: 'Range', frame: 'frame' },
+      },
       metric: 'captureAfterThreeRatio',
       choices: [
         answer('The previous winner', '>', 0.6),
@@ -93,7 +125,7 @@ export const lesson: Lesson = {
         answerBetween('Either, about equally', 0.4, 0.6),
       ],
       because:
-        'The winner draws from 2 slots and the loser from 8, so the winner tends to win again. This is the **capture effect**: one station sends hundreds of frames in a row while the other sends none. The roles can change when the loser gives up its frame and starts afresh.',
+        'S2 draws from 0–1 slots, but S1 from 0–7.\n\nEach further defeat doubles S1’s range, so S2 sends frame after frame: the **capture effect**.',
     },
   ],
   invariants: ['channel-progress', 'no-intact-overlap'],
@@ -111,7 +143,7 @@ export const lesson: Lesson = {
     title: 'Ethernet does not collapse',
     picture: 'plateau',
     sources:
-      'The model is compared with the analysis of Metcalfe and Boggs (1976) and the measurements of Shoch and Hupp (1980) and of Boggs, Mogul and Kent (1988). The hosts’ turnaround of 200 µs is fitted to the last of these.',
+      'The model is compared with the analysis of Metcalfe and Boggs (1976) and the measurements of Shoch and Hupp (1980) and of Boggs, Mogul and Kent (1988). The hosts’ turnaround of 200 µs is fitted to the last of these. The often quoted limit of 37% applies to slotted ALOHA, where a collision wastes a whole frame.',
     text: 'With long frames, a saturated Ethernet stays close to its capacity. What suffers is **fairness** and delay: backoff favours the station that sent last.',
     today:
       'Switches replaced contention with queues. Wi-Fi still shares a channel, and aggregates frames to spread the cost of acquiring it.',

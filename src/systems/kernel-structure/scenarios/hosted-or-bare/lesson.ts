@@ -7,8 +7,11 @@ const AFTER_CRASH = { ms: 3.6 }
 const FAILED = { ...DONE, where: { word: -1 } }
 const UNDISTURBED = { never: { kind: 'intervention' } }
 const show = { cards: false }
-const STRUCTURE = { figure: 'structures', show }
+const STRUCTURE = { figure: 'kernels', show }
 const SERVER = { figure: 'server', show }
+const BEGUN = { kind: 'lookupBegun' }
+const SERVED = { kind: 'lookupServed' }
+const BEFORE_CRASH = { ms: 3.4 }
 
 export const lesson: Lesson = {
   runs: [
@@ -30,55 +33,66 @@ export const lesson: Lesson = {
       ...STRUCTURE,
       run: 'hosted',
       at: DONE,
-      text: 'A **hosted system** runs as ordinary Unix processes, which is quick to build. Unix knows nothing of remote calls, so six **daemons** relay the client’s READ to the file service, and the DATA back.\n\nTwo of the fourteen messages cross the network. The others pass through **pipes**, which are buffers in the Unix kernel.',
-      highlight: ['client'],
+      text: 'A **hosted system** runs as ordinary processes on Unix, which knows nothing of remote calls.\n\nSix helper processes, or **daemons**, relay the client’s READ to the file service. They talk through **pipes**: buffers in the kernel.\n\nThe DATA returns the same way, after {metric:invocationMs}.',
+      ties: [
+        { sentence: 'Six helper', at: SERVED, highlight: ['file service'] },
+        { sentence: 'The DATA', at: DONE, highlight: ['client'] },
+      ],
+      keywords: { READ: 'READ', DATA: 'DATA', daemons: 'invoke' },
     }),
     step('costs', 'Where the time goes', {
       run: 'hosted',
       at: DONE,
       figure: 'costs',
       show,
-      text: 'On Unix, every message costs two pipe copies, two system calls and a context switch. Together they take {metric:hostSharePercent@hosted} of the time.\n\nTwelve local messages only serve the daemons. The file service and the two network messages need little time.',
-      highlight: ['file service'],
+      text: 'Every message costs two pipe copies, two system calls and a context switch. This work in Unix takes {metric:hostSharePercent@hosted} of the time.\n\nTwelve of the fourteen messages are local, and only serve the daemons.',
     }),
     step.withoutButtons('bare', 'On bare hardware', {
       ...STRUCTURE,
-      at: { kind: 'lookupBegun' },
-      text: 'A **microkernel** replaces Unix and passes messages between machines itself. The services remain user processes.',
-      highlight: ['*microkernel'],
+      at: BEGUN,
+      text: 'A **microkernel** replaces Unix, and itself passes messages between machines. The network and the file service are no faster.',
       ask: 'bare',
     }),
     step.withoutButtons('inside', 'A monolithic kernel', {
-      ...SERVER,
-      run: 'micro',
+      ...STRUCTURE,
+      run: 'mono',
       at: DONE,
-      compare: { run: 'mono', at: DONE, place: 'below', highlight: ['*file service'] },
-      text: 'A **monolithic kernel** contains the file service too, below the boundary between user and kernel mode. That saves a context switch.\n\nThe read takes {metric:invocationMs@mono} instead of {metric:invocationMs@micro}.',
-      highlight: ['file service'],
+      text: 'A **monolithic kernel** contains the file service too.\n\nS answers the READ without leaving its kernel, which saves a context switch.\n\nThe read takes **{metric:invocationMs@mono}** instead of {metric:invocationMs@micro}.',
+      from: BEGUN,
+      ties: [
+        { sentence: 'S answers', at: SERVED, highlight: ['*file service'] },
+        { sentence: 'The read takes', at: DONE, highlight: ['client'] },
+      ],
+      keywords: { READ: 'READ' },
     }),
     step.withoutButtons('monolithic', 'A bug in the file service', {
       ...STRUCTURE,
-      at: { ms: 3.4 },
-      text: 'The file service, inside the kernel, is about to crash while it serves the READ.',
+      at: BEFORE_CRASH,
+      text: 'A bug crashes the file service, inside the kernel, while it serves a READ.',
       highlight: ['*file service'],
       ask: 'monolithic',
+      from: BEGUN,
     }),
     step('isolated', 'A microkernel isolates the fault', {
       ...STRUCTURE,
       run: 'micro-crash',
       at: DONE,
-      text: 'The same bug strikes on a microkernel, where each service has its own address space. Only that process ends: mail and print keep running, and S’s kernel answers the client with an ERROR.\n\nThis is **fault isolation**.',
-      highlight: ['mail', 'print'],
+      text: 'On a microkernel, each service has its own address space.\n\nThe same bug crashes only the file service.\n\nS’s kernel answers with an ERROR, and mail and print keep running. This is **fault isolation**.',
       suggestions: [{ label: 'Put the file service in the kernel', set: { build: 'monolithic' } }],
-      invariants: ['fault-isolation'],
+      historyFrom: BEGUN,
+      from: BEFORE_CRASH,
+      ties: [
+        { sentence: 'The same', at: AFTER_CRASH, highlight: ['file service'] },
+        { sentence: 'S’s kernel', at: DONE, highlight: ['mail', 'print'] },
+      ],
+      keywords: { crashes: 'file service', ERROR: 'ERROR' },
     }),
   ],
   predictions: [
     {
       id: 'bare',
       run: 'micro',
-      question:
-        'The network and the file service are no faster. How long does the 30 ms read take now?',
+      question: 'How long does the 30 ms read take now?',
       metric: 'invocationMs',
       unit: 'ms',
       choices: [
@@ -88,11 +102,14 @@ export const lesson: Lesson = {
       ],
       reveal: {
         to: DONE,
-        highlight: ['client'],
-        compare: { at: DONE, figures: ['costs'], place: 'below' },
+        ties: [
+          { sentence: 'The READ', at: SERVED, highlight: ['file service'] },
+          { sentence: 'It takes', at: DONE, highlight: ['client'] },
+        ],
+        keywords: { READ: 'READ' },
       },
       because:
-        'The twelve local messages are gone, and so are the pipes and Unix’s context switches. Only the file service and the two network messages remain.',
+        'The READ needs no daemons and no pipes.\n\nIt takes **{metric:invocationMs}**: only the file service and two network messages remain.',
     },
     {
       id: 'monolithic',
@@ -104,29 +121,33 @@ export const lesson: Lesson = {
         answer('One of them stops', '=', 1),
         answer('Both keep running', '=', 2),
       ],
-      reveal: { to: AFTER_CRASH, highlight: ['mail', 'print'] },
+      reveal: {
+        to: AFTER_CRASH,
+        ties: [{ sentence: 'It halts', at: AFTER_CRASH, highlight: ['mail', 'print'] }],
+        keywords: { stops: 'mail' },
+      },
       because:
-        'Nothing protects a kernel from its own parts. It panics, and every process on S stops.',
+        'Nothing protects a kernel from its own parts.\n\nIt halts, and every process on S stops.',
     },
   ],
   invariants: ['same-answer', 'fault-isolation'],
   suggestions: [
     { label: 'Remove copies and system calls', set: { layersRemoved: 2 } },
     { label: 'Slow one daemon', set: { slowDaemonMs: 20 } },
-    { label: 'Crash the file service', action: 'destroy', target: 'S.files', at: { ms: 3.4 } },
+    { label: 'Crash the file service', action: 'destroy', target: 'S.files', at: BEFORE_CRASH },
   ],
   outcomes: [
     outcome('The kernel panics', {
       when: [{ occurs: { kind: 'kernelPanic' } }],
       witness: { kind: 'processDestroyed', entity: 'S.*', nth: -1 },
-      figures: ['structures'],
+      figures: ['kernels'],
       show,
       text: 'The file service is part of the kernel, so its crash stops every process on S.',
     }),
     outcome('One service fails, and the others survive', {
       when: [metricIs('processesAlive', '=', 2)],
       witness: FAILED,
-      figures: ['structures'],
+      figures: ['kernels'],
       show,
       text: 'The failed service had its own address space, so the rest of S keeps running. The client gets an error.',
     }),
@@ -158,6 +179,7 @@ export const lesson: Lesson = {
       ...SERVER,
       run: 'micro-crash',
       at: AFTER_CRASH,
+      invariants: [],
       compare: { run: 'mono-crash', at: AFTER_CRASH, place: 'below' },
     },
     today:

@@ -23,10 +23,7 @@ export const entry: LibraryEntry = {
     'binding',
     'access transparency',
   ],
-  moment: {
-    step: 'garbled',
-    says: 'Without conversion, 1 arrives as 16,777,216.',
-  },
+  moment: { step: 'restore', says: 'Two stubs turn a procedure call into a pair of messages.' },
   code: ['rpc/model/stubs/stubs.ts', 'rpc/model/stubs/marshal.ts', 'rpc/model/stubs/swap-add.ts'],
   mutants: [
     mutant.withoutFaults('byte-order conversion', 'round-trip', {

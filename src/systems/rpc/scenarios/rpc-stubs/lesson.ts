@@ -6,6 +6,8 @@ const RETURNED = { kind: 'rpcEnded' }
 const UNMARSHALLED = { kind: 'unmarshalled' }
 const SUCCEEDED = { ...RETURNED, where: { outcome: 'ok' } }
 const STUBS = { figures: ['stubs'], show: { cards: false } }
+const MARSHALLED = { kind: 'marshalled' }
+const RESULT_SENT = { kind: 'packetOut', entity: 'A.caller/send2/RESULT.1' }
 
 export const lesson: Lesson = {
   runs: [
@@ -23,6 +25,7 @@ export const lesson: Lesson = {
       text: 'A program on A calls swapAdd, which swaps two integers and returns their sum. But the procedure is on S, which cannot read A’s memory.\n\nSo the program really calls a **client stub**: a local procedure with the same signature.',
       ...STUBS,
       highlight: ['client stub'],
+      keywords: { 'client stub': 'client stub' },
     }),
     step('unmarshal', 'The call becomes a message', {
       aliases: ['marshal'],
@@ -30,16 +33,21 @@ export const lesson: Lesson = {
       at: UNMARSHALLED,
       text: 'The client stub **marshals** the arguments: it packs their values into a CALL message.\n\nThe **server stub** unmarshals them and makes an ordinary local call. The procedure works on these copies, a and b.',
       ...STUBS,
-      highlight: ['server stub', '*CALL*'],
+      from: MARSHALLED,
+      ties: [{ sentence: 'The server stub', at: UNMARSHALLED, highlight: ['server stub'] }],
+      keywords: { CALL: '*CALL(*', 'client stub': 'client stub', 'server stub': 'server stub' },
     }),
     step('restore', 'The results are copied back', {
       aliases: ['reference', 'copy'],
       when: [is('exported', 'same'), is('passing', 'copy-restore')],
       at: RETURNED,
-      text: 'RESULT carries the final a and b, and the sum. The client stub copies a and b into x and y, and returns the sum.\n\nThis **copy-restore** imitates passing by reference, although S never touches A’s memory.',
+      text: 'The procedure swaps its copies.\n\nRESULT carries a, b and their sum.\n\nThe client stub copies a and b into x and y. This **copy-restore** imitates passing by reference, although S never touches A’s memory.',
       ...STUBS,
-      highlight: ['client program'],
-      invariants: ['round-trip'],
+      ties: [
+        { sentence: 'RESULT carries', at: RESULT_SENT, highlight: ['*RESULT*'] },
+        { sentence: 'The client stub', at: RETURNED, highlight: ['client program'] },
+      ],
+      keywords: { RESULT: '*RESULT*', 'client stub': 'client stub' },
     }),
     step('garbled', 'The stubs must agree on a byte order', {
       aliases: ['mismatch'],
@@ -50,10 +58,14 @@ export const lesson: Lesson = {
       show: { cards: false },
       compare: { run: 'call', at: UNMARSHALLED, place: 'right' },
       suggestions: [{ label: 'Turn the conversion on', set: { conversion: 'on' } }],
+      from: MARSHALLED,
+      invariants: [],
+      ties: [{ sentence: 'If the bytes', at: UNMARSHALLED }],
+      keywords: { '16,777,216': 'big-endian*' },
     }),
     step('alias', 'Is it the same as a local call?', {
       at: UNMARSHALLED,
-      text: 'The caller passes x twice. A local call by reference leaves x = 0, because the procedure’s second line subtracts x from itself.',
+      text: 'The caller passes x twice. In a local call, a and b are both x, so “b = a − b” sets x to 0.',
       figures: ['procedure', 'comparison'],
       show: { cards: false },
       ask: 'alias',
@@ -61,11 +73,13 @@ export const lesson: Lesson = {
     step('reboot', 'The server can fail on its own', {
       aliases: ['probe'],
       from: { kind: 'rpcBegun' },
-      at: { kind: 'marshalled' },
-      text: 'Before its first call, A **binds**: it learns S’s **exporter id**, which every call will carry. Then S reboots, and takes a new id.',
-      highlight: ['A: Bound to', 'S: Exports'],
+      at: { ms: 40 },
+      text: 'A first **binds**: it learns S’s **exporter id**, which every call carries. Then S reboots, and takes a new id.',
+      highlight: ['* stub'],
       suggestions: [{ label: 'Turn the binding check off', set: { bindingCheck: 'off' } }],
       ask: 'reboot',
+      figures: ['binding'],
+      show: { cards: false },
     }),
   ],
   predictions: [
@@ -80,8 +94,12 @@ export const lesson: Lesson = {
         answer('It is 1, as before the call', '=', 'differs-from-local'),
       ],
       because:
-        'Locally, a and b are **aliases**: two names for x. On S they are separate copies, so the swap exchanges 1 with 1, and the stub restores 1. Copy-restore does not preserve aliasing.',
-      reveal: { to: RETURNED, highlight: ['x = *'] },
+        'On S, a and b are separate copies, so the procedure swaps 1 with 1.\n\nThe stub restores 1. Copy-restore loses **aliasing**: two names for one variable.',
+      reveal: {
+        to: RETURNED,
+        ties: [{ sentence: 'The stub', at: RETURNED, highlight: ['x = *'] }],
+        keywords: { restores: 'restore' },
+      },
     },
     {
       id: 'reboot',
@@ -94,8 +112,15 @@ export const lesson: Lesson = {
         answer('It never answers', '=', 'no-answer'),
       ],
       because:
-        'The call carries the old exporter id. S cannot know whether it executed this call before the crash, so it refuses the **stale binding**. The caller must handle an error that no local call has.',
-      reveal: { to: RETURNED, highlight: ['STALE BINDING', 'A: Bound to', 'S: Exports'] },
+        'S may have executed this call before its crash, so it refuses the old id as a **stale binding**.\n\nThe caller gets an error that no local call has.',
+      reveal: {
+        to: RETURNED,
+        ties: [
+          { sentence: 'S may', at: { kind: 'bindingRefused' }, highlight: ['server stub'] },
+          { sentence: 'The caller', at: RETURNED, highlight: ['STALE BINDING'] },
+        ],
+        keywords: { 'stale binding': 'STALE BINDING' },
+      },
     },
   ],
   invariants: ['round-trip', 'binding-current'],
@@ -106,7 +131,7 @@ export const lesson: Lesson = {
       when: BINDS,
       action: 'lose',
       target: 'A.caller/send2/RESULT.1',
-      at: { kind: 'marshalled' },
+      at: MARSHALLED,
     },
     { label: 'Change the exported interface', set: { exported: 'changed' } },
   ],

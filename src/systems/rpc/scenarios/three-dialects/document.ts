@@ -12,6 +12,7 @@ import {
 } from '../../../../document/shorthand.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
+import { stage } from './stage.ts'
 
 const SITES = [
   { dialect: 'v', prefix: 'V', processor: 'sun10', startMs: 2 },
@@ -165,5 +166,6 @@ export const threeDialects = scenarioDocument({
       when: { dialect: 'v', moveAfter: 1, requests: 3 },
     }),
   ],
+  view: { stage },
   ...lesson,
 })

@@ -5,7 +5,7 @@ const END = { kind: 'runEnd' }
 const CALLED = { kind: 'sendOpen' }
 const RELEASED = { kind: 'replyReleased', nth: -1 }
 const CALLS = ['SEND', 'REQUEST', 'CALL', 'REPLY', 'RESULT', 'ACK', 'saved']
-const PAIR = { messages: CALLS, network: false }
+const PAIR = { messages: CALLS }
 const lose = (label: string, target: string) => ({
   label,
   action: 'lose' as const,
@@ -31,6 +31,8 @@ const replyResent = (client: string, reply: string): Outcome =>
     show: { machines: [client.replace('1', '*')], lanes: [client.replace('1', '*')] },
     text: 'Nothing has acknowledged the reply, so the server still has it. The call returns, and is executed only once.',
   })
+const RETURNED = { kind: 'rpcEnded' }
+const FIRST_RELEASED = { kind: 'replyReleased' }
 
 export const lesson: Lesson = {
   runs: [
@@ -41,6 +43,9 @@ export const lesson: Lesson = {
     run('v', 'V', { overrides: { dialect: 'v' } }),
     run('amoeba', 'Amoeba', { overrides: { dialect: 'amoeba' } }),
     run('busy', 'Birrell–Nelson', { overrides: { dialect: 'birrell-nelson' } }),
+    run('single', 'Birrell–Nelson, one call', {
+      overrides: { dialect: 'birrell-nelson', requests: 1 },
+    }),
     run('all', 'All three protocols'),
     run('reboot', 'The server reboots', {
       overrides: { dialect: 'amoeba', requests: 1 },
@@ -54,46 +59,69 @@ export const lesson: Lesson = {
     step('problem', 'The server must save its reply', {
       run: 'lost',
       from: CALLED,
-      at: { kind: 'rpcEnded' },
-      text: 'A reply is lost, and the client retransmits its request. The server must not execute it twice, so it resends a **saved reply**.\n\nWhen may it discard that copy? Three classic protocols answer differently.',
+      at: RETURNED,
+      text: 'A server must not execute a request twice, so it keeps a **saved reply**.\n\nThe REPLY is lost. When the client asks again, the server resends that copy.\n\nWhen may it discard the copy? Three classic systems answer differently.',
       show: { ...PAIR, messages: [...CALLS, 'execute', 'timeout', 'duplicate'] },
-      highlight: ['saved', 'V2: Saved'],
       suggestions: [lose('Drop the resent REPLY too', 'V1.client/send1/REPLY.2')],
+      ties: [
+        { sentence: 'The REPLY', at: { kind: 'lost' }, highlight: ['lost'] },
+        { sentence: 'When the client', at: { kind: 'duplicate' }, highlight: ['V2: Saved'] },
+      ],
+      keywords: { 'saved reply': 'saved', REPLY: 'REPLY' },
     }),
     step('v', 'V: no acknowledgement', {
       run: 'v',
       from: CALLED,
       at: { kind: 'rpcEnded', nth: 2 },
-      text: 'A call in V takes two packets. The REPLY is an **implicit acknowledgement** of the SEND, but nothing acknowledges the REPLY.\n\nSo the server saves each reply until the client’s next request, or until a long timeout.',
+      text: 'In Stanford’s V system, a call takes two packets.\n\nThe REPLY is an **implicit acknowledgement** of the SEND, but nothing acknowledges the REPLY.\n\nSo each reply stays saved until the next SEND, or until a long timeout.',
       show: PAIR,
-      highlight: ['saved'],
       suggestions: [MOVE],
+      ties: [
+        { sentence: 'The REPLY', at: RETURNED, highlight: ['REPLY'] },
+        { sentence: 'So each', at: SECOND_CALL, highlight: ['V2: Saved'] },
+      ],
+      keywords: { SEND: 'SEND', REPLY: 'REPLY', saved: 'saved' },
     }),
     step('amoeba', 'Amoeba: an explicit acknowledgement', {
       aliases: ['locate', 'cold', 'moved'],
       run: 'amoeba',
       from: CALLED,
       at: RELEASED,
-      text: 'A call in Amoeba takes three packets: the client acknowledges every REPLY.\n\nThe server saves a reply only until that ACK arrives, for about {metric:serverHoldMs}.',
+      text: 'In Amsterdam’s Amoeba system, the client acknowledges every REPLY.\n\nThe ACK frees the saved reply after only {metric:serverHoldMs}.\n\nThe price is a third packet for every call.',
       show: PAIR,
       highlight: ['ACK'],
       suggestions: AMOEBA,
-      invariants: ['replies-released'],
+      ties: [
+        { sentence: 'The ACK', at: FIRST_RELEASED },
+        { sentence: 'The price', at: RELEASED, highlight: ['A1: Packets'] },
+      ],
+      keywords: { ACK: 'ACK', REPLY: 'REPLY', 'saved reply': 'saved' },
     }),
-    step('next-call', 'Birrell–Nelson: an ACK only if no call follows', {
-      aliases: ['last-call'],
+    step('next-call', 'Birrell–Nelson: the next call is the ACK', {
       run: 'busy',
       from: CALLED,
-      at: RELEASED,
-      text: 'The second CALL proves that the first RESULT arrived, so a busy client needs two packets per call.\n\nNo call follows the second, so the server retransmits its RESULT (dashed), and only then does the client send an ACK.',
+      at: SECOND_CALL,
+      text: 'In Birrell and Nelson’s RPC, every RESULT must be acknowledged.\n\nThe second CALL proves that the first RESULT arrived, and frees the saved copy.\n\nSo a busy client needs only two packets per call.',
       show: PAIR,
-      highlight: ['ACK'],
       suggestions: CEDAR,
-      invariants: ['replies-released'],
+      formerlyAt: [RELEASED],
+      ties: [
+        { sentence: 'The second', at: FIRST_RELEASED, highlight: ['CALL'] },
+        { sentence: 'So a busy', at: SECOND_CALL, highlight: ['B1: Packets'] },
+      ],
+      keywords: { CALL: 'CALL', RESULT: 'RESULT', 'saved copy': 'saved' },
+    }),
+    step('last-call', 'What if no call follows?', {
+      from: CALLED,
+      at: RETURNED,
+      show: PAIR,
+      text: 'This client makes only one call. It sends an ACK only when it gets the same RESULT twice.',
+      suggestions: [],
+      ask: 'packets',
     }),
     step('compare', 'Packets against server memory', {
       at: END,
-      text: 'An acknowledgement costs a packet. Doing without one costs memory, because the server must save the reply for longer.\n\nCall 2 frees the reply to call 1. No call follows call 2, so V saves that reply until its timeout, and Birrell–Nelson asks for an ACK.',
+      text: 'An acknowledgement costs a packet. Doing without one costs memory, because the reply is saved for longer.\n\nThe last call shows the difference. V waits a whole second, Amoeba hardly at all, and Birrell–Nelson pays two more packets.',
       figures: ['calls'],
       show: { cards: false },
     }),
@@ -102,7 +130,6 @@ export const lesson: Lesson = {
       at: { kind: 'reboot' },
       text: 'The Amoeba server executes a request, but its reply is lost. Then it reboots.',
       show: {
-        network: false,
         messages: [...CALLS, 'execute', 'restart', 'ENQUIRE', 'STALE', 'timeout'],
       },
       highlight: ['lost'],
@@ -111,6 +138,23 @@ export const lesson: Lesson = {
     }),
   ],
   predictions: [
+    {
+      id: 'packets',
+      question: 'How many packets has the call cost when the saved reply is freed?',
+      run: 'single',
+      metric: 'packetsPerCall',
+      choices: [answer('Two', '=', 2), answer('Three', '=', 3), answer('Four', '=', 4)],
+      because:
+        'The server hears nothing, so it sends its RESULT again.\n\nOnly then does an ACK free the saved reply.',
+      reveal: {
+        to: RELEASED,
+        ties: [
+          { sentence: 'The server', at: { kind: 'packetOut', entity: 'B1.client/send1/RESULT.2' } },
+          { sentence: 'Only then', at: RELEASED, highlight: ['ACK', 'B1: Packets'] },
+        ],
+        keywords: { RESULT: 'RESULT', ACK: 'ACK' },
+      },
+    },
     {
       id: 'crash',
       question: 'The client times out and enquires. What does it learn about its request?',
@@ -122,8 +166,12 @@ export const lesson: Lesson = {
         answer('It may have been executed', '=', 'maybe-executed'),
       ],
       because:
-        'The saved reply is gone, and a crash just before execution would look the same. The server refuses any call from before its reboot as STALE.\n\nThat refusal keeps execution **at-most-once**. No acknowledgement can make it exactly-once.',
-      reveal: { to: { kind: 'rpcEnded' }, highlight: ['STALE'] },
+        'The saved reply is gone, so the server refuses any call from before its reboot as STALE.\n\nA crash just before execution would look the same. No ACK can give exactly-once.',
+      reveal: {
+        to: RETURNED,
+        ties: [{ sentence: 'The saved', at: RETURNED, highlight: ['STALE'] }],
+        keywords: { STALE: 'STALE' },
+      },
     },
   ],
   invariants: ['executed-at-most-once', 'replies-released'],

@@ -2,7 +2,7 @@ import { answerBetween, outcome, run, step } from '../../../../document/lesson-p
 import { atLeast, atMost, is, isNot, type Lesson } from '../../../../document/shorthand.ts'
 
 const delivered = (nth: number) => ({ kind: 'bulkDelivered', entity: 'R1.receiver', nth })
-const STAGES = { figures: ['stages'], show: { cards: false } }
+const STAGES = { figures: ['throughput'], show: { cards: false } }
 const SLOW_PROTOCOL = { protocolMicros: 3000, packetBytes: 1000, fileKB: 50 }
 const ETHERNET = { network: 'eth10', fileKB: 50 }
 const COMPLETE = { kind: 'bulkEnded', where: { isComplete: true }, nth: -1 }
@@ -10,6 +10,7 @@ const UNDISTURBED = { never: { kind: 'intervention' } }
 const FREE_PROTOCOL = { label: 'Remove the protocol time', set: { protocolMicros: 0 } }
 const SMALL_PACKETS = { label: 'Use 1 KB packets', set: { packetBytes: 1000 } }
 const SERIAL = { run: 'serial', at: delivered(4), place: 'below' } as const
+const START = { ms: 0 }
 
 export const lesson: Lesson = {
   runs: [
@@ -24,35 +25,25 @@ export const lesson: Lesson = {
     step('idle', 'Bandwidth is not throughput', {
       aliases: ['problem', 'stages', 'token'],
       run: 'serial',
-      at: { ms: 9.6 },
-      text: 'Protocol code prepares each 10 KB packet, the interface copies it, and the wire carries it. Each stage takes 0.8 ms.\n\nThe wire is idle for two thirds of the time. Its **bandwidth** is 100 Mb/s, but the file’s **throughput** is only {metric:throughputMbps}.',
-      figures: ['stages'],
-      highlight: ['wire'],
-    }),
-    step('ask-upgrade', 'Does a faster network help?', {
-      at: { kind: 'bulkStageEnded' },
-      text: 'Suppose that packets hold only 1 KB, and that the protocol code takes 3 ms for each.',
-      ...STAGES,
-      compare: { run: 'slow-wire', at: delivered(4), place: 'below' },
-      ask: 'upgrade',
-    }),
-    step('ask-layered', 'A lean protocol does less per packet', {
-      aliases: ['ask-loss', 'layered', 'loss'],
-      run: 'lean',
       at: delivered(4),
-      text: 'A lean protocol sends many packets for one ACK. A layered one adds a checksum stage, which also copies the packet, and waits for an ACK after each.\n\nOn the same 10 Mb/s Ethernet they reach **{metric:throughputMbps@lean}** and **{metric:throughputMbps@layered}**.',
       ...STAGES,
-      compare: { run: 'layered', at: delivered(4), place: 'below', highlight: ['checksum'] },
-      suggestions: [FREE_PROTOCOL],
+      text: 'A host sends a file. Protocol code prepares packet #1, the network interface copies it, and the wire carries it. Each stage takes 0.8 ms.\n\nOnly then does packet #2 begin, so the wire is mostly idle.\n\nThe file’s **throughput** is a third of the wire’s **bandwidth**.',
+      formerlyAt: [{ ms: 9.6 }],
+      ties: [
+        { sentence: 'Only then', at: delivered(1) },
+        { sentence: 'The file’s', at: delivered(4) },
+      ],
+      keywords: { 'packet #1': '#1', 'packet #2': '#2' },
     }),
     step('overlap', 'Overlap the stages', {
       aliases: ['ask-rate', 'pairs'],
       at: { kind: 'bulkStageEnded' },
-      text: 'Back at 100 Mb/s with 10 KB packets, each stage now starts on the next packet as soon as it is free.',
+      text: 'Above, each stage starts on the next packet as soon as it is free.',
       ...STAGES,
       compare: SERIAL,
       ask: 'rate',
       suggestions: [SMALL_PACKETS],
+      from: START,
     }),
     step('packet-size', 'Larger packets spread the cost', {
       run: 'serial',
@@ -62,12 +53,35 @@ export const lesson: Lesson = {
       show: { cards: false },
       suggestions: [SMALL_PACKETS],
     }),
+    step('ask-layered', 'A lean protocol does less per packet', {
+      aliases: ['ask-loss', 'layered', 'loss'],
+      run: 'lean',
+      at: delivered(4),
+      text: 'A 10 Mb/s Ethernet carries 1 KB packets, here without overlap. The lean protocol is the one used so far.\n\nA layered one also computes a checksum, and waits for an ACK after each packet. That extra work costs over a third of the throughput.',
+      ...STAGES,
+      compare: {
+        run: 'layered',
+        at: { kind: 'bulkStageBegan', where: { packet: 5 } },
+        place: 'below',
+        highlight: ['checksum'],
+      },
+      suggestions: [FREE_PROTOCOL],
+      from: START,
+      ties: [{ sentence: 'A layered', at: delivered(2) }],
+    }),
+    step('ask-upgrade', 'Does a faster network help?', {
+      at: { kind: 'bulkStageEnded' },
+      text: 'Below, a slower host on that Ethernet needs 3 ms of protocol code per packet. Above, it gets a wire that is ten times as fast.',
+      ...STAGES,
+      compare: { run: 'slow-wire', at: delivered(4), place: 'below' },
+      ask: 'upgrade',
+      from: START,
+    }),
   ],
   predictions: [
     {
       id: 'upgrade',
-      question:
-        'On a 10 Mb/s network the file gets 2 Mb/s. How much faster is it on a 100 Mb/s network?',
+      question: 'How much faster is the transfer?',
       run: 'fast-wire',
       metric: 'throughputMbps',
       choices: [
@@ -76,13 +90,18 @@ export const lesson: Lesson = {
         answerBetween('Less than twice as fast', 0, 4),
       ],
       because:
-        'The time on the wire falls from 0.8 ms to 0.08 ms, but the 3 ms of **protocol overhead** remain. Throughput rises only from {metric:throughputMbps@slow-wire} to {metric:throughputMbps@fast-wire}.',
-      reveal: { to: delivered(4), highlight: ['protocol'] },
+        'Only the time on the wire shrinks.\n\nThe 3 ms of **protocol overhead** remain, so the throughput rises by just a quarter.',
+      reveal: {
+        to: delivered(4),
+        ties: [
+          { sentence: 'Only the', at: delivered(1), highlight: ['wire'] },
+          { sentence: 'The 3 ms', at: delivered(4), highlight: ['protocol'] },
+        ],
+      },
     },
     {
       id: 'rate',
-      question:
-        'Each stage takes 0.8 ms. How much of the bandwidth does a file of ten packets get?',
+      question: 'How much of the bandwidth does a file of ten packets get?',
       run: 'overlap',
       metric: 'throughputMbps',
       choices: [
@@ -91,8 +110,14 @@ export const lesson: Lesson = {
         answerBetween('Still about a third', 0, 40),
       ],
       because:
-        'The stages form a **pipeline**: once it is full, the wire is always busy. The slowest stage sets the rate, not the sum of all three, and the file gets **{metric:throughputMbps}**.',
-      reveal: { to: delivered(10), highlight: ['wire'] },
+        'The stages form a **pipeline**: once it is full, the wire is always busy.\n\nThe slowest stage sets the rate, and the file gets **{metric:throughputMbps}**.',
+      reveal: {
+        to: delivered(10),
+        ties: [
+          { sentence: 'The stages', at: delivered(2), highlight: ['wire'] },
+          { sentence: 'The slowest', at: delivered(10), highlight: ['wire'] },
+        ],
+      },
     },
   ],
   invariants: ['bulk-in-order', 'bulk-finishes'],

@@ -1,0 +1,23 @@
+import type { StagePlan } from '../../../../trace/stage-plan.ts'
+
+export const stage: StagePlan = {
+  layout: 'cable',
+  share: 0.38,
+  machines: [
+    {
+      names: ['*1'],
+      label: 'Client',
+      shape: 'workstation',
+      width: 190,
+      inside: [{ state: 'status' }, { state: 'Packets', large: true }],
+    },
+    {
+      names: ['*'],
+      label: 'Server',
+      shape: 'server',
+      width: 190,
+      colour: 'role',
+      inside: [{ state: 'Saved', as: 'list', label: 'Saved reply', width: 150 }],
+    },
+  ],
+}
