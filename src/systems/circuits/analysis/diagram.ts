@@ -67,7 +67,7 @@ function addFigures(lesson: Lesson): void {
   lesson.figure('stream', (now) => ({
     type: 'bars',
     title: 'Which writes (a, b, …) each packet and each read contains',
-    unit: 'bytes',
+    unit: 'B',
     max: writes.slice(0, PIECES_MAX).reduce((sum, { bytes }) => sum + bytes, 0),
     rows: cuts.map(([label, pieces, tone]) => ({
       label,

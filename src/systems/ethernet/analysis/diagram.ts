@@ -16,14 +16,13 @@ function stateAfter(record: LessonRecord<(typeof EVENTS)[number]>): [string, Ton
   return record.outcome === 'abandoned' ? ['gave up', 'loss'] : ['idle', 'muted']
 }
 
-/** A station's backoff range lasts until its frame is sent or abandoned. */
+/** A station's backoff range returns to 0–1 when its frame is sent or abandoned. */
 function describeRanges(lesson: Lesson): void {
   for (const record of lesson.records('backoffOpen', 'frameDone')) {
-    const range =
-      record.type === 'backoffOpen'
-        ? [{ text: `0–${record.window - 1}`, tone: 'timer' as const }]
-        : []
-    lesson.row(record, record.host, 'Range', range, { stageOnly: true })
+    const highest = record.type === 'backoffOpen' ? record.window - 1 : 1
+    lesson.row(record, record.host, 'Range', [{ text: `0–${highest}`, tone: 'timer' }], {
+      stageOnly: true,
+    })
   }
 }
 

@@ -1,5 +1,5 @@
 /** Figures for a loaded Ethernet: goodput, each station's share, and the backoff ranges. */
-import type { FigureSource, Lesson, LessonRecord } from '../../../analysis/api.ts'
+import type { FigureSource, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { count, countWhile, NONE, Schedule } from '../../../analysis/api.ts'
 import { lastAttemptsOf } from './losses.ts'
 
@@ -10,6 +10,10 @@ const LONG_WAIT_BITS = 512
 
 const countUntil = (records: readonly LessonRecord[], ns: number): number =>
   countWhile(records, ({ time }) => time <= ns)
+
+/** A station's frames have the colour of its signal on the cable. */
+const toneOf = ({ setup }: Lesson, station: string): Tone =>
+  setup.hosts.findIndex(({ name }) => name === station) % 2 ? 'reply' : 'request'
 
 function sampled(untilNs: number, value: (ns: number) => number): [number, number][] {
   return Array.from({ length: SAMPLES + 1 }, (_, i) => {
@@ -70,6 +74,7 @@ function sharesFigure(lesson: Lesson, sent: readonly LessonRecord[]): FigureSour
       .filter((_, rank) => rank === 0 || rank === stations.length - 1)
       .map(([name, frames], i) => ({
         label: `${name} (${i === 0 ? 'most' : 'fewest'})`,
+        ...(stations.length === 2 && { tone: toneOf(lesson, name) }),
         points: sampled(time, (ns) => countUntil(frames, ns)),
       })),
   })
@@ -124,7 +129,7 @@ function attemptsOf(lesson: Lesson, rows: number): Schedule {
     else if (type !== 'transmitOpen') schedule.end(record, host)
     else if (collided.has(entity)) schedule.begin(record, host, 'collision', 'loss')
     else if (lost.has(entity)) schedule.begin(record, host, 'lost', 'loss')
-    else schedule.begin(record, host, 'frame', 'request')
+    else schedule.begin(record, host, 'frame', toneOf(lesson, host))
   }
   return schedule
 }
@@ -139,11 +144,12 @@ function channelFigure(lesson: Lesson): FigureSource {
     if (collides && !isContended && record.type === 'transmitOpen')
       schedule.begin(record, 'Cable', 'contention', 'loss')
     else if (collides || (record.type === 'crash' && !isContended)) continue
-    else if (record.type === 'transmitOpen') schedule.begin(record, 'Cable', record.host, 'request')
+    else if (record.type === 'transmitOpen')
+      schedule.begin(record, 'Cable', record.host, toneOf(lesson, record.host))
     else schedule.end(record, 'Cable')
     isContended = collides
   }
-  const cable = schedule.figure('What each station does, and whose frame is on the cable', 24)
+  const cable = schedule.figure('Collisions (narrow, red), backoffs (in slots) and frames', 24)
   const stations = attemptsOf(lesson, STATIONS_DRAWN).figure('', 200)
   return (now) => {
     const [above, below] = [stations(now), cable(now)]

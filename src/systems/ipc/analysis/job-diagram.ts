@@ -20,10 +20,13 @@ function describeProgress(
     ...ON_STAGE,
     during: [from, replied === NONE ? from + usualNs : trace.time(replied)],
   } as const
-  lesson.row(begun, server, 'Work', ['running the job'], options)
+  lesson.row(begun, server, 'Work', ['running the job'], ON_STAGE)
+  lesson.row(begun, server, 'Progress', [], options)
   if (abandoned < end)
-    lesson.row(abandoned, server, 'Work', [{ text: 'running an orphan', tone: 'group' }], options)
-  if (end !== NONE) lesson.row(end, server, 'Work', ['idle'], ON_STAGE)
+    lesson.row(abandoned, server, 'Work', [{ text: 'running an orphan', tone: 'group' }], ON_STAGE)
+  if (end === NONE) return
+  lesson.row(end, server, 'Work', ['idle'], ON_STAGE)
+  lesson.row(end, server, 'Progress', [], ON_STAGE)
 }
 
 function describeJobs(lesson: Lesson): void {

@@ -55,8 +55,15 @@ function countPackets(lesson: Lesson): void {
       ({ entity, exchange, type }) =>
         entity !== exchange && lesson.trace.parentOf(exchange) === client && !LOOKUP[type],
     )
-    for (const [i, { sent }] of own.entries())
-      lesson.row(sent, client, 'Packets', [count(i + 1, 'packet')], { stageOnly: true })
+    const calls = new Set<EntityId>()
+    for (const [i, { sent, exchange }] of own.entries())
+      lesson.row(
+        sent,
+        client,
+        'Packets',
+        [`${count(calls.add(exchange).size, 'call')}, ${count(i + 1, 'packet')}`],
+        { stageOnly: true },
+      )
   }
 }
 

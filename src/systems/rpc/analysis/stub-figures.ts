@@ -112,7 +112,7 @@ function stubsFigure(
   client: Machine,
   server: Machine,
   notes: Readonly<Record<string, string>>,
-): Figure {
+): Extract<Figure, { type: 'layers' }> {
   const { procedure, before, sent, read, answered, restored, afterRemote, failure } = call
   const arrow = (when: unknown, from: string, to: string, label: string, tone: Tone): Edge[] =>
     when ? [{ from, to, label, tone }] : []
@@ -258,7 +258,7 @@ export function addStubFigures(lesson: Lesson): void {
       index: packet.sent,
       code: codes?.[packet.field('operation')] ?? 'ok',
     }))
-  const stubs = (now: Now, notes = {}): Figure => {
+  const stubs = (now: Now, notes = {}) => {
     const call = latest(now)
     const { begun = now.prefix } = call
     const own = now.past(packets, 16).filter(({ index }) => index > begun)
@@ -272,11 +272,17 @@ export function addStubFigures(lesson: Lesson): void {
   lesson.figure('binding', (now) => {
     const [[bound], exported] = [now.past(bindings, 1), now.past(exports, 2)]
     const id = exported.at(-1)?.exporter
-    return stubs(now, {
+    const figure = stubs(now, {
       'client stub': bound ? `bound to id ${bound.exporter}` : 'not bound',
       'server stub':
         id === undefined ? '' : `${exported.length > 1 ? 'rebooted:' : 'exports'} id ${id}`,
     })
+    const withId = (label = ''): string =>
+      label.replace(/CALL\(.*\)/, `CALL, id ${bound?.exporter}`).replace(/^error.*/, 'error')
+    return {
+      ...figure,
+      arrows: (figure.arrows ?? []).map((edge) => ({ ...edge, label: withId(edge.label) })),
+    }
   })
   // The next call begins at the instant of a return, and has no bytes yet.
   const marshalled = calls.filter(({ sent }) => sent)

@@ -191,7 +191,7 @@ export function drawSpaceTime(
   { from, to, metres, stations, signals, marks }: SpaceTime,
 ): void {
   const { sketch, box, highlights } = canvas
-  if (canvas.lacks(620, 280)) return
+  if (canvas.lacks(580, 240)) return
   const now = Math.min(canvas.time, to)
   const y = scaleLinear([0, metres], [box.y + 12, box.y + box.height - AXIS_HEIGHT - 12])
   const clusters = clustersOf(stations, y)
@@ -286,7 +286,12 @@ function drawGanttBars(canvas: Canvas, bars: PlacedBar[], pitch: number): void {
     } else if (isNew || tone === 'loss' || matches.length > 0) {
       // On a neighbouring bar, the label would seem to be that bar's.
       const isClear = ([side = 0]: readonly number[]): boolean => {
-        const beside = { ...place, x: place.x + side * (place.width + 8), width: place.width }
+        const width = textWidth(label, 13) + 8
+        const beside = {
+          ...place,
+          x: side > 0 ? place.x + place.width + 4 : place.x - width - 4,
+          width,
+        }
         return !bars.some((other) => other.place !== place && overlap(other.place, beside))
       }
       const sides = SIDES.slice(0, 2).filter((side) => matches.length > 0 || isClear(side))

@@ -73,7 +73,7 @@ export const lesson: Lesson = {
     }),
     step('window', 'A window controls the flow', {
       run: 'slow-reader',
-      from: { kind: 'linkWritten' },
+      from: WRITTEN,
       at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.6' },
       text: 'Now B reads slowly, and has three buffers. So A has a **sliding window** of three packets.\n\nA sends them and waits, even after the ACK.\n\nOnce B has read them, its WINDOW UPDATE moves the window to 4–6. This **flow control** protects a slow reader.',
       figures: ['sequence'],
@@ -110,7 +110,7 @@ export const lesson: Lesson = {
       suggestions: [{ label: 'Make three requests on the circuit', set: { rounds: 3 } }],
       ties: [
         { sentence: 'One short', at: arrival(3), highlight: ['DATA*'] },
-        { sentence: 'Three more', at: arrival(7), highlight: ['DATA*', 'REPLY*'] },
+        { sentence: 'Three more', at: arrival(7), highlight: ['B: Buffers'] },
       ],
       keywords: { OPEN: 'OPEN', ACCEPT: 'ACCEPT', request: 'DATA*', REPLY: 'REPLY*' },
     }),
@@ -189,7 +189,7 @@ export const lesson: Lesson = {
       label: 'Drop the first DATA packet',
       action: 'lose',
       target: 'A.writer/link1/DATA.1',
-      at: { kind: 'linkWritten' },
+      at: WRITTEN,
     },
   ],
   outcomes: [

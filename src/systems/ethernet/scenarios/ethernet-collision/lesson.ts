@@ -48,7 +48,7 @@ export const lesson: Lesson = {
     step('news', 'S1 detects the collision too', {
       run: 'standard',
       at: collision('S1'),
-      text: 'S2 stops, and **defers** to the busy cable. Its signal has yet to travel back.\n\nS1 detects the collision after a whole **round trip**, and only because it is still sending.',
+      text: 'S2 stops. It will retry after a wait, its backoff, once the cable is quiet. Its signal has yet to travel back.\n\nS1 detects the collision after a whole **round trip**, and only because it is still sending.',
       suggestions: [
         { label: 'Send frames of only 8 bytes', set: { padding: 'off', frameBytes: 8 } },
       ],
@@ -88,12 +88,13 @@ export const lesson: Lesson = {
     }),
     step('same-wait', 'Must the wait be random?', {
       aliases: ['given-up'],
-      at: S1_BACKS_OFF,
+      at: { ms: 0.05 },
       text: 'Suppose that both stations always wait exactly one slot after a collision.',
       highlight: ['Backoff slots'],
       ask: 'fixed-backoff',
       historyFrom: START,
       from: collision('S2'),
+      formerlyAt: [S1_BACKS_OFF],
     }),
   ],
   predictions: [

@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       from: SENT_AGAIN,
       at: RECOGNIZED,
       when: [FILTERED],
-      text: 'Now S has a **duplicate filter**, which holds each client’s latest sequence number and reply.\n\nS finds #1 there, so it executes nothing. The balance stays at 105.',
+      text: 'Now S has a **duplicate filter**, which holds each client’s latest sequence number and reply.\n\nS finds #1 there, so it executes nothing. The balance is unchanged.',
       ties: [{ sentence: 'S finds #1', at: RECOGNIZED, highlight: ['duplicate'] }],
       keywords: { '#1': 'ADD*' },
       highlight: ['S: Duplicate filter'],
@@ -124,7 +124,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: SENT_AGAIN,
       at: RETURNED,
-      text: 'Now each request says which boot of S the client looked up: its **binding**.\n\nS has rebooted since, so it refuses the retransmission with a NACK.\n\nThe call fails. Nothing ran twice, but A cannot tell whether it ran once.',
+      text: 'Before its call, A looked S up. Now S checks that this **binding** is still current.\n\nS has rebooted since, so it refuses the retransmission with a NACK.\n\nThe call fails. Nothing ran twice, but A cannot tell whether it ran once.',
       ties: [
         { sentence: 'S has rebooted', at: ARRIVED_AGAIN },
         { sentence: 'The call fails', at: RETURNED, highlight: ['call fails', 'S: Executions'] },
@@ -225,6 +225,7 @@ export const lesson: Lesson = {
       at: RETURNED,
       show: { cards: false },
       highlight: ['execute again'],
+      invariants: [],
       compare: {
         run: 'filtered',
         from: CALLED,

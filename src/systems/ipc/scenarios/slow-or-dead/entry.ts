@@ -31,8 +31,8 @@ export const entry: LibraryEntry = {
     'RPC',
   ],
   moment: {
-    step: 'done-unheard',
-    says: 'The client has given up, and the job is still running.',
+    step: 'suspected',
+    says: 'The heartbeats stop, so the client suspects a crash and gives up.',
   },
   code: ['ipc/model/job.ts'],
   mutants: [

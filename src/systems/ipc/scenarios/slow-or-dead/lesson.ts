@@ -80,11 +80,11 @@ export const lesson: Lesson = {
     step('done-unheard', 'What becomes of the job?', {
       aliases: ['done-and-dead', 'too-late'],
       from: CALLED,
-      at: RETURNED,
-      text: 'The slow server receives RUN three times, and filters duplicates. Once the call fails, the job is an **orphan**: nobody waits for it.',
+      at: { ms: 295 },
+      text: 'The slow server receives RUN three times, and filters duplicates. At its third timeout, A gives up.',
       show: TO_SCALE,
-      highlight: ['call fails'],
       ask: 'executed',
+      formerlyAt: [RETURNED],
     }),
     step('pending', 'Heartbeats let a slow job finish', {
       aliases: ['alive', 'answered-reply-pending', 'answered-probe'],
@@ -164,10 +164,11 @@ export const lesson: Lesson = {
         to: DISCARDED,
         show: WITH_ORPHAN,
         ties: [
-          { sentence: 'The job takes', at: { kind: 'executed' }, highlight: ['takes effect'] },
+          { sentence: 'The job', at: RETURNED, highlight: ['call fails'] },
+          { sentence: 'It takes', at: { kind: 'executed' }, highlight: ['takes effect'] },
           { sentence: 'A discards', at: DISCARDED, highlight: ['discarded', 'takes effect'] },
         ],
-        keywords: { REPLY: 'REPLY' },
+        keywords: { orphan: 'has an orphan', REPLY: 'REPLY' },
       },
       metric: 'executions',
       choices: [
@@ -176,7 +177,7 @@ export const lesson: Lesson = {
         answer('Three times: once for each RUN', '=', 3),
       ],
       because:
-        'The job takes effect, because a timeout cancels nothing.\n\nA discards the late REPLY. So a failed call may still have been executed.',
+        'The job becomes an **orphan**: nobody waits for it. It takes effect anyway.\n\nA discards the late REPLY. So a failed call may still have been executed.',
     },
   ],
   invariants: ['refused-not-done', 'requests-finish'],

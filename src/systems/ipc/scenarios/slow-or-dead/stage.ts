@@ -24,7 +24,7 @@ export const stage: StagePlan = {
       colour: 'Work',
       inside: [
         { state: 'Work', large: true },
-        { state: 'Work', as: 'progress', label: 'job', width: 230 },
+        { state: 'Progress', as: 'progress', label: 'job', width: 230 },
         { state: 'Jobs executed', label: 'Times it took effect:' },
       ],
     },

@@ -68,8 +68,6 @@ export const lesson: Lesson = {
       ...BUDGET,
       compare: BASELINE,
       suggestions: [{ label: 'Make the network infinitely fast', set: { hardwareMicros: 0 } }],
-      ties: [{ sentence: 'The call takes', at: RETURNED }],
-      keywords: { scheduling: 'scheduling' },
       figures: ['latency'],
     }),
   ],

@@ -45,7 +45,7 @@ export const lesson: Lesson = {
       at: DONE,
       figure: 'costs',
       show,
-      text: 'Every message costs two pipe copies, two system calls and a context switch. This work in Unix takes {metric:hostSharePercent@hosted} of the time.\n\nTwelve of the fourteen messages are local, and only serve the daemons.',
+      text: 'Every message costs two pipe copies, two system calls and a context switch. This work in Unix (the first three bars) takes {metric:hostSharePercent@hosted} of the time.\n\nTwelve of the fourteen messages are local, and only serve the daemons.',
     }),
     step.withoutButtons('bare', 'On bare hardware', {
       ...STRUCTURE,

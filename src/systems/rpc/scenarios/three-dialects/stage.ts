@@ -8,7 +8,7 @@ export const stage: StagePlan = {
       names: ['*1'],
       label: 'Client',
       shape: 'workstation',
-      width: 190,
+      width: 230,
       inside: [{ state: 'status' }, { state: 'Packets', large: true }],
     },
     {
