@@ -154,12 +154,14 @@ function withTotals(chart: Chart, time: number): Chart {
   let end = chart.from
   const bars = [...totals].map(([activity, ns]): GanttBar => {
     end += ns
-    const label = `${activity} ${brief(rounded(ns / 1000))} µs`
+    const total = `${brief(rounded(ns / 1000))} µs`
+    // A short bar has no room for its name.
+    const label = ns > (chart.to - chart.from) / 4 ? `${activity} ${total}` : total
     return { from: end - ns, to: end, label, tone: TONES[activity] ?? 'reply' }
   })
   return {
     ...chart,
-    rowHeight: 34,
+    rowHeight: 40,
     title: `Time since the call: ${brief(rounded((time - (chart.origin ?? 0)) / 1000) / 1000)} ms`,
     rows: [...chart.rows, { label: 'Added up', bars }],
   }

@@ -83,7 +83,7 @@ function structureOf(lesson: Lesson, isBrief = false): (now: Now) => Layers & { 
       const briefLabel = !isInside
         ? (BUILDS[build]?.kernel ?? '')
         : contents
-          ? 'monolithic kernel, which contains the file service'
+          ? 'monolithic kernel, including the file service'
           : 'kernel'
       return { id: host, label: isBrief ? briefLabel : label, machine: host, span, tone: 'strong' }
     }

@@ -1,7 +1,7 @@
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { atMost, is, type Lesson } from '../../../../document/shorthand.ts'
 
-const CONTENTION = { figures: ['channel'] }
+const CONTENTION = { figures: ['channel'], show: { lanes: ['S1', 'S2', 'S3', 'S4'] } }
 const END = { kind: 'runEnd' }
 const SHORTEST = { label: 'Use 64-byte frames', set: { frameBytes: 64 } }
 const sent = (nth: number) => ({ kind: 'frameDone', where: { outcome: 'sent' }, nth })
@@ -42,7 +42,7 @@ export const lesson: Lesson = {
       run: 'crowd',
       at: { ms: 0.41 },
       text: 'With 24 stations there are many more collisions.\n\nEach one doubles the **range** from which a station draws its backoff: 0–1 slots, then 0–3, then 0–7.\n\nThe retries spread out until one station starts alone, although none knows how many others there are.',
-      figures: ['channel'],
+      ...CONTENTION,
       from: START,
       ties: [
         { sentence: 'Each one', at: backsOff(4), highlight: ['Range'] },
@@ -53,7 +53,7 @@ export const lesson: Lesson = {
     step('first-frame', 'Does Ethernet collapse?', {
       at: { ms: 0.41 },
       text: 'A collision is over within 15 µs, and a long frame takes 1,200 µs. After every frame, the 24 stations contend again.',
-      figures: ['channel'],
+      ...CONTENTION,
       ask: 'useful',
     }),
     step('plateau', 'Frame size matters most', {
