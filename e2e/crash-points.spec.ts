@@ -5,6 +5,7 @@ test('crash points can be run, browsed and opened by keyboard, and results are k
 }) => {
   const { page } = app
   await app.openLesson('lost-reply')
+  await app.playTo('The server filters the duplicate')
   await app.tryIt('Try every crash point')
   const dialog = page.getByRole('dialog', { name: 'All crash points' })
   await dialog.getByRole('button', { name: 'Run all crash points' }).press('Enter')

@@ -69,7 +69,7 @@ test('an untied collision takes seconds', async () => {
 })
 
 test('a step in another run starts at its from, with the earlier history in its range', async () => {
-  const { state } = await after(2)
+  const { state } = await after(2, withLostStep({ run: 'filtered' }))
   const { cursor: lost, run } = state()
   state().storyStep(1)
   expect(state().run === run).toBe(false)
@@ -108,7 +108,7 @@ test('if one tied event does not occur, no sentence waits', async () => {
 test.each([
   [{ ties: [{ sentence: 'To A', at: { kind: 'crash' } }] }, 'does not occur'],
   [{ ties: [{ sentence: 'To A', at: { kind: 'received' } }] }, 'outside the motion'],
-  [{ ties: [{ sentence: 'To A', at: { kind: 'duplicate' } }] }, 'outside the motion'],
+  [{ ties: [{ sentence: 'To A', at: { kind: 'sendClose' } }] }, 'outside the motion'],
   [
     { ties: [{ sentence: 'To A', at: { kind: 'lost' }, highlight: ['timeout'] }] },
     'lights up nothing',

@@ -38,8 +38,8 @@ test('lost, refused and cut off differ in sign, word and colour', async () => {
   const cut = [{ time: 0, action: 'cut', target: 'cable', amount: 115 }]
   const models = await Promise.all([
     cardsOf('lost-reply'),
-    modelOf('reply-implosion'),
-    modelOf('ordered-multicast', { interventions: cut, parameters: { lossPercent: 0 } }),
+    cardsOf('reply-implosion'),
+    cardsOf('ordered-multicast', { interventions: cut, parameters: { lossPercent: 0 } }),
   ])
   const notes = models.map((model) => {
     const { at } = model.traffic.all.flatMap(({ arrivals }) => arrivals).find(({ lost }) => lost)

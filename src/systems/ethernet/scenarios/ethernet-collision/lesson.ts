@@ -25,10 +25,10 @@ export const lesson: Lesson = {
     step.withoutButtons('first', 'One cable, no coordinator', {
       run: 'standard',
       at: { ms: 0.008 },
-      text: 'Stations share one cable, and overlapping signals destroy each other. The first rule is **carrier sense**: listen before sending.\n\nS1 hears nothing and starts. The chart shows how its frame spreads towards S2 as time passes.',
+      text: 'Stations share one cable, and overlapping signals destroy each other. The first rule is **carrier sense**: listen before sending.\n\nS1 hears nothing and starts. As time passes, its frame spreads along the cable towards S2.',
       highlight: ['frame from S1'],
       keywords: { 'its frame': 'frame from S1' },
-      ties: [{ sentence: 'The chart', at: { ms: 0.004 } }],
+      ties: [{ sentence: 'As time', at: { ms: 0.004 } }],
     }),
     step('heard', 'S2 starts too, and detects the collision', {
       aliases: ['second', 'second-by-chance', 'heard-on-3'],

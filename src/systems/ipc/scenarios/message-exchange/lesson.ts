@@ -148,6 +148,7 @@ export const lesson: Lesson = {
       reveal: {
         to: RETURNED,
         ties: [{ sentence: 'After five', at: RETURNED, highlight: ['Send() fails'] }],
+        invariants: ['requests-finish'],
         keywords: { 'Send fails': 'Send() fails' },
       },
       metric: 'clientOutcomeState',

@@ -66,7 +66,7 @@ export const lesson: Lesson = {
     step('placed', 'Blast: send without waiting', {
       aliases: ['loaded'],
       at: PLACED,
-      text: 'In a **blast**, F sends all eight packets without waiting for an ACK. Its interface holds one packet, so F copies the next as soon as the network has carried this one.',
+      text: 'In a **blast**, F sends all eight packets without waiting for an ACK. Its interface holds one packet, so F copies the next only when the network has carried this one.',
       figures: ['stages'],
       show: { cards: false },
       compare: { run: 'stop-and-wait', at: RETURNED, place: 'below' },
