@@ -8,7 +8,7 @@ import { describeWork, multicastsOf } from './job-work.ts'
 const TONES = {
   running: 'reply',
   'not in the job': 'muted',
-  suspended: 'pending',
+  suspended: 'timer',
   destroyed: 'muted',
   exited: 'muted',
   crashed: 'loss',
@@ -118,7 +118,7 @@ function describeMember(lesson: Lesson, member: Member, members: readonly Member
     for (const [n, start] of starts.entries())
       lesson.chip(start, starts[n + 1] ?? end, host, `${role} ${state}`, { tone: TONES[state] })
     if (state === 'suspended' && role === 'worker')
-      lesson.span(index, end, host, state, { tone: 'pending' })
+      lesson.span(index, end, host, state, { tone: TONES[state] })
     if (state === 'destroyed') lesson.mark(index, host, `${role} ends`, 'muted')
     if (state === 'orphan' && role === 'worker')
       lesson.span(index, end, host, 'orphaned', { tone: 'loss' })
@@ -167,36 +167,38 @@ function describeAcknowledgements(lesson: Lesson): void {
   }
 }
 
-/** On the stage, an operator that checks its list has a line for each host, even before its ACK. */
+/** The stage draws the ACKs of the current operation. For a reliable DESTROY, it draws them against the operator's list. */
 function describeAnswers(lesson: Lesson, members: readonly Member[]): void {
   const [operator] = lesson.processes('job-operator')
   if (operator === undefined) return
   const { sure, byHand } = argumentsOf(lesson, operator)
-  // By hand, each call chooses its own reliability, so only the ACKs are drawn.
-  const isByHand = byHand === 'on'
-  const multicasts = multicastsOf(lesson)
+  const [multicasts, asked] = [multicastsOf(lesson), operationsOf(lesson)]
   const replies = acknowledgements(lesson).filter(({ index }) => !isLate(lesson, index))
-  lesson.row(0, operator, 'Answers', [], { stageOnly: true })
-  lesson.row(0, operator, 'Needs', ['operator'], { stageOnly: true })
-  for (const [i, { index: start, host, operation }] of multicasts.entries()) {
-    const hasList = !isByHand && (operation !== 'destroy' || sure === 'all-reliable')
-    const listed = members.filter(({ changes }) => {
-      const state = changes.findLast(({ index }) => index < start)?.state
-      return hasList && state && state !== 'not in the job'
-    })
-    const answers = new Map<string, Chip>(
-      listed.map((each) => [each.host, { text: `${each.host}: no ACK`, tone: 'pending' }]),
-    )
-    if (!isByHand)
-      lesson.row(start, host, 'Needs', [hasList ? 'checks its list' : 'needs one ACK'], {
-        stageOnly: true,
+  const show = (at: number, label: string, chips: Iterable<Chip>): void =>
+    lesson.row(at, operator, label, [...chips], { stageOnly: true })
+  show(0, 'Needs', ['operator'])
+  for (const [i, { index: start, entity, operation }] of multicasts.entries()) {
+    // By hand, each call chooses its own reliability.
+    const ends = operation === 'destroy' && byHand !== 'on'
+    const hasList = ends && sure === 'all-reliable'
+    const answers = new Map<string, Chip>()
+    const note = (name: string, isHeard: boolean): void => {
+      answers.set(name, {
+        text: `${name}: ${isHeard ? 'ACK' : '?'}`,
+        tone: isHeard ? 'reply' : 'pending',
       })
-    lesson.row(start, host, 'Answers', [...answers.values()], { stageOnly: true })
-    for (const { index, from } of replies) {
+    }
+    const listed = hasList ? members : []
+    for (const { host, role } of listed) note(`${host} ${role}`, false)
+    if (ends) show(start, 'Needs', [hasList ? 'list of processes' : 'needs one ACK'])
+    show(start, 'Answers', answers.values())
+    for (const { index, from, exchange } of replies) {
       if (index < start || index > (multicasts[i + 1]?.index ?? Infinity)) continue
-      answers.set(from, { text: `${from}: ACK`, tone: 'reply' })
-      lesson.row(index, host, 'Answers', [...answers.values()], { stageOnly: true })
-      if (!hasList && !isByHand) break
+      const target = asked.find((each) => each.entity === exchange)?.target
+      for (const { host, role, process } of listed)
+        if (exchange === entity ? host === from : process === target) note(`${host} ${role}`, true)
+      if (!hasList) note(from, true)
+      show(index, 'Answers', answers.values())
     }
   }
 }

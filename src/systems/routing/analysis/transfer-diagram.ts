@@ -60,22 +60,29 @@ function addHeaders(lesson: Lesson): void {
     .map((packet) => ({ index: packet.sent, packet }))
   lesson.figure('header', (now) => {
     const recent = now.past(hops, 64).map(({ packet }) => packet)
-    const latest = recent.at(-1)?.exchange
+    const coming = hops
+      .filter(({ index }) => index >= now.prefix && lesson.trace.time(index) < now.until)
+      .map(({ packet }) => packet)
+    const latest = (recent.at(-1) ?? coming[0])?.exchange
     return {
       type: 'table',
       title: 'The datagram’s header on each hop',
       columns: ['Destination', 'Source', 'Hop count', 'Checksum'],
-      rows: recent
+      // The hops that the step is still to play have empty rows, so that no row moves.
+      rows: [...recent, ...coming]
         .filter(({ exchange }) => exchange === latest)
-        .map(({ from, field }) => ({
+        .map(({ from, field, sent }) => ({
           label: `from ${hostName(lesson.trace, from)}`,
-          cells: [
-            ...['destination', 'source'].map(
-              (end) => `net ${field(`${end} network`)}, host ${field(`${end} host`)}`,
-            ),
-            String(field('transport control') >> 4),
-            field('checksum').toString(16).padStart(4, '0'),
-          ],
+          cells:
+            sent >= now.prefix
+              ? []
+              : [
+                  ...['destination', 'source'].map(
+                    (end) => `net ${field(`${end} network`)}, host ${field(`${end} host`)}`,
+                  ),
+                  String(field('transport control') >> 4),
+                  field('checksum').toString(16).padStart(4, '0'),
+                ],
         })),
     }
   })

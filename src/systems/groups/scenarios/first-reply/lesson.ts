@@ -68,7 +68,7 @@ export const lesson: Lesson = {
       aliases: ['next', 'next-accepts'],
       from: START,
       at: { kind: 'received', entity: 'A.client/send1', nth: -1 },
-      text: 'This time UPDATE #1 is lost at S3 alone.',
+      text: 'This time UPDATE #1 is lost at S3 alone. Replicas do not check the numbers.',
       keywords: { 'UPDATE #1': 'UPDATE #1', lost: 'lost' },
       ask: 'missed',
     }),
@@ -77,10 +77,10 @@ export const lesson: Lesson = {
       run: 'lossy',
       from: START,
       at: TEN_DONE,
-      text: 'Now there are five replicas, and one frame in five is lost. Each lost update leaves a replica’s x one too low, and nothing repairs it. A sees only the top row: ten updates, all OK. Yet no replica has x\u00a0=\u00a010.',
+      text: 'Now there are five replicas, and one frame in five is lost. Each loss leaves a replica’s x one too low, and nothing repairs it. A sees only the top row: ten updates, all OK. Yet no replica has x\u00a0=\u00a010.',
       figure: 'updates',
       ties: [
-        { sentence: 'Each lost', at: RETURNED },
+        { sentence: 'Each loss', at: RETURNED },
         { sentence: 'A sees', at: { ...RETURNED, nth: 10 } },
       ],
       keywords: { lost: 'lost' },
@@ -99,15 +99,15 @@ export const lesson: Lesson = {
       unit: '%',
       choices: [
         answer('After a timeout, when A retransmits it', '=', 0),
-        answer('Never, and it drops all later updates', '>', 5),
+        answer('Never, and A stops sending to it', '>', 5),
         answerBetween('Never, but it applies later updates', 0.001, 5),
       ],
       because:
-        'Another replica’s ACK ends the Send, so A never retransmits. S3 applies UPDATE #2 without noticing the gap. Its x stays too low: the replicas have **diverged**.',
+        'S1’s ACK ends the first Send, so A never retransmits. S3 applies UPDATE #2 without noticing the gap. Its x stays too low: the replicas have **diverged**.',
       reveal: {
         to: { ms: 60 },
         ties: [
-          { sentence: 'Another', at: RETURNED, highlight: ['A: Counted'] },
+          { sentence: 'S1’s ACK', at: RETURNED, highlight: ['A: Counted'] },
           { sentence: 'S3 applies', at: { ...APPLIED, entity: 'S3.*' }, highlight: ['S3: Value'] },
         ],
         keywords: { ACK: 'ACK', 'UPDATE #2': 'UPDATE #2' },

@@ -58,11 +58,11 @@ export const lesson: Lesson = {
       run: 'small',
       from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
       at: { ms: 110 },
-      text: 'O multicasts SUSPEND to the group. Each **kernel** stops its own members, which need no code for this. It returns one ACK, and O checks the ACKs against its own list.',
+      text: 'O multicasts SUSPEND to the group. Each **kernel** stops its own members, which need no code for this. All three kernels answer with an ACK.',
       show: { messages: ['SUSPEND', 'ACK'] },
       ties: [
         { sentence: 'Each', at: SUSPENDED },
-        { sentence: 'It returns', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
+        { sentence: 'All three', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
       ],
       keywords: { SUSPEND: 'SUSPEND', ACK: 'ACK' },
     }),
@@ -70,15 +70,12 @@ export const lesson: Lesson = {
       run: 'small',
       historyFrom: { ms: 0 },
       from: { ms: 110 },
-      at: END,
-      text: 'Each operation is one multicast, however many machines the job uses. RESUME lets every process continue from where it stopped. DESTROY terminates them all.',
+      at: { ms: 240 },
+      text: 'No process runs while the job is suspended. RESUME lets each continue from where it stopped. Either operation is one multicast, however many machines the job uses.',
       figures: ['job-states'],
       show: { messages: CONTROL },
-      ties: [
-        { sentence: 'RESUME', at: { ...SUSPENDED, where: { operation: 'resume' } } },
-        { sentence: 'DESTROY', at: { ...DESTROYED, nth: -1 } },
-      ],
-      keywords: { RESUME: 'RESUME', DESTROY: 'DESTROY' },
+      ties: [{ sentence: 'RESUME', at: { ...SUSPENDED, where: { operation: 'resume' } } }],
+      keywords: { RESUME: 'RESUME', suspended: 'suspended' },
       suggestions: [
         CRASH_W2,
         CRASH_O,
@@ -91,7 +88,7 @@ export const lesson: Lesson = {
       historyFrom: DESTROY,
       from: DESTROYING,
       at: END,
-      text: 'Look at DESTROY again: for this operation O uses no list. Each kernel terminates its members and acknowledges. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
+      text: 'To end the job, O multicasts DESTROY. Each kernel terminates its members and acknowledges. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
       show: ENDING,
       invariants: ['job-gone'],
       ties: [
@@ -104,7 +101,7 @@ export const lesson: Lesson = {
       historyFrom: DESTROY,
       from: DESTROYING,
       at: { ms: 251.2 },
-      text: 'This time DESTROY is lost at W1.',
+      text: 'Suppose that DESTROY reaches W2 and W3, but is lost at W1.',
       show: ENDING,
       keywords: { DESTROY: 'DESTROY', lost: 'lost' },
       ask: 'missed',
@@ -115,7 +112,7 @@ export const lesson: Lesson = {
       historyFrom: DESTROY,
       from: DESTROYING,
       at: END,
-      text: 'DESTROY is lost at W1 again, but now O checks its list. At the timeout, W1’s ACK is still missing. O sends DESTROY to each of the two processes there, and no orphan is left.',
+      text: 'DESTROY is lost at W1 again, but now O checks the ACKs against a list of the four processes. At the timeout, two are unconfirmed. O sends DESTROY to each of them, and no orphan is left.',
       show: { lanes: LANES, messages: ['DESTROY', 'timeout'] },
       invariants: ['job-gone'],
       ties: [
@@ -126,7 +123,7 @@ export const lesson: Lesson = {
         },
         { sentence: 'O sends', at: ENDED, highlight: ['W1: * destroyed'] },
       ],
-      keywords: { lost: 'lost', timeout: 'timeout', ACK: 'ACK' },
+      keywords: { lost: 'lost', timeout: 'timeout', ACKs: 'ACK' },
       suggestions: [{ label: 'Wait for one ACK only', set: { destroy: '1-reliable' } }],
     }),
   ],
@@ -134,12 +131,12 @@ export const lesson: Lesson = {
     {
       id: 'missed',
       run: 'first-ack',
-      question: 'Which processes are alive in the end?',
+      question: 'What becomes of W1’s two processes?',
       metric: 'processesAlive',
       choices: [
-        answer('None: O’s kernel retransmits', '=', 0),
-        answer('The master, but none of the workers', '=', 1),
-        answer('The master and the worker on W1', '>', 1),
+        answer('Both end: O’s kernel retransmits', '=', 0),
+        answer('The worker ends with the other workers', '=', 1),
+        answer('Both live on, and O does not know', '>', 1),
       ],
       because:
         'Another kernel’s ACK completes the call, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
@@ -196,7 +193,7 @@ export const lesson: Lesson = {
     sources:
       'Operations on process groups follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. The workload, a branch-and-bound search for the shortest tour of nine cities, is our own.',
     omits:
-      'The model has no access control for these operations, and the master takes no checkpoints.',
+      'For SUSPEND and RESUME, O always checks its list. The model has no access control for these operations, and the master takes no checkpoints.',
     next: 'ordered-multicast',
   },
 }

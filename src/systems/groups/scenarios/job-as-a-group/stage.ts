@@ -4,13 +4,13 @@ const HOST = { shape: 'workstation', width: 180, colour: 'role' } as const
 
 export const stage: StagePlan = {
   layout: 'cable',
-  share: 0.45,
+  share: 0.49,
   groups: ['Process group of the job'],
   machines: [
     {
       ...HOST,
       names: ['O'],
-      inside: [{ state: 'Needs' }, { state: 'Answers', as: 'list', room: 3 }],
+      inside: [{ state: 'Needs' }, { state: 'Answers', as: 'list', room: 4 }],
     },
     { ...HOST, names: ['*'], inside: [{ state: 'processes', as: 'list', room: 2 }] },
   ],

@@ -145,7 +145,7 @@ export const lesson: Lesson = {
         answerBetween('Two: those that have replied', 1, 2),
       ],
       because:
-        'To the kernels, a second Send is a new message, not a duplicate. R2 and R3 reach x\u00a0=\u00a02. A program that resends must make its updates **idempotent**, for example by checking their numbers.',
+        'To the kernels, a second Send is a new message, not a duplicate. R2 and R3 reach x\u00a0=\u00a02. To make updates **idempotent**, they must check the numbers.',
       reveal: {
         to: { ms: 90 },
         ties: [
