@@ -92,7 +92,7 @@ test('the band is no higher than it needs, and only alone does it fill the pictu
 test.each(['store-and-forward', 'gateway-firewall', 'apollo-store', 'name-lookup'])(
   '%s can be reduced to any two machines',
   async (id) => {
-    const model = await modelOf(id)
+    const model = await cardsOf(id)
     for (const { name } of model.cards.slice(1)) {
       const machines = [model.cards[0].name, name]
       const sketch = machinesAt(model, endOf(model), { show: { machines } })

@@ -98,6 +98,12 @@ function onOneCable({ model, prefix, time }: Moment, flights: readonly Flight[])
   })
 }
 
+/** The crosses at a break in the cable would cover one another, so only the latest is drawn. */
+function withOneCross(flights: readonly Flight[]): Flight[] {
+  const covered = flights.filter(({ fate }) => fate === 'cut off').slice(0, -1)
+  return flights.filter((flight) => !covered.includes(flight))
+}
+
 /** A multicast is one frame, which branches at each drop. All its copies have therefore come equally far. */
 function asOneFrame(flights: readonly Flight[]): Flight[] {
   const moving = flights.filter(({ fate, isWaiting }) => !fate && !isWaiting)
@@ -153,5 +159,5 @@ export function flightsAt(moment: Moment, layout: StageLayout): Flight[] {
         : flight.arrival >= prefix,
     )
   if (!layout.bus) return [...flights, ...arrived(moment, layout, flights)]
-  return model.setup.protocol ? flights : asOneFrame(onOneCable(moment, flights))
+  return model.setup.protocol ? flights : asOneFrame(onOneCable(moment, withOneCross(flights)))
 }

@@ -1,6 +1,7 @@
 /** The stage that an author has declared. Without a declaration, the cards in ../machines are the stage. */
 
 import { signalsAt } from '../../../analysis/lesson/cable.ts'
+import { chipText } from '../../../analysis/lesson/figure.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
@@ -42,9 +43,15 @@ export function stageLayout(
 ): StageLayout {
   const { whole = model } = model
   const known = layouts.get(whole) ?? new Map<string, StageLayout>()
-  // A step also names the machines that it highlights, alone or as a group.
+  // A step also names the machines that it highlights, alone, by their initial state or as a group.
   const highlighted = [
-    ...whole.cards.filter(({ name }) => highlights.ofName(name).length > 0),
+    ...whole.cards.filter(
+      ({ name, rows }) =>
+        highlights.ofName(name).length > 0 ||
+        rows
+          .flatMap(({ history: [first] }) => (first?.at === 0 ? first.chips : []))
+          .some((chip) => highlights.of(chipText(chip), name).length > 0),
+    ),
     ...whole.groups.flatMap(({ label, members }) =>
       highlights.of(label).length > 0 ? members : [],
     ),
