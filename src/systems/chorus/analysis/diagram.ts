@@ -127,30 +127,9 @@ function nameMessages(lesson: Lesson, name: string): void {
   })
 }
 
-export function describeLesson(lesson: Lesson): void {
-  lesson.omit('variables', 'states', 'groups', 'repeats', 'duplicates', 'timeouts')
-  const usesGroup = Object.values(lesson.setup.programs ?? {}).some(
-    ({ args }) => (args.addressing ?? 'port') !== 'port',
-  )
-  const name = usesGroup ? 'G' : 'P'
-  lesson.work((work) => describeWork(lesson, work, name))
-  nameMessages(lesson, name)
-  for (const { request, reply, end } of callsOf(lesson).values())
-    if (request.code === 'port message' && !request.isMulticast && reply?.code !== 'ok')
-      lesson.row(end, request.from, 'Hint', [])
-  for (const record of lesson.records('portDetached'))
-    if (usesGroup && record.port === 'G') lesson.mark(record, record.host, 'leaves G', 'timer')
-  for (const record of lesson.records('portLocated'))
-    lesson.row(record, record.host, 'Hint', [
-      `${name} at ${lesson.trace.nameOf(lesson.trace.parentOf(record.nucleus))}`,
-    ])
-  for (const record of lesson.records('portDropped'))
-    lesson.mark(record, record.host, `m${record.message} ${record.reason}`, 'loss')
-  for (const process of lesson.processes('chorus-nucleus'))
-    lesson.node(lesson.trace.parentOf(process), { lane: true, role: 'site' })
-  for (const client of lesson.processes('chorus-client')) lesson.row(0, client, 'Hint', [])
-  if (usesGroup) addGroupFigure(lesson)
-  addPortFigure(lesson)
+/** `name` is that of the port or the port group that the client addresses. */
+function describeSites(lesson: Lesson, name: 'P' | 'G'): void {
+  const usesGroup = name === 'G'
   const handled = lesson.records('portHandled')
   const firstSend = lesson.records('portSent')[0]?.index ?? 0
   const sites = new Map<string, { queue: string[]; received: string[] }>()
@@ -200,4 +179,31 @@ export function describeLesson(lesson: Lesson): void {
         { stageOnly: true },
       )
   }
+}
+
+export function describeLesson(lesson: Lesson): void {
+  lesson.omit('variables', 'states', 'groups', 'repeats', 'duplicates', 'timeouts')
+  const usesGroup = Object.values(lesson.setup.programs ?? {}).some(
+    ({ args }) => (args.addressing ?? 'port') !== 'port',
+  )
+  const name = usesGroup ? 'G' : 'P'
+  lesson.work((work) => describeWork(lesson, work, name))
+  nameMessages(lesson, name)
+  for (const { request, reply, end } of callsOf(lesson).values())
+    if (request.code === 'port message' && !request.isMulticast && reply?.code !== 'ok')
+      lesson.row(end, request.from, 'Hint', [])
+  for (const record of lesson.records('portDetached'))
+    if (usesGroup && record.port === 'G') lesson.mark(record, record.host, 'leaves G', 'timer')
+  for (const record of lesson.records('portLocated'))
+    lesson.row(record, record.host, 'Hint', [
+      `${name} at ${lesson.trace.nameOf(lesson.trace.parentOf(record.nucleus))}`,
+    ])
+  for (const record of lesson.records('portDropped'))
+    lesson.mark(record, record.host, `m${record.message} ${record.reason}`, 'loss')
+  for (const process of lesson.processes('chorus-nucleus'))
+    lesson.node(lesson.trace.parentOf(process), { lane: true, role: 'site' })
+  for (const client of lesson.processes('chorus-client')) lesson.row(0, client, 'Hint', [])
+  if (usesGroup) addGroupFigure(lesson)
+  addPortFigure(lesson)
+  describeSites(lesson, name)
 }

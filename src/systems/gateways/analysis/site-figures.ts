@@ -148,6 +148,31 @@ function callsOf(
   }
 }
 
+/** Draws nodes in their two sites. In `ids`, site 2 begins with the far gateway. */
+function sitesOf(lesson: Lesson, ids: readonly string[], [near, far]: [string, string]) {
+  const reboots = lesson.records('reboot')
+  return (now: Now, nodes: Graph['nodes'], edges: Edge[]): Graph & { title: string } => {
+    if (!edges.some(({ to }) => to === far))
+      edges.push({ from: near, to: far, undirected: true, tone: 'muted' })
+    return {
+      type: 'graph',
+      title: 'What passes the gateways',
+      leastWidth: 640,
+      nodes: nodes.map((node) =>
+        now.past(reboots).some(({ host }) => host === node.id)
+          ? { ...node, note: 'restarted' }
+          : node,
+      ),
+      edges,
+      captions: [{ at: [1.93, 0.6], text: 'slow line', tone: 'muted' }],
+      outlines: [
+        { label: 'Site 1', members: ids.slice(0, ids.indexOf(far)) },
+        { label: 'Site 2', members: ids.slice(ids.indexOf(far)) },
+      ],
+    }
+  }
+}
+
 export function addFirewallFigure(lesson: Lesson): void {
   const [proxy] = programsOf(lesson, 'gateway-proxy')
   const [agent] = programsOf(lesson, 'gateway-agent')
@@ -182,28 +207,8 @@ export function addFirewallFigure(lesson: Lesson): void {
   ]
   const ids = allNodes.map(({ id }) => id)
   const stormAt = stormOf(lesson, storm?.host ?? '', [near, far], blocks)
-  const reboots = lesson.records('reboot')
   const callsAt = callsOf(lesson, [near, far], services, Number(agent.args.published))
-  const sites = (now: Now, nodes: Graph['nodes'], edges: Edge[]): Graph & { title: string } => {
-    if (!edges.some(({ to }) => to === far))
-      edges.push({ from: near, to: far, undirected: true, tone: 'muted' })
-    return {
-      type: 'graph',
-      title: 'What passes the gateways',
-      leastWidth: 640,
-      nodes: nodes.map((node) =>
-        now.past(reboots).some(({ host }) => host === node.id)
-          ? { ...node, note: 'restarted' }
-          : node,
-      ),
-      edges,
-      captions: [{ at: [1.93, 0.6], text: 'slow line', tone: 'muted' }],
-      outlines: [
-        { label: 'Site 1', members: ids.slice(0, ids.indexOf(far)) },
-        { label: 'Site 2', members: ids.slice(ids.indexOf(far)) },
-      ],
-    }
-  }
+  const sites = sitesOf(lesson, ids, [near, far])
   const traffic = (now: Now): Edge[] => [...callsAt(now), ...stormAt(now).edges]
   lesson.figure('firewall', (now) => sites(now, allNodes, traffic(now)))
   // The lesson's figures omit services that nobody calls. Their notes are short, so that no box changes its size.

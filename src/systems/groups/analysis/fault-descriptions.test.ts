@@ -87,7 +87,7 @@ test.each<readonly [string, string, readonly string[]]>([
     told([{ ...member, name: 'one', host: 'B' }, asker], [destroy('A.client')]),
     [
       'A’s client is terminated while it waits, 9.807 ms after its Send.',
-      'A’s kernel ignores B’s REPLY 1 to A’s client: no process is waiting for that packet.',
+      'A’s kernel ignores B’s REPLY 1 to A’s client: no process is waiting for it.',
     ],
   ],
   [

@@ -70,6 +70,51 @@ function arrowsOf(copies: Readonly<ReturnType<typeof copiesOf>>): Edge[] {
   )
 }
 
+interface Broadcast {
+  readonly source: string
+  readonly places: ReadonlyMap<string, Place>
+  readonly copies: Readonly<ReturnType<typeof copiesOf>>
+  readonly routeOf: RouteOf
+  tree(now: Now): Graph & { title: string }
+  mesh(now: Now): Graph & { title: string }
+}
+
+/** The tree until the first copy leaves, then the mesh, with each gateway's next hop throughout. */
+function addBroadcastFigure(
+  lesson: Lesson,
+  { source, places, copies, routeOf, tree, mesh }: Broadcast,
+): void {
+  const floods = lesson
+    .processes('broadcast-gateway')
+    .some((each) => argumentsOf(lesson, each).algorithm === 'flood')
+  // The outer columns move inwards, which leaves the others room for their arrows.
+  const last = Math.max(...[...places.values()].map(([x]) => x))
+  const narrowed = ([x, y]: Place = [0, 0]): Place => [Math.min(Math.max(x, 0.35), last - 0.35), y]
+  lesson.figure('broadcast', (now) => {
+    const sent = copies.filter((each) => each.sent < now.prefix)
+    const graph = floods || sent.length > 0 ? mesh(now) : tree(now)
+    const noteOf = (id: string): string => {
+      if (!floods) return id === source ? 'source' : `via ${routeOf(id, now)?.next ?? 'none'}`
+      return `got ${now.past(copies).filter(({ to, isLost }) => to === id && !isLost).length}`
+    }
+    return {
+      ...graph,
+      leastWidth: 500,
+      ...(floods && { title: `Copies sent: ${sent.length}` }),
+      nodes: graph.nodes.map((node) => ({
+        ...node,
+        ...(node.note && { label: `${node.id} ${node.note}`, tone: 'loss' as const }),
+        at: narrowed(node.at),
+        note: noteOf(node.id),
+      })),
+      // A flood's copies are counted at the gateways, and not on the lines.
+      edges: graph.edges.map((edge) =>
+        floods && edge.tone === 'reply' ? { ...edge, label: '' } : edge,
+      ),
+    }
+  })
+}
+
 export function addMeshFigures(
   lesson: Lesson,
   gateways: readonly string[],
@@ -131,34 +176,5 @@ export function addMeshFigures(
   }
   lesson.figure('tree', tree)
   lesson.figure('mesh', mesh)
-  const floods = lesson
-    .processes('broadcast-gateway')
-    .some((each) => argumentsOf(lesson, each).algorithm === 'flood')
-  // The outer columns move inwards, which leaves the others room for their arrows.
-  const last = Math.max(...[...places.values()].map(([x]) => x))
-  const narrowed = ([x, y]: Place = [0, 0]): Place => [Math.min(Math.max(x, 0.35), last - 0.35), y]
-  // Both in one figure: the tree until the first copy leaves, and each gateway's next hop throughout.
-  lesson.figure('broadcast', (now) => {
-    const sent = copies.filter((each) => each.sent < now.prefix)
-    const graph = floods || sent.length > 0 ? mesh(now) : tree(now)
-    const noteOf = (id: string): string => {
-      if (!floods) return id === source ? 'source' : `via ${routeOf(id, now)?.next ?? 'none'}`
-      return `got ${now.past(copies).filter(({ to, isLost }) => to === id && !isLost).length}`
-    }
-    return {
-      ...graph,
-      leastWidth: 500,
-      ...(floods && { title: `Copies sent: ${sent.length}` }),
-      nodes: graph.nodes.map((node) => ({
-        ...node,
-        ...(node.note && { label: `${node.id} ${node.note}`, tone: 'loss' as const }),
-        at: narrowed(node.at),
-        note: noteOf(node.id),
-      })),
-      // A flood's copies are counted at the gateways, and not on the lines.
-      edges: graph.edges.map((edge) =>
-        floods && edge.tone === 'reply' ? { ...edge, label: '' } : edge,
-      ),
-    }
-  })
+  addBroadcastFigure(lesson, { source, places, copies, routeOf, tree, mesh })
 }

@@ -30,7 +30,7 @@ export const lesson: Lesson = {
       run: 'burst',
       from: { ms: 3.95 },
       at: { ms: 4.2 },
-      text: 'The replies (dots) take turns on the Ethernet, one every 0.1 to 0.2 ms. Each waits in one of A’s two **receive buffers** until the kernel has copied it out, which takes about 0.5 ms. After two replies, both buffers are full.',
+      text: 'The replies (dots) take turns on the Ethernet, one every 0.1 to 0.2 ms. Each waits in one of A’s two **receive buffers** until the kernel has copied it out. The kernel manages one every 0.5 ms. After two replies, both buffers are full.',
       figure: 'buffers',
       ties: [
         { sentence: 'Each waits', at: BUFFERED },
@@ -40,7 +40,7 @@ export const lesson: Lesson = {
     }),
     step('predict', 'Can A keep up?', {
       at: { ms: 4.2 },
-      text: 'Fourteen more replies follow the first two. The cable itself loses nothing.',
+      text: 'Fourteen more replies follow, 0.1 to 0.2 ms apart. The kernel needs 0.5 ms for each.',
       figure: 'buffers',
       keywords: { replies: 'REPLY' },
       ask: 'lost',
@@ -50,10 +50,10 @@ export const lesson: Lesson = {
       run: 'burst',
       from: { ms: 3.95 },
       at: COLLECTED,
-      text: 'The Ethernet carries all sixteen replies to A. Its own interface drops {metric:repliesLost} of them. This is **reply implosion**: the bottleneck is the receiver, not the network, and a larger group makes it worse.',
+      text: 'The Ethernet carries all sixteen replies to A. A’s interface drops {metric:repliesLost} of them. This is **reply implosion**: the bottleneck is the receiver, not the network, and a larger group makes it worse.',
       figure: 'replies',
       show: { cards: false },
-      ties: [{ sentence: 'Its own', at: { ...OVERRUN, nth: -1 } }],
+      ties: [{ sentence: 'A’s interface', at: { ...OVERRUN, nth: -1 } }],
       keywords: { replies: 'REPLY', drops: 'A: Dropped' },
     }),
     step('end', 'Does a random delay help?', {
@@ -78,7 +78,7 @@ export const lesson: Lesson = {
         answer('About half of them, or more', '>', 35),
       ],
       because:
-        'A reply that finds both buffers full is dropped: an **overrun**. That happens to {metric:repliesLost} replies, and nobody retransmits them.',
+        'A reply that finds both buffers full is dropped (ø): an **overrun**. That happens to {metric:repliesLost} replies, and nobody retransmits them.',
       reveal: {
         to: COLLECTED,
         ties: [

@@ -114,7 +114,7 @@ export const lesson: Lesson = {
       question: 'What happens next?',
       metric: 'staleHintExtraFrames',
       choices: [
-        answer('F1 refuses, and the open fails', '=', 0),
+        answer('F1 opens a file without checking the name', '=', 0),
         answerBetween('F1 forwards the request to F2', 1, 3),
         answer('F1 refuses, and C1 asks the group', '>', 3),
       ],

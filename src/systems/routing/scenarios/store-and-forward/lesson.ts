@@ -5,7 +5,6 @@ const DATAGRAMS = is('service', 'datagram')
 const DELIVERED = { kind: 'pupDelivered' }
 const ONE_MESSAGE = { messagesPerCall: 1 }
 const END = { kind: 'runEnd' }
-const MAP = { figures: ['hops'], show: { cards: false } }
 const CIRCUIT = ['SETUP', 'ACCEPT', 'DATA*', 'RESET', 'restart', 'no circuit']
 const START = { ms: 2200 }
 const ON_CIRCUIT = { lanes: ['A', 'GA', 'G1', 'GB', 'B'], messages: CIRCUIT }
@@ -190,20 +189,20 @@ export const lesson: Lesson = {
       when: [is('routes', 'loop')],
       witness: { kind: 'pupDiscarded', where: { reason: 'hop limit' } },
       text: 'A wrong static route at G1 sends the packet back to GA. Each gateway increments the hop count, and the sixteenth discards the packet.',
-      ...MAP,
+      figures: ['header'],
     }),
     outcome('Delivery is best effort', {
       when: [DATAGRAMS, metricIs('deliveryErrors', '>', 0)],
       witness: END,
       text: 'The network fails to deliver **{metric:deliveryErrors}** of the datagrams exactly once. No gateway resends anything, and A is not told.',
-      ...MAP,
+      figures: ['paths'],
       lesson: 'lost-reply',
     }),
     outcome('Every line adds a transmission time', {
       when: [atLeast('hops', 5)],
       witness: DELIVERED,
       text: 'Each gateway waits for the whole packet, so the delay grows with the number of lines. A message now takes {metric:deliveryMs}.',
-      figures: ['transmissions'],
+      figures: ['slow-lines'],
       show: { cards: false },
     }),
   ],
