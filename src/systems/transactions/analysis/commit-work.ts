@@ -52,15 +52,16 @@ function recoveriesIn(events: readonly CommitEvent[]): (CommitEvent | undefined)
     })
 }
 
-/** Names a site that has had to ask for the outcome, so that its delay is not taken for that of the decision. */
+/**
+ * Names a site that is in doubt for long enough to ask, so that its delay is not taken for that of the decision. It may
+ * learn the outcome from the answer or from a repeated COMMIT, so the sentence credits neither.
+ */
 function laggardIn(events: readonly CommitEvent[], commit: CommitEvent): string {
   const last = events.findLast((each) => each.type === 'decided' && each.source !== 'log')
   const hasAsked = events.some(
     ({ type, host, index }) => type === 'inquired' && host === last?.host && index > commit.index,
   )
-  return hasAsked && last?.host !== commit.host
-    ? `, and ${last?.host} has to ask for the outcome`
-    : ''
+  return hasAsked && last?.host !== commit.host ? `, but ${last?.host} learns the outcome late` : ''
 }
 
 export function fateOf(events: readonly CommitEvent[], name: string): Fate {

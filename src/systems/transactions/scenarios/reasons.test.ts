@@ -10,7 +10,7 @@ testReasons('commit-bill', [
   [
     ['843.031873ms:reboot:P2'],
     { ...PARALLEL, participants: 2, variant: 'presumed-commit' },
-    /The transaction commits, and P2 has to ask for the outcome/,
+    /The transaction commits, but P2 learns the outcome late/,
     /C presumes commit, because it has no record/s,
   ],
   [['808ms:crash:C'], {}, /aborts, but P1 and P2 stay in doubt/, /may not decide alone/],

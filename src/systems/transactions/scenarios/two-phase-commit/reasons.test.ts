@@ -46,7 +46,7 @@ testReasons(
     [
       ['79ms:crash:P2', '900ms:reboot:P2'],
       {},
-      /The transaction commits, and P2 has to ask for the outcome/,
+      /The transaction commits, but P2 learns the outcome late/,
       /P2 restarts/,
       /P2 commits, because it learns/,
       stated(/P2 is in doubt again, because its log has PREPARED/),
