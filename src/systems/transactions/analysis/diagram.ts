@@ -90,13 +90,29 @@ export function describeBranches(lesson: Lesson, unreported?: ReadonlySet<number
     lesson.span(since, undefined, entity, 'in doubt', { tone: 'timer' })
 }
 
+/** The first transaction is active until the voting begins, unless an abort or its coordinator's crash comes first. */
+function describeActivePhase(lesson: Lesson): void {
+  const [first] = lesson.records('change:branchState')
+  if (!first) return
+  lesson.phase(first, userNames(lesson)(`${first.name}: active`))
+  const end = lesson
+    .records('commitBegun', 'change:branchState', 'crash')
+    .find(
+      ({ type, index, entity, host }) =>
+        index > first.index &&
+        (type === 'commitBegun' ||
+          entity === first.entity ||
+          (type === 'crash' && host === first.host)),
+    )
+  if (end && end.type !== 'commitBegun') lesson.phase(end, '')
+}
+
 export function describePhases(lesson: Lesson): void {
   // With concurrent transactions the heading follows the one that began last.
   let current: number | undefined
   const forced = new Map<string, LessonRecord>()
   const named = userNames(lesson)
-  const [first] = lesson.records('change:branchState')
-  if (first) lesson.phase(first, named(`${first.name}: active`))
+  describeActivePhase(lesson)
   for (const record of lesson.records('commitBegun', 'logForced', 'decided', 'forgotten')) {
     if (record.type === 'logForced') forced.set(`${record.host} ${record.contents}`, record)
     else if (record.type === 'commitBegun') {

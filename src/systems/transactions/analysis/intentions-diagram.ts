@@ -193,6 +193,8 @@ export function describeLesson(lesson: Lesson): void {
     'recoveryClose',
   )) {
     const { type, host } = record
+    if (type === 'transactionClose' || (type === 'recoveryClose' && restarted.has(host)))
+      lesson.phase(record, '')
     if (type === 'reboot') restarted.add(host)
     else if (type === 'transactionOpen') {
       if (!record.isRedo) restarted.delete(host)
