@@ -9,7 +9,7 @@ import type {
   Now,
   Tone,
 } from '../../../analysis/api.ts'
-import { EntityType, hostName, Schedule } from '../../../analysis/api.ts'
+import { EntityType, hostName, Schedule, servesCalls } from '../../../analysis/api.ts'
 import { hostsOf } from '../../execution/analysis/load-table.ts'
 import { describeWork } from './migration-work.ts'
 import { describeMemories, showTeam } from './stage-state.ts'
@@ -79,16 +79,25 @@ const WAIT_NS = 25e6
 /** What a client notices of the migration. */
 function serviceOf(lesson: Lesson, host: string): FigureSource {
   const schedule = new Schedule([host])
-  schedule.begin({ index: -1, time: 0 }, host, 'served', 'reply')
   let sent: LessonRecord | undefined
+  let isServed = false
+  // The lesson's client calls steadily, so one bar joins its calls. A user's call has a bar of its own.
+  let isSteady = false
   for (const record of lesson.records('sendOpen', 'countHeard', 'reboot')) {
     if (record.host !== host) continue
     if (record.type === 'sendOpen') sent = record
-    else if (record.type === 'reboot') schedule.end(record, host)
-    else if (sent && record.count < 0) schedule.begin(sent, host, 'no reply', 'loss')
-    else if (sent && record.time - sent.time > WAIT_NS) {
-      schedule.begin(sent, host, 'waits', 'pending')
-      schedule.begin(record, host, 'served', 'reply')
+    else if (record.type === 'reboot') {
+      schedule.end(record, host)
+      isServed = isSteady = false
+    } else if (sent) {
+      isSteady ||= !servesCalls(lesson.trace.nameOf(record.entity))
+      if (record.count < 0) schedule.begin(sent, host, 'no reply', 'loss')
+      else if (record.time - sent.time > WAIT_NS) {
+        schedule.begin(sent, host, 'waits', 'pending')
+        if (isSteady) schedule.begin(record, host, 'served', 'reply')
+      } else if (!isServed) schedule.begin(sent, host, 'served', 'reply')
+      isServed = isSteady && record.count >= 0
+      if (!isSteady) schedule.end(record, host)
     }
   }
   return schedule.figure('', 60)
