@@ -31,4 +31,9 @@ export const parameters: readonly Parameter[] = [
     added: [],
   }),
   byHandParameter([]),
+  choiceParameter('retry', 'Automatic retries', {
+    description:
+      'A proposer tries a higher ballot after a timeout or a refusal. Otherwise it waits until you ask it to propose again.',
+    added: [],
+  }),
 ]

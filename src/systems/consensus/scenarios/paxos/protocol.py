@@ -12,6 +12,7 @@ ADOPT = param("adopt", ["highest", "lowest", "off", "always"])
 FORGET = param("forget", ["nothing", "promised", "accepted"])
 BACK_OFF = param("backoff", True)
 BY_HAND = param("byHand", False)
+RETRY = param("retry", True)
 
 
 class Acceptor(Node):
@@ -77,7 +78,8 @@ class Proposer(Node):
             self.ballot += 10
         self.phase, self.promises, self.votes = "phase 1", {}, set()
         self.send(nodes(Acceptor), "prepare", ballot=self.ballot)
-        self.set_timer("propose", 30 + self.random(20))
+        if RETRY:
+            self.set_timer("propose", 30 + self.random(20))
 
     def on_promise(self, sender, ballot, last):  # Phase 2a
         if ballot != self.ballot or self.phase != "phase 1":
@@ -111,7 +113,8 @@ class Proposer(Node):
         if ballot == self.ballot and self.phase in ("phase 1", "phase 2"):
             self.because(f"gives up ballot {ballot}", f"{sender} has promised a higher one")
             self.phase, self.seen = "waiting", promised
-            self.set_timer("propose", self.random(30) if BACK_OFF else 0)
+            if RETRY:
+                self.set_timer("propose", self.random(30) if BACK_OFF else 0)
 
     def choose_wrongly(self, earlier):  # The broken variants of phase 2a
         if ADOPT == "lowest":
@@ -155,7 +158,8 @@ def validity():
 def termination():
     """Every running proposer decides"""
     waiting = [p.id for p in states(Proposer) if p.phase not in ("idle", "decided")]
-    return not waiting or violation(f"{waiting[0]} has not decided")
+    return not waiting or violation(f"{waiting[0]} has not decided",
+                                    assumption=None if RETRY else "retries")
 
 
 NEAREST = nodes(Acceptor)[1]

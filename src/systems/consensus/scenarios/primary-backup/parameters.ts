@@ -26,4 +26,9 @@ export const parameters: readonly Parameter[] = [
   ),
   rule('failover', 'View changes', 'The view server replaces a server whose pings have stopped.'),
   byHandParameter([]),
+  choiceParameter('retry', 'Automatic retries', {
+    description:
+      'A client asks for the view and resends a request that is not answered in 20 ms. Otherwise it waits until you fire its timer.',
+    added: [],
+  }),
 ]

@@ -12,6 +12,8 @@ FORWARD_READS = param("reads", ["forwarded", "local"]) == "forwarded"
 FILTER = param("filter", True)
 FAILOVER = param("failover", True)
 BY_HAND = param("byHand", False)
+RETRY = param("retry", True)
+RETRY_MS = 20 if RETRY else 3_600_000  # An hour outlasts the run, but a user can fire the timer.
 
 class ViewServer(Node):
     durable = ["view", "acked"]
@@ -163,12 +165,12 @@ class Client(Node):  # C1 writes 1, 2, 3, … to x, and C2 reads it.
         self.view = view
         if self.op:
             self.send(view[1], "request", op=self.op)
-            self.set_timer("timeout", 20)
+            self.set_timer("timeout", RETRY_MS)
 
     def on_timeout(self):
         self.because("asks V who is primary", f"{self.view[1]} has not replied in 20 ms")
         self.send(nodes(ViewServer), "ping", ready=None)
-        self.set_timer("timeout", 20)
+        self.set_timer("timeout", RETRY_MS)
 
     def on_reply(self, sender, op, result):
         if op == self.op:
@@ -203,7 +205,8 @@ def answered():
     up = [s.is_running() for s in states(Server, crashed=True) if s.id in v.view[1:]]
     is_blocked = not (any(up) if v.acked == v.view[0] else all(up))
     waiting = [c.id for c in states(Client) if c.op]
-    return is_blocked or not waiting or violation(f"{waiting[0]} still waits for a reply")
+    return is_blocked or not waiting or violation(f"{waiting[0]} still waits for a reply",
+                                                  assumption=None if RETRY else "retries")
 
 faults(loss=True, duplication=True, reordering=True)
 faults(crash={Server: 1}, reboot=[Server, ViewServer])

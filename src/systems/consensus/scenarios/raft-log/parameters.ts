@@ -22,4 +22,9 @@ export const parameters: readonly Parameter[] = [
     ...byHandParameter([]),
     says: 'By hand, clients wait until you ask them, and election timeouts last 150 to 300 ms, so that you can fire one first.',
   },
+  choiceParameter('retry', 'Automatic retries', {
+    description:
+      'A client resends a request that is not answered in 25 ms. Otherwise it waits until you fire its timer.',
+    added: [],
+  }),
 ]

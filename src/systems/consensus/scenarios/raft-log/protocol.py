@@ -8,6 +8,8 @@ The comments give the rules of the paper's Figure 2, with their numbers.
 BUG = param("bug", ["none", "no-check", "no-repair", "no-restriction",
                     "old-terms", "log-lost", "no-filter", "local-reads"])
 BY_HAND = param("byHand", False)
+RETRY = param("retry", True)
+RETRY_MS = 25 if RETRY else 3_600_000  # An hour outlasts the run, but a user can fire the timer.
 TIMEOUT = 150 if BY_HAND else 20  # ms
 
 def describe(i, entry):
@@ -201,7 +203,7 @@ class Client(Node):
     def send_request(self):
         self.send(self.leader, "request", serial=self.serial, value=self.todo[0])
         self.leader = nodes(Server)  # A retransmission goes to all.
-        self.set_timer("retry", 25)
+        self.set_timer("retry", RETRY_MS)
 
     def on_reply(self, sender, serial, x):
         if serial == self.serial and self.time_left("retry") is not None:
@@ -255,7 +257,8 @@ def linearizability():
 def progress():
     """Every request is answered"""
     waiting = [client.id for client in states(Client) if client.todo]
-    return not waiting or violation(f"{waiting[0]} still waits for a reply")
+    return not waiting or violation(f"{waiting[0]} still waits for a reply",
+                                    assumption=None if RETRY else "retries")
 
 faults(loss=True, duplication=True, reordering=True, reboot=[Server])
 run_for(900 if BY_HAND else 600)
