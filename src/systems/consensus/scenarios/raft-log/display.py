@@ -16,7 +16,7 @@ def standing(s):
 
 
 def commitment(s):
-    return f"committed up to index {s.commit_index}" if s.commit_index else "nothing committed"
+    return f"committed up to index {s.commit_index}" if s.commit_index else "knows of no commit"
 
 
 def request(c):
@@ -98,6 +98,13 @@ def logs(with_commands):
             text, tone = f"{command(entry[1][2])} again", "pending"
         cells.append((text, tone))
     rows = [log_row(s, shown, with_commands) for s in everyone]
+    for s in states(Server) if BY_HAND else []:
+        # A server applies an entry to x only when it learns that the entry is committed.
+        unapplied = [i - shown[0] for i in shown[:len(cells)]
+                     if i > s.commit_index and s.log[i:i + 1] == [committed[i]]]
+        if unapplied:
+            caption = {"from": unapplied[0], "to": unapplied[-1], "label": "not yet applied"}
+            rows[s.index - 1]["captions"] = [caption]
     rows.append({"label": "committed", "cells": cells})
     for s in leaders():
         lacking = [i - shown[0] for i in shown[:len(cells)] if s.log[i:i + 1] != [committed[i]]]
