@@ -24,6 +24,18 @@ export interface Lane {
 /** A click on an arrowhead or a dot counts as after its event. */
 const SLACK = 5
 
+/**
+ * The edge of a bar is drawn before the other events of its instant, and may touch a much earlier arrowhead. In Paxos,
+ * “Phase 2” ends right at its last reply, although the timeout comes 30 ms later. A click there means after the reply.
+ */
+function isEdgeOfBar({ unfolded }: PictureRun['model'], record: RecordIndex | undefined): boolean {
+  const items = unfolded.all.filter(
+    ({ at, end, arrivals }) =>
+      at === record || end === record || arrivals.some((each) => each.at === record),
+  )
+  return items.length > 0 && items.every(({ type, power }) => type === 'span' && !power)
+}
+
 function lanesOfPanel(run: PictureRun, { sketch, scale, ...panel }: Panel): Lane[] {
   const { model, cursor } = run
   const { trace } = model
@@ -51,6 +63,10 @@ function lanesOfPanel(run: PictureRun, { sketch, scale, ...panel }: Panel): Lane
       const passed = all
         .flat()
         .filter((each) => each.x <= x + SLACK && (each.time < next.time || own.includes(each)))
+        .filter(
+          (each) =>
+            each.time < next.time || !instants.includes(each) || !isEdgeOfBar(model, each.at),
+        )
       const start = passed[0] || own !== instants ? 0 : Math.max(0, next.time - 1)
       const time = Math.max(start, ...passed.map((each) => each.time))
       return Math.max(time, eventBefore(model, machine, time)?.done ?? 0)

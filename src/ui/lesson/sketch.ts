@@ -116,7 +116,7 @@ export class Sketch {
   /** Where each arrow ends, by the record of its arrival or loss. */
   readonly tips = new Map<number, Point>()
   /** Where time runs to the right: the places of known times, or else those of a figure's events. */
-  instants: readonly { readonly x: number; readonly time: number }[] = []
+  instants: readonly { readonly x: number; readonly time: number; readonly at?: number }[] = []
   /** Whether time is proportional to the distance between the `instants`. */
   isToScale = false
   /** The lines on which the user can act, by the name of their machine or process. */

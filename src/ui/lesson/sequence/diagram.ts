@@ -190,7 +190,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   )
   sketch.instants = axis
     ? [axis.from, axis.from + axis.duration].map((time) => ({ x: xAtTime(axis, grid, time), time }))
-    : layout.ticks.map(({ x, at }) => ({ x, time: grid.timeOf(at) }))
+    : layout.ticks.map(({ x, at }) => ({ x, at, time: grid.timeOf(at) }))
   sketch.pointAt = (machine, record) => {
     const lane = grid.all.findIndex((nodes) => nodes.some(({ id }) => id === machine))
     return lane < 0 || record > frame.until ? undefined : [xOf(frame, record), grid.y(2 * lane)]
