@@ -107,16 +107,20 @@ export function targetEntity(trace: Trace, { target, time }: Intervention): Enti
 }
 
 /** The display name of an intervention's target, or its identifier if the run has no such entity. */
-export function targetName(trace: Trace, what: Intervention): string {
+export function targetName(
+  trace: Trace,
+  what: Intervention,
+  nameOf = (machine: string): string => machine,
+): string {
   const { target, action } = what
-  if (action === 'isolate') return listed(machinesIn(target))
+  if (action === 'isolate') return listed(machinesIn(target).map(nameOf))
   if (action === 'fire') return timerWords(target)
   if (actsOn(action, 'link')) return linkWords(target)
   const [name = '', tap] = target.split('@')
   const entity = targetEntity(trace, what)
   const unknown = name === '*' ? 'the next message' : name
   const object = entity === NONE ? unknown : entityTitle(trace, entity)
-  return tap ? `${object} at ${tap}` : object
+  return tap ? `${object} at ${tap}` : nameOf(object)
 }
 
 /** Describes an intervention by the user or by the scenario. */
@@ -124,9 +128,10 @@ export function actWords(
   trace: Trace,
   what: Intervention,
   who: 'you' | 'the scenario' = 'you',
+  nameOf?: (machine: string) => string,
 ): string {
   const act = ACTS[what.action]
-  return acting(who, act(targetName(trace, what), what.amount ?? 0, what.text))
+  return acting(who, act(targetName(trace, what, nameOf), what.amount ?? 0, what.text))
 }
 
 export function isolationWords(machines: string): string {

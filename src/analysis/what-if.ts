@@ -50,6 +50,8 @@ export interface WhatIfMenu {
 const MANAGER = 'execution-manager'
 
 export interface Place {
+  /** What the picture calls a machine, if that is not always its identifier. */
+  readonly nameOf?: (machine: string) => string
   readonly trace: Trace
   readonly setup: RunSetup
   readonly prefix: number
@@ -143,12 +145,15 @@ function isolatedAt({ trace, prefix, setup }: Place): string[] {
   return sides
 }
 
+export const shownName = ({ nameOf }: Place, machine: string): string =>
+  nameOf?.(machine) ?? machine
+
 /** Separates these machines from all the others. */
 export function isolateChoice(place: Place, names: readonly string[]): WhatIf {
   const target = names.join()
   const isWhole = names.length === 0 || names.length === place.setup.hosts.length
   return {
-    label: `Isolate ${listed(names)}`,
+    label: `Isolate ${listed(names.map((name) => shownName(place, name)))}`,
     vain: isWhole
       ? 'each side needs a machine'
       : isolatedAt(place).includes(target)
@@ -289,7 +294,7 @@ function hostMenu(place: Place, host: EntityId, it = 'it'): WhatIfMenu {
     idle: { amount: speed, vain: `${name} already runs at ${speed} %` },
   }
   return {
-    title: name,
+    title: shownName(place, name),
     choices: [
       ...powerChoices(place, host, it),
       // A protocol's handlers take no time.

@@ -183,6 +183,12 @@ export function collectWork(model: LessonModel, descriptions: readonly WorkDescr
 export const machineName = ({ cards, trace }: LessonModel, host: EntityId): string =>
   cards.find(({ id }) => id === trace.nameOf(host))?.name ?? trace.nameOf(host)
 
+/** Translates identifiers of machines into the names on their cards. */
+export const machineNamer =
+  (model: LessonModel | null) =>
+  (machine: string): string =>
+    model?.cards.find(({ id }) => id === machine)?.name ?? machine
+
 export const decisionSentence = (model: LessonModel, { host, act, reason }: Decision): string =>
   `${machineName(model, host)} **${act}**, because ${reason}.`
 

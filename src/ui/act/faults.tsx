@@ -1,11 +1,13 @@
 /** The faults of a machine or a message at one instant. */
 
 import { type ReactElement, type ReactNode, useState } from 'react'
+import { machineNamer } from '../../analysis/lesson/work.ts'
 import { type Place, type WhatIf, whatIf } from '../../analysis/what-if.ts'
 import { permits } from '../../search/results/challenge.ts'
 import { HELD_US } from '../../trace/calls.ts'
 import { ActWithAmount } from '../dialogs/act-with-amount.tsx'
 import { sentAt } from '../dialogs/shown-messages.ts'
+import { lessonModelOf } from '../lesson/load-model.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { isByHandHere } from '../store/by-hand.ts'
 import { useAppStore } from '../store/context.ts'
@@ -17,13 +19,22 @@ const COMMON = [...AT_ONE_RECEIVER, 'crash', 'reboot', 'isolate', 'reconnect', '
 
 /** A fault on a message takes effect when that was sent. */
 export function placeOf(
-  { trace, setup }: RunView,
+  run: RunView,
   cursor: AppState['cursor'],
   entity = '',
 ): Place & { readonly isMessage: boolean } {
+  const { trace, setup } = run
+  const nameOf = machineNamer(lessonModelOf(run))
   const sent = sentAt(trace, trace.find(entity))
   const at = sent ?? cursor
-  return { trace, setup, prefix: trace.prefix(at), time: Math.round(at.time), isMessage: !!sent }
+  return {
+    trace,
+    setup,
+    nameOf,
+    prefix: trace.prefix(at),
+    time: Math.round(at.time),
+    isMessage: !!sent,
+  }
 }
 
 export function permitted(state: AppState, choices: readonly WhatIf[] = []): WhatIf[] {

@@ -1,6 +1,7 @@
 /** A click on a lane opens its menu. A drag asks for an operation on another lane, moves an entry, or delays an arrowhead. */
 import type { ReactElement, RefObject } from 'react'
 import { instantWords } from '../../analysis/lesson/lane-events.ts'
+import { machineNamer } from '../../analysis/lesson/work.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'
 import type { PictureRun } from '../lesson/moment.ts'
@@ -81,7 +82,7 @@ function AddButton({ lane, onPress }: { lane: Lane; onPress(): void }): ReactEle
     <g
       role="button"
       tabIndex={0}
-      aria-label={`Act on ${lane.machine}`}
+      aria-label={`Act on ${machineNamer(model)(lane.machine)}`}
       className="lane-add"
       transform={`translate(${lane.right - 10} ${lane.y})`}
       onClick={onPress}

@@ -1,7 +1,13 @@
 /** Partitions the network or breaks one link, between machines that are ticked, and heals it. */
 import { type ReactElement, useState } from 'react'
 import { listed } from '../../analysis/describe-intervention.ts'
-import { cableMenu, isolateChoice, type Place, type WhatIf } from '../../analysis/what-if.ts'
+import {
+  cableMenu,
+  isolateChoice,
+  type Place,
+  shownName,
+  type WhatIf,
+} from '../../analysis/what-if.ts'
 import { disconnectChoice } from '../../analysis/what-if-protocol.ts'
 import { targetProblem } from '../../document/base-schemas.ts'
 import { networksOf } from '../../trace/networks.ts'
@@ -12,8 +18,10 @@ import { mayUse } from '../store/predictions.ts'
 import { Acts, permitted } from './faults.tsx'
 
 const NAMED = 8
-const sideWords = (names: readonly string[]): string =>
-  names.length > NAMED ? `${names.length} machines` : listed(names)
+const sideWords = (place: Place, names: readonly string[]): string =>
+  names.length > NAMED
+    ? `${names.length} machines`
+    : listed(names.map((name) => shownName(place, name)))
 
 const healOf = (place: Place): WhatIf | undefined =>
   networksOf(place.setup)
@@ -36,7 +44,7 @@ function partitionOf(place: Place, state: AppState, side: readonly string[]): Wh
   const first = permitted(state, heal && [heal])[0]?.intervention
   const relation = first ? ' instead' : heal ? ', on top of the present partition' : ''
   return {
-    label: `Partition ${sideWords(one)} from ${sideWords(other)}${relation}`,
+    label: `Partition ${sideWords(place, one)} from ${sideWords(place, other)}${relation}`,
     vain: vain ?? (targetProblem('isolate', intervention.target) && 'both sides are too large'),
     intervention,
     first,
@@ -82,7 +90,7 @@ export function NetworkFaults({ place, machine = '' }: Props): ReactElement | nu
                 )
               }
             />
-            {name}
+            {shownName(place, name)}
           </label>
         ))}
       </fieldset>

@@ -4,7 +4,7 @@ import type { ReactElement } from 'react'
 import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
 import { moment } from '../../analysis/numbers.ts'
-import { cableMenu, middleMetre, type Place, whatIf } from '../../analysis/what-if.ts'
+import { cableMenu, middleMetre, type Place, shownName, whatIf } from '../../analysis/what-if.ts'
 import { budgetWords, FRAME_ACTIONS } from '../../search/results/challenge.ts'
 import { offersOf } from '../../trace/calls.ts'
 import type { ActionName } from '../../trace/kinds.ts'
@@ -67,7 +67,11 @@ export function WhatIfDialog(): ReactElement | null {
   )
   const machines = hosts.map(({ name, entity, roleLabel }): Target => {
     const roles = model?.cards.find((card) => card.host === entity)?.roles ?? []
-    return [name, latest(roles, place.prefix)?.text ?? roleLabel, { entity: name }]
+    return [
+      shownName(place, name),
+      latest(roles, place.prefix)?.text ?? roleLabel,
+      { entity: name },
+    ]
   })
   const [picture] =
     model && !menu && FRAME_ACTIONS.some(may) ? withCauses(state, pictureRuns(state)) : []

@@ -3,6 +3,7 @@
 import type { ReactElement } from 'react'
 import { actWords, targetEntity } from '../../analysis/describe-intervention.ts'
 import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
+import { machineNamer } from '../../analysis/lesson/work.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { isCall } from '../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
@@ -42,7 +43,7 @@ export function Done({
     const target = targetEntity(run.trace, what)
     const words = what.typedOn
       ? `you type **${faultLine(what)}**`
-      : withDiagramNames(model, target, actWords(run.trace, what))
+      : withDiagramNames(model, target, actWords(run.trace, what, 'you', machineNamer(model)))
     return `At ${moment(what.time)} ${words}`
   }
   const hasMissed = (what: Intervention): boolean =>

@@ -2,10 +2,12 @@
 
 import type { ReactElement } from 'react'
 import { actWords } from '../../analysis/describe-intervention.ts'
+import { machineNamer } from '../../analysis/lesson/work.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { isRepair, repairs } from '../../trace/actions.ts'
 import { isCall } from '../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
+import { lessonModelOf } from '../lesson/load-model.ts'
 import type { EventScale } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { userFaults } from '../store/predictions.ts'
@@ -21,14 +23,14 @@ function endsFault(what: Intervention, all: readonly Intervention[]): boolean {
 
 export function FaultMarks({ scale }: { readonly scale: EventScale }): ReactElement {
   const store = useAppStore()
-  useApp((s) => s.run)
+  const nameOf = machineNamer(lessonModelOf(useApp((s) => s.run)))
   const faults = userFaults(store.getState()).filter((each) => !isTyped(each))
   const distinct = new Map(faults.map((fault) => [written(fault), fault]))
   return (
     <span className="fault-marks" aria-hidden="true">
       {[...distinct].map(([key, fault]) => {
         const position = scale.positionAt({ time: fault.time, ordinal: -1 })
-        const words = actWords(scale.trace, fault).replaceAll('**', '')
+        const words = actWords(scale.trace, fault, 'you', nameOf).replaceAll('**', '')
         return (
           <i
             key={key}
