@@ -101,6 +101,10 @@ interface Argument extends Pick<OfferedArgument, 'name' | 'choices'> {
   readonly isFixed: boolean
 }
 
+/** The width does not depend on what is typed, so that the buttons beside the field stay in place. */
+const fieldSize = (argument?: OfferedArgument): number =>
+  Math.min(12, Math.max(3, argument?.usual.length ?? 0))
+
 function Operation({ offers, model, time, other }: OperationProps): ReactElement {
   const store = useAppStore()
   const [, offer] = offers[0] as MachineOffer
@@ -148,7 +152,7 @@ function Operation({ offers, model, time, other }: OperationProps): ReactElement
             ))}
           </select>
         ) : (
-          <input {...props} autoComplete="off" size={Math.min(12, Math.max(3, word.length))} />
+          <input {...props} autoComplete="off" size={fieldSize(offer.args[i])} />
         )}
       </span>
     )

@@ -43,6 +43,8 @@ export function injectFault(
       sentence: `A link holds ${LIMITS.interventions} operations and faults. Remove one before you add another.`,
     })
   }
+  // A notice about an earlier entry, such as its refusal, would cover the new result.
+  store.setState({ notice: null })
   if (run) announceFault(store, run, fault)
   change({ interventions })
   store.setState({ ...NOTHING_SELECTED, cursor, dialog: null, pane: 'story' })
