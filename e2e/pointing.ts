@@ -8,8 +8,8 @@ export const bar = (app) => app.page.getByRole('group', { name: 'Ask now' })
 export const middle = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 })
 export const laneOf = async (app, name) =>
   middle(await button(app.picture, `Act on ${name}`).boundingBox())
-export const textOf = async (app, text) =>
-  middle(await app.picture.locator('svg text').filter({ hasText: text }).last().boundingBox())
+export const textOf = async (app, text, index = -1) =>
+  middle(await app.picture.locator('svg text').filter({ hasText: text }).nth(index).boundingBox())
 
 /** The entries of the address, without their times. */
 export const entries = ({ page }) =>

@@ -23,6 +23,7 @@ export const SLOW = [
   'runner/failing-program.',
   'runner/lab.',
   'runner/missing-steps.',
+  'runner/staged-questions.',
   'runner/store-guide.',
   'search/',
   'setup.',

@@ -21,6 +21,7 @@ import {
   sentence,
   text,
   variant,
+  yesOrNo,
 } from './base-schemas.ts'
 import { condition } from './story-schema.ts'
 
@@ -62,6 +63,10 @@ export const numberParameterSchema = objectOf({
   ),
   default: required(anyNumber, 'A value within the range.'),
   unit: optional(text(24, 0), 'The unit shown after the number.', ''),
+  typed: optional(
+    yesOrNo,
+    'The page has a text field instead of a slider, for a value that must be exact.',
+  ),
 })
 export const field = (input: unknown, key: string): unknown =>
   has(input, key) ? (input as Record<string, unknown>)[key] : undefined

@@ -137,6 +137,17 @@ export const caseStudy = objectOf({
   omissions: required(text(900), 'What the model leaves out.'),
 })
 
+export const byHand = objectOf({
+  readyMs: optional(
+    milliseconds,
+    'The time by which the servers are up and any leader is elected. The user starts there.',
+  ),
+  unused: optional(
+    list(parameterKey, LIMITS.switches),
+    'The parameters that affect only the scenario’s own workload and faults. They are not offered.',
+  ),
+})
+
 export const documentSchema = objectOf({
   $schema: optional(text(300), 'The address of the JSON Schema, for text editors.'),
   format: optional(v.literal(1, 'must be 1'), 'The version of this format.', 1),
@@ -174,6 +185,7 @@ export const documentSchema = objectOf({
     list(constraint, LIMITS.constraints),
     'Restrictions on combinations of parameters.',
   ),
+  byHand: optional(byHand, 'How the page presents a run with `byHand=on`. It changes no run.'),
   network: optional(network, 'The main network, which is named `cable`.', {}),
   networks: optional(networks, 'Further networks.'),
   kernel: optional(kernel, 'The kernel’s transport and options.'),

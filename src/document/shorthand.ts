@@ -27,6 +27,7 @@ interface ParameterOptions {
 interface NumberOptions extends ParameterOptions {
   readonly unit?: string
   readonly step?: number
+  readonly typed?: boolean
 }
 
 interface ChoiceOptions<Value extends string> extends ParameterOptions {

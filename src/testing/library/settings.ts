@@ -65,6 +65,8 @@ export interface TestSettings {
     readonly seed?: number
     readonly answer: RegExp
   }[]
+  /** Runs by hand, with their calls in `faults`, that show the effects of parameters which random calls seldom reach. */
+  readonly byHand?: readonly RunVariant[]
   /** Parameters for about ten times the default size, for `npm run bench -- scale`. */
   readonly scale?: Readonly<Record<string, ParameterValue>>
 }

@@ -6,6 +6,7 @@ import type { LibraryEntry } from '../../document/library-entry.ts'
 import { scenarios } from '../../registry/generated/scenarios.ts'
 import { testBaseline } from '../release/baseline-tests.ts'
 import { testTeacherSteps } from '../release/teacher-step-tests.ts'
+import { testByHand } from './by-hand-tests.ts'
 import { testCalls } from './call-tests.ts'
 import { testCauses } from './cause-tests.ts'
 import { testChallenges } from './challenge-tests.ts'
@@ -41,6 +42,7 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testVerification,
   testParameters,
   testCalls,
+  testByHand,
   testExercises,
 ]
 

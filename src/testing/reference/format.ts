@@ -9,6 +9,7 @@ import * as machines from '../../document/machine-schema.ts'
 import * as measurements from '../../document/measurement-schema.ts'
 import { constraint, parameterSchema, term } from '../../document/parameter-schema.ts'
 import {
+  byHand,
   caseStudy,
   documentSchema,
   exercise,
@@ -77,6 +78,7 @@ const TABLES = {
   takeaway: [story.takeaway, 'the-takeaway'],
   challenge: [challenge, 'challenges'],
   exercise: [exercise, 'repair-exercises'],
+  'by hand': [byHand, 'runs-by-hand'],
   'case study': [caseStudy, 'case-studies'],
 } as Readonly<Record<string, readonly [Shape, string]>>
 

@@ -7,7 +7,7 @@ import { lineProblem } from '../../trace/terminal.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'
 import { lessonModelOf } from '../lesson/load-model.ts'
 import type { AppState, Store } from '../store/app-state.ts'
-import { finishEntry, isByHandHere } from '../store/by-hand.ts'
+import { finishEntry, isByHandHere, presentOf } from '../store/by-hand.ts'
 import { mayUse, userFaults } from '../store/predictions.ts'
 import { whenReady } from '../store/when-ready.ts'
 
@@ -78,7 +78,7 @@ export function ask(
   whenReady(store, () => {
     finishEntry(store)
     const state = store.getState()
-    const [time, text] = [chosenTime ?? state.cursor.time, [offer.name, ...given].join(' ')]
+    const [time, text] = [chosenTime ?? presentOf(state), [offer.name, ...given].join(' ')]
     const what = {
       time: justAfter(state, machine, Math.round(time)),
       action: 'call' as const,

@@ -4,6 +4,7 @@ import { instantWords } from '../../analysis/lesson/lane-events.ts'
 import { machineNamer } from '../../analysis/lesson/work.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'
+import { lessonModelOf } from '../lesson/load-model.ts'
 import type { PictureRun } from '../lesson/moment.ts'
 import type { Panel } from '../lesson/scene.ts'
 import { clamp, type Point, pathThrough } from '../lesson/sketch.ts'
@@ -82,7 +83,7 @@ function AddButton({ lane, onPress }: { lane: Lane; onPress(): void }): ReactEle
     <g
       role="button"
       tabIndex={0}
-      aria-label={`Act on ${machineNamer(model)(lane.machine)}`}
+      aria-label={`Act on ${machineNamer(lessonModelOf(store.getState().run))(lane.machine)}`}
       className="lane-add"
       transform={`translate(${lane.right - 10} ${lane.y})`}
       onClick={onPress}

@@ -14,6 +14,7 @@ import {
   isByHandHere,
   openMenu,
   presentOf,
+  readyTimeOf,
 } from '../store/by-hand.ts'
 import type { PlaceMenu } from '../store/place-menu.ts'
 import { mayUse, userFaults } from '../store/predictions.ts'
@@ -89,7 +90,9 @@ export class Pointing {
   timeAt(lane: Lane, x: number): number {
     const state = this.store.getState()
     const time = lane.timeAt(x) ?? presentOf(state)
-    return isByHandHere(state) ? time : Math.min(time, presentOf(state))
+    return isByHandHere(state)
+      ? Math.max(time, readyTimeOf(state))
+      : Math.min(time, presentOf(state))
   }
 
   /** A drag leads to another machine, which some operations may name, or else delays an arrowhead or moves an entry. */

@@ -1,5 +1,6 @@
 /** Says which of the user's values the step on screen has, or why it cannot have them. */
 import type { ReactElement } from 'react'
+import { applicableParameters } from '../../document/by-hand.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import type { AppState } from '../store/app-state.ts'
@@ -24,9 +25,15 @@ function reasonWithout(state: AppState): string | null {
     : 'The events of this step do not happen with it.'
 }
 
+function applicableValues({ document, inputs, changes }: AppState): string {
+  if (!document) return ''
+  const switches = applicableParameters(document, inputs?.parameters)
+  return describeValues({ ...document, switches }, changes)
+}
+
 export function KeptValues(): ReactElement | null {
   const store = useAppStore()
-  const values = useApp(({ document, changes }) => document && describeValues(document, changes))
+  const values = useApp(applicableValues)
   const reason = useApp(reasonWithout)
   const canExplain = useApp((s) => !s.experiment && !s.replay && s.refused === null)
   if (!values) return null

@@ -3,6 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { targetEntity } from '../../analysis/describe-intervention.ts'
 import { moment } from '../../analysis/numbers.ts'
+import { readyNs } from '../../document/by-hand.ts'
 import { ACTION_TABLE } from '../../trace/actions.ts'
 import { isByHand } from '../../trace/calls.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -40,8 +41,14 @@ export function playOn(store: StoreApi<Store>): void {
   showExperimentStep(store, (experiment?.explanation?.steps.length ?? 0) - 1, 'play')
 }
 
-export const presentOf = (state: AppState): number =>
-  Math.round(((isByHandHere(state) && state.approach?.to) || state.cursor).time)
+/** Buttons and clicks place no entry before this time, because the system is still starting. A typed time can be earlier. */
+export const readyTimeOf = ({ document, inputs, experiment }: AppState): number =>
+  document && inputs && experiment ? readyNs(document, inputs) : 0
+
+export function presentOf(state: AppState): number {
+  const { time } = (isByHandHere(state) && state.approach?.to) || state.cursor
+  return Math.max(Math.round(time), readyTimeOf(state))
+}
 
 /** A menu refers to the picture as it is, so playback stops. */
 export function openMenu(store: StoreApi<Store>, menu: PlaceMenu): void {
@@ -110,6 +117,7 @@ export function editIntervention(
   const interventions = sortedByTime(
     others.toSpliced(isMoved ? others.length : index, 0, ...replacement),
   )
+  state.notify(null)
   state.change({ interventions })
   if (state.experiment === null || hasTyped(state)) return
   afterRun(store, () => {

@@ -3,6 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { waitsAt } from '../../analysis/lesson/waiting.ts'
 import { BEGIN, compareCursors } from '../../analysis/steps.ts'
+import { readyNs } from '../../document/by-hand.ts'
 import { isComposed, TAKEAWAY } from '../../document/pictures.ts'
 import { isByHand } from '../../trace/calls.ts'
 import type { Cursor } from '../../trace/cursor.ts'
@@ -94,13 +95,15 @@ export function pageExperiment(store: StoreApi<Store>, direction: 1 | -1): boole
  * False if the run has nothing to explain.
  */
 export function showResult(store: StoreApi<Store>, from?: Cursor): boolean {
-  const { experiment, run } = store.getState()
+  const { experiment, run, document } = store.getState()
   const steps = experiment?.explanation?.steps
   const result = steps?.at(-1)?.picture.to
   if (!experiment || !steps || !result) return false
   const model = lessonModelOf(run)
   const time = run && model && isByHand(run.inputs.parameters) ? waitsAt(model, run.inputs) : null
-  const stop = time !== null && time < result.time ? { time, ordinal: -1 } : result
+  const ready = document && run ? readyNs(document, run.inputs) : 0
+  const end = result.time < ready ? { time: ready, ordinal: -1 } : result
+  const stop = time !== null && time < end.time ? { time, ordinal: -1 } : end
   const to = from && compareCursors(from, stop) > 0 ? from : stop
   const step = steps.findLastIndex(({ picture }) => compareCursors(picture.to, to) <= 0)
   store.setState({ experiment: { ...experiment, step }, figure: null, topic: null })

@@ -2,6 +2,7 @@
 
 import { type ReactElement, useEffect, useState } from 'react'
 import { unitFor } from '../../analysis/numbers.ts'
+import { applicableParameters } from '../../document/by-hand.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ChoiceParameter, NumberParameter, Parameter } from '../../document/document.ts'
 import { valuesOf } from '../../document/parameters.ts'
@@ -21,9 +22,10 @@ export function ParameterValues(): ReactElement | null {
   if (!document || document.switches.length === 0) return null
   // The values that a step's own run sets are no changes of the user's.
   const own = named === null ? defaultInputs(document) : namedInputs(document, named)
+  const offered = applicableParameters(document, turned)
   const changed = Object.entries(
     differingValues(document, own, { ...own, parameters: turned ?? {} }),
-  ).filter(([key]) => key !== 'byHand')
+  ).filter(([key]) => key !== 'byHand' && offered.some((each) => each.key === key))
   const reset = (): void => {
     for (const [key, value] of changed) store.getState().setParameter(key, value)
   }
@@ -33,7 +35,7 @@ export function ParameterValues(): ReactElement | null {
         Values
         <small>{changed.length === 0 ? 'unchanged' : `${changed.length} changed`}</small>
       </summary>
-      {document.switches.map((each) => (
+      {offered.map((each) => (
         <ParameterLine
           key={each.key}
           its={each}
@@ -59,6 +61,7 @@ interface LineProps<T extends Parameter> {
 
 function ParameterLine({ its, value, pair }: LineProps<Parameter>): ReactElement {
   if (its.kind === 'choice' && its.numbers) return <ListLine its={its} value={value} pair={pair} />
+  if (its.kind === 'number' && its.typed) return <TypedLine its={its} value={value} pair={pair} />
   return its.kind === 'choice' ? (
     <ChoiceLine its={its} value={value} pair={pair} />
   ) : (
@@ -68,11 +71,23 @@ function ParameterLine({ its, value, pair }: LineProps<Parameter>): ReactElement
 
 /** A choice for which the user may also type a list of numbers. */
 function ListLine({ its, value, pair }: LineProps<ChoiceParameter>): ReactElement {
+  const own = its.values.some((each) => each.value === value) ? '' : String(value)
+  const values = own === '' ? its.values : [...its.values, { value: own, label: 'your own' }]
+  const label = `${its.label}: your own, from ${its.numbers?.min} to ${its.numbers?.max}`
+  return (
+    <>
+      <ChoiceLine its={{ ...its, values }} value={value} pair={pair} />
+      <TypedLine its={{ ...its, label }} value={own} pair={pair} />
+    </>
+  )
+}
+
+/** A text field, whose value applies on Enter or when it loses the focus. */
+function TypedLine({ its, value }: LineProps<Parameter>): ReactElement {
   const store = useAppStore()
   const [typed, setTyped] = useState<string | null>(null)
   const [problem, setProblem] = useState('')
-  const own = its.values.some((each) => each.value === value) ? '' : String(value)
-  const values = own === '' ? its.values : [...its.values, { value: own, label: 'your own' }]
+  const own = String(value)
   const submit = (text: string): void => {
     const { document, setParameter } = store.getState()
     setProblem('')
@@ -88,15 +103,15 @@ function ListLine({ its, value, pair }: LineProps<ChoiceParameter>): ReactElemen
   }
   return (
     <>
-      <ChoiceLine its={{ ...its, values }} value={value} pair={pair} />
       <label className="switch" title={its.says}>
         <span className="switch-name">
-          {its.label}: your own, from {its.numbers?.min} to {its.numbers?.max}
+          {its.label}
+          {its.kind === 'number' && its.unit ? ` (${its.unit})` : ''}
         </span>
         <input
           type="text"
           value={typed ?? own}
-          placeholder="Numbers with commas"
+          placeholder={its.kind === 'choice' ? 'Numbers with commas' : String(its.default)}
           aria-invalid={problem !== ''}
           onChange={(event) => setTyped(event.target.value)}
           onBlur={(event) => submit(event.target.value)}

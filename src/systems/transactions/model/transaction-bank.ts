@@ -13,13 +13,13 @@ import { transactionServer } from './intentions/server.ts'
 import { userWrites } from './intentions/user-writes.ts'
 
 /** Accounts by letter, in pairs of $10 and $15: Lampson and Sturgis' amounts. */
-const OPENINGS = [10, 15]
+const OPENINGS = [10, 15] as const
 const LETTERS = 'ABCDEFGH'
 
-function accountsOf(count: number): Account[] {
+function accountsOf(count: number, openings: readonly number[]): Account[] {
   return [...LETTERS.slice(0, count)].map((name, i) => ({
     name,
-    opening: OPENINGS[i % 2] as number,
+    opening: Math.round(openings[i] ?? (OPENINGS[i % 2] as number)),
   }))
 }
 
@@ -53,6 +53,9 @@ export const transactionServerProgram = defineProgram({
   name: 'transaction-server',
   args: {
     accounts: arg.number('number of accounts, 1 to 8', 2),
+    openingA: arg.number('the opening balance of account A', OPENINGS[0]),
+    openingB: arg.number('the opening balance of account B', OPENINGS[1]),
+    openingC: arg.number('the opening balance of account C', OPENINGS[0]),
     room: arg.number('capacity of the list, 1 to 8', 8),
     abortReply: arg.flag('off is a mutant: an abort gets no reply', 'on'),
     flag: arg.oneOf(
@@ -72,12 +75,15 @@ export const transactionServerProgram = defineProgram({
     ),
   },
   create: (args) =>
-    transactionServer(accountsOf(count(args.accounts)), {
-      ...args,
-      silentAbort: !args.abortReply,
-      room: count(args.room),
-      stable: { copies: 'one-after-the-other', readBack: true, compares: true },
-    }),
+    transactionServer(
+      accountsOf(count(args.accounts), [args.openingA, args.openingB, args.openingC]),
+      {
+        ...args,
+        silentAbort: !args.abortReply,
+        room: count(args.room),
+        stable: { copies: 'one-after-the-other', readBack: true, compares: true },
+      },
+    ),
 })
 
 const CLIENT_ARGS = {

@@ -134,6 +134,7 @@ export const andrewOrNfs = scenarioDocument({
   subtitle: 'Hundreds of users',
   section: 'Structure',
   minutes: 6,
+  byHand: { readyMs: 2000, unused: ['cache', 'commonStart', 'happens'] },
   pair: 'design',
   asks: 'Which file system design still works when the users multiply, and why?',
   from: 'Howard et al. 1988: Scale and performance in a distributed file system.',

@@ -5,6 +5,19 @@ export const settings: TestSettings = {
     { prediction: 'partition', parameters: { callbackSeconds: 5 }, answer: /^Neither/ },
     { prediction: 'nfs', parameters: { loadUnits: 1 }, answer: /^NFS is still/ },
   ],
+  byHand: [
+    {
+      faults: [
+        '2s:call:R:open',
+        '3s:call:W1:open',
+        '4s:call:R:close',
+        '5s:call:E:open',
+        '6s:call:E:write',
+        '7s:call:E:close',
+        '100s:call:E:open',
+      ],
+    },
+  ],
   outage: [
     outage(['0ms:crash:S'], {
       benchmarkSeconds: null,

@@ -46,6 +46,7 @@ export const orderedMulticast = scenarioDocument({
   asks: 'Do all members see the updates in the same order, and does a crash break it?',
   from: 'S1: group communication promises no order. S2 Fault tolerance ¶10: consistency of copies. The sequencer is of 1989, after the survey.',
   switches: parameters,
+  byHand: { unused: ['happens', 'lossPercent', 'senders', 'letters', 'messageBytes'] },
   constraints: [
     {
       left: { product: [parameter('messageBytes'), parameter('lossPercent')] },

@@ -5,6 +5,7 @@ export const settings: TestSettings = {
     { prediction: 'gap', parameters: { ordering: 'off' }, answer: /^It delivers/ },
     { prediction: 'survives', parameters: { resilience: 1 }, answer: /including C1/ },
   ],
+  byHand: [{ parameters: { resilience: 2 }, faults: ['1ms:call:R2:send'] }],
   outage: [
     outage(['0ms:crash:R1', '0ms:crash:R4', '0ms:crash:R5'], {
       framesPerBroadcast: null,

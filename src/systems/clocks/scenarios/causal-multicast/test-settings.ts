@@ -3,6 +3,16 @@ import { lowers, outage, type TestSettings } from '../../../../testing/library/s
 const SLOW = ['0ms:delay:P1/post.1@P3=12000']
 
 export const settings: TestSettings = {
+  byHand: [
+    {
+      faults: [
+        '0ms:delay:*@P3=40ms',
+        '1ms:call:P1:multicast X',
+        '15ms:call:P2:multicast Y',
+        '20ms:call:P1:multicast Z',
+      ],
+    },
+  ],
   outage: [
     outage(['0ms:lose:P1/post.1@P3'], {
       held_back: 2,

@@ -5,6 +5,7 @@ const OVERLAP = ['P1/accept.1@A3', 'P2/prepare.1@A1', 'P2/accept.1@A1'].map(
 )
 
 export const settings: TestSettings = {
+  byHand: [{ faults: ['0ms:call:P1:propose X', '20ms:reboot:A2', '30ms:call:P2:propose Y'] }],
   outage: [
     outage(['0ms:crash:A1', '0ms:crash:A2'], {
       values_chosen: 0,

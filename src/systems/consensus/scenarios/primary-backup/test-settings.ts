@@ -4,6 +4,11 @@ const seed = 2283
 const SPLIT = '25ms:isolate:S1,C2'
 
 export const settings: TestSettings = {
+  byHand: [
+    { faults: ['0ms:lose:S1/reply.1', '0ms:call:C1:read', '10ms:call:C2:write 2'] },
+    { faults: ['0ms:disconnect:S1,V', '150ms:call:C1:write 1'] },
+    { faults: ['0ms:crash:S1', '31ms:crash:S2'] },
+  ],
   outage: [
     outage(['0ms:crash:S1', '0ms:crash:S2'], {
       calls_returned: 0,

@@ -1,6 +1,9 @@
 import { lowers, outage, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
+  byHand: [
+    { faults: ['0ms:isolate:S1,S2', '0ms:duplicate:S2/*', '1ms:call:S1:elect', '50ms:reboot:S1'] },
+  ],
   outage: [
     outage(['1ms:crash:S1', '1ms:crash:S2', '1ms:crash:S3'], {
       highestTerm: 'higher',

@@ -16,5 +16,6 @@ export const document = protocolDocument({
   protocol,
   protocolDisplay,
   switches: parameters,
+  byHand: { readyMs: 310 },
   ...lesson,
 })

@@ -1,6 +1,16 @@
 import { lowers, outage, raises, type TestSettings } from '../../../../testing/library/settings.ts'
 
 export const settings: TestSettings = {
+  byHand: [
+    {
+      faults: [
+        '310ms:isolate:C1',
+        '310ms:call:C1:write 1',
+        '310ms:call:C2:read',
+        '320ms:heal:cable',
+      ],
+    },
+  ],
   outage: [
     outage(['1ms:crash:S1', '1ms:crash:S2'], {
       answered: 0,

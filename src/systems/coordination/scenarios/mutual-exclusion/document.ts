@@ -22,6 +22,7 @@ export const document = protocolDocument({
   protocol,
   protocolDisplay,
   switches: parameters,
+  byHand: { unused: ['entries'] },
   sweeps: [
     {
       id: 'cost',

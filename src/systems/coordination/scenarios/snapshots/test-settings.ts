@@ -4,6 +4,9 @@ const ROUND = { parameters: { transfers: '1' }, seed: 217 }
 const SLOW_MARKER = { seed: 268, faults: ['0ms:delay:B1/marker.1@B2=4ms'] }
 
 export const settings: TestSettings = {
+  byHand: [
+    { faults: ['0ms:delay:B1/transfer.1=20ms', '0ms:call:B1:transfer B2', '1ms:call:B1:snapshot'] },
+  ],
   outage: [
     outage(['500us:crash:B3'], {
       total: null,

@@ -22,6 +22,7 @@ export const ethernetCollision = scenarioDocument({
   asks: 'How can stations share one cable without a coordinator?',
   from: 'S1, its references: Ethernet 1976. S2 Communication ¶7: an Ethernet between workstations.',
   switches: parameters,
+  byHand: { unused: ['start', 'frames'] },
   network: {
     preset: parameter('network'),
     metres: parameter('cableMetres'),

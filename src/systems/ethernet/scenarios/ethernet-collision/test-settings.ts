@@ -5,6 +5,7 @@ export const settings: TestSettings = {
     { prediction: 'fixed-backoff', parameters: { backoff: 'on' }, answer: /^Both get/ },
     { prediction: 'silent', parameters: { network: 'eth3' }, answer: /^More than/ },
   ],
+  byHand: [{ parameters: { network: 'eth10' }, faults: ['0ms:call:S1:send S2 8'] }],
   outage: [
     outage(['0ms:cut:cable=1250'], {
       delayMs: null,

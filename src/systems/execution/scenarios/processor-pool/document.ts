@@ -114,6 +114,7 @@ export const processorPool = scenarioDocument({
   asks: 'With the same number of processors, should each user own one, or all share them?',
   from: 'S2 Introduction ¶3–4: personal computers, or a pool of processors beside workstations for windows and editor. S2 Parallelism ¶7.',
   switches: parameters,
+  byHand: { readyMs: 500, unused: ['jobsPerMinute', 'happens'] },
   constraints: [
     {
       left: { sum: [parameter('jobKB'), parameter('textKB')] },

@@ -9,6 +9,33 @@ export const settings: TestSettings = {
     },
     { prediction: 'server-down', parameters: { users: 1, jobsPerMinute: 1 }, answer: /^Only/ },
   ],
+  byHand: [
+    {
+      parameters: { pool: 2, users: 3, memoryKB: 512, textKB: 200 },
+      faults: [
+        '1s:call:W1:submit 1',
+        '11s:call:W2:submit 1',
+        '21s:call:W3:submit 1',
+        '31s:call:W1:submit 1',
+        '41s:call:W2:submit 1',
+      ],
+    },
+
+    {
+      parameters: { pool: 2, users: 3, memoryKB: 512 },
+      faults: [
+        '1s:call:W1:submit 20',
+        '2s:call:W2:submit 20',
+        '3s:call:W3:submit 20',
+        '170s:call:W1:submit 20',
+      ],
+    },
+    { parameters: { pool: 2, users: 3 }, faults: ['1s:crash:P1', '1s:call:W1:submit 20'] },
+    {
+      parameters: { pool: 2, users: 3, processors: 'one-queue' },
+      faults: ['1.3s:call:W1:submit 20'],
+    },
+  ],
   outage: [
     outage(['1ms:crash:R'], {
       responseSeconds: null,

@@ -4,6 +4,18 @@ export const settings: TestSettings = {
   otherAnswers: [
     { prediction: 'silent', parameters: { restart: 'announced' }, answer: /version 2/ },
   ],
+  byHand: [
+    {
+      parameters: { policy: 'time-out' },
+      faults: [
+        '1s:call:W1:open',
+        '2s:call:W1:close',
+        '100s:call:W1:open',
+        '101s:call:W1:close',
+        '103s:call:W1:open',
+      ],
+    },
+  ],
   outage: [
     outage(['0ms:crash:F'], {
       staleReads: 0,

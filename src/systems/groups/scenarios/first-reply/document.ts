@@ -17,6 +17,7 @@ export const firstReply = scenarioDocument({
   asks: 'When a group Send succeeds, which members have received the message?',
   from: 'S1: operations on process groups, and group interprocess communication.',
   switches: parameters,
+  byHand: { readyMs: 5, unused: ['lossPercent', 'nextSendMs'] },
   network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   kernel: {
     dialect: 'v',

@@ -24,6 +24,7 @@ export const jobAsAGroup = scenarioDocument({
   asks: 'How can one operation suspend or terminate a job that runs on many machines?',
   from: 'S1: a group that executes a job, a group that executes a distributed parallel computation, process management.',
   switches: parameters,
+  byHand: { unused: ['share', 'destroyAtMs', 'suspendAtMs', 'lossPercent', 'ends'] },
   network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   kernel: { dialect: 'v', options: { aliens: 32 } },
   hosts: [

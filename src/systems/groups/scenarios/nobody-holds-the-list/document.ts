@@ -26,6 +26,7 @@ export const nobodyHoldsTheList = scenarioDocument({
   asks: 'Where is the membership of a group kept?',
   from: 'S1: logical groups such as file servers, a job or a computation; process groups and process management.',
   switches: parameters,
+  byHand: { unused: ['joinRate'] },
   network: { preset: 'eth10', metres: 500 },
   kernel: {
     dialect: 'v',

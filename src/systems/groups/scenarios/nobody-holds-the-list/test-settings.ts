@@ -5,6 +5,17 @@ export const settings: TestSettings = {
     { prediction: 'crash', parameters: { joinRate: 5 }, answer: /^Probes/ },
     { prediction: 'partition', parameters: { numbers: 16_000 }, answer: /^One/ },
   ],
+  byHand: [
+    {
+      faults: [
+        '1ms:call:A:create',
+        '300ms:call:B:join',
+        '400ms:call:C:join',
+        '500ms:crash:A',
+        '600ms:call:D:destroy',
+      ],
+    },
+  ],
   outage: [
     outage(['0ms:crash:A', '0ms:crash:D'], {
       membershipFrames: 0,

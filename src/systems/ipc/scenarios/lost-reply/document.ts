@@ -25,6 +25,7 @@ export const lostReply = scenarioDocument({
   asks: 'If the reply is lost, how many times is the request executed?',
   from: 'S2 Communication ¶10: request/response protocols. S2 Fault tolerance ¶4: at which point was the work interrupted? S1: the implementation of the kernel’s messages.',
   switches: parameters,
+  byHand: { unused: ['operation', 'lossPercent', 'requests'] },
   network: { preset: 'eth3', metres: 200, lossPercent: parameter('lossPercent') },
   kernel: {
     dialect: 'v',
@@ -40,7 +41,7 @@ export const lostReply = scenarioDocument({
         logicalId: 7,
         operation: parameter('operation', { not: 'add', idempotent: 'set' }),
         serviceMicros: 500,
-        balance: 100,
+        balance: parameter('opening'),
       },
     }),
     process('A.client', 'account-client', {

@@ -42,5 +42,10 @@ export const parameters: readonly Parameter[] = [
   numberParameter('requests', 'Requests', [1, 1, 50], {
     description: 'How many requests the client makes. The story is about the first.',
   }),
+  numberParameter('opening', 'Opening balance', [0, 100, 9999], {
+    description: 'The server has this balance when it starts, and again after a reboot.',
+    typed: true,
+    added: [],
+  }),
   byHandParameter(),
 ]

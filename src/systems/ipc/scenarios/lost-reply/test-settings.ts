@@ -5,6 +5,7 @@ export const settings: TestSettings = {
     { prediction: 'unfiltered', parameters: { duplicateTable: 'kept' }, answer: /stays/ },
     { prediction: 'rebooted', parameters: { binding: 'checked' }, answer: /^Once/ },
   ],
+  byHand: [{ faults: ['1ms:call:A:add 5', '2ms:lose:*/REPLY.1', '500ms:call:A:get'] }],
   outage: [
     outage(['10ms:crash:S'], {
       framesPerExchange: null,

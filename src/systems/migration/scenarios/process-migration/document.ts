@@ -91,6 +91,7 @@ export const processMigration = scenarioDocument({
   asks: 'How can a running program change machines with a pause of milliseconds?',
   from: 'S1: memory and process management, transparent boundaries. S2 Parallelism ¶7: processors allotted as needed.',
   switches: parameters,
+  byHand: { readyMs: 50, unused: ['happens'] },
   network: { preset: 'eth10', metres: 300 },
   kernel: {
     dialect: 'v',

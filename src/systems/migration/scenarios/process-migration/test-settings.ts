@@ -6,6 +6,30 @@ export const settings: TestSettings = {
     { prediction: 'freeze', parameters: { addressSpaceKB: 64 }, answer: /^From/ },
     { prediction: 'crash', parameters: { dirtyKBps: 0 }, answer: /^Nowhere/ },
   ],
+  byHand: [
+    {
+      parameters: { method: 'freeze-and-copy', addressSpaceKB: 64 },
+      faults: [
+        ...[1, 2, 3].map((n) => `90ms:lose:C.client-user/send1/REPLY.${n}`),
+        '90ms:call:C:call',
+        '100ms:call:Old:migrate',
+      ],
+    },
+    {
+      parameters: { method: 'freeze-and-copy', addressSpaceKB: 64 },
+      faults: ['100ms:call:Old:migrate', '389.5ms:crash:New'],
+    },
+    {
+      parameters: { method: 'freeze-and-copy', addressSpaceKB: 64 },
+      faults: ['50ms:call:C:call', '100ms:call:Old:migrate', '1s:call:C:call'],
+    },
+    { parameters: { addressSpaceKB: 256 }, faults: ['100ms:call:Old:migrate'] },
+
+    {
+      parameters: { method: 'freeze-and-copy' },
+      faults: ['100ms:call:Old:migrate', '500ms:call:C:call'],
+    },
+  ],
   outage: [
     outage(['2s:crash:Old'], {
       freezeMs: null,

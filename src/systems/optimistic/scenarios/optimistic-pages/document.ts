@@ -23,6 +23,7 @@ export const optimisticPages = scenarioDocument({
   asks: 'If conflicts are rare, why lock?',
   from: 'Mullender and Tanenbaum 1985: A distributed file service based on optimistic concurrency control.',
   switches: parameters,
+  byHand: { readyMs: 25, unused: ['workload', 'pagesTouched', 'rounds', 'slowMs'] },
   network: { preset: 'eth10', metres: 300 },
   kernel: { dialect: 'v', options: { aliens: 32, retransmitMs: 500, alienRetentionMs: 5000 } },
   hosts: [

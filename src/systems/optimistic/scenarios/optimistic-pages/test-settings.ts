@@ -5,6 +5,18 @@ export const settings: TestSettings = {
     { prediction: 'lost', parameters: { validation: 'writes' }, answer: /commits/ },
     { prediction: 'odds', parameters: { pagesTouched: 8, rounds: 5 }, answer: /^More/ },
   ],
+  byHand: [
+    {
+      faults: [
+        '100ms:call:C1:read 0',
+        '200ms:call:C2:read 0',
+        '300ms:call:C1:write 0',
+        '400ms:call:C2:write 0',
+        '500ms:call:C1:commit',
+        '500ms:call:C2:commit',
+      ],
+    },
+  ],
   outage: [
     outage(['0ms:crash:B'], {
       commits: 0,

@@ -44,6 +44,7 @@ export const priceOfConsistency = scenarioDocument({
   asks: 'How many replicas must a read and a write contact for reads to be consistent?',
   from: 'S2 Fault tolerance ¶3, ¶10: files on several servers, consistency against efficiency, any single failure; Introduction ¶7.',
   switches: parameters,
+  byHand: { readyMs: 220, unused: ['happens', 'readPercent'] },
   constraints: [
     {
       left: parameter('r'),

@@ -5,6 +5,12 @@ export const settings: TestSettings = {
     { prediction: 'miss', parameters: { w: 3 }, answer: /^None/ },
     { prediction: 'inversion', parameters: { writeBack: 'on' }, answer: /^None/ },
   ],
+  byHand: [
+    {
+      parameters: { scheme: 'available-copies' },
+      faults: ['300ms:crash:S1', '400ms:call:A:write', '3s:reboot:S1', '5s:call:A:read'],
+    },
+  ],
   outage: [
     {
       parameters: { fanOut: 'sequential' },

@@ -17,5 +17,6 @@ export const document = protocolDocument({
   protocol,
   protocolDisplay,
   switches: parameters,
+  byHand: { unused: ['key'] },
   ...lesson,
 })

@@ -2,6 +2,7 @@ import { scenarioDocument, type Term } from '../../../../document/document.ts'
 import { process, tolerated } from '../../../../document/machine-parts.ts'
 import {
   above,
+  bound,
   faultWhen,
   is,
   metric,
@@ -42,6 +43,7 @@ export const intentionsList = scenarioDocument({
   asks: 'How can one write commit many updates?',
   from: 'S2: Fault tolerance, paragraphs 6 and 7: start, identifier, commit, abort, intentions list, flag.',
   switches: parameters,
+  byHand: { readyMs: 1200, unused: ['end', 'cutAfter', 'cutAgainAfter'] },
   network: { preset: 'eth10', metres: 300 },
   hosts: [
     { name: 'A', role: 'workstation', metre: 60, processor: 'survey' },
@@ -57,6 +59,7 @@ export const intentionsList = scenarioDocument({
     process.restarting('F.server', 'transaction-server', {
       args: {
         accounts: parameter('entries'),
+        ...bound('openingA', 'openingB', 'openingC'),
         room: parameter('entries'),
         flag: parameter('flag', { after: 'after-list', before: 'before-list' }),
         reply: parameter('reply', { after: 'after-flag', before: 'before-flag' }),

@@ -42,5 +42,13 @@ export const parameters: readonly Parameter[] = [
     unit: 'accesses',
     step: 0.1,
   }),
+  ...Object.entries({ A: 10, B: 15, C: 10 }).map(([account, usual]) =>
+    numberParameter(`opening${account}`, `Opening balance of ${account}`, [0, usual, 9999], {
+      description: `Account ${account} starts with this balance, if it exists: there is one account for each entry in the list.`,
+      unit: 'dollars',
+      typed: true,
+      added: [`opening${account}`],
+    }),
+  ),
   byHandParameter(),
 ]

@@ -9,6 +9,7 @@ export const settings: TestSettings = {
     },
     { prediction: 'relative', parameters: { intentions: 'absolute' }, answer: /^None/ },
   ],
+  byHand: [{ parameters: { entries: 3 }, faults: ['2s:call:A:write C 8', '3s:call:A:commit'] }],
   outage: [
     {
       parameters: { cutAfter: 0 },

@@ -4,6 +4,16 @@ export const settings: TestSettings = {
   otherAnswers: [
     { prediction: 'top-abort', parameters: { childCommit: 'at-once' }, answer: /^Booked/ },
   ],
+  byHand: [
+    {
+      faults: [
+        '100ms:call:W:write T1 A',
+        '200ms:call:W:write T1 B',
+        '300ms:call:W:commit T1',
+        '500ms:call:W:commit T',
+      ],
+    },
+  ],
   outage: [
     outage(['0ms:crash:D'], {
       actionsRedone: { notHealth: 'It measures work done.' },

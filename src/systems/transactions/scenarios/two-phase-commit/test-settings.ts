@@ -5,6 +5,16 @@ export const settings: TestSettings = {
     { prediction: 'restart', parameters: { noVotes: 1 }, answer: /^It aborts/ },
     { prediction: 'blocking', parameters: { forceMs: 5 }, answer: /^They commit/ },
   ],
+  byHand: [
+    {
+      faults: [
+        '100ms:call:C:write T a',
+        '120ms:call:C:write T b',
+        '140ms:call:C:write T c',
+        '160ms:call:C:commit T',
+      ],
+    },
+  ],
   outage: [
     outage(['100ms:crash:C'], {
       messagesSent: { notHealth: 'It measures work done.' },

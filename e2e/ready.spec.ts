@@ -1,0 +1,56 @@
+// “Try your own” starts from a ready system, and takes an exercise's own data.
+import { expect, test } from './page.ts'
+import { ask, bar, begin, button, menuOf } from './pointing.ts'
+import { defaultInputs, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
+
+test('Raft has a leader before the first write', async ({ app, page }) => {
+  await begin(app, 'raft-log')
+  await expect(app.picture).toContainText('leader')
+  await ask(app, 'C1: Write')
+  await expect(page).toHaveURL(/do=310ms:call:C1/)
+})
+
+test('a bank takes an opening balance, forgets a refusal, and names its client as the picture does', async ({
+  app,
+  page,
+}) => {
+  await begin(app, 'intentions-list')
+  await button(app.story, 'Parameters').click()
+  await page.getByLabel('Opening balance of B').fill('237')
+  await page.keyboard.press('Enter')
+  await app.settled()
+  await expect(app.picture).toContainText('237')
+  await expect(page.getByText('Crash, after the commit begins')).toHaveCount(0)
+  const field = bar(app).getByRole('textbox')
+  const { width } = await field.boundingBox()
+  await field.fill('123456789')
+  expect((await field.boundingBox()).width).toBe(width)
+  await field.press('Enter')
+  const refusal = page.getByText(/must be a whole number/).first()
+  await expect(refusal).toBeVisible()
+  await field.fill('8')
+  await ask(app, /^Client: Write/)
+  await expect(page).toHaveURL(/do=1.2s:call:A/)
+  await expect(refusal).toBeHidden()
+  await button(app.picture, 'Act on F').click()
+  await expect(menuOf(app).getByRole('checkbox', { name: 'Client' })).toBeVisible()
+})
+
+test('a click in a quiet stretch means just after the event on its left', async ({ app, page }) => {
+  const inputs = {
+    ...defaultInputs(libraryDocument('paxos')),
+    parameters: { byHand: 'on' },
+    interventions: [
+      { time: 0, action: 'call', target: 'P1', text: 'propose X' },
+      ...['A2', 'A3'].map((to) => ({ time: 4e6, action: 'lose', target: `P1/accept.1@${to}` })),
+    ],
+  }
+  const cursor = { time: 60e6, ordinal: -1 }
+  await app.open(encodeLink({ inputs, cursor, selection: null, view: USUAL_VIEW }).replace('#', ''))
+  await app.settled()
+  const [reply, retry] = [await textOf(app, /^ACCEPTED/, 0), await textOf(app, /^PREPARE/)]
+  await page.mouse.click((reply.x + retry.x) / 2, (await laneOf(app, 'P2')).y)
+  await expect(menuOf(app).getByLabel('Time', { exact: true })).toHaveValue('8.193ms')
+})

@@ -1,0 +1,22 @@
+/** What a lesson offers by hand: the instant from which it is ready, and the parameters that still apply. */
+import { isByHand } from '../trace/calls.ts'
+import type { RunInputs } from '../trace/run-inputs.ts'
+import { NS_PER_MS } from '../trace/time-units.ts'
+import type { Parameter, ScenarioDocument } from './document.ts'
+
+/** Where the user's part of a run begins: when the system is ready, or at an entry that is earlier still. */
+export function readyNs(
+  { byHand }: ScenarioDocument,
+  { parameters, interventions }: Pick<RunInputs, 'parameters' | 'interventions'>,
+): number {
+  const declared = isByHand(parameters) ? Math.round((byHand?.readyMs ?? 0) * NS_PER_MS) : 0
+  return Math.min(declared, ...interventions.map(({ time }) => time))
+}
+
+/** By hand, the parameters of the lesson's own workload and faults do nothing, so they are left out. */
+export function applicableParameters(
+  { switches, byHand }: ScenarioDocument,
+  values: RunInputs['parameters'] = {},
+): readonly Parameter[] {
+  return isByHand(values) ? switches.filter(({ key }) => !byHand?.unused?.includes(key)) : switches
+}
