@@ -27,7 +27,7 @@ test('each removed layer saves time, down to the microkernel; a monolithic kerne
 test('the error for a crashed service comes from its kernel', () => {
   const run = trial(document, namedInputs(document, 'micro-crash'))
   const { arrows } = finalFigure(run, describeLesson, 'structures')
-  expect(arrows.filter(({ tone }) => tone === 'reply')).toMatchObject([
+  expect(arrows.filter(({ tone }) => tone === 'loss')).toMatchObject([
     { from: 'S', to: 'A', label: 'ERROR' },
     { from: 'A', to: 'A.client' },
   ])

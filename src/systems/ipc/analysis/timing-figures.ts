@@ -174,7 +174,7 @@ function processorTime(activities: readonly Activity[], start: number, end: numb
     if (row !== 'Network') totals.set(row, (totals.get(row) ?? 0) + Math.min(to, end) - from)
   return {
     type: 'bars',
-    title: 'Added up',
+    title: 'Added up so far',
     unit: 'ms',
     legend: false,
     rows: [

@@ -119,7 +119,7 @@ export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, Me
     const shown = now.past(bars, MOST_BARS)
     return {
       type: 'gantt',
-      title: `Data packets (numbered) and ACKs (narrow), after ${brief(Math.max(0, now.time - origin) / 1e6)} ms`,
+      title: `Data packets (wide) and ACKs (narrow), after ${brief(Math.max(0, now.time - origin) / 1e6)} ms`,
       origin,
       from: shown.length < MOST_BARS ? Math.min(origin, now.time) : (shown[0]?.from ?? 0),
       to: now.until,

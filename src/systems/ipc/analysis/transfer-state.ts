@@ -1,8 +1,8 @@
 /** The state of a transfer that only a stage draws: the memory of both machines, and the packets between them. */
-import type { Chip, Lesson, LessonRecord, When } from '../../../analysis/api.ts'
+import type { Chip, Lesson, LessonRecord } from '../../../analysis/api.ts'
 import { ON_STAGE } from './call-state.ts'
 import { PACKET_BYTES } from './transfer-figures.ts'
-import { type Counts, MOST_PACKETS, staysInBuffers } from './window-figure.ts'
+import { type Counts, MOST_PACKETS } from './window-figure.ts'
 
 const OTHER_DATA: Chip = { text: 'other data', tone: 'muted' }
 const OVERWRITTEN: Chip = { text: 'overwritten', tone: 'loss' }
@@ -48,34 +48,17 @@ export function describeLoadState(lesson: Lesson, numbers: Counts, acks: Counts)
       { length: Math.min(total, MOST_PACKETS) },
       (_, i) => Math.max(0, latest - MOST_PACKETS) + i + 1,
     )
-  const onClient = (at: When, label: string, chips: Chip[]): void =>
-    lesson.row(at, grant.host, label, chips, ON_STAGE)
   const packet = (number: number): Chip => ({ text: String(number), tone: 'request' })
 
   const placed = new Set<number>()
   let furthest = 0
   for (const record of [grant, ...lesson.records('placed')]) {
     const number = numbers.get(record.entity) ?? 0
-    placed.add(number)
+    if (number > 0) placed.add(number)
     furthest = Math.max(furthest, number)
-    onClient(
-      record,
-      'Memory',
-      around(furthest).map((each) => (placed.has(each) ? packet(each) : '')),
-    )
-  }
-
-  const stays = staysInBuffers(lesson, numbers)
-  const changes = stays.flatMap((stay) => [stay.index, stay.until].map((at) => ({ at, stay })))
-  const held = new Set<(typeof stays)[number]>()
-  onClient(grant, 'Buffers', [])
-  for (const { at, stay } of changes.sort((a, b) => a.at - b.at)) {
-    if (!held.delete(stay)) held.add(stay)
-    onClient(
-      at,
-      'Buffers',
-      [...held].map(({ number }) => packet(number)),
-    )
+    const cells = around(furthest).map((each) => (placed.has(each) ? packet(each) : ''))
+    lesson.row(record, grant.host, 'Memory', cells, ON_STAGE)
+    lesson.row(record, grant.host, 'Loaded', [`${placed.size} of ${total} KB loaded`], ON_STAGE)
   }
 
   let [sent, acknowledged] = [0, 0]

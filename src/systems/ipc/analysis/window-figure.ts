@@ -15,29 +15,22 @@ function windowSize(lesson: Lesson, numbers: Counts, acks: Counts): number {
   return size
 }
 
-/** A packet holds a buffer from the end of its transmission until it has been copied out. */
-export function staysInBuffers(
-  lesson: Lesson,
-  numbers: Counts,
-): { index: number; until: number; number: number }[] {
-  const { trace } = lesson
-  const copied = new Map(lesson.records('packetIn').map(({ entity, index }) => [entity, index]))
-  return lesson.records('transmitOpen').flatMap(({ index, entity }) => {
-    const [frame, end] = [trace.parentOf(entity), trace.closeOf(index)]
-    const [number, until] = [numbers.get(frame), copied.get(frame)]
-    return number && until && end !== NONE ? [{ index: end, until, number }] : []
-  })
-}
-
 /** `numbers` has the number of each data packet; `acks`, how many packets each ACK covers. */
 export function addWindowFigure(lesson: Lesson, numbers: Counts, acks: Counts): void {
+  const { trace } = lesson
   const capacity = lesson.setup.hosts.find(({ name }) => name === 'W')?.buffers ?? 0
   const total = [...numbers.values()].reduce((a, b) => Math.max(a, b), 0)
   const sent = lesson.records('packetOut').filter(({ entity }) => numbers.has(entity))
   const drops = lesson.records('overrun').filter(({ entity }) => numbers.has(entity))
   const received = lesson.records('packetIn')
   const acknowledgements = received.filter(({ entity }) => acks.has(entity))
-  const stays = staysInBuffers(lesson, numbers)
+  // A packet holds a buffer from the end of its transmission until it has been copied out.
+  const copied = new Map(received.map(({ entity, index }) => [entity, index]))
+  const stays = lesson.records('transmitOpen').flatMap(({ index, entity }) => {
+    const [frame, end] = [trace.parentOf(entity), trace.closeOf(index)]
+    const [number, until] = [numbers.get(frame), copied.get(frame)]
+    return number && until && end !== NONE ? [{ index: end, until, number }] : []
+  })
   const size = windowSize(lesson, numbers, acks)
   lesson.figure('window', (now) => {
     const highest = Math.max(0, ...now.past(sent).map(({ entity }) => numbers.get(entity) ?? 0))

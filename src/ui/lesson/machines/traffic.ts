@@ -229,7 +229,7 @@ export function drawSignals(
 }
 
 /** Names signals that no message stands for. */
-function nameSignals(
+export function nameSignals(
   sketch: Sketch,
   { model: { trace }, highlights }: Moment,
   cable: TappedCable,
@@ -253,16 +253,10 @@ function nameSignals(
     .map(({ tap }) => tap[0])
   const x = xs.reduce((sum, each) => sum + each, 0) / xs.length || centreOf(cable.bus)[0]
   const box = sketch.firstFree(
-    placesOn(cable.bus, x, text).map((place) => ({ ...place, y: cable.bus.y - 23, height: 18 })),
+    placesOn(cable.bus, x, text).map((place) => ({ ...place, y: cable.bus.y - 24, height: 20 })),
   )
   if (!box) return
-  sketch.chip(
-    box,
-    text,
-    collides ? 'loss' : 'request',
-    collides ? highlights.of('collision') : [],
-    9,
-  )
+  sketch.chip(box, text, collides ? 'loss' : 'plain', collides ? highlights.of('collision') : [], 9)
   const entity = trace.nameOf(first.frame)
   sketch.targets.push({
     type: 'message',

@@ -7,7 +7,7 @@ import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
 import { cardView } from '../machines/card-view.ts'
 import { networkTitle, patternsOf } from '../machines/topology.ts'
-import { drawSignals } from '../machines/traffic.ts'
+import { drawSignals, nameSignals } from '../machines/traffic.ts'
 import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import {
@@ -71,13 +71,14 @@ function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, bu
   sketch.rect(bus, { fill: 'coax', stroke: 'wire' }, bus.height / 2)
   const { model, prefix, time } = moment
   // Stations send frames that are not messages.
-  if (model.setup.hosts.some(({ station }) => station))
-    drawSignals(
-      sketch,
-      moment,
+  if (model.setup.hosts.some(({ station }) => station)) {
+    const [cable, signals] = [
       { cards: [...machines.values()], bus },
       signalsAt(model, prefix, time),
-    )
+    ]
+    drawSignals(sketch, moment, cable, signals)
+    nameSignals(sketch, moment, cable, signals)
+  }
   const [network] = networksOf(moment.model.setup)
   if (!network || moment.model.setup.protocol) return
   sketch.highlight(bus, patternsOf(moment, network), bus.height / 2)

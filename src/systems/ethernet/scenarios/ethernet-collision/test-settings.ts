@@ -3,7 +3,7 @@ import { lowers, outage, raises, type TestSettings } from '../../../../testing/l
 export const settings: TestSettings = {
   otherAnswers: [
     { prediction: 'fixed-backoff', parameters: { backoff: 'on' }, answer: /^Both get/ },
-    { prediction: 'silent', parameters: { network: 'eth3' }, answer: /^More than/ },
+    { prediction: 'silent', parameters: { network: 'eth3' }, answer: /^Both/ },
   ],
   byHand: [{ parameters: { network: 'eth10' }, faults: ['0ms:call:S1:send S2 8'] }],
   outage: [

@@ -7,9 +7,9 @@ export const stage: StagePlan = {
     {
       names: ['S1', 'S2', 'S3', 'S4'],
       shape: 'workstation',
-      width: 136,
+      width: 146,
       inside: [{ state: 'status' }, { state: 'Range', label: 'range' }],
     },
-    { names: ['S*'], label: 'The others', shape: 'workstation', crowd: [170, 90] },
+    { names: ['S*'], label: 'The others', shape: 'workstation', crowd: [104, 44] },
   ],
 }

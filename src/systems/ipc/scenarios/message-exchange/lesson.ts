@@ -52,7 +52,7 @@ export const lesson: Lesson = {
       from: RECEIVED,
       at: ANSWERED,
       ...KERNELS,
-      text: 'The server passes its answer to **Reply**. Frames can be lost, so A’s kernel must learn that its request arrived.',
+      text: 'The server passes its answer to **Reply**, and waits in Receive again. Frames can be lost, so A’s kernel must learn that its request arrived.',
       highlight: ['Reply()'],
       keywords: { Reply: 'Reply()' },
       ask: 'frames',
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
         answer('None: it is copied in memory', '=', 0),
       ],
       because:
-        'The REPLY also acknowledges the REQUEST, so two frames are enough.\n\nSend returns. Reply does not block, so the server is already back in Receive.',
+        'The REPLY also acknowledges the REQUEST, so two frames are enough.\n\nSend returns, and the client runs again.',
     },
     {
       id: 'overlap',

@@ -15,7 +15,8 @@ const LOADED = { ...RETURNED, where: { result: 'replied' } }
 const PLACED = { kind: 'placed' }
 const DROPPED = { kind: 'overrun' }
 const PACKETS = { messages: [...DATA_AND_ACKS, 'discards *', 'keeps *'] }
-const SIXTH_PLACED = { ...PLACED, nth: 6 }
+const WINDOW = { figures: ['window'], show: { cards: false } }
+const FOURTH_ARRIVED = { kind: 'transmitClose', nth: 7 }
 
 export const lesson: Lesson = {
   runs: [
@@ -71,6 +72,7 @@ export const lesson: Lesson = {
       show: { cards: false },
       compare: { run: 'stop-and-wait', at: RETURNED, place: 'below' },
       ask: 'slower',
+      from: CALLED,
     }),
     step('acknowledged', 'A packet of the blast is lost', {
       from: MOVING,
@@ -98,24 +100,26 @@ export const lesson: Lesson = {
     step('placed-window', 'A blast overruns a slow receiver', {
       run: 'overrun',
       at: DROPPED,
+      ...WINDOW,
       text: 'Now W is slow. A packet waits in one of two receive buffers until W has copied it into memory.\n\nBoth buffers are still full when packet 4 arrives, so W must drop it.',
       suggestions: [{ label: 'Give W eight buffers', set: { nicBuffers: 8 } }],
       from: MOVING,
-      ties: [{ sentence: 'Both buffers', at: DROPPED, highlight: ['W: Buffers', 'W drops: 4'] }],
-      figures: ['stages'],
+      ties: [{ sentence: 'Both buffers', at: DROPPED, highlight: ['dropped'] }],
+      keywords: { drop: 'dropped' },
     }),
     step('window', 'A slow receiver needs a window', {
       run: 'window',
       from: MOVING,
-      at: SIXTH_PLACED,
-      text: 'With a **sliding window** of two, F may have only two packets unacknowledged.\n\nEach ACK moves the window on by one. This is **flow control**.\n\nThe window has reached 5–6. Every packet has found a free buffer.',
+      at: FOURTH_ARRIVED,
+      ...WINDOW,
+      text: 'With a **sliding window** of two, F may have only two packets unacknowledged.\n\nEach ACK moves the window on. This is **flow control**.\n\nPacket 4 now finds a free buffer.',
       ties: [
-        { sentence: 'Each ACK', at: FIRST_ACK, highlight: ['F: Window'] },
-        { sentence: 'The window has', at: SIXTH_PLACED, highlight: ['F: Window', 'F: 5', 'F: 6'] },
+        { sentence: 'Each ACK', at: FIRST_ACK },
+        { sentence: 'Packet 4', at: FOURTH_ARRIVED },
       ],
-      keywords: { ACK: 'ACK', window: 'F: Window' },
+      keywords: { ACK: 'ACKed', window: 'window of *' },
       suggestions: [],
-      figures: ['stages'],
+      compare: { run: 'overrun', at: DROPPED, place: 'below' },
     }),
   ],
   predictions: [
@@ -183,7 +187,7 @@ export const lesson: Lesson = {
         metricIs('packetsResent', '=', 0),
       ],
       witness: { kind: 'accepted', entity: '*/DATA.*', nth: -1 },
-      figures: ['stages'],
+      ...WINDOW,
       text: 'The packets wait in W’s buffers, and none is dropped. A longer blast would need still more buffers, whereas a window works for any length.',
     }),
     outcome('The stages overlap', {
@@ -195,7 +199,13 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Keep several packets in flight',
-    picture: 'placed',
+    picture: {
+      run: 'stop-and-wait',
+      from: CALLED,
+      at: RETURNED,
+      show: { cards: false, axis: 'time', messages: DATA_AND_ACKS },
+      compare: { run: 'blast', from: CALLED, at: RETURNED, place: 'below' },
+    },
     sources:
       'The protocols follow Zwaenepoel, “Protocols for Large Data Transfers over Local Networks” (1985), whose copy costs the 8 KB runs use; that paper is quoted from memory. The default 64 KB load, on a slower network and slower machines, predicts Table 6-3 of Cheriton and Zwaenepoel (1983). Their kernel sent a blast and recovered by go-back-N.',
     text: 'Stop-and-wait pays for a round trip after every packet. A blast waits once, so the sender and the receiver work in parallel. It is fastest when losses are rare and the receiver can keep up.',

@@ -12,7 +12,7 @@ export const stage: StagePlan = {
       colour: 'role',
       inside: [
         { state: 'Memory', as: 'cells', label: 'Memory', room: 8, width: 346 },
-        { state: 'Buffers', as: 'cells', label: 'In buffers', room: 2, width: 170 },
+        { state: 'Loaded', large: true },
       ],
     },
     {

@@ -52,6 +52,7 @@ export const lesson: Lesson = {
       compare: { ...BASELINE, at: RECEIVED },
       suggestions: [{ label: 'Also shorten the protocol', set: { protocolMicros: 50 } }],
       ask: 'free-wire',
+      from: CALLED,
     }),
     step('answer', 'The three costs add up', {
       at: REPLIED,
