@@ -133,7 +133,7 @@ const FIGURES: Readonly<Record<string, readonly [v.ObjectEntries, v.ObjectEntrie
       ),
       messages: list(edge),
     },
-    { cuts: list(cut), notes: list(chip), selectable: flag },
+    { cuts: list(cut), notes: list(chip), selectable: flag, steady: flag },
   ],
   ring: [
     {

@@ -234,6 +234,8 @@ export interface Events {
   readonly selectable?: boolean
   /** Added by the model: where each message in transit is going to arrive, as a share of the width. */
   readonly goals?: ReadonlyMap<Edge, number>
+  /** Keeps room for the labels of cuts before there are any, so that the lanes never move. */
+  readonly steady?: boolean
   /** Lines across the lanes. `at` has a place for each lane, or null where there is none yet. */
   readonly cuts?: readonly {
     readonly label: string

@@ -28,6 +28,8 @@ const CIRCLE = 26
 const DOT = 11
 const LANE_LEAST = 62
 const LANE_MOST = 130
+/** A steady figure asks for this room from the start, so that it need not shrink as it fills. */
+const STEADY = { width: 330, lane: 74 }
 /** Above the first lane and below the last: half an event and its label. */
 const RIM = 40
 
@@ -43,13 +45,15 @@ interface Frame {
 const widthOf = ({ text }: Event): number =>
   text ? Math.max(CIRCLE, textWidth(text, TEXT) + 10) : DOT
 
-/** The length of the axis at which no two events of a lane touch. */
-function lengthNeeded({ from, to, lanes, events }: Events): number {
+/** The length of the axis at which no two events of a lane touch. An enlarged figure also keeps their vectors apart. */
+function lengthNeeded({ from, to, lanes, events }: Events, scale: number): number {
+  const roomOf = (event: Event): number =>
+    Math.max(widthOf(event) + 5, scale > 1 && event.vector ? captionWidth(event.label ?? '') : 0)
   const needs = lanes.flatMap((lane) => {
     const own = events.filter((each) => each.lane === lane).sort((a, b) => a.at - b.at)
     return own.slice(1).map((event, i) => {
       const before = own[i] as Event
-      const room = (widthOf(before) + widthOf(event)) / 2 + 5
+      const room = (roomOf(before) + roomOf(event)) / 2
       return event.at > before.at ? (room * (to - from)) / (event.at - before.at) : 0
     })
   })
@@ -58,14 +62,18 @@ function lengthNeeded({ from, to, lanes, events }: Events): number {
 
 export function drawEvents(canvas: Canvas, figure: Events): void {
   const { sketch, box } = canvas
-  const { from, to, lanes, cuts = [], notes = [] } = figure
+  const { from, to, lanes, cuts = [], notes = [], steady } = figure
   const names = widest(lanes, 14) + 16
-  const top = RIM + (cuts.every(isLabelledBelow) ? 0 : LINE)
-  const bottom = RIM + (cuts.some(isLabelledBelow) ? LINE : 0)
+  const top = RIM + (!steady && cuts.every(isLabelledBelow) ? 0 : LINE)
+  const bottom = RIM + (steady || cuts.some(isLabelledBelow) ? LINE : 0)
   const around = top + bottom + notes.length * LINE
   const gaps = Math.max(1, lanes.length - 1)
-  const width = Math.max(names + lengthNeeded(figure), ...notes.map(chipText).map(captionWidth))
-  if (canvas.lacks(width, around + gaps * LANE_LEAST)) return
+  const width = Math.max(
+    names + lengthNeeded(figure, canvas.scale),
+    ...notes.map(chipText).map(captionWidth),
+  )
+  const least = steady ? STEADY : { width, lane: LANE_LEAST }
+  if (canvas.lacks(Math.max(width, least.width), around + gaps * least.lane)) return
   const pitch = Math.min(LANE_MOST, (box.height - around) / gaps)
   const first = box.y + top + (box.height - around - gaps * pitch) / 2
   const [left, right] = [box.x + names, box.x + box.width]
@@ -154,12 +162,12 @@ function drawCuts(canvas: Canvas, { cuts = [] }: Events, { left, right, x, y }: 
 const isCrossed = (box: Box, lines: readonly (readonly Point[])[]): boolean =>
   lines.some((points) => points.some((point) => overlap(grown(box, -2), boxAround(point, 4, 8))))
 
-/** Draws the events and the messages. Returns whether every label found a place. */
 function describeLane({ events }: Events, lane: string): string {
   const own = events.filter((each) => each.lane === lane)
   return `${lane}: ${own.map(nameOf).join(', ')}. `
 }
 
+/** Draws the events and the messages. Returns whether every label found a place. */
 function drawRun(
   canvas: Canvas,
   figure: Events,
@@ -204,11 +212,21 @@ function drawRun(
   // From the right, because arrows leave an event to the right and crowd its label to the left.
   const labelled = events
     .toReversed()
-    .map(({ event: { id, label, lane: owner, at, tone }, lane, box }) => {
+    .map(({ event: { id, label, lane: owner, at, tone, text }, lane, box }) => {
       if (!label) return true
       const sides = lane === lanes.length - 1 ? [1, -1] : [-1, 1]
       const reach = captionWidth(label) / 2
-      const free = [0, -reach, reach]
+      // The timestamp of a named event must stay clearly nearer to it than to its neighbours.
+      const isOwn = (dx: number): boolean =>
+        !text ||
+        events.every(
+          (other) =>
+            other.lane !== lane ||
+            other.event.at === at ||
+            Math.abs(x(other.event.at) - x(at) - dx) >= 1.5 * Math.abs(dx),
+        )
+      const free = [0, -reach, reach, -reach / 2, reach / 2]
+        .filter(isOwn)
         .flatMap((dx) =>
           sides.map((side) =>
             captionBox(canvas, [x(at) + dx, y(lane) + side * (box.height / 2 + 13)], label),

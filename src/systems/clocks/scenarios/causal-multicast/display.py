@@ -13,10 +13,27 @@ show(
     delivered=lambda p: [(text, TONES.get(text, "group")) for text in p.delivered],
 )
 crash_words(Process, VT="its vector clock", queue="its hold-back queue")
-message("post", lambda text, VTm: f"{text} {vector(VTm)}", tone="group")
+message("post", lambda text, VTm: f"{text} {vector(VTm)}",
+        tone=lambda text, VTm: TONES.get(text, "group"))
+on_stage(Process, vector=lambda p: vector(p.VT) if WAIT_FOR_CAUSES else None)
 
 
-def diagram(texts, lanes, readers):
+def process_set(members, column, side):
+    return {
+        "names": [str(p) for p in members], "at": [[column, p.index] for p in members],
+        "shape": "workstation", "width": 90 + 18 * N, "side": side,
+        "inside": [{"state": "vector", "large": True},
+                   {"state": "held back", "as": "list", "room": 2, "label": "held back"}],
+        "outside": [{"state": "delivered", "as": "list", "room": 4, "label": "delivered",
+                     "width": 88}],
+    }
+
+
+stage("graph", history="right", share=0.5, machines=[
+    process_set(nodes(Process)[0::2], 0, "left"), process_set(nodes(Process)[1::2], 1, "right")])
+
+
+def diagram(texts, lanes, readers, length=12.2, gap=1):
     """The readers are those whose arrows are named, and whose order of delivery is written out."""
     events = [e for e in history("events") if e[2] in texts and e[0] in lanes]
     dots, arrows, sends, held, at = [], [], {}, {}, 0
@@ -25,7 +42,7 @@ def diagram(texts, lanes, readers):
         return {"from": sends[text], "to": end, "tone": TONES.get(text, "group"), "label": text if receiver in readers else None}
 
     for i, (process, kind, text, VT) in enumerate(events):
-        at += 2.6 if i > 0 and events[i - 1][0] == process else 1
+        at += 2.6 if i > 0 and events[i - 1][0] == process else gap
         dot = {"label": vector(VT) if WAIT_FOR_CAUSES else None, "tone": TONES.get(text, "group")}
         if kind == "send":
             sends[text] = i
@@ -41,7 +58,7 @@ def diagram(texts, lanes, readers):
     orders = {p: [text for process, kind, text, _ in events if process == p and kind != "hold"] for p in readers}
     notes = [(f"{p} delivers: {', then '.join(order)}" if order else "", "loss" if order[:1] == ["reply"] else "plain")
              for p, order in orders.items()]
-    return {"type": "events", "from": 0, "to": max(at + 1, 3.3 * len(lanes)), "lanes": lanes,
+    return {"type": "events", "from": 0, "to": max(at + 1, length), "lanes": lanes,
             "events": dots, "messages": arrows, "notes": notes}
 
 
@@ -57,7 +74,23 @@ def vectors():
 @figure
 def crossing():
     """Two later posts, between P1 and P3"""
-    return vectors() if BY_HAND else diagram(["notice", "news"], [P1, P3], [P1, P3])
+    return vectors() if BY_HAND else diagram(["notice", "news"], [P1, P3], [P1, P3], 6.6)
+
+
+@figure
+def later_posts():
+    """News and notice, at P1 and P3"""
+    drawn = crossing()
+    return {**drawn, "lanes": nodes(Process), "notes": drawn["notes"][-1:]}
+
+
+@figure
+def consequences():
+    """The question, the reply and the notice"""
+    drawn = diagram(["question", "reply", "notice"], [P1, P2, P3], [P3], 18, 2)
+    # The stage shows every clock, so the crowded middle lane has no labels.
+    events = [dict(e, label=None) if e["lane"] == P2 else e for e in drawn["events"]]
+    return vectors() if BY_HAND else {**drawn, "events": events}
 
 
 @metric

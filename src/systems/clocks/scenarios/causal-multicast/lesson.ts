@@ -11,14 +11,14 @@ const arrival = (entity: string, nth: number) => ({
   nth,
 })
 const END = { kind: 'handlerRan', nth: -1 }
-const show = { cards: false }
+const POSTS = { question: 'question', reply: 'reply' }
 const UNDELIVERED = { occurs: { kind: 'violation', entity: 'all_delivered' } }
 const AFTER_HOLDING = {
   ...arrival('P3', 1),
   after: { kind: 'nodeMarked', entity: 'P3', where: { label: 'holds reply' } },
 }
 const NO_CRASH = { never: { kind: 'crash' } }
-const QUEUE = { figures: ['vectors'], show: { cards: true } }
+const QUEUE = { figures: ['vectors'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -37,63 +37,81 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'A reply overtakes its question', {
       run: 'fifo',
+      from: { ms: 0 },
       at: arrival('P3', 2),
-      figures: ['vectors'],
-      show,
-      text: 'P1 multicasts a question, and P2 multicasts a reply. The question is slow to reach P3, which shows the reply first.\n\nFIFO channels do not help, since the senders differ. **Causal order** requires every message to be delivered after those that happened before it.',
+      ...QUEUE,
+      text: 'P1 multicasts a question. P2 **delivers** it to its application, which multicasts a reply. The question is slow to reach P3, which delivers the reply first.\n\n**Causal order** forbids this: a message must be delivered after all that happened before it.',
       suggestions: [{ label: 'Wait for causes', set: { causes: 'on' } }],
+      ties: [
+        { sentence: 'P2 **delivers**', at: arrival('P2', 1) },
+        { sentence: 'The question is', at: arrival('P3', 1), highlight: ['P3: delivered'] },
+      ],
+      keywords: POSTS,
     }),
     step.withoutButtons('vectors', 'A vector clock counts messages by sender', {
       run: 'prompt',
+      from: { ms: 0 },
       at: arrival('P3', 2),
-      figures: ['vectors'],
-      show,
-      text: 'Each process keeps a **vector clock**: how many messages it has delivered from P1, P2 and P3. Unlike the last lesson’s, it counts no other events. A sender adds its own message and attaches the vector.\n\nSo the reply’s [1,1,0] says: this is P2’s first message, and it follows one from P1.',
-      highlight: ['P2: [1,1,0]'],
+      ...QUEUE,
+      text: 'This **vector clock** counts the messages that a process has delivered from P1, P2 and P3. P1 counts its question, and stamps it [1,0,0]. P2 stamps its reply [1,1,0]: this is P2’s first message, and it follows one from P1.',
+      ties: [
+        {
+          sentence: 'P1 counts',
+          at: { kind: 'messageSent', entity: 'P1/post.1' },
+          highlight: ['P1: vector'],
+        },
+        { sentence: 'P2 stamps', at: arrival('P2', 1), highlight: ['P2: [1,1,0]'] },
+      ],
+      keywords: POSTS,
     }),
     step('hold', 'An early message is held back', {
       run: 'slow',
+      from: { ms: 5 },
       at: { kind: 'nodeMarked', entity: 'P3' },
       ...QUEUE,
-      text: 'A message is delivered only if it is the next one from its sender, and none of its other entries exceeds the receiver’s clock.\n\nHere the question is delayed. The reply follows one message from P1, but P3 has delivered none. So P3 holds the reply back, in its **hold-back queue**.',
+      text: 'A message is delivered only if it is its sender’s next, and no other entry of its stamp exceeds the receiver’s clock. The reply, [1,1,0], follows one message from P1, but P3 is still at [0,0,0]. So P3 puts it in its **hold-back queue**.',
       suggestions: [],
-      invariants: ['causal_order', 'all_delivered'],
+      invariants: ['causal_order'],
+      ties: [{ sentence: 'The reply', at: arrival('P3', 1), highlight: ['P3: held back'] }],
+      keywords: { reply: 'reply', 'hold-back queue': 'held' },
     }),
     step('release', 'The question releases the reply', {
       run: 'slow',
       at: arrival('P3', 2),
-      figures: ['vectors'],
-      show,
-      text: 'The question arrives and is delivered, which makes P3’s clock [1,0,0].\n\nP3 checks its queue again. The reply now passes the test, and is delivered second. No extra message was needed.',
+      ...QUEUE,
+      text: 'The reply waits for the slow question. P3 delivers the question, which makes its clock [1,0,0]. The reply now passes the test, and is delivered second. No extra message was needed.',
       suggestions: [
         { label: 'Do not recheck the queue', set: { recheck: 'off' } },
         { label: 'Do not wait for causes', set: { causes: 'off' } },
       ],
-      invariants: ['causal_order', 'all_delivered'],
+      invariants: ['causal_order'],
+      ties: [{ sentence: 'P3 delivers', at: arrival('P3', 2), highlight: ['P3: delivered'] }],
+      keywords: POSTS,
     }),
     step('concurrent', 'Two messages cross', {
-      at: { kind: 'handlerRan', where: { handler: 'on_write' }, nth: 2 },
-      from: { ms: 29 },
-      figures: ['crossing'],
-      show,
+      at: { ms: 36.2 },
+      from: { ms: 33 },
+      figures: ['later-posts'],
       text: 'Later, when every clock has reached [1,1,0], P3 multicasts some news and P1 a notice.',
       suggestions: [],
       ask: 'concurrent',
+      keywords: { notice: 'notice' },
     }),
     step('loss', 'The question never arrives', {
-      at: { kind: 'messageSent', entity: 'P1/post.2' },
+      at: { ms: 36.2 },
       from: { ms: 0 },
-      figures: ['sequence'],
-      show: { messages: ['question*', 'reply*', 'notice*', 'holds*'] },
-      text: 'This time P3’s copy of the question is lost, so the reply waits. Now P1’s notice, stamped [2,1,0], is on its way.',
+      figures: ['consequences'],
+      text: 'This time P3’s copy of the question is lost, so the reply waits. Later, P3 posts its own news, and P1 its notice, stamped [2,1,0].',
       suggestions: [],
       ask: 'loss',
+      keywords: { ...POSTS, notice: 'notice' },
+      show: { messages: ['question*', 'reply*', 'notice*', 'holds*'] },
     }),
   ],
   predictions: [
     {
       id: 'concurrent',
-      question: 'P3’s clock is [1,1,1]. What does it do with the notice, stamped [2,1,0]?',
+      question: 'P3 is at [1,1,1] when the notice, [2,1,0], arrives. What does it do?',
       run: 'prompt',
       metric: 'notice_arrival',
       choices: [
@@ -101,9 +119,20 @@ export const lesson: Lesson = {
         answer('Delivers it, and moves to [2,1,1]', '=', '[2,1,1]'),
         answer('Delivers it, and moves to [2,1,0]', '=', '[2,1,0]'),
       ],
-      reveal: { to: END, highlight: ['P3: [2,1,1]'] },
+      reveal: {
+        to: END,
+        ties: [
+          { sentence: 'The notice', at: arrival('P3', 3), highlight: ['P3: vector'] },
+          {
+            sentence: 'P1 delivers',
+            at: arrival('P1', 2),
+            highlight: ['P1: notice', 'P3: notice'],
+          },
+        ],
+        keywords: { notice: 'notice' },
+      },
       because:
-        'The notice is P1’s next message, and P3 has all its causes. Each vector is larger in one entry, so the messages are **concurrent**, and P1 and P3 deliver them in opposite orders. Causal order is not total order.',
+        'The notice is P1’s next message, and P3 has all its causes. P1 delivers these **concurrent** messages in the other order: causal order is not total order.',
     },
     {
       id: 'loss',
@@ -115,9 +144,12 @@ export const lesson: Lesson = {
         answer('Only the notice', '=', 1),
         answer('Both of them', '=', 0),
       ],
-      reveal: { to: END, highlight: ['holds*'], invariants: ['all_delivered'] },
+      reveal: {
+        to: END,
+        ties: [{ sentence: 'Both follow', at: arrival('P3', 2), highlight: ['P3: held back'] }],
+      },
       because:
-        'Both follow P1’s first message, so both stay in the queue for ever. The vectors show what is missing, but do not fetch it. Causal multicast needs reliable multicast beneath it.',
+        'Both follow the question, so both are held back for ever. Causal multicast needs reliable multicast beneath it.',
     },
   ],
   invariants: ['causal_order', 'all_delivered'],

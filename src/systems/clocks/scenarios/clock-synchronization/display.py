@@ -55,7 +55,7 @@ def errors():
     """Clock error over time"""
     if first_mishap() and worst_error() > 20:
         return plot(25, [{"at": at, "label": f"limit: {whole(at)} ms", "tone": "loss"} for at in (20, -20)])
-    return plot(9, [])
+    return plot(15 if POLLING == "periodic" else 33, [])
 
 
 @figure(every=2000)
@@ -110,7 +110,7 @@ def exchange():
         "type": "events", "lanes": ["S", client],
         "title": f"{client} starts {verdict(T1 - start)}, and {ACTIONS[METHOD]}" if polls or not BY_HAND else "No client has asked yet",
         "from": start - 3, "to": max([start + 28] + [each["at"] for each in events]) + 3,
-        "events": events, "messages": arrows, "notes": (notes + [""] * 4)[:4 if METHOD == "ntp" else 3],
+        "events": events, "messages": arrows, "notes": (notes + [""] * 4)[:4],
     }
 
 

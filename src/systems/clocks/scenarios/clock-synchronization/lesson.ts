@@ -2,6 +2,11 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
 const ANSWERED = { kind: 'handlerRan', entity: 'C1', where: { handler: 'on_reply' } }
+const RECEIVED = { kind: 'handlerRan', entity: 'S', where: { handler: 'on_request' } }
+const REPLIED = { kind: 'messageSent', entity: 'S/reply.1' }
+const ASKED = { ms: 59_994.1 }
+const CLIENTS = { C1: 'C1, fast', C2: 'C2, slow' }
+const MESSAGES = { request: 'REQUEST', reply: 'REPLY' }
 const EXCHANGE = { figures: ['exchange'], show: { cards: false } }
 const ERRORS = { at: { ms: 295_000 }, figures: ['errors'], show: { cards: false } }
 const TO_THE_END = { witness: { kind: 'runEnd' }, figures: ['errors'] }
@@ -20,54 +25,81 @@ export const lesson: Lesson = {
   ],
   story: [
     step('drift', 'Clocks drift apart', {
+      from: { ms: 0 },
       run: 'free',
       ...ERRORS,
-      text: 'No two quartz crystals tick at the same rate. C1’s clock runs fast, and C2’s runs slow. This is **clock drift**.\n\nBoth began with the true time. After almost five minutes, their difference, the **clock skew**, is {metric:skew@free}.',
+      text: 'No two quartz crystals tick at the same rate. Both clocks begin with the true time, but C1 runs fast, and C2 runs slow. This is **clock drift**. Their difference, the **clock skew**, reaches {metric:skew@free} in five minutes.',
       suggestions: [{ label: 'Set the clocks once', set: { polling: 'once' } }],
+      ties: [{ sentence: 'Their difference', at: { ms: 280_000 } }],
+      keywords: CLIENTS,
     }),
     step.withoutButtons('copy', 'The server’s time is old when it arrives', {
       run: 'copy',
+      from: ASKED,
       at: ANSWERED,
       ...EXCHANGE,
-      text: 'The server S has the true time. C1, which has drifted {metric:first_drift@copy} ahead, asks for it and copies the answer, T3. Each T is a reading of the local clock, in ms.\n\nBut the reply takes time, so C1’s error is now {metric:first_error@copy}. It cannot measure that one-way delay without a correct clock.',
-      highlight: ['T3 = *'],
+      text: 'C1 sends a request to the server S, which has the true time. Each T is a reading of the local clock, in ms. S puts its time, T3, in the reply. C1 copies it. But the reply took 10 ms, so C1 is now that far behind.',
+      ties: [
+        { sentence: 'S puts', at: REPLIED, highlight: ['T3 = *'] },
+        { sentence: 'C1 copies', at: ANSWERED, highlight: ['T3 = *'] },
+      ],
+      keywords: MESSAGES,
     }),
     step('cristian', 'Cristian: add half the round trip', {
       run: 'cristian',
+      from: { ms: 60_012.1 },
       at: ANSWERED,
       ...EXCHANGE,
-      text: 'C1 can measure the round trip, because T1 and T4 come from its own clock. **Cristian’s algorithm** assumes that the reply took half of it.\n\nHere the round trip includes the wait at S, so C1 adds {metric:first_error@cristian} too much.',
-      highlight: ['T1 = *', 'T4 = *'],
+      text: 'C1 cannot time the reply alone, but it can time the round trip: T1 and T4 come from its own clock. **Cristian’s algorithm** adds half of the round trip to T3.\n\nHere that includes the 8 ms spent at S, so C1 adds {metric:first_error@cristian} too much.',
       suggestions: [],
       invariants: ['error_bound'],
+      ties: [{ sentence: '**Cristian’s', at: ANSWERED, highlight: ['T1 = *', 'T4 = *'] }],
+      keywords: { reply: 'REPLY' },
     }),
     step.withoutButtons('ntp', 'NTP: use four timestamps', {
       run: 'ntp',
+      from: ASKED,
       at: ANSWERED,
       ...EXCHANGE,
-      text: 'In **NTP**, S also reports T2, when the request arrived, so the round-trip delay can leave out the wait at S.\n\nT2 − T1 is the offset between the clocks plus the request’s delay. T3 − T4 is the offset minus the reply’s delay. In their average, equal delays cancel: C1 finds that it is {metric:first_drift@ntp} ahead.',
-      highlight: ['T2 = *'],
+      text: '**NTP** finds the **offset**: how much C1 must add to its clock. S also reports T2. T2\u00a0−\u00a0T1 = 4 is the offset plus the delay of the request. T3\u00a0−\u00a0T4 = −16 is the offset minus the delay of the reply. In their average, −6, equal delays cancel.',
+      ties: [
+        { sentence: 'S also', at: RECEIVED, highlight: ['T2 = *'] },
+        { sentence: 'T3', at: ANSWERED, highlight: ['offset = *'] },
+      ],
+      keywords: MESSAGES,
     }),
     step('sawtooth', 'Repeat, because the drift goes on', {
+      from: { ms: 0 },
       run: 'ntp',
       ...ERRORS,
-      text: 'Setting a clock does not change its rate. Each client therefore polls S every minute, and its error drops back to zero. Real NTP makes small corrections gradually, so that time does not run backwards.\n\nWith equal delays, the error never exceeds the drift rate times the polling interval: {metric:worst_error@ntp}.',
+      text: 'Setting a clock does not change its rate. C1 and C2 therefore poll S every minute, and their errors drop back to zero. With equal delays, the error never exceeds the drift of one minute: {metric:worst_error@ntp}.',
       invariants: ['synchronized'],
+      ties: [
+        { sentence: 'C1 and', at: ANSWERED },
+        { sentence: 'With equal', at: { ...ANSWERED, nth: 3 } },
+      ],
+      keywords: CLIENTS,
     }),
     step('asymmetric', 'A slow way out, a fast way back', {
-      at: { kind: 'messageSent', entity: 'S/reply.1' },
+      from: ASKED,
+      at: REPLIED,
       ...EXCHANGE,
-      text: 'Now the request takes 17 ms, and the reply will take only 3 ms.',
-      highlight: ['request*'],
+      text: 'On this path, the request takes 17 ms, and the reply only 3 ms.',
       suggestions: [],
       ask: 'asymmetric',
+      keywords: MESSAGES,
     }),
     step('bias', 'Polling again does not help', {
-      run: 'ntp',
+      from: { ms: 50_000 },
+      run: 'asymmetric',
       ...ERRORS,
-      compare: { run: 'asymmetric', at: ERRORS.at, place: 'right' },
       suggestions: [],
-      text: 'On the asymmetric path, every poll sets the clocks {metric:first_error@asymmetric} ahead, and no timestamp reveals it.\n\nA client knows only that a new setting is off by at most half the round-trip delay. Without the wait at S, that delay is {metric:first_delay@asymmetric}.',
+      text: 'The path still takes 17 ms out and 3 ms back. Every poll sets C1 and C2 {metric:first_error@asymmetric} ahead, and no timestamp reveals it. A client knows only that a new setting is off by at most half the round-trip delay of {metric:first_delay@asymmetric}.',
+      ties: [
+        { sentence: 'Every poll', at: ANSWERED },
+        { sentence: 'A client', at: { ...ANSWERED, nth: 3 } },
+      ],
+      keywords: CLIENTS,
     }),
   ],
   predictions: [
@@ -81,7 +113,11 @@ export const lesson: Lesson = {
         answer('Exactly the true time', '=', 0),
         answer('7 ms more than the true time', '=', 7),
       ],
-      reveal: { to: ANSWERED, highlight: ['reply*'], invariants: ['error_bound'] },
+      reveal: {
+        to: ANSWERED,
+        ties: [{ sentence: 'The delays', at: ANSWERED, highlight: ['S now reads *'] }],
+        keywords: { reply: 'REPLY' },
+      },
       because:
         'The delays still add up to {metric:first_delay@asymmetric}, and NTP assumes that the reply took half of that. The error is half the difference between the two delays: {metric:first_error@asymmetric}.',
     },
@@ -127,7 +163,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Clocks agree only within a bound',
     picture: { run: 'asymmetric', ...ERRORS, figures: ['bounds'] },
-    text: 'A clock that is set over a network may be wrong by up to half the round-trip delay, plus its drift since then. Here unequal delays put every setting {metric:first_error@asymmetric} ahead. Timestamps from different machines cannot order events that are closer together than the sum of their errors.',
+    text: 'A clock that is set over a network may be wrong by up to half the round-trip delay, plus its drift since then. Two machines’ timestamps cannot order events that are closer together than the sum of their errors.',
     today:
       'NTP sets most computers’ clocks. Spanner’s TrueTime reports the error bound, and transactions wait it out.',
     omits:

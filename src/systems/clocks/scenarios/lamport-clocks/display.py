@@ -43,7 +43,7 @@ def diagram(is_stamped, order=None):
         process, kind, (C, _), message = events[i]
         # Sorting makes some arrows long and flat, and they must pass other events.
         gap = (2.2 if order else 1) if kind == "receive" else 0.8 if order else 0.3
-        at = max(at + gap, last.get(process, -2) + (2.1 if VECTORS else 1.5), last.get(message, -2) + 1.3)
+        at = max(at + gap, last.get(process, -2) + (1.5 if order else 2.1), last.get(message, -2) + 1.3)
         last.update({process: at + (1.2 if order else 0), message: at} if kind == "send" else {process: at})
         stamp = written(history("vectors")[i]) if VECTORS else C if LOGICAL else f"{C} ms"
         tone = "loss" if is_stamped and kind == "receive" and C <= message[-1] else "plain"
@@ -64,9 +64,12 @@ def diagram(is_stamped, order=None):
     for m in messages():
         if m["state"] != "delivered":
             arrows.append({"message": m, "from": sends[m["sender"], m["fields"]["n"]], "label": None, "tone": "pending"})
+    # The lesson's axis has room for its whole run, so that no event moves.
+    length = 15.9 if not BY_HAND else 11.5 if len(events) > 6 else 6.5
     return {
-        "type": "events", "from": -0.5, "to": max(at + 0.9, 11.5 if len(events) > 6 else 6.5),
-        "lanes": nodes(Process), "events": circles, "messages": arrows, "notes": notes[:2], "selectable": True,
+        "type": "events", "from": -0.5, "to": max(at + 0.9, length), "lanes": nodes(Process),
+        "events": circles, "messages": arrows, "notes": notes[:1] or [""],
+        "selectable": True, "steady": not BY_HAND,
     }
 
 
@@ -102,8 +105,8 @@ def with_cones(drawn):
 def timestamps():
     kind = "Vector" if VECTORS else "Lamport" if LOGICAL else "Physical"
     drawn = {**diagram(True), "title": f"{kind} timestamps"}
-    if BY_HAND and len(drawn["events"]) > 1:
-        drawn["notes"] = drawn["notes"] or [("Choose an event to see those concurrent with it", "muted")]
+    if BY_HAND and len(drawn["events"]) > 1 and drawn["notes"] == [""]:
+        drawn["notes"] = [("Choose an event to see those concurrent with it", "muted")]
     return with_cones(drawn) if BY_HAND and CHOSEN != "f" else drawn
 
 

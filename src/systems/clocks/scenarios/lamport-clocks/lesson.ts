@@ -9,6 +9,13 @@ const received = (entity: string) => ({
   entity,
   where: { handler: 'on_message' },
 })
+const acted = (entity: string, nth: number) => ({
+  kind: 'handlerRan',
+  entity,
+  where: { handler: 'on_act' },
+  nth,
+})
+const CONES = { past: 'past of *', future: 'future of *' }
 const alone = (figure: string) => ({ figures: [figure], show: { cards: false } })
 const MISORDERED = {
   witness: { kind: 'violation', entity: 'clock_condition' },
@@ -27,63 +34,92 @@ export const lesson: Lesson = {
   story: [
     step.withoutButtons('problem', 'Received before it was sent?', {
       run: 'physical',
-      at: received('P2'),
+      from: { ms: 6 },
+      at: END,
       ...alone('timestamps'),
-      text: 'Each line is a process, each circle an event, and each arrow a message. Time runs to the right.\n\nEvery process stamps its events with its own clock, and P2’s clock is behind. By these timestamps, P2 received the message before P3 sent it.',
-      highlight: ['e', 'f'],
+      text: 'Each line is a process, each circle an event, and each arrow a message. Every process stamps its events with its own clock. P3 sends a message at 27 ms. P2’s clock is behind, so the message seems to arrive before it was sent. The same happens from h to l.',
+      ties: [
+        { sentence: 'P3 sends', at: acted('P3', 3), highlight: ['e'] },
+        { sentence: 'P2’s clock', at: received('P2'), highlight: ['e', 'f'] },
+        {
+          sentence: 'The same',
+          at: { ...received('P2'), nth: 2 },
+          highlight: ['e', 'f', 'h', 'l'],
+        },
+      ],
+      keywords: { 'before it was sent': 'f' },
     }),
     step('cones', 'Happened-before needs no clock', {
       run: 'logical',
+      from: { ms: 14.2 },
       at: END,
       ...alone('cones'),
-      text: 'One event **happened before** another if a path leads from it to the other, forwards along lines and arrows.\n\nOnly f’s past can have influenced f, and f can influence only its future. No path joins f to b, h or j: they are **concurrent** with f.',
+      text: 'One event **happened before** another if a path leads from it to the other, along lines and arrows. Only f’s past can have influenced f. Its future spreads with each message that follows it. No path joins f to b, h or j: they are **concurrent** with f.',
       highlight: ['f'],
       suggestions: [
         { label: 'Choose event h', set: { event: 'h' } },
         { label: 'Choose event k', set: { event: 'k' } },
       ],
+      ties: [
+        { sentence: 'Its future', at: received('P1') },
+        { sentence: 'No path', at: END },
+      ],
+      keywords: CONES,
     }),
     step('rules', 'Count events, and catch up on receipt', {
       run: 'logical',
+      from: { ms: 6 },
       at: received('P2'),
       ...alone('rule'),
-      text: 'A **Lamport clock** is a counter C. A process adds 1 at every event, and sends the value with each message as Tm.\n\nA receiver first advances its clock to Tm, if it is behind. So P2 jumps from 1 to 4, and f comes after e.',
-      highlight: ['f'],
+      text: 'A **Lamport clock** is a counter C. A process adds 1 at every event. A message carries its sender’s value as its timestamp, Tm. The receiver takes the larger of C and Tm, and adds 1. So P2 jumps from 1 to 4, and f comes after e.',
       suggestions: [IGNORE],
+      ties: [
+        { sentence: 'A message', at: acted('P3', 3), highlight: ['e'] },
+        { sentence: 'The receiver', at: received('P2'), highlight: ['f'] },
+      ],
     }),
     step('receive', 'Apply the rules', {
-      at: { kind: 'handlerRan', entity: 'P1', where: { handler: 'on_act' }, nth: 3 },
+      from: { ms: 14.2 },
+      at: acted('P1', 3),
       ...alone('rule'),
-      text: 'The dashed messages are on their way, and the one that g sent with its timestamp is about to reach P1.',
+      text: 'Event g sends a message to P1, where it arrives just after event j. A dashed message is still on its way.',
       highlight: ['g', 'j'],
       suggestions: [],
       ask: 'receive',
     }),
     step('condition', 'Timestamps rise along every path', {
       run: 'logical',
+      from: { ms: 19.2 },
       at: END,
       ...alone('stamped-cones'),
       text: 'Every event in f’s past has a timestamp below 4, and every event in its future has one above 4.\n\nThis is the **clock condition**: if x happened before y, then C(x) < C(y).',
       highlight: ['f'],
       invariants: ['clock_condition'],
+      keywords: CONES,
     }),
     step('converse', 'Does the converse hold?', {
+      from: END,
       at: END,
       ...alone('timestamps'),
-      text: 'Event j has timestamp 3, and the five marked events have lower timestamps.',
+      text: 'Event j has timestamp 3. Five events have lower timestamps: a, b, c, d and h.',
       highlight: ['a', 'b', 'c', 'd', 'h'],
       suggestions: [],
       ask: 'converse',
     }),
-    step.withoutButtons('vectors', 'Vectors tell causes from concurrent events', {
+    step.withoutButtons('vectors', 'Vectors reveal concurrent events', {
       run: 'vector',
+      from: { ms: 11 },
       at: END,
       ...alone('stamped-cones'),
-      text: 'A **vector clock** has one counter for each process. A process adds 1 to its own at every event. A receiver first takes the larger value in each position.\n\nNow x happened before y exactly if their vectors differ and no entry of x exceeds that of y. Events a and j each lead in some entry, so they are concurrent.',
-      highlight: ['a', 'j'],
+      text: 'A **vector clock** has a counter for each process, which adds 1 to its own at every event. A receiver first takes the larger value in each position. An event happened before j exactly if its vector is lower somewhere and higher nowhere. The vectors of a and j are each higher somewhere: they are concurrent.',
+      ties: [
+        { sentence: 'A receiver', at: received('P2'), highlight: ['f'] },
+        { sentence: 'An event', at: acted('P1', 3), highlight: ['a', 'j'] },
+      ],
     }),
     step('order', 'One order that all can agree on', {
       run: 'logical',
+      from: END,
       at: END,
       ...alone('order'),
       highlight: ['h', 'f'],
@@ -99,7 +135,10 @@ export const lesson: Lesson = {
       run: 'k',
       metric: 'chosen_timestamp',
       choices: [answer('C = 4', '=', 4), answer('C = 5', '=', 5), answer('C = 6', '=', 6)],
-      reveal: { to: received('P1'), figures: ['rule'], highlight: ['k'] },
+      reveal: {
+        to: received('P1'),
+        ties: [{ sentence: 'P1 advances', at: received('P1'), highlight: ['k'] }],
+      },
       because:
         'P1 advances its clock from 3 to the message’s 5, and then counts the event. So k gets a higher timestamp than both j and g.',
     },
@@ -113,7 +152,12 @@ export const lesson: Lesson = {
         answer('Those at P1 and at P2', '=', 'at P1 and P2'),
         answer('All five of them', '=', 'all'),
       ],
-      reveal: { to: END, figures: ['stamped-cones'], highlight: ['a', 'c', 'd'] },
+      reveal: {
+        to: END,
+        figures: ['stamped-cones'],
+        highlight: ['b', 'h'],
+        keywords: { 'b and h': 'past of *' },
+      },
       because:
         'Only b and h have a path to j. Events a, c and d have lower timestamps too, but are concurrent with j. From two timestamps alone, you cannot tell a cause from a concurrent event.',
     },

@@ -1,5 +1,5 @@
 # A pentagon, clockwise from its lower left corner.
-PLACES = [(-0.81, 0.7), (-0.81, -0.33), (0.31, -0.95), (1, 0), (0.31, 0.95)]
+PLACES = [(-0.81, 0.62), (-0.81, -0.55), (0.31, -0.95), (1, 0), (0.31, 0.95)]
 if N != 5:
     OCTAGON = [(-1, 0.41), (-1, -0.41), (-0.41, -1), (0.41, -1), (1, -0.41), (1, 0.41), (0.41, 1), (-0.41, 1)]
     PLACES = [OCTAGON[8 * i // N] for i in range(N)]
@@ -21,6 +21,14 @@ message("election", lambda best=None: f"ELECTION {best.index}" if best else "ELE
 message("elected", lambda leader: f"ELECTED {leader.index}", tone="group")
 message("coordinator", tone="group")
 message("heartbeat", tone="muted")
+
+IS_RING = ALGORITHM == "ring"
+TIMERS = [{"state": "silence", "as": "timer"}, {"state": "no_answer", "as": "timer", "width": 60}]
+stage("graph", history="right", share=0.56, machines=[{
+    "names": [f"P{i}" for i in (RING if IS_RING else sorted(RING))],
+    "at": [[x + 1, y + 1] for x, y in PLACES], "width": 104, "colour": "status",
+    "inside": [{"state": "status"}] + ([] if IS_RING else TIMERS),
+}], links=[[f"P{i}", f"P{NEXT[i]}"] for i in RING if IS_RING])
 
 
 def last_election():
@@ -48,7 +56,7 @@ def graph(title, log, links=()):
     return {"type": "graph", "title": title, "nodes": boxes, "outlines": outlines, "edges": list(edges.values())}
 
 
-def stage(log, time):
+def calls_at(log, time):
     """The ELECTION messages that were sent at this time, and the answers to them."""
     calls = [m for m in log if m["name"] == "election" and m["sent"] == time]
     answers = [(m["receiver"], m["sender"], m["ended"]) for m in calls]
@@ -69,7 +77,7 @@ def processes():
             return graph(f"Bully election: {winner} {reason}", own)
     elif log and any(p.electing for p in running()):
         time = max([0] + [m["sent"] for m in log if m["name"] == "election"])
-        return graph("Bully election", stage(log, time) + [m for m in log if m["state"] == "in transit"])
+        return graph("Bully election", calls_at(log, time) + [m for m in log if m["state"] == "in transit"])
     # These lines are not messages, so they have no arrowheads.
     links = [
         {"from": p.id, "to": p.leader, "tone": "pending", "undirected": True, "cut": not connected(p.id, p.leader)}
@@ -83,7 +91,7 @@ def first_call():
     log = last_election()
     if ALGORITHM == "ring" or not log or not any(p.electing for p in running()):
         return processes()
-    return graph("Bully election", stage(log, log[0]["sent"]))
+    return graph("Bully election", calls_at(log, log[0]["sent"]))
 
 
 @metric

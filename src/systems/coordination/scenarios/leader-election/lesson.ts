@@ -2,17 +2,14 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { fault, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { handled } from '../instants.ts'
 
-const GRAPH = { figures: ['processes'], show: { cards: false } }
+const STAGE = { figures: ['topology'] }
 const SUSPECTED = handled('P2', 'silence', 2)
-const ELECTION = {
-  from: SUSPECTED,
-  figures: ['sequence'],
-  show: {
-    cards: false,
-    machines: ['P2', 'P3', 'P4'],
-    messages: ['ELECTION', 'OK', 'COORDINATOR', 'waiting', '*timeout'],
-  },
-}
+const CALLS = { ELECTION: 'ELECTION', OK: 'OK' }
+/** The first such handler after the first election, which every bully run begins with. */
+const later = (node: string, name: string) => ({
+  ...handled(node, name),
+  after: { kind: 'intervention' },
+})
 const ANNOUNCED = handled('P*', 'coordinator', -1)
 const RING = { seed: 1, overrides: { algorithm: 'ring' } }
 
@@ -38,66 +35,104 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'The leader has crashed', {
       run: 'bully',
+      from: { ms: 55 },
       at: { ms: 70 },
-      ...GRAPH,
-      text: 'Four processes follow P5, which might be their lock server or sequencer. It has crashed, and its heartbeats have stopped.\n\nAn **election** must make them all agree on one new leader: the running process with the highest number.',
-      highlight: ['P5'],
+      ...STAGE,
+      text: 'Four processes follow the leader P5. Its heartbeats refill the timer around each of them. P5 crashes, and the timers run down.\n\nAn **election** must make all agree on a new leader: the running process with the highest number.',
       suggestions: [],
       invariants: ['agreed'],
+      ties: [{ sentence: 'P5 crashes', at: { kind: 'crash' } }],
+      keywords: { timer: 'silence', crashes: 'crashed' },
     }),
     step.withoutButtons('challenge', 'Bully: call on every higher process', {
       run: 'bully',
-      at: { ms: 83 },
-      ...GRAPH,
-      figures: ['first-call'],
-      text: 'P2 is the first to time out. In the **bully algorithm**, it sends ELECTION to every process with a higher number.\n\nP3 and P4 answer OK, which tells P2 to give up. It now waits for a winner, and starts again if none appears.',
-      highlight: ['P2'],
+      from: { ms: 70 },
+      at: { ...later('P2', 'ok'), nth: 2 },
+      ...STAGE,
+      text: 'P2’s timer runs out first. In the **bully algorithm**, it sends ELECTION to every process with a higher number. P3 and P4 answer OK, which tells P2 to give up and wait for a winner.',
+      highlight: ['P2: ELECTION', 'OK'],
+      show: { messages: ['P2: ELECTION', 'OK'] },
+      ties: [
+        { sentence: 'In the', at: SUSPECTED },
+        { sentence: 'P3 and', at: later('P4', 'election') },
+      ],
+      keywords: { ...CALLS, timer: 'silence' },
     }),
     step.withoutButtons('take-over', 'Higher processes take over', {
       run: 'bully',
+      from: { ms: 80.1 },
       at: { ms: 85 },
-      ...GRAPH,
-      text: 'A process that answers OK holds an election of its own, so P3 and P4 call on the processes above them.\n\nP4 answers P3, which now waits too. P4 has only P5 to ask, and P5 cannot answer.',
-      highlight: ['P4'],
+      ...STAGE,
+      text: 'A process that answers also sends an ELECTION of its own to those above it. P4 answers P3 with OK, so P3 waits too. P4 has only P5 to ask. Its bar shows how long it will wait for an answer.',
+      highlight: ['P3: ELECTION', 'OK'],
+      show: { messages: ['P3: ELECTION', 'P4: ELECTION', 'OK'] },
+      ties: [
+        { sentence: 'P4 answers', at: { ...later('P4', 'election'), nth: 2 } },
+        { sentence: 'P4 has', at: later('P3', 'ok') },
+      ],
+      keywords: { ...CALLS, bar: 'no_answer' },
     }),
     step('winner', 'The process that gets no answer wins', {
       run: 'bully',
+      from: { ms: 85 },
       at: { ms: 93 },
-      ...GRAPH,
-      text: 'After 10 ms without an OK, P4 sends COORDINATOR, and all follow it. This election took {metric:cost@bully} messages; the worst case grows as N².\n\nSilence proves a crash only in a **synchronous system**, where delays have a known bound.',
-      highlight: ['P4'],
+      ...STAGE,
+      text: 'P4 gets no answer in 10 ms. It sends COORDINATOR, and all follow it. This took {metric:cost@bully} messages; the worst case grows as N².\n\nSilence proves a crash only in a **synchronous system**, where delays have a known bound.',
+      highlight: ['COORDINATOR'],
       suggestions: [{ label: 'Reboot P5', action: 'reboot', target: 'P5' }],
-      invariants: ['unique', 'agreed'],
+      invariants: ['agreed'],
+      ties: [{ sentence: 'It sends', at: later('P4', 'no_answer') }],
+      keywords: { COORDINATOR: 'COORDINATOR' },
     }),
     step('second-crash', 'A crash during the election', {
+      from: { ms: 80.1 },
       at: { ms: 86 },
-      ...ELECTION,
-      text: 'P5 is down again, and is not shown. This time P4 crashes too, after it has answered OK and before it has won.',
+      ...STAGE,
+      text: 'P2 starts the same election. This time P4 crashes too, after it has answered OK and before it has won.',
       suggestions: [],
       ask: 'second-crash',
+      highlight: ['P4: OK'],
+      keywords: { OK: 'OK', crashes: 'crashed' },
+      show: { messages: ['ELECTION', 'OK', 'COORDINATOR'] },
     }),
     step('ring', 'Ring: pass on the higher number', {
       run: 'ring',
-      at: handled('P5', 'election'),
-      ...GRAPH,
-      text: 'In a new run, all five are up. In the **ring election** of Chang and Roberts, each sends only to its successor. P2 starts, with its own number.\n\nP1 and P3 pass on the higher number that they receive. P4 and P5 replace a lower one with their own.',
-      highlight: ['ELECTION 5'],
+      from: { ms: 23 },
+      at: { ms: 33 },
+      ...STAGE,
+      text: 'In the **ring election** of Chang and Roberts, five running processes form a ring, in any order. P2 sends an ELECTION with its own number. P1 passes on the 2, which is higher than its own. P4 replaces it with 4, and P5 replaces that with 5.',
+      highlight: ['ELECTION*'],
       suggestions: [{ label: 'Crash P3', action: 'crash', target: 'P3' }],
+      formerlyAt: [handled('P5', 'election')],
+      ties: [
+        { sentence: 'P2 sends', at: handled('P2', 'silence') },
+        { sentence: 'P1 passes', at: handled('P1', 'election') },
+        { sentence: 'P4 replaces', at: handled('P4', 'election') },
+      ],
+      keywords: { ELECTION: 'ELECTION*' },
     }),
     step.withoutButtons('elected', 'A number that returns has won', {
       run: 'ring',
-      at: handled('P5', 'election', 2),
-      ...GRAPH,
-      text: 'P5’s number has come all the way around, so no process is higher. P5 now sends ELECTED around the ring.\n\nIn all that takes {metric:cost@ring} messages, or 3N − 1: the worst case for one initiator, as P2 comes just after the winner.',
-      highlight: ['P5', 'ELECTED 5'],
+      from: { ms: 33 },
+      at: handled('P5', 'elected'),
+      ...STAGE,
+      text: 'No process can replace the 5. When it returns to P5, P5 has won, and sends ELECTED around the ring. In all that takes {metric:cost@ring} messages, or 3N\u00a0−\u00a01. This is the worst case for one initiator, since P2 comes just after the winner.',
+      highlight: ['ELECTED 5'],
+      ties: [
+        { sentence: 'When it', at: handled('P5', 'election', 2) },
+        { sentence: 'In all', at: handled('P5', 'elected') },
+      ],
+      keywords: { ELECTED: 'ELECTED*' },
     }),
     step('partition', 'The network splits', {
       from: { ms: 59 },
       at: { ms: 65 },
-      ...GRAPH,
+      ...STAGE,
       text: 'Back to the bully algorithm. No process crashes, but a partition separates P1 and P2 from the others.',
       suggestions: [],
       ask: 'partition',
+      keywords: { partition: 'partition' },
+      show: { messages: ['ELECTION', 'COORDINATOR'] },
     }),
   ],
   predictions: [
@@ -112,13 +147,17 @@ export const lesson: Lesson = {
         answer('None, since all wait for P4', '=', 'none'),
       ],
       reveal: {
-        from: { ms: 85 },
+        from: { ms: 86 },
         to: ANNOUNCED,
-        highlight: ['wins*'],
-        invariants: ['agreed'],
+        highlight: ['COORDINATOR'],
+        ties: [
+          { sentence: 'P3’s timer', at: later('P3', 'silence') },
+          { sentence: 'No higher', at: later('P3', 'no_answer') },
+        ],
+        keywords: { timer: 'silence', COORDINATOR: 'COORDINATOR' },
       },
       because:
-        'A process that has received OK waits only for a limited time. No COORDINATOR arrives, so P3 times out and starts again. This time no higher process answers it.',
+        'A process waits for a winner only for a limited time. P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
     },
     {
       id: 'partition',
@@ -130,9 +169,16 @@ export const lesson: Lesson = {
         answer('One, since P5 is still running', '=', 1),
         answer('Two, one on each side', '=', 2),
       ],
-      reveal: { to: ANNOUNCED, highlight: ['P2', 'P5'] },
+      reveal: {
+        to: ANNOUNCED,
+        highlight: ['COORDINATOR'],
+        ties: [
+          { sentence: 'To P2', at: SUSPECTED },
+          { sentence: 'It gets', at: later('P2', 'no_answer'), highlight: ['P2', 'P5'] },
+        ],
+      },
       because:
-        'To P2, the partition looks exactly like the crash of P3, P4 and P5. It gets no answer, and wins. Both leaders could now grant the same lock.',
+        'To P2, the partition looks exactly like the crash of P3, P4 and P5. It gets no answer, and wins while P5 still leads.',
     },
   ],
   invariants: ['unique', 'agreed'],
@@ -144,13 +190,13 @@ export const lesson: Lesson = {
     outcome('The higher process takes over again', {
       when: [is('algorithm', 'bully'), metricIs('winner', '=', 'P5')],
       witness: { kind: 'violation', entity: 'unique', after: { kind: 'reboot', entity: 'P5' } },
-      ...GRAPH,
+      ...STAGE,
       text: 'P5 has no higher process to ask, so it wins. This gives the bully algorithm its name. Until its COORDINATOR arrives, the old leader still acts as one.',
     }),
     outcome('The ring election is stuck', {
       when: [is('algorithm', 'ring'), metricIs('winner', '=', 'none')],
       witness: { kind: 'lost', nth: -1 },
-      ...GRAPH,
+      ...STAGE,
       text: 'The message cannot go all the way around. This algorithm needs every process and every link; a practical ring must detect a failed successor and bypass it.',
     }),
   ],
@@ -159,8 +205,8 @@ export const lesson: Lesson = {
     picture: {
       run: 'partition',
       at: { ms: 105 },
-      ...GRAPH,
-      highlight: ['P2', 'P5'],
+      ...STAGE,
+      show: { messages: ['ELECTION*', 'COORDINATOR'] },
       compare: { run: 'broken-ring', at: { ms: 105 }, highlight: [], place: 'right' },
     },
     text: 'The bully algorithm takes silence for a crash, and elects **two leaders**. In the ring, no ELECTION can go all the way around, so it elects **none**. Consensus protocols require a majority instead, which at most one side can have.',

@@ -17,6 +17,31 @@ def dollars(amounts):
     return " + ".join(f"${amount}" for amount in amounts)
 
 
+def channel_state(bank, peer):
+    amount = sum(bank.channel[peer])
+    if peer in bank.awaited:
+        return (f"from {peer}: ${amount} so far", "pending")
+    return (f"from {peer}: ${amount}", "reply" if amount else "plain")
+
+
+def part(bank):
+    """Its part of the snapshot: a balance, and the money on each incoming channel"""
+    if bank.recorded is None:
+        return []
+    channels = [channel_state(bank, peer) for peer in bank.peers if MARKERS != "none"]
+    return [(f"balance ${bank.recorded}", "strong")] + channels
+
+
+on_stage(Bank, part=part)
+CHANNELS = [[str(a), str(b)] for a in LANES for b in LANES if a != b]
+stage("graph", history="right", share=0.45, links=CHANNELS, machines=[{
+    "names": [str(bank)], "at": [at], "side": "left", "width": 88,
+    "inside": [{"state": "balance", "label": "has"}],
+    "outside": [{"state": "part", "as": "list", "room": 3, "width": 168,
+                 "label": f"{bank} has recorded"}],
+} for bank, at in zip(LANES, [[1, 0], [0, 1], [1, 2]])])
+
+
 def cuts():
     """When each bank last recorded"""
     return {bank: time for bank, kind, time in history("events") if kind == "cut"}
@@ -93,9 +118,9 @@ def diagram(shown, has_cut=True, marks_crossings=True):
     edge = {event[1]: places[event] - 0.9 for event in recorded}
     line = {"label": "before the cut", "at": [edge.get(bank) for bank in LANES], "shade": "before"}
     return {
-        "type": "events", "from": 0, "to": max([10 if has_cut else 7] + [at + 1 for at in places.values()]),
+        "type": "events", "from": 0, "to": max([12 if has_cut else 7] + [at + 1 for at in places.values()]),
         "events": [{"id": str(e), "lane": e[1], "at": places[e], **its} for e, its in events.items()],
-        "lanes": LANES, "messages": arrows, "notes": [summary()],
+        "steady": has_cut, "lanes": LANES, "messages": arrows, "notes": [summary()],
         "cuts": [line] if has_cut and len(edge) == 3 else [],
     }
 
@@ -118,6 +143,12 @@ def incoming():
     shown = [m for m in messages() if makes_cut(m) or B1 in (m["sender"], m["receiver"])]
     # The lesson asks which transfers are in transit, so they look alike until the snapshot is complete.
     return diagram(shown, marks_crossings=total() is not None)
+
+
+@figure
+def progress():
+    """Transfers, and markers to and from B1"""
+    return diagram([m for m in messages() if makes_cut(m) or B1 in (m["sender"], m["receiver"])])
 
 
 @figure

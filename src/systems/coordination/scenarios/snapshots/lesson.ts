@@ -2,8 +2,9 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { handled } from '../instants.ts'
 
-const CUT = { figures: ['cut'], show: { cards: false } }
-const CHANNELS = { figures: ['snapshot'], show: { cards: false } }
+const CUT = { figures: ['cut'] }
+const CHANNELS = { figures: ['progress'] }
+const MARKER = { marker: 'MARKER' }
 const END = handled('B*', '*', -1)
 const SMALL = { transfers: '1' }
 const SLOW_MARKER = {
@@ -32,91 +33,117 @@ export const lesson: Lesson = {
   story: [
     step.withoutButtons('problem', 'An audit misses $20', {
       run: 'balances',
+      from: { ms: 0 },
       at: END,
       ...CUT,
-      text: 'Three banks start with $100 each, and transfer money. Each records its balance at some moment. The dashed line just before these moments is a **cut**.\n\nOne transfer was sent before the cut and received after it, so it is in no recorded balance.',
-      highlight: ['*in transit'],
+      text: 'Three banks start with $100 each, and transfer money. For an audit, each records its balance at some moment. The dashed line just before these moments is a **cut**. The $20 was sent before the cut and received after it, so it is in no recorded balance.',
+      ties: [
+        { sentence: 'For an', at: handled('B1', 'snapshot'), highlight: ['B1: part'] },
+        { sentence: 'The dashed', at: handled('B3', 'snapshot'), highlight: ['*in transit'] },
+      ],
+      keywords: { cut: 'before the cut', $20: '*in transit' },
     }),
     step.withoutButtons('initiate', 'Record, then send markers', {
       run: 'round',
-      at: handled('B1', 'snapshot'),
+      from: { ms: 0 },
+      at: { ms: 4.9 },
       ...CHANNELS,
-      text: 'A **snapshot** must hold the state of the channels too. In this new run, B1 records its balance of $80, and at once sends a **marker** on each outgoing channel.\n\nIt then records what arrives on each incoming channel, until a marker arrives there.',
-      highlight: ['marker'],
-    }),
-    step.withoutButtons('first-marker', 'The first marker makes a bank record', {
-      run: 'round',
-      at: handled('B3', 'marker'),
-      ...CHANNELS,
-      figures: ['spreading'],
-      text: 'On its first marker, a bank does as B1 did: it records its balance, and sends markers of its own.\n\nB2 and B3 have now recorded, and their four markers are in flight.',
-      highlight: ['B2', 'B3'],
-    }),
-    step.withoutButtons('crossing', 'A transfer crosses the cut', {
-      run: 'round',
-      at: handled('B3', 'marker'),
-      ...CUT,
-      text: 'This is the same run over time. B1’s markers make B2 and B3 record, and so they draw the cut.\n\nThe $30 from B3 crosses it. That money had left B3’s balance, but reached B1 only after B1 had recorded.',
-      highlight: ['*in transit'],
+      text: 'A **snapshot** must also hold the money on the channels between the banks. We start again, and B1 pays $20. B1 records its balance of $80, and at once sends a **marker** on each outgoing channel.',
+      ties: [
+        { sentence: 'B1 records', at: handled('B1', 'snapshot'), highlight: ['B1: balance $80'] },
+      ],
+      keywords: MARKER,
     }),
     step.withoutButtons('recording', 'The receiver records the channel', {
       run: 'round',
-      at: handled('B3', 'marker'),
+      at: handled('B1', 'transfer'),
       ...CHANNELS,
-      text: 'The $30 arrived while B1 was recording the channel from B3, so B1 has added it to the **state of that channel**.\n\nThe channel that brings a bank’s first marker is recorded as empty. The other four are recorded until their markers arrive.',
-      highlight: ['recording: $30'],
+      text: 'B1 now records what arrives on each incoming channel, until a marker arrives there. B3 has seen no marker yet, and sends $30. B1 records this money as the **state of the channel** from B3.',
+      ties: [
+        { sentence: 'B3 has', at: handled('B3', 'pay') },
+        { sentence: 'B1 records', at: handled('B1', 'transfer'), highlight: ['B1: from B3*'] },
+      ],
+      keywords: MARKER,
+    }),
+    step.withoutButtons('first-marker', 'The first marker makes a bank record', {
+      run: 'round',
+      at: { ms: 9.6 },
+      ...CHANNELS,
+      text: 'On its first marker, a bank does as B1 did: it records its balance, and sends markers of its own. B2 records $100. B3 records $90. The channels from B1 have brought their markers, so they are closed with $0.',
+      ties: [
+        { sentence: 'B2 records', at: handled('B2', 'marker'), highlight: ['B2: balance $100'] },
+        { sentence: 'B3 records', at: handled('B3', 'marker'), highlight: ['from B1*'] },
+      ],
+      keywords: MARKER,
+    }),
+    step.withoutButtons('crossing', 'A transfer crosses the cut', {
+      run: 'round',
+      at: { ms: 9.6 },
+      ...CHANNELS,
+      text: 'The three recorded balances draw the cut.\n\nThe $30 crosses it: it left B3 before B3 recorded, and reached B1 after B1 recorded. It is in neither balance, but B1 has it in the state of the channel.',
+      highlight: ['*in transit', 'B1: from B3*'],
+      keywords: { cut: 'before the cut', $30: '*in transit' },
     }),
     step('channel', 'Another transfer reaches B1', {
       run: 'round',
-      at: handled('B1', 'transfer', 2),
-      figures: ['incoming'],
-      show: { cards: false },
-      text: 'B1 has B2’s marker, but still waits for B3’s. Meanwhile, $10 arrives from B2.',
+      at: { ms: 12.6 },
+      ...CHANNELS,
+      text: 'B2 sends $10 to B1. It arrives after B2’s marker, but before B3’s.',
       suggestions: [],
       ask: 'channel',
+      keywords: { ...MARKER, $10: '$10' },
     }),
     step('complete', 'Every channel has been closed', {
       run: 'round',
+      from: { ms: 13.11 },
       at: END,
       ...CHANNELS,
-      text: 'The snapshot is complete when each of the {metric:markers@round} channels has carried a marker. It holds three balances, and $30 in the channel from B3 to B1.\n\nNo bank had to stop.',
-      highlight: ['$30'],
+      text: 'The snapshot is complete when each of the {metric:markers@round} channels has carried a marker. The last one closes the channel from B3 to B1, with its $30. No bank had to stop.',
       suggestions: [LOSE_MARKER],
       invariants: ['completes'],
+      ties: [{ sentence: 'The last', at: END, highlight: ['B1: from B3*'] }],
+      keywords: { ...MARKER, $30: '*in transit' },
     }),
     step('result', 'The snapshot adds up', {
       run: 'round',
       at: END,
-      ...CUT,
+      ...CHANNELS,
       text: 'The cut is **consistent**: every transfer that was received before the cut was also sent before it.\n\nThe $20 is in B3’s recorded balance, the $10 is still in B2’s, and the $30 is in a channel. Each is counted once.',
       highlight: ['*= $300'],
       suggestions: [NO_RECORDING],
-      invariants: ['conserved', 'completes'],
+      invariants: ['conserved'],
+      keywords: { cut: 'before the cut', $30: '*in transit' },
     }),
     step('overtake', 'A transfer overtakes a marker', {
+      from: { ms: 6.2 },
       at: handled('B2', 'transfer', 2),
       ...CUT,
-      figures: ['overtaking'],
-      text: 'In this new run, the channels are not FIFO. B1 sent $10 after its marker, but B2 receives the money first.',
+      text: 'Now the channels may reorder messages. B1 sends $10 after its marker, but B2 receives the money first.',
       suggestions: [],
       ask: 'overtake',
+      keywords: MARKER,
     }),
     step.withoutButtons('inconsistent', 'This cut is inconsistent', {
       run: 'unordered',
+      from: END,
       at: END,
       ...CUT,
       figures: ['transfers'],
       text: 'The $10 crosses the cut backwards: it was sent after the cut, but received before it.\n\nSuch a cut is **inconsistent**. It holds an effect without its cause, so no run could have passed through this state.',
       highlight: ['*counted twice'],
+      keywords: { $10: '*counted twice', cut: 'before the cut' },
     }),
     step.withoutButtons('fifo', 'Channels must be FIFO', {
-      run: 'unordered',
+      run: 'fifo',
+      from: { ms: 8.5 },
       at: END,
-      figures: ['overtaking'],
-      show: { cards: false },
-      compare: { run: 'fifo', at: END, place: 'right' },
-      text: 'The same marker is delayed in both runs. On the left, the $10 overtakes it and is counted twice.\n\nOn a **FIFO channel** the transfer stays behind the marker. B2 has therefore recorded its balance before the money arrives.',
-      highlight: ['*counted twice'],
+      ...CUT,
+      text: 'A **FIFO channel** keeps its messages in order. The marker is as slow as before, but the $10 stays behind it. B2 records $110 before the money arrives. The snapshot adds up again.',
+      ties: [
+        { sentence: 'B2 records', at: handled('B2', 'marker'), highlight: ['B2: balance $110'] },
+        { sentence: 'The snapshot', at: END, highlight: ['*= $300'] },
+      ],
+      keywords: MARKER,
     }),
   ],
   predictions: [
@@ -130,9 +157,19 @@ export const lesson: Lesson = {
         answer('In B2’s recorded balance', '=', 'at its sender'),
         answer('In B1’s recorded balance', '=', 'at B1'),
       ],
-      reveal: { to: END, highlight: ['$10'] },
+      reveal: {
+        to: handled('B1', 'transfer', 2),
+        ties: [
+          {
+            sentence: 'B2’s marker',
+            at: handled('B1', 'transfer', 2),
+            highlight: ['B2: balance $100', 'B1: from B2*'],
+          },
+        ],
+        keywords: MARKER,
+      },
       because:
-        'B2’s marker closed its channel. The $10 follows it, so it was sent after the cut. That money is still part of B2’s recorded balance, and B1 must not count it again.',
+        'B2’s marker has closed the channel. The $10 was sent after the cut, so it is part of B2’s recorded $100, and B1 must not count it again.',
     },
     {
       id: 'overtake',
@@ -144,9 +181,15 @@ export const lesson: Lesson = {
         answer('Exactly $300', '=', 300),
         answer('More than $300', '>', 300),
       ],
-      reveal: { to: END, highlight: ['*counted twice'] },
+      reveal: {
+        to: END,
+        ties: [
+          { sentence: 'B2 records', at: handled('B2', 'marker'), highlight: ['*counted twice'] },
+        ],
+        keywords: { $10: '*counted twice' },
+      },
       because:
-        'B1 recorded its balance before it sent the $10, and B2 after it received them. The snapshot shows a message that has been received but not sent.',
+        'B1 recorded its balance before it sent the $10. B2 records its own after the money has arrived, so both balances contain it.',
     },
   ],
   invariants: ['conserved', 'completes'],
@@ -166,7 +209,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Markers draw a consistent cut',
-    picture: { run: 'round', at: END, ...CUT, figures: ['incoming'], highlight: ['*= $300'] },
+    picture: { run: 'round', at: END, ...CHANNELS, highlight: ['*= $300'] },
     text: 'On a FIFO channel, the marker separates what was sent before the cut from what was sent after it. The snapshot need not match any single instant, but it is a state that the system **could** have passed through.',
     today:
       'Apache Flink checkpoints its streams with markers. Snapshots also detect deadlock and termination.',
