@@ -156,7 +156,7 @@ const FIGURES: Readonly<Record<string, readonly [v.ObjectEntries, v.ObjectEntrie
         ),
       ),
     },
-    { columns: list(text), wrap: size },
+    { columns: list(text), wrap: size, frame: range },
   ],
   sets: [
     {

@@ -277,6 +277,8 @@ export interface CellRange {
 export interface Slots {
   readonly type: 'slots'
   readonly columns?: readonly string[]
+  /** A labelled border around the rows `from` to `to`, such as a monitor around its queues. */
+  readonly frame?: CellRange
   /** Cells per line. By default a row wraps only if it must. */
   readonly wrap?: number
   readonly rows: readonly {
@@ -363,6 +365,8 @@ export interface Code {
     readonly tone?: Tone
     readonly id?: string
   }[]
+  /** The longest label that a marker will have. Room is kept for it, so that the listing keeps its size. */
+  readonly longestMarker?: string
   readonly variables?: readonly Chip[]
 }
 

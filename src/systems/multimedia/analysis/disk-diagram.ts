@@ -4,6 +4,10 @@ import { describeQueue } from './disk-queue.ts'
 import { describeWork } from './disk-work.ts'
 import { PICTURE_COLUMNS, pixelsOf } from './picture.ts'
 
+/** The least lengths of the axes, which give the lesson's bit rates one scale. */
+const CHART_AXIS_NS = 500e6
+const BUDGET_AXIS_MS = 350
+
 export function describeLesson(lesson: Lesson): void {
   lesson.work((work) => describeWork(lesson, work))
   const name = (process: number): string => hostName(lesson.trace, process)
@@ -62,9 +66,8 @@ export function describeLesson(lesson: Lesson): void {
 /** The chart, with the deadlines of the first viewer's reads. */
 function describeStreams(lesson: Lesson, chart: Schedule, periodNs: number): void {
   const { trace } = lesson
-  const [first, ...others] = lesson.processes('film-viewer')
-  // More viewers make shorter bars, whose labels need a larger scale.
-  const periodsShown = others.length < 3 ? 3.2 : 2.5
+  const [first] = lesson.processes('film-viewer')
+  const shownNs = Math.max(CHART_AXIS_NS, 2.25 * periodNs)
   const blocks = new Set<number>()
   const deadlines = lesson.packets.flatMap(({ type, from, sent, field }) => {
     const block = field('sequence')
@@ -87,17 +90,15 @@ function describeStreams(lesson: Lesson, chart: Schedule, periodNs: number): voi
     .map(({ index, time }) => ({ index, at: time, label: 'packet lost', tone: 'loss' as const }))
   const source = chart.figure('What the disk reads, and what each viewer plays', 200)
   lesson.figure('streams', (now) => {
-    const from = Math.max(0, now.time - periodsShown * periodNs)
+    const from = Math.max(0, now.time - shownNs)
     // A freeze that begins at the end of the step needs room for its label.
     const isFreezing = now.past(freezes, 1)[0]?.time === now.time
-    const to = Math.max(
-      now.time + (isFreezing ? periodNs / 3 : 0),
-      Math.min(Math.max(now.until, 1.3 * periodNs), periodsShown * periodNs),
-    )
+    const to = Math.max(now.time + (isFreezing ? periodNs / 3 : 0), shownNs)
     const figure = source(now)
     return figure.type === 'gantt'
       ? {
           ...figure,
+          rowHeight: 26,
           from,
           to,
           markers: [...now.past(request), ...now.past(deadlines, 5), ...now.past(drops, 1)],
@@ -132,6 +133,7 @@ function describeBudget(lesson: Lesson, viewers: readonly string[], period: numb
     title: 'Worst-case time needed in each period',
     unit: 'ms',
     legend: false,
+    max: BUDGET_AXIS_MS,
     markers: [{ at: period, label: `period: ${Math.round(period)} ms`, tone: 'timer' }],
     rows: viewers.map((viewer) => rowOf(viewer, now)),
   }))

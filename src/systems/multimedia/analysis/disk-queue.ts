@@ -1,5 +1,5 @@
 /** The film server's disk: which read it serves, and which reads wait for it. */
-import { type Chip, hostName, type Lesson } from '../../../analysis/api.ts'
+import { type Chip, chipTone, hostName, type Lesson } from '../../../analysis/api.ts'
 
 const BULK = 'bulk'
 const BULK_DEPTH = 8
@@ -64,9 +64,79 @@ function timeLeft({ owner, due }: Read, time: number): Chip {
     : { text: `${Math.round((due - time) / 1e6)}`, tone: 'timer' }
 }
 
+const chip = (text: string): Chip => ({ text, tone: text === BULK ? 'muted' : 'request' })
+const deadline = ({ owner, due }: Read): Chip =>
+  owner === BULK
+    ? { text: '–', tone: 'muted' }
+    : { text: `${Math.round(due / 1e6)}`, tone: 'timer' }
+
+/** The server with its queue, and each viewer with its screen and the block in its second buffer. */
+function describeStage(lesson: Lesson, states: readonly State[]): void {
+  const hostsOf = (program: string): string[] =>
+    lesson.processes(program).map((each) => hostName(lesson.trace, each))
+  const [[server], viewers] = [hostsOf('film-server'), hostsOf('film-viewer')]
+  if (!server) return
+  const room =
+    viewers.length < 3 || states.some(({ reading }) => reading === BULK)
+      ? BULK_DEPTH + viewers.length
+      : viewers.length
+  lesson.stage({
+    layout: 'cable',
+    share: 0.36,
+    machines: [
+      {
+        names: [server],
+        shape: 'server',
+        width: 90 + 46 * room,
+        inside: [
+          { state: 'reading', label: 'disk:' },
+          { state: 'queue', as: 'cells', label: 'queue', room },
+          { state: 'due', as: 'cells', label: 'due at', room },
+        ],
+      },
+      {
+        names: viewers,
+        shape: 'workstation',
+        width: 112,
+        colour: 'screen',
+        inside: [{ state: 'screen' }, { state: 'next', as: 'cells', label: 'next' }],
+      },
+    ],
+  })
+  const draw = (at: number, host: string, label: string, chips: readonly Chip[]): void =>
+    lesson.row(at, host, label, chips, { stageOnly: true })
+  for (const { index, queue, reading } of [{ index: 0, queue: [], reading: '' }, ...states]) {
+    draw(index, server, 'reading', [
+      reading ? { text: `reads for ${reading}`, tone: chipTone(chip(reading)) } : 'idle',
+    ])
+    draw(
+      index,
+      server,
+      'queue',
+      queue.map(({ owner }) => chip(owner)),
+    )
+    draw(index, server, 'due', queue.map(deadline))
+  }
+  for (const viewer of viewers) {
+    draw(0, viewer, 'screen', ['starting'])
+    draw(0, viewer, 'next', [])
+  }
+  for (const record of lesson.records('filmBuffered', 'filmPlaying', 'filmStarved', 'filmClosed')) {
+    const { index, host, type } = record
+    draw(index, host, 'next', type === 'filmBuffered' ? [chip(`#${record.block}`)] : [])
+    if (type === 'filmPlaying')
+      draw(index, host, 'screen', [{ text: `plays #${record.block}`, tone: 'strong' }])
+    if (type === 'filmStarved') draw(index, host, 'screen', [{ text: 'frozen', tone: 'loss' }])
+    if (type === 'filmClosed')
+      draw(index, host, 'screen', [
+        { text: record.outcome, tone: record.outcome === 'finished' ? 'muted' : 'loss' },
+      ])
+  }
+}
+
 export function describeQueue(lesson: Lesson, periodNs: number): void {
   const states = statesOf(lesson, periodNs)
-  const chip = (text: string): Chip => ({ text, tone: text === BULK ? 'muted' : 'request' })
+  describeStage(lesson, states)
   lesson.figure('queue', (now) => {
     const { queue = [], reading = '' } = now.past(states, 1)[0] ?? {}
     return {

@@ -1,9 +1,18 @@
 /** One row per video frame, from its capture to its playout time. */
 
-import type { GanttBar, Lesson, LessonRecord, Now, Tone } from '../../../analysis/api.ts'
+import {
+  type GanttBar,
+  type Lesson,
+  type LessonRecord,
+  NONE,
+  type Now,
+  type Tone,
+} from '../../../analysis/api.ts'
 import { VIDEO_FRAME_NS } from '../records.ts'
 
 const ROWS = 6
+/** A shorter playout delay is drawn on the same axis as this one. */
+const USUAL_DELAY_NS = 100e6
 /** Shorter waits are not drawn. */
 const SHORT_NS = 12e6
 
@@ -79,6 +88,24 @@ function barsOf({ trace }: Lesson, frame: Frame, now: Now, stopped: number): Gan
   return bars
 }
 
+/** When a process has a processor. Interrupts, which take less than a millisecond, are not drawn. */
+function runsOf(lesson: Lesson, process: number): GanttBar[] {
+  const { trace } = lesson
+  const bars: GanttBar[] = []
+  for (const { owner, index, time } of lesson.records('burstOpen')) {
+    if (owner !== process) continue
+    const close = trace.closeOf(index)
+    const earlier = time - (bars.at(-1)?.to ?? -Infinity) < 1e6 ? bars.pop() : undefined
+    bars.push({
+      from: earlier?.from ?? time,
+      to: close === NONE ? Infinity : trace.time(close),
+      label: 'runs',
+      tone: 'timer',
+    })
+  }
+  return bars
+}
+
 export function describePlayout(lesson: Lesson): void {
   const frames = framesOf(lesson)
   const delayNs = (lesson.records('playoutStarted')[0]?.dueMs ?? 0) * 1e6 - VIDEO_FRAME_NS
@@ -95,6 +122,9 @@ export function describePlayout(lesson: Lesson): void {
       label: `${host === viewer ? 'viewer' : 'camera'} crashes`,
       tone: 'loss' as const,
     }))
+  const compilers = lesson
+    .processes('batch-load')
+    .map((process) => ({ label: 'compiler', bars: runsOf(lesson, process) }))
   lesson.figure('playout', (now) => {
     // With a long delay, follow the frames that are playing rather than the newest.
     const stopped = now.past(crashes)[0]?.time ?? Infinity
@@ -103,14 +133,18 @@ export function describePlayout(lesson: Lesson): void {
     const first = Math.max(1, Math.min(last, frames.length) - ROWS + 1)
     return {
       type: 'gantt',
+      rowHeight: 26,
       title: `Each frame is due ${delayNs / 1e6} ms after its capture`,
       from: first * VIDEO_FRAME_NS,
-      to: (first + ROWS) * VIDEO_FRAME_NS + delayNs,
+      to: (first + ROWS) * VIDEO_FRAME_NS + Math.max(delayNs, USUAL_DELAY_NS),
       markers: now.past(faults).filter(({ at }) => at >= first * VIDEO_FRAME_NS),
-      rows: frames.slice(first - 1, first - 1 + ROWS).map((frame) => ({
-        label: `frame #${frame.number}`,
-        bars: frame.index < now.prefix ? barsOf(lesson, frame, now, stopped) : [],
-      })),
+      rows: [
+        ...frames.slice(first - 1, first - 1 + ROWS).map((frame) => ({
+          label: `frame #${frame.number}`,
+          bars: frame.index < now.prefix ? barsOf(lesson, frame, now, stopped) : [],
+        })),
+        ...compilers,
+      ],
     }
   })
 }

@@ -21,7 +21,8 @@ export function describeLesson(lesson: Lesson): void {
   describeFrames(lesson)
 }
 
-const [ROW, ROWS] = [5, 5]
+const TO_COME = 'not yet due'
+const [ROW, ROWS] = [10, 3]
 
 /** Which frames are key frames, and what became of each. */
 function describeFrames(lesson: Lesson): void {
@@ -39,14 +40,14 @@ function describeFrames(lesson: Lesson): void {
       type: 'slots',
       title: 'Key frames and differences',
       rows: rows.map((frames) => {
-        const states = frames.map(({ frame }) => outcomes.get(frame))
+        const states = frames.map(({ frame }) => outcomes.get(frame) ?? TO_COME)
         return {
           cells: frames.map(({ frame, isKeyFrame }, i) => ({
             text: isKeyFrame ? `key ${frame}` : `${frame}`,
-            tone: !states[i] ? 'plain' : states[i] === 'played' ? 'strong' : 'loss',
+            tone: states[i] === TO_COME ? 'plain' : states[i] === 'played' ? 'strong' : 'loss',
           })),
           captions: states.flatMap((label, from) => {
-            if (!label || label === states[from - 1]) return []
+            if (label === states[from - 1]) return []
             const end = states.findIndex((each, i) => i > from && each !== label)
             return [{ from, to: (end < 0 ? states.length : end) - 1, label }]
           }),

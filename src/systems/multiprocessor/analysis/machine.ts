@@ -1,5 +1,5 @@
 /** The processors and their caches on the bus, and the MSI state diagram, after each access. */
-import type { Edge, Figure, Layer, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
+import type { Edge, Figure, Layer, Lesson, LessonRecord, Now, Tone } from '../../../analysis/api.ts'
 
 const STATES = { lineInvalid: 'Invalid', lineShared: 'Shared', lineModified: 'Modified' } as const
 type State = (typeof STATES)[keyof typeof STATES]
@@ -193,7 +193,7 @@ export function describeMachine(
   lesson.figure('states', (now) =>
     statesOf(since(now.past(accesses, 1), now.past(outages, 1))[0], cpus),
   )
-  lesson.figure('inside', (now) => {
+  const machineAt = (now: Now, namesStates: boolean): Figure => {
     const recent = since(now.past(accesses, 64), now.past(outages, 1))
     const access = recent.at(-1)
     const isDown = now.past(outages, 1)[0]?.type === 'crash'
@@ -213,8 +213,14 @@ export function describeMachine(
       return [
         { label: `CPU ${cpu}`, note, tone: own?.isStale ? 'loss' : 'plain' },
         {
-          label: `cache ${cpu}`,
-          note: state === 'Invalid' ? state : contents(copy?.words, copy?.line),
+          id: `cache ${cpu}`,
+          label: namesStates ? `cache ${cpu}: ${state.charAt(0)}` : `cache ${cpu}`,
+          note:
+            state === 'Invalid'
+              ? namesStates
+                ? 'no copy'
+                : state
+              : contents(copy?.words, copy?.line),
           tone: isOld ? 'loss' : TONES[state],
         },
       ]
@@ -229,6 +235,12 @@ export function describeMachine(
       ],
       arrows: isDown ? [] : busArrows(access, cpus),
     }
-  })
+  }
+  const transactions = lesson.records('busTransaction').filter((record) => record.host === host)
+  lesson.figure('inside', (now) => machineAt(now, false))
+  lesson.figure('bus', (now) => ({
+    ...machineAt(now, true),
+    title: `Bus transactions so far: ${now.past(transactions).length} (M: Modified, S: Shared, I: Invalid)`,
+  }))
   return nameOf
 }

@@ -1,8 +1,14 @@
 /** Blocked outputs in the sequence diagram, and the wait-for graph of a ring's inputs and outputs. */
 import type { Edge, Graph, Lesson, Now, Place, Tone } from '../../../analysis/api.ts'
-import { hostName } from '../../../analysis/api.ts'
+import { hostName, Schedule } from '../../../analysis/api.ts'
 
 export function describeRendezvous(lesson: Lesson): void {
+  const chart = new Schedule(lesson.setup.hosts.map(({ name }) => name))
+  for (const record of lesson.records('occamWaits', 'occamOutput', 'crash'))
+    if (record.type !== 'occamWaits') chart.end(record, record.host)
+    else if (record.direction === 'output') chart.begin(record, record.host, 'blocked', 'timer')
+  const source = chart.figure('How long each output is blocked', 32)
+  lesson.figure('outputs', (now) => ({ ...source(now), rowHeight: 26 }))
   const outputs = new Map<string, { index: number; entity: number }>()
   for (const record of lesson.records('occamWaits', 'occamOutput')) {
     const channel = `${record.entity} ${record.partner}`

@@ -2,6 +2,7 @@ import { hostName, type Lesson, type Now, type Tone } from '../../../analysis/ap
 import { type ChannelWait, WaitForGraph } from '../../../trace/wait-for.ts'
 import { describeWork } from './channel-work.ts'
 import { addWaitForGraph, describeRendezvous, describeRing } from './channels.ts'
+import { describeStage } from './stage.ts'
 
 /** A larger ring has no room for separate input and output nodes. */
 const MOST_DETAILED = 4
@@ -74,13 +75,17 @@ function describeWaits(lesson: Lesson, isSequential: boolean): WaitState[] {
 }
 
 function describeDeadlock(lesson: Lesson, history: readonly WaitState[]): void {
+  const say = (at: number, process: number, text: string): void => {
+    lesson.status(at, process, text, 'loss')
+    lesson.row(at, process, 'deadlock', [{ text, tone: 'loss' }], { stageOnly: true })
+  }
   for (const [i, { index, waits, cycle }] of history.entries()) {
     const before = history[i - 1]?.cycle ?? []
     for (const process of cycle)
-      if (!before.includes(process)) lesson.status(index + 1, process, 'deadlocked', 'loss')
+      if (!before.includes(process)) say(index + 1, process, 'deadlocked')
     for (const process of before)
       if (!cycle.includes(process) && waits.some(({ from }) => from === process))
-        lesson.status(index, process, 'blocked forever', 'loss')
+        say(index, process, 'blocked forever')
   }
 }
 
@@ -103,6 +108,8 @@ export function describeLesson(lesson: Lesson): void {
   const cycleAt = (now: Now): readonly number[] => now.past(history, 1)[0]?.cycle ?? []
   describeRendezvous(lesson)
   if (isRing) describeRing(lesson, String(order))
+  if (isRing && nodes.length === MOST_DETAILED)
+    describeStage(lesson, nodes.map(name), String(order))
   if (isRing && nodes.length <= MOST_DETAILED)
     return addWaitForGraph(lesson, nodes.map(name), String(order), (now) => cycleAt(now).length > 0)
   lesson.figure('wait-for', (now) => {

@@ -4,6 +4,7 @@ import type { Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { Schedule, withIdleTime } from '../../../analysis/api.ts'
 import { groupBy } from '../../../trace/group-by.ts'
 import { countWhile } from '../../../trace/search.ts'
+import { atFixedScale, describeStage } from './stage.ts'
 import { describeStreamWork } from './stream-work.ts'
 
 interface Stage {
@@ -100,6 +101,7 @@ type Work = Map<string, { index: number; ms: number }[]>
 
 function describeWork(lesson: Lesson, work: Work): void {
   const end = lesson.records('recordPassed').at(-1)?.time ?? 0
+  const max = [...work.values()].reduce((sum, totals) => sum + (totals.at(-1)?.ms ?? 0), 0)
   lesson.figure('work', (now) => {
     const stages = [...work].map(([label, totals]) => ({
       label,
@@ -111,6 +113,7 @@ function describeWork(lesson: Lesson, work: Work): void {
       type: 'bars',
       title: `Total work ÷ elapsed time = ${(elapsed > 0 ? total / elapsed : 0).toFixed(1)}`,
       unit: 'ms',
+      max,
       rows: [
         ...stages.map(
           ({ label, value }) => ({ label, parts: [{ value, tone: 'request' }] }) as const,
@@ -207,6 +210,11 @@ export function describeLesson(lesson: Lesson): void {
     'stages',
     withIdleTime(schedule.figure('The record that each stage is working on', inView)),
   )
+  lesson.figure(
+    'schedule',
+    withIdleTime(atFixedScale(schedule.figure('What each stage does over time', 200))),
+  )
+  describeStage(lesson, all)
   lesson.defaultFigure('stages')
   describeWork(lesson, work)
 }

@@ -1,7 +1,8 @@
 /** The bounded buffer's code in the run's notation, and the monitor with its queues. */
-import type { Code, Figure, Lesson, Now } from '../../../analysis/api.ts'
-import type { ActivitySpan } from './activities.ts'
+import { type Code, type Figure, groupBy, type Lesson, type Now } from '../../../analysis/api.ts'
+import { type ActivitySpan, threadName } from './activities.ts'
 import { listingOf } from './notation-code.ts'
+import { placesFigure, type Thread, tokenOf } from './thread-places.ts'
 
 export interface BufferState {
   readonly index: number
@@ -51,13 +52,41 @@ function monitorOf(open: readonly ActivitySpan[], { items }: BufferState): Figur
   }
 }
 
+/** The code beside the queues, which show its variables. */
+function withTokens({ markers = [], ...code }: Figure & Code): Figure {
+  const tokens = markers.map(({ line, label }) => {
+    const { text, ...token } = tokenOf(label)
+    return { ...token, line, label: text }
+  })
+  return { ...code, markers: tokens, longestMarker: 'Prod', variables: [] }
+}
+
+/** A preempted thread stays where it was, and one that has not begun is outside. */
+function livingThreads(lesson: Lesson, spans: readonly ActivitySpan[]): (now: Now) => Thread[] {
+  const own = groupBy(
+    spans.filter(({ label }) => label !== 'preempted'),
+    ({ thread }) => thread,
+  )
+  const births = lesson.records('processCreated').filter(({ entity }) => own.has(entity))
+  const deaths = lesson.records('processDestroyed')
+  return (now) =>
+    now
+      .past(births)
+      .filter(({ entity }) => !now.past(deaths).some((each) => each.entity === entity))
+      .map(
+        ({ entity, name, index }) =>
+          now.past(own.get(entity) ?? [], 1)[0] ?? { index, name: threadName(name), label: '' },
+      )
+      .sort((a, b) => a.index - b.index)
+}
+
 export function describeBuffer(
   lesson: Lesson,
   spans: readonly ActivitySpan[],
   buffers: readonly BufferState[],
 ): void {
   const [program = 0] = lesson.processes('parallel-sum')
-  const { notation, waitingTest } =
+  const { notation, waitingTest, capacity } =
     lesson.setup.programs?.[lesson.trace.nameOf(program)]?.args ?? {}
   const { title, lines } = listingOf(String(notation), waitingTest === 'if' ? 'IF' : 'WHILE')
   const counts = ['items', 'slots'].map((each) =>
@@ -75,7 +104,7 @@ export function describeBuffer(
     lesson.figure('monitor', (now) =>
       monitorOf(openAt(now), isDown(now) ? { index: 0, items: ['lost'] } : bufferAt(now)),
     )
-  lesson.figure('code', (now) => {
+  const codeAt = (now: Now): Figure & Code => {
     const markers = openAt(now).flatMap((span): NonNullable<Code['markers']> => {
       const { name, thread, index } = span
       // A signalled thread reacquires the lock inside Wait.
@@ -109,5 +138,18 @@ export function describeBuffer(
         ),
       ],
     }
-  })
+  }
+  lesson.figure('code', codeAt)
+  lesson.figure('listing', (now) => withTokens(codeAt(now)))
+  const threadsAt = livingThreads(lesson, spans)
+  const values = groupBy(lesson.records('change:value'), ({ name }) => name)
+  lesson.figure('places', (now) =>
+    placesFigure({
+      notation: String(notation),
+      capacity: Number(capacity),
+      threads: threadsAt(now),
+      items: bufferAt(now).items,
+      countOf: (name) => String(kept(now, values.get(name) ?? [], 1)[0]?.after ?? '–'),
+    }),
+  )
 }

@@ -7,13 +7,13 @@ type Line = readonly [text: string, ...activities: string[]]
 
 const SEMAPHORES: readonly Line[] = [
   ['put:  P(slots)', 'P(slots)'],
-  ['      P(mutex)', 'producer P(mutex)'],
-  ['      add item', 'put'],
-  ['      V(mutex); V(items)'],
+  ['  P(mutex)', 'producer P(mutex)'],
+  ['  add item', 'put'],
+  ['  V(mutex); V(items)'],
   ['take: P(items)', 'P(items)'],
-  ['      P(mutex)', 'consumer P(mutex)'],
-  ['      remove item', 'take'],
-  ['      V(mutex); V(slots)'],
+  ['  P(mutex)', 'consumer P(mutex)'],
+  ['  remove item', 'take'],
+  ['  V(mutex); V(slots)'],
 ]
 
 const RENDEZVOUS: readonly Line[] = [

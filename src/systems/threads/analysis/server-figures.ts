@@ -10,7 +10,7 @@ const SHORT_NS = 1e6
 export function describeSection(lesson: Lesson, spans: readonly ActivitySpan[]): void {
   const mutex = lesson.records('change:value').filter(({ name }) => name === 'mutex')
   const isGuarded = mutex.length > 0
-  const lines = isGuarded ? ['P(mutex)', ...UPDATE.map((line) => `  ${line}`), 'V(mutex)'] : UPDATE
+  const lines = isGuarded ? ['P(mutex)', ...UPDATE, 'V(mutex)'] : ['', ...UPDATE, '']
   const [chosen, filled] = [lesson.records('slotChosen'), lesson.records('slotFilled')]
   const crashes = lesson.records('crash').filter(({ host }) => host === chosen[0]?.host)
   const omissions = lesson.records('releaseOmitted')
@@ -26,7 +26,7 @@ export function describeSection(lesson: Lesson, spans: readonly ActivitySpan[]):
         if (label === 'P(mutex)') return [{ id: name, line: 0, label: name, tone: 'pending' }]
         if (label !== 'update' && label !== 'preempted') return []
         const tone = label === 'update' ? 'request' : 'pending'
-        return [{ id: name, line: isGuarded ? 2 : 1, label: name, tone }]
+        return [{ id: name, line: 2, label: name, tone }]
       })
     const slots = Array.from({ length: SLOTS_SHOWN }, (_, i): Chip => {
       const slot = Math.max(0, next - SLOTS_SHOWN) + i
@@ -49,11 +49,13 @@ export function describeSection(lesson: Lesson, spans: readonly ActivitySpan[]):
       title: 'Putting a block in the cache',
       lines,
       markers: [...markers, ...skipped],
+      longestMarker: 'thread 1',
       variables: [...slots, `next = ${next}`, ...count],
     }
   })
 }
 
+/** Empty rows fill the table up to this length, so that it keeps its size. */
 const STEPS_SHOWN = 10
 
 /** The interleaving, as textbooks print it: a column for each thread and a row for each action. */
@@ -92,14 +94,18 @@ export function describeInterleaving(lesson: Lesson, spans: readonly ActivitySpa
   const columns = [...new Set(spans.map(({ name }) => name))]
   lesson.figure('interleaving', (now) => {
     const past = now.past(actions)
+    const first = Math.max(0, past.length - STEPS_SHOWN)
     return {
       type: 'table',
       title: 'What the threads do, in order',
       columns,
-      rows: past.slice(-STEPS_SHOWN).map(({ name, chip }, i, { length }) => ({
-        label: String(past.length - length + i + 1),
-        cells: columns.map((column) => (column === name ? chip : '')),
-      })),
+      rows: Array.from({ length: STEPS_SHOWN }, (_, i) => {
+        const action = past[first + i]
+        return {
+          label: String(first + i + 1),
+          cells: columns.map((column) => (column === action?.name ? action.chip : '')),
+        }
+      }),
     }
   })
 }
@@ -152,6 +158,7 @@ export function describeProcessor(lesson: Lesson, spans: readonly ActivitySpan[]
       recent.filter((span) => span.name === name).flatMap(threadBars)
     return {
       type: 'gantt',
+      rowHeight: 26,
       title: 'The server over time (dark: running)',
       from,
       to: Math.max(now.until, now.time),

@@ -10,10 +10,14 @@ const SIZE = 17
 const PITCH = 29
 const VARIABLE = 40
 
-export function drawCode(canvas: Canvas, { lines, markers = [], variables = [] }: Code): void {
+export function drawCode(
+  canvas: Canvas,
+  { lines, markers = [], variables = [], longestMarker }: Code,
+): void {
   const { sketch, box } = canvas
   const codeWidth = Math.max(0, ...lines.map((line) => monoWidth(chipText(line), SIZE))) + 20
-  const markerWidth = Math.max(0, ...markers.map(({ label }) => textWidth(label, NOTE) + 34))
+  const labels = markers.map(({ label }) => label).concat(longestMarker ?? [])
+  const markerWidth = Math.max(0, ...labels.map((label) => textWidth(label, NOTE) + 34))
   // In a narrow panel a marker goes under its line.
   const isBelow = canvas.scale <= 1 && codeWidth + markerWidth > box.width
   const heights = lines.map(

@@ -1,5 +1,5 @@
 /** Rows of cells, with outlines above them and pointers and captions below. */
-import { chipText, chipTone, type Slots } from '../../../analysis/lesson/figure.ts'
+import { type CellRange, chipText, chipTone, type Slots } from '../../../analysis/lesson/figure.ts'
 import { type Box, boxAround, clamp, type Point } from '../sketch.ts'
 import { widest } from '../text.ts'
 import {
@@ -25,6 +25,7 @@ type Placed = Note & { readonly place: Box; readonly level: number }
 const CELL = 38
 const GAP = 7
 const POINTER = 16
+const FRAME_HEADING = LINE + 12
 
 interface Columns {
   readonly left: number
@@ -132,8 +133,22 @@ function drawLine(
     drawCaption(canvas, `${id} ${note.id}`, { ...note.place, y: topOf(note) }, note, row.label)
 }
 
+function drawFrame(
+  canvas: Canvas,
+  { label: text = '', tone = 'plain' }: CellRange,
+  box: Box,
+): void {
+  canvas.sketch.rect(
+    { ...box, x: box.x - 4, width: box.width + 8 },
+    { stroke: lineColour(tone), weight: 2.5 },
+    10,
+  )
+  const place = captionBox(canvas, [box.x + box.width / 2, box.y + FRAME_HEADING / 2], text)
+  drawCaption(canvas, 'frame', place, { text, tone })
+}
+
 export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
-  const { rows, columns: headings = [], wrap, final = slots } = slots
+  const { rows, columns: headings = [], wrap, frame, final = slots } = slots
   const measured = final === slots ? rows : [...rows, ...final.rows]
   const { sketch, box } = canvas
   const labels = measured.map(({ label = '' }) => label)
@@ -160,7 +175,7 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
     ),
   )
   const header = headings.length > 0 ? LINE + 2 : 0
-  const height = header + sum(lines.map((line) => line.height))
+  const height = header + (frame ? FRAME_HEADING : 0) + sum(lines.map((line) => line.height))
   const notes = lines.flatMap(({ above, below }) => [...above, ...below])
   if (
     canvas.lacks(
@@ -175,7 +190,15 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
     const at: Point = [columns.left + (i + 0.5) * pitch, y - LINE / 2 - 2]
     drawHeading(canvas, boxAround(at, pitch, NOTE + 5), text, 'muted', false)
   })
+  const framed = lines.filter(
+    ({ row }) => frame && rows.slice(frame.from, frame.to + 1).includes(row),
+  )
   for (const line of lines) {
+    if (frame && line === framed[0]) {
+      const inner = sum(framed.map((each) => each.height + spare)) - spare
+      drawFrame(canvas, frame, { ...box, y, height: FRAME_HEADING + inner })
+      y += FRAME_HEADING
+    }
     const { label = '' } = line.row
     const place = {
       x: columns.left - labelWidth,

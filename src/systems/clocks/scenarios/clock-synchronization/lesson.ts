@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       from: ASKED,
       at: ANSWERED,
       ...EXCHANGE,
-      text: '**NTP** finds the **offset**: how much C1 must add to its clock. S also reports T2. T2\u00a0−\u00a0T1 = 4 is the offset plus the delay of the request. T3\u00a0−\u00a0T4 = −16 is the offset minus the delay of the reply. In their average, −6, equal delays cancel.',
+      text: '**NTP** finds the **offset**: how much C1 must add to its clock. S also reports when the request arrives. T2\u00a0−\u00a0T1 = 4 is the offset plus the delay of the request. T3\u00a0−\u00a0T4 = −16 is the offset minus the delay of the reply. In their average, −6, equal delays cancel.',
       ties: [
         { sentence: 'S also', at: RECEIVED, highlight: ['T2 = *'] },
         { sentence: 'T3', at: ANSWERED, highlight: ['offset = *'] },
@@ -94,7 +94,7 @@ export const lesson: Lesson = {
       run: 'asymmetric',
       ...ERRORS,
       suggestions: [],
-      text: 'The path still takes 17 ms out and 3 ms back. Every poll sets C1 and C2 {metric:first_error@asymmetric} ahead, and no timestamp reveals it. A client knows only that a new setting is off by at most half the round-trip delay of {metric:first_delay@asymmetric}.',
+      text: 'The path still takes 17 ms out and 3 ms back. Every poll sets C1 and C2 ahead by {metric:first_error@asymmetric}, and no timestamp reveals it. A client knows only that a new setting is off by at most half the round-trip delay of {metric:first_delay@asymmetric}.',
       ties: [
         { sentence: 'Every poll', at: ANSWERED },
         { sentence: 'A client', at: { ...ANSWERED, nth: 3 } },

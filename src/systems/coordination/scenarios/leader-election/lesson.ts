@@ -43,6 +43,7 @@ export const lesson: Lesson = {
       invariants: ['agreed'],
       ties: [{ sentence: 'P5 crashes', at: { kind: 'crash' } }],
       keywords: { timer: 'silence', crashes: 'crashed' },
+      highlight: ['HEARTBEAT'],
     }),
     step.withoutButtons('challenge', 'Bully: call on every higher process', {
       run: 'bully',
@@ -64,7 +65,7 @@ export const lesson: Lesson = {
       at: { ms: 85 },
       ...STAGE,
       text: 'A process that answers also sends an ELECTION of its own to those above it. P4 answers P3 with OK, so P3 waits too. P4 has only P5 to ask. Its bar shows how long it will wait for an answer.',
-      highlight: ['P3: ELECTION', 'OK'],
+      highlight: ['ELECTION', 'OK'],
       show: { messages: ['P3: ELECTION', 'P4: ELECTION', 'OK'] },
       ties: [
         { sentence: 'P4 answers', at: { ...later('P4', 'election'), nth: 2 } },
@@ -147,9 +148,9 @@ export const lesson: Lesson = {
         answer('None, since all wait for P4', '=', 'none'),
       ],
       reveal: {
-        from: { ms: 86 },
+        from: { ms: 95 },
         to: ANNOUNCED,
-        highlight: ['COORDINATOR'],
+        highlight: ['COORDINATOR', 'P3: ELECTION'],
         ties: [
           { sentence: 'P3’s timer', at: later('P3', 'silence') },
           { sentence: 'No higher', at: later('P3', 'no_answer') },
@@ -171,7 +172,7 @@ export const lesson: Lesson = {
       ],
       reveal: {
         to: ANNOUNCED,
-        highlight: ['COORDINATOR'],
+        highlight: ['COORDINATOR', 'P2: ELECTION'],
         ties: [
           { sentence: 'To P2', at: SUSPECTED },
           { sentence: 'It gets', at: later('P2', 'no_answer'), highlight: ['P2', 'P5'] },

@@ -116,7 +116,7 @@ def diagram(shown, has_cut=True, marks_crossings=True):
         places[event], free[event[1]] = at, at + (2.4 if event in recorded else 1.2)
     # A recorded balance is the state just before the marker, so all markers lie after the cut.
     edge = {event[1]: places[event] - 0.9 for event in recorded}
-    line = {"label": "before the cut", "at": [edge.get(bank) for bank in LANES], "shade": "before"}
+    line = {"label": "before the cut", "at": [edge.get(bank) for bank in LANES], "shade": "before", "tone": "group"}
     return {
         "type": "events", "from": 0, "to": max([12 if has_cut else 7] + [at + 1 for at in places.values()]),
         "events": [{"id": str(e), "lane": e[1], "at": places[e], **its} for e, its in events.items()],

@@ -15,7 +15,17 @@ const delay = (frame: number, ms: number) => ({
 const JITTER = [delay(1, 15), delay(2, 70), delay(3, 30), delay(4, 10), delay(5, 75), delay(6, 30)]
 const due = (frame: number) => ({ kind: 'videoDue', where: { frame } })
 const SIX_PLAYED = { ms: 379 }
-const EIGHT_PLAYED = { ms: 459 }
+const filmAt = (first: number, last: number) => ({
+  from: due(first),
+  figures: ['frames'],
+  compare: {
+    run: 'compressed',
+    from: due(first),
+    at: due(last),
+    figures: ['screen'],
+    place: 'below' as const,
+  },
+})
 const LONGER = { label: 'Wait 300 ms before playing', set: { playoutMs: 300 } }
 const MISSED = { kind: 'videoDue', where: { outcome: 'missed' } }
 const CHART = { figures: ['playout'] }
@@ -43,55 +53,88 @@ export const lesson: Lesson = {
     step('problem', 'A late frame is a lost frame', {
       aliases: ['contention'],
       run: 'short',
+      from: { ms: 40 },
       at: { ms: 339 },
       show,
-      text: 'A camera sends a video frame every 40 ms, and the viewer must play each one 60 ms after its capture.\n\nThe time in transit varies: this is **jitter**. Frames #2 and #5 are still in transit when they are due, so they are missed.',
-      highlight: ['missed'],
+      text: 'A camera sends a video frame every 40 ms. Each is buffered by the viewer, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is missed. The same happens to #5, which needs 76 ms.',
       suggestions: [{ label: 'Wait only 30 ms before playing', set: { playoutMs: 30 } }],
+      ties: [
+        { sentence: 'But the', at: due(2) },
+        { sentence: 'The same', at: due(5) },
+      ],
+      keywords: { buffered: 'buffered', 'in transit': 'in transit', missed: 'missed' },
     }),
     step('buffer', 'A playout buffer absorbs jitter', {
       aliases: ['reserved'],
       run: 'long',
+      from: { ms: 80 },
       at: SIX_PLAYED,
       show,
-      text: 'The transit times are the same, but the **playout delay** is now 100 ms. Early frames wait longer in the **playout buffer**, and all play at a steady rate.\n\nA longer delay hides more jitter, but makes conversation harder.',
-      highlight: ['frame #2: played', 'frame #5: played'],
+      text: 'The times in transit are the same, but the **playout delay** is now 100 ms. Frame #2 is in time, and early frames wait longer in the **playout buffer**. All six play at a steady rate. A longer delay hides more jitter, but makes conversation harder.',
       suggestions: [{ label: 'Crash the camera', action: 'crash', target: 'A' }],
+      ties: [
+        { sentence: 'Frame #2', at: due(2) },
+        { sentence: 'All six', at: due(6), highlight: ['frame #2: played', 'frame #5: played'] },
+      ],
+      keywords: { 'in transit': 'in transit', 'playout buffer': 'buffered' },
     }),
     step('missed', 'Real-time delivery skips a frame', {
       aliases: ['screen'],
       run: 'skip',
+      from: { ms: 150 },
       at: SIX_PLAYED,
       show,
-      text: 'The network loses a packet of frame #4. With **real-time delivery** the camera never retransmits.\n\nThe picture freezes for 40 ms, and the viewer goes on to frame #5.',
+      text: 'With **real-time delivery**, the camera never retransmits. Now the network is fast, but a packet of frame #4 is lost. That frame is missed, and the picture freezes for 40 ms. The viewer goes on with #5.',
       highlight: ['missed'],
       invariants: ['on-time-or-never'],
+      ties: [
+        { sentence: 'Now the', at: { kind: 'lost' } },
+        { sentence: 'That frame', at: due(4) },
+        { sentence: 'The viewer', at: due(5) },
+      ],
+      keywords: { lost: 'lost', missed: 'missed' },
     }),
     step('ask-reliable', 'Would reliable delivery help?', {
+      from: { ms: 150 },
       at: { ms: 199 },
       show,
       text: '**Reliable delivery**, as in TCP, resends a lost packet after 200 ms and delivers frames in order.',
       highlight: ['lost'],
       ask: 'reliable',
       suggestions: [LONGER],
+      keywords: { lost: 'lost' },
     }),
     step('ask-key', 'What does compression change?', {
       at: due(10),
-      figures: ['frames', 'screen'],
+      ...filmAt(1, 10),
       show,
-      text: 'Every tenth frame is a **key frame**, a whole picture; the others hold only the difference from the frame before.',
+      text: 'In this film of a ball, every tenth frame is a **key frame**, a whole picture. The others hold only the difference from the frame before.',
       ask: 'key',
       suggestions: [{ label: 'Send only key frames', set: { keyframeEvery: 1 } }],
     }),
     step('batch', 'The processor must meet deadlines too', {
       aliases: ['ask-batch'],
       run: 'batch',
+      from: { ms: 40 },
       at: SIX_PLAYED,
       show,
-      compare: { run: 'priority', at: SIX_PLAYED, place: 'below' },
-      text: 'Every frame arrives promptly, but the decoder shares its processor with a compiler and waits for the end of a 200 ms time slice.\n\nWith **real-time priority** the decoder preempts the compiler, and every frame plays.',
+      text: 'Every frame arrives promptly, but the decoder shares its processor with a compiler. The compiler runs for a whole time slice of 200 ms, so three frames are missed while they wait. Only then does the decoder catch up.',
       highlight: ['missed'],
       suggestions: [{ label: 'Add a second processor', set: { processors: 2 } }],
+      ties: [
+        { sentence: 'The compiler', at: due(1) },
+        { sentence: 'Only then', at: due(4) },
+      ],
+      keywords: { compiler: 'runs', missed: 'missed' },
+    }),
+    step.withoutButtons('priority', 'Real-time work goes first', {
+      run: 'priority',
+      from: { ms: 40 },
+      at: SIX_PLAYED,
+      show,
+      text: 'With **real-time priority**, the decoder preempts the compiler whenever a frame arrives. Every frame is decoded and buffered in time, and the compiler runs in between.',
+      ties: [{ sentence: 'Every frame', at: due(2) }],
+      keywords: { compiler: 'runs', buffered: 'buffered' },
     }),
   ],
   predictions: [
@@ -106,8 +149,16 @@ export const lesson: Lesson = {
         answerBetween('#4 and later frames', 2, 30),
       ],
       because:
-        'The resent packet comes too late for #4. The frames behind it have arrived, but are held back: **head-of-line blocking**. They are then decoded one by one, and #7 misses its turn while it waits for the decoder (dashed).',
-      reveal: { to: EIGHT_PLAYED, highlight: ['resent'] },
+        'The frames behind #4 arrive, but are held back: **head-of-line blocking**. The packet is resent too late for any of these three.',
+      reveal: {
+        to: SIX_PLAYED,
+        highlight: ['resent'],
+        ties: [
+          { sentence: 'The frames', at: due(4) },
+          { sentence: 'The packet', at: { kind: 'videoResent' } },
+        ],
+        keywords: { 'held back': 'held back', resent: 'resent' },
+      },
     },
     {
       id: 'key',
@@ -121,7 +172,14 @@ export const lesson: Lesson = {
       ],
       because:
         'The next nine differences are applied to the wrong picture, leaving a ghost of the ball. Key frame #21 will repair it.',
-      reveal: { to: due(20) },
+      reveal: {
+        ...filmAt(10, 20),
+        to: due(20),
+        ties: [
+          { sentence: 'The next', at: due(12) },
+          { sentence: 'Key frame', at: due(20), highlight: ['key 21'] },
+        ],
+      },
     },
   ],
   invariants: ['on-time-or-never', 'real-time-first'],
@@ -174,10 +232,10 @@ export const lesson: Lesson = {
     text: 'A playout buffer trades delay for steadiness. A retransmission helps only within the playout delay; beyond it, skipping one frame does less harm than waiting for it.',
     picture: {
       run: 'skip',
-      at: EIGHT_PLAYED,
+      at: SIX_PLAYED,
       show,
       highlight: ['missed'],
-      compare: { run: 'reliable', at: EIGHT_PLAYED, place: 'below', highlight: ['missed'] },
+      compare: { run: 'reliable', at: SIX_PLAYED, place: 'below', highlight: ['missed'] },
     },
     today:
       'Video calls use RTP over UDP with a jitter buffer, and audio threads run at real-time priority.',

@@ -3,7 +3,6 @@ import { above, is, type Lesson } from '../../../../document/shorthand.ts'
 
 const SHARED = { streams: 2, streamKbps: 2400, bulk: 'on' }
 const FAST = { streamKbps: 3400, blocks: 8 }
-const show = { cards: false }
 const playing = (block: number) => ({ kind: 'filmPlaying', entity: 'V1.viewer', where: { block } })
 const ELEVATOR = { label: 'Use the elevator algorithm', set: { scheduler: 'elevator' } }
 const LARGER_BLOCKS = { label: 'Use 128 KB blocks', set: { blockKB: 128 } }
@@ -38,63 +37,80 @@ export const lesson: Lesson = {
   story: [
     step('buffers', 'Every read has a deadline', {
       run: 'two',
-      at: { ms: 462 },
-      show,
-      text: 'Viewers V1 and V2 play films from one disk. While a viewer plays block #1, the disk reads block #2 into a second buffer.\n\nThe **deadline** of that read is the moment when #1 runs out. Deadlines are one **period** apart.',
-      highlight: ['V1 #2', 'V1: plays #1'],
+      from: { ms: 0 },
+      at: { ms: 305 },
+      text: 'The viewers V1 and V2 play films from the disk of the server F. While V1 plays block #1, the disk reads its next block. The **deadline** of that read is the moment when #1 runs out. Deadlines are one **period** apart.',
+      ties: [
+        { sentence: 'While V1', at: playing(1) },
+        { sentence: 'The **deadline**', at: { ms: 270 }, highlight: ['V1 #2'] },
+      ],
+      keywords: { deadline: 'V1 #2 due', 'next block': 'disk: V1 #2' },
     }),
     step('problem', 'A late block freezes the film', {
       aliases: ['screen'],
       run: 'fifo',
-      at: { ms: 670 },
-      show,
-      text: 'Now a bulk reader, such as a backup, shares the disk, which serves requests in order of arrival (**FIFO**).\n\nThe viewers’ reads wait behind all the bulk reads that were requested earlier, and miss their deadlines. Both screens freeze.',
-      highlight: ['frozen'],
+      from: { ms: 0 },
+      at: { ms: 420 },
+      text: 'Now a bulk reader, such as a backup, shares the disk, which serves its queue in order of arrival (**FIFO**). The viewers’ reads join the back of the queue. They are still waiting when they are due, so both films are frozen.',
       invariants: [],
       suggestions: [ELEVATOR, { label: 'Stop the bulk reader', set: { bulk: 'off' } }],
+      ties: [
+        { sentence: 'The viewers’', at: { ms: 60 }, highlight: ['F: V1', 'F: V2'] },
+        { sentence: 'They are', at: { ...STARVED, nth: 2 }, highlight: ['F: V1', 'F: V2'] },
+      ],
+      keywords: { frozen: 'frozen', due: 'V1 #1 due' },
     }),
     step.withoutButtons('bulk', 'Earliest deadline first', {
-      run: 'fifo-queue',
-      at: { ms: 100 },
-      figure: 'queue',
-      show,
-      compare: { run: 'edf-queue', at: { ms: 100 }, place: 'below', highlight: ['being read: V1'] },
-      text: 'In this run the network delays V1’s request, so it arrives last although it is due first. Under FIFO it waits at the back of the queue.\n\n**Earliest deadline first** (EDF) serves the most urgent request, so V1’s read overtakes V2’s and the bulk reads, which have no deadline.',
-      highlight: ['queue: V1'],
+      run: 'edf-queue',
+      from: { ms: 40 },
+      at: { ms: 143 },
+      text: '**Earliest deadline first** (EDF) serves the most urgent request. Here V1’s request arrives last, but is due first: at 266 ms, against V2’s 286 ms. So it overtakes V2’s, and all the bulk reads, which have no deadline.',
+      ties: [
+        { sentence: 'Here V1’s', at: { ms: 85 }, highlight: ['F: V1'] },
+        { sentence: 'So it', at: { kind: 'filmReadBegan', nth: 3 }, highlight: ['F: reading'] },
+      ],
+      keywords: { due: 'V1 #1 due' },
     }),
     step.withoutButtons('edf', 'EDF meets the deadlines', {
-      run: 'fifo',
-      at: { ms: 670 },
-      show,
-      compare: { run: 'edf', at: { ms: 670 }, place: 'below', highlight: ['disk: V*'] },
-      text: 'The disk is equally busy in both runs. EDF reads the viewers’ blocks first in each period and gives the rest of it to the bulk reader.\n\nUnder FIFO, block #1 is late for both viewers. Under EDF, every block is in time.',
-      highlight: ['frozen'],
+      run: 'edf-queue',
+      at: { ms: 478 },
+      text: 'The disk is as busy as it was under FIFO. But block #1 is ready when it is due. In each period, EDF reads the viewers’ blocks first, and gives the rest of the time to the bulk reader.',
       invariants: [],
+      ties: [
+        { sentence: 'But block', at: playing(1) },
+        { sentence: 'In each', at: { kind: 'filmReadBegan', nth: 9 } },
+      ],
+      keywords: { due: 'V1 #1 due', 'viewers’ blocks': 'disk: V*' },
     }),
     step.withoutButtons('ask-overload', 'Is EDF enough?', {
+      from: { ms: 150 },
       at: { ms: 355 },
-      show,
       text: 'Four viewers each need a block every 154 ms, and a read takes about 48 ms.',
       ask: 'overload',
     }),
     step('admission', 'Admission control', {
       aliases: ['refused'],
       run: 'slow',
-      at: playing(1),
+      from: { ms: 0 },
+      at: { ms: 340 },
       figure: 'budget',
-      show,
-      text: 'For each new stream the server reserves a worst-case read of 63 ms: a full seek, a full rotation and the transfer. The first reservation also covers the network.\n\n**Admission control** accepts a stream only if the total fits in the period. At 1.5 Mb/s, all four fit.',
+      text: '**Admission control** accepts a stream only if all reads fit in one period. For each stream, F reserves a worst-case read of 63 ms. The first gets 7 ms more, for the network. These slower films have a period of 350 ms, so all four fit.',
       highlight: ['period*'],
       suggestions: [{ label: 'Let six viewers ask', set: { streams: 6 } }],
       invariants: ['reservation-fits'],
+      ties: [
+        { sentence: 'For each', at: { kind: 'filmAdmitted' } },
+        { sentence: 'These slower', at: { kind: 'filmAdmitted', nth: 4 } },
+      ],
+      keywords: { period: 'period*' },
     }),
     step('ask-admitted', 'How many streams fit?', {
-      at: { kind: 'filmAdmitted' },
+      at: { ms: 20 },
       figure: 'budget',
-      show,
-      text: 'At 3.4 Mb/s the period is only 154 ms.',
+      text: 'The faster films have a period of only 154 ms.',
       ask: 'admitted',
       suggestions: [LARGER_BLOCKS],
+      keywords: { period: 'period*' },
     }),
   ],
   predictions: [
@@ -109,8 +125,15 @@ export const lesson: Lesson = {
         answer('Every viewer’s film', '=', 4),
       ],
       because:
-        'Four reads take longer than a period, and each late read delays the next. No order of reads can cure an **overload**.',
-      reveal: { to: { ms: 1160 }, highlight: ['frozen'], invariants: ['admitted-never-starves'] },
+        'Four reads take longer than a period, so V4 is frozen first. Each late read delays the next, until all freeze in turn. No order of reads can cure an **overload**.',
+      reveal: {
+        to: { ms: 1150 },
+        ties: [
+          { sentence: 'Four reads', at: STARVED },
+          { sentence: 'Each late', at: { ...STARVED, entity: 'V2.*' } },
+        ],
+        keywords: { frozen: 'frozen' },
+      },
     },
     {
       id: 'admitted',
@@ -124,7 +147,12 @@ export const lesson: Lesson = {
       ],
       because:
         'Three typical reads of 48 ms would fit, but a guarantee must cover the worst case. The server refuses V3 and V4.',
-      reveal: { to: playing(1), highlight: ['period*'] },
+      reveal: {
+        to: { ms: 150 },
+        highlight: ['period*'],
+        ties: [{ sentence: 'The server', at: { kind: 'filmClosed', nth: 2 } }],
+        keywords: { refuses: 'refused' },
+      },
     },
   ],
   invariants: ['admitted-never-starves', 'reservation-fits'],
@@ -161,21 +189,18 @@ export const lesson: Lesson = {
       when: [is('scheduler', 'elevator')],
       witness: { kind: 'filmPlaying', after: STARVED },
       ...CHART,
-      show,
       text: 'It chooses the next read so as to shorten the seek, not by its deadline. Urgent reads still wait behind bulk reads, so a film freezes.',
     }),
     outcome('Larger blocks need fewer seeks', {
       when: [above('blockKB', 64), is('admission', 'on')],
       witness: { kind: 'filmPlaying' },
       figures: ['budget'],
-      show,
       text: 'The period grows with the block, but a read still needs only one seek. The server admits {metric:streamsAdmitted} of the viewers, at the price of larger buffers.',
     }),
     outcome('The server refuses what does not fit', {
       when: [{ occurs: { kind: 'filmClosed', where: { outcome: 'refused' } } }],
       witness: { kind: 'filmPlaying' },
       figures: ['budget'],
-      show,
       text: 'The period has room for the worst-case reads of only {metric:streamsAdmitted} of the {switch:streams} viewers.',
     }),
     outcome('Every block is in time', {
@@ -191,7 +216,7 @@ export const lesson: Lesson = {
     picture: {
       run: 'overload',
       at: { ms: 1160 },
-      show,
+      show: { cards: false },
       highlight: ['frozen'],
       compare: { run: 'fast', at: { ms: 1160 }, place: 'below' },
     },
@@ -200,6 +225,6 @@ export const lesson: Lesson = {
     sources:
       'Mullender (1988) calls for real-time file systems. EDF and the admission test follow the usual textbook account, from memory. The disk’s figures are illustrative, not measured.',
     omits:
-      'The model omits variable bit rates, caching, striping and processor time. In the third step, two delayed messages give the viewers different deadlines.',
+      'The model omits variable bit rates, caching, striping and processor time. In the steps on EDF, two delayed messages give the viewers different deadlines.',
   },
 }

@@ -5,8 +5,9 @@ const TWO = { processors: 2 }
 const stored = (nth: number) => ({ kind: 'cpuStored', entity: 'M1.*', nth })
 const READ_AGAIN = { kind: 'cpuLoaded', after: { kind: 'cpuStored' } }
 const show = { cards: false }
-const MSI = { figures: ['inside', 'states'], show }
-const TRAFFIC = { at: stored(-1), figure: 'caches', show }
+const MSI = { figures: ['bus'], show }
+const loaded = (nth: number) => ({ kind: 'cpuLoaded', entity: 'M1.*', nth })
+const START = { ms: 3.499 }
 
 export const lesson: Lesson = {
   runs: [
@@ -18,49 +19,83 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'Private caches go stale', {
       run: 'stale',
+      from: START,
       at: READ_AGAIN,
       figure: 'inside',
       show,
-      text: 'Two CPUs share a memory, and each has its own cache. CPU 1 has written x=1, but only to its cache. CPU 2 still finds x=0 in its own.\n\n**Cache coherence** requires that every read return the latest write.',
-      highlight: ['CPU 2'],
+      text: 'Two CPUs share a memory. CPU 2 reads x=0, and keeps a copy in its cache. CPU 1 writes x=1, but only to its own cache. CPU 2 reads its stale copy. **Cache coherence** requires that every read return the latest write.',
       invariants: ['last-store-loaded'],
       suggestions: [{ label: 'Turn coherence on', set: { coherence: 'on' } }],
+      ties: [
+        { sentence: 'CPU 2 reads x', at: loaded(1) },
+        { sentence: 'CPU 1 writes', at: stored(1), highlight: ['cache 1'] },
+        { sentence: 'CPU 2 reads its', at: READ_AGAIN, highlight: ['CPU 2'] },
+      ],
+      keywords: { stale: 'CPU 2' },
+    }),
+    step.withoutButtons('snoop', 'The caches watch the bus', {
+      ...MSI,
+      run: 'flag',
+      from: START,
+      at: stored(1),
+      text: 'In the **MSI** protocol, each copy has a state. CPU 2 reads x with a bus read, BusRd, and its copy is **Shared** (S). To write, CPU 1 asks for the only copy, with BusRdX. Cache 2 **snoops** on the bus, and marks its copy **Invalid** (I). That of cache 1 is **Modified** (M).',
+      ties: [
+        { sentence: 'CPU 2 reads', at: loaded(1) },
+        { sentence: 'To write', at: stored(1), highlight: ['BusRdX'] },
+      ],
+      keywords: { BusRdX: 'BusRdX' },
+    }),
+    step.withoutButtons('ask-flag', 'CPU 2 reads again', {
+      ...MSI,
+      at: stored(1),
+      text: 'CPU 1’s write of x=1 goes to its cache, and not to memory.',
+      ask: 'flag',
     }),
     step('shared', 'Readers share a line', {
       ...MSI,
       run: 'adjacent',
-      at: { kind: 'cpuLoaded', entity: 'M1.*', nth: 2 },
-      text: 'The **MSI** protocol gives each cached copy a state. A read that misses sends BusRd and fetches a whole **cache line**, here with the counters a and b.\n\nAny number of caches may hold a line as **Shared**. A cache changes state when its CPU reads or writes, or when it sees another’s transaction on the bus.',
-      highlight: ['Shared'],
+      from: START,
+      at: loaded(2),
+      text: 'Now CPU 1 counts in a, and CPU 2 in b. A BusRd fetches a whole **cache line**, drawn in brackets, and this one holds both counters. CPU 2 fetches the same line. Any number of caches may hold it as Shared.',
+      ties: [
+        { sentence: 'A BusRd', at: loaded(1) },
+        { sentence: 'CPU 2 fetches', at: loaded(2) },
+      ],
+      keywords: { BusRd: 'BusRd', Shared: 'cache*S' },
     }),
     step('invalidate', 'A writer invalidates the other copies', {
       ...MSI,
       run: 'adjacent',
       at: stored(1),
-      text: 'Before it writes a, CPU 1 announces the write on the bus (BusUpgr). Cache 2 **snoops** on the bus and marks its copy **Invalid**.\n\nThe only copy left is **Modified**, and memory is out of date.',
+      text: 'CPU 1 writes a. It has the line already, so it only announces the write, with BusUpgr. Cache 2 must give up the whole line, although its b has not changed.',
       highlight: ['BusUpgr'],
       invariants: ['single-writer-or-readers'],
-    }),
-    step.withoutButtons('ask-flag', 'The first program again', {
-      ...MSI,
-      at: stored(1),
-      text: 'CPU 2 polls x, and now the caches snoop. CPU 1 had no copy, so it has taken the line (BusRdX) to write x=1. Memory still holds 0.',
-      ask: 'flag',
+      ties: [{ sentence: 'It has', at: stored(1) }],
+      keywords: { BusUpgr: 'BusUpgr' },
     }),
     step('false-sharing', 'False sharing', {
       ...MSI,
       run: 'adjacent',
       at: stored(2),
-      text: 'Back with the two counters, CPU 2 now writes b. It must take the whole line (BusRdX) from cache 1, which writes it back (Flush).\n\nThe CPUs never use the same counter, yet the line bounces between them on every write. This is **false sharing**.',
-      highlight: ['BusRdX'],
+      text: 'CPU 2 now writes b. Its BusRdX takes the line from cache 1, which writes it back with a Flush.\n\nThe CPUs never use the same counter, yet the line bounces between them on every write. This is **false sharing**.',
       suggestions: [{ label: 'Use four CPUs', set: { processors: 4 } }],
+      ties: [{ sentence: 'Its BusRdX', at: stored(2) }],
+      keywords: { BusRdX: 'BusRdX', Flush: 'Flush' },
+    }),
+    step.withoutButtons('states', 'The protocol as a state machine', {
+      run: 'adjacent',
+      at: stored(4),
+      figure: 'states',
+      show,
+      text: 'A copy moves up when its own CPU reads or writes. It moves down when its cache sees another’s transaction on the bus. Under false sharing, the two caches swap Modified and Invalid at every write.',
+      ties: [{ sentence: 'Under false', at: stored(3) }],
     }),
     step.withoutButtons('ask-padding', 'What if the counters are padded?', {
       aliases: ['call', 'far', 'ask-distance', 'distance'],
-      at: { kind: 'cpuLoaded', entity: 'M1.*', nth: 2 },
-      figure: 'inside',
-      show,
-      text: 'Now a (address 0) and b (address 128) lie in different lines, and each CPU has read its own.',
+      from: START,
+      at: loaded(2),
+      ...MSI,
+      text: 'Unused bytes between a and b put them in different lines. Each CPU first reads its own.',
       ask: 'padding',
     }),
   ],
@@ -76,8 +111,12 @@ export const lesson: Lesson = {
         answerBetween('The old value forever', 4, 10_000),
       ],
       because:
-        'Its copy is Invalid, so the read misses. Cache 1 snoops the BusRd and supplies the line (Flush), which also updates memory. Both copies are now Shared.',
-      reveal: { to: READ_AGAIN, highlight: ['CPU 2', 'Flush'], invariants: ['last-store-loaded'] },
+        'Its copy is Invalid, so the read misses. Cache 1 snoops the BusRd and supplies x with a Flush, which also updates memory. Both copies are now Shared.',
+      reveal: {
+        to: READ_AGAIN,
+        ties: [{ sentence: 'Cache 1', at: READ_AGAIN, highlight: ['CPU 2'] }],
+        keywords: { BusRd: 'BusRd', Flush: 'Flush' },
+      },
     },
     {
       id: 'padding',
@@ -92,7 +131,14 @@ export const lesson: Lesson = {
       ],
       because:
         'Each CPU upgrades its line to Modified once. No other cache wants that line, so every later write is a hit.',
-      reveal: { to: stored(4), figure: 'caches', highlight: ['hit'] },
+      reveal: {
+        to: stored(-1),
+        ties: [
+          { sentence: 'Each CPU', at: stored(1) },
+          { sentence: 'No other', at: stored(3), highlight: ['write hit'] },
+        ],
+        keywords: { hit: 'write hit' },
+      },
     },
   ],
   invariants: ['single-writer-or-readers', 'last-store-loaded'],
@@ -133,10 +179,10 @@ export const lesson: Lesson = {
     title: 'Coherence works line by line',
     text: 'Snooping allows each line one writer or many readers, so no read is stale. Unrelated data in one line is expensive: the same work takes {metric:busTransactions@adjacent} bus transactions, against {metric:busTransactions@padded} with padding.',
     picture: {
-      ...TRAFFIC,
+      ...MSI,
       run: 'adjacent',
-      highlight: ['BusRdX*'],
-      compare: { run: 'padded', at: stored(-1), place: 'below', highlight: ['hit'] },
+      at: stored(-1),
+      compare: { run: 'padded', at: stored(-1), place: 'below' },
     },
     today:
       'Multicore processors use MESI and its relatives, and programs pad their per-core counters.',

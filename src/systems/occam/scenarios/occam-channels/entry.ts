@@ -17,7 +17,7 @@ export const entry: LibraryEntry = {
     'systolic array',
     'Cannon’s algorithm',
   ],
-  moment: { step: 'par', says: 'SEQ closes a cycle of waits, and PAR does not.' },
+  moment: { step: 'par', says: 'With PAR, all four Transputers exchange their values at once.' },
   code: ['occam/model/transputer.ts', 'occam/model/node.ts'],
   mutants: [
     mutant('PAR', 'channels-progress', { parameters: { order: 'output-first' }, faults: [] }),

@@ -4,6 +4,9 @@ import { is, isNot, type Lesson } from '../../../../document/shorthand.ts'
 const END = { kind: 'runEnd' }
 const show = { cards: false }
 const GRAPH = { figure: 'wait-for', show }
+const STAGE = { figures: ['topology'] }
+const BLOCKED = { blocked: 'output*blocked' }
+const input = (host: string) => ({ kind: 'occamInput', entity: `${host}.*` })
 const waits = (nth: number) => ({ kind: 'occamWaits', nth })
 const CRASH = { label: 'Crash T3', action: 'crash', target: 'T3', at: waits(1) } as const
 const MULTIPLY = { label: 'Multiply 3 × 3 matrices', set: { order: 'par', shape: 'grid', side: 3 } }
@@ -20,50 +23,74 @@ export const lesson: Lesson = {
   story: [
     step('problem', 'An output waits for its input', {
       aliases: ['waits'],
+      ...STAGE,
       run: 'reversed',
       from: waits(1),
+      at: { ms: 0.02 },
+      show: { machines: ['T3', 'T4'] },
+      text: 'Four Transputers, processors joined by links, run Occam programs. T3 outputs DATA to T4. It arrives, but T4 has not reached its input. A **synchronous channel** has no buffer, so T3 stays blocked.',
+      highlight: ['DATA', 'T3: output*'],
+      ties: [{ sentence: 'It arrives', at: input('T1') }],
+      keywords: { ...BLOCKED, DATA: 'DATA' },
+    }),
+    step('input', 'The input releases the sender', {
+      ...STAGE,
+      run: 'reversed',
+      historyFrom: waits(1),
+      from: { ms: 0.02 },
       at: { kind: 'occamOutput', entity: 'T3.*' },
-      show: {
-        machines: ['T3', 'T4'],
-        axis: 'time',
-        cards: false,
-        messages: ['T3: DATA', 'T4: ACK', 'T3: blocked*', 'T4: input*'],
-      },
-      text: 'T3 and T4 are Transputers, processors joined by a link. Occam’s **synchronous channels** have no buffer, so T3’s output is blocked until T4 inputs the value.\n\nThe DATA arrives before T4 is ready for it, so the link withholds its ACK until T4’s input.',
-      highlight: ['T3: blocked*', 'ACK'],
+      show: { machines: ['T3', 'T4'] },
+      text: 'T4 now reaches its input. It takes the value, and sends an ACK. Only then is T3’s output done, and T3 can go on.',
+      highlight: ['DATA', 'ACK'],
+      ties: [{ sentence: 'It takes', at: input('T4') }, { sentence: 'Only then', at: { kind: 'occamOutput', entity: 'T3.*' }, highlight: ['T3: output*'] }],
+      keywords: { ACK: 'ACK' },
       invariants: ['meet-together'],
     }),
     step('ask-seq', 'What if all output first?', {
       aliases: ['deadlock'],
       at: { ms: 0 },
-      figures: ['ring'],
-      show,
-      compare: { at: { ms: 0 }, figures: ['code'], place: 'below' },
-      text: 'In a ring of four, each Transputer runs a **SEQ**: it outputs to the next, and then inputs.',
+      ...STAGE,
+      text: 'Now all four run the same **SEQ**: first output to the next, and then input.',
       ask: 'all-output',
       suggestions: [BUFFER],
     }),
-    step.withoutButtons('ask-reversed', 'What if one inputs first?', {
+    step('cycle', 'The waits form a cycle', {
       ...GRAPH,
-      at: waits(4),
-      text: 'T1 now inputs first, while the other three still output first.',
-      highlight: ['T1 input'],
+      run: 'seq',
+      from: END,
+      at: END,
+      text: 'In a **wait-for graph**, an arrow means “waits for”. T1’s output waits for T2’s input. Because of the SEQ, that input waits for T2’s output, and so on.\n\nThe arrows form a cycle, so none of the eight statements can ever end.',
+      highlight: ['T1 output', 'T2 input'],
+      suggestions: [BUFFER],
+    }),
+    step.withoutButtons('ask-reversed', 'What if one inputs first?', {
+      ...STAGE,
+      at: { ms: 0 },
+      text: 'T1 inputs first, while the other three still output first.',
+      highlight: ['T1: input from T4'],
       ask: 'reversed',
     }),
     step('par', 'PAR breaks the cycle everywhere', {
       aliases: ['buffer'],
-      ...GRAPH,
-      run: 'seq',
+      ...STAGE,
+      run: 'par',
+      from: { ms: 0 },
       at: END,
-      compare: { run: 'par', at: waits(8), place: 'below' },
-      text: 'In a **PAR**, the input and the output are separate, concurrent processes. No input waits for an output of its own Transputer.\n\nEvery blocked output therefore points at an input that is ready, and there is no cycle.',
-      suggestions: [BUFFER],
+      text: 'In a **PAR**, the input and the output are concurrent processes. Every input is ready even while the output is blocked, so there is no cycle. All four Transputers take their DATA at once, and each sends its ACK.',
+      suggestions: [],
+      highlight: ['DATA', 'ACK'],
+      ties: [
+        { sentence: 'Every input', at: waits(8) },
+        { sentence: 'All four', at: input('T1') },
+      ],
+      keywords: { ...BLOCKED, DATA: 'DATA', ACK: 'ACK' },
     }),
     step('ack', 'All four transfers overlap', {
       run: 'reversed',
       from: waits(1),
       at: END,
-      show: { ...show, axis: 'time', messages: ['blocked*'] },
+      figure: 'outputs',
+      show,
       compare: { run: 'par', from: waits(1), at: END, place: 'below' },
       text: 'With one Transputer reversed, the outputs complete one after another.\n\nWith PAR, all four complete together, and the exchange takes about half as long.',
       suggestions: [MULTIPLY],
@@ -88,8 +115,16 @@ export const lesson: Lesson = {
         answer('None of them', '=', 0),
       ],
       because:
-        'Each output waits for the neighbour’s input, which cannot start before the neighbour’s own output ends. In this **wait-for graph**, an arrow means “waits for”, and a cycle is a **deadlock**.',
-      reveal: { to: END, ...GRAPH, highlight: ['T1 output', 'T2 input'] },
+        'Each output is blocked until the neighbour inputs. But no input can start before its own Transputer’s output ends. This is a **deadlock**.',
+      reveal: {
+        to: END,
+        highlight: ['DATA'],
+        ties: [
+          { sentence: 'Each output', at: waits(4) },
+          { sentence: 'But no', at: { ms: 0.01 } },
+        ],
+        keywords: { ...BLOCKED, deadlock: 'deadlocked' },
+      },
     },
     {
       id: 'reversed',
@@ -102,13 +137,16 @@ export const lesson: Lesson = {
         answer('All four', '=', 4),
       ],
       because:
-        'T1’s input releases T4, which can then input and release T3, and so on backwards round the ring.',
+        'T1’s input releases T4 with an ACK. T4 can then input, and releases T3. So it goes on, backwards round the ring.',
       reveal: {
-        from: waits(1),
         to: END,
-        figure: 'sequence',
         highlight: ['ACK'],
-        invariants: ['channels-progress'],
+        ties: [
+          { sentence: 'T1’s', at: input('T1') },
+          { sentence: 'T4 can', at: input('T4') },
+          { sentence: 'So it', at: input('T3') },
+        ],
+        keywords: { ACK: 'ACK' },
       },
     },
   ],
@@ -118,8 +156,7 @@ export const lesson: Lesson = {
     outcome('No neighbour learns of the crash', {
       when: [{ occurs: { kind: 'crash' } }, stuck('process-gone')],
       witness: END,
-      figures: ['wait-for'],
-      show,
+      ...STAGE,
       text: 'These channels have no timeout. A process that needs the crashed Transputer stays blocked, and so does any that waits for that process.',
     }),
     outcome('A buffer breaks the cycle', {
@@ -141,7 +178,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'A cycle of waits is a deadlock',
     text: 'With synchronous channels, sending is waiting. Break the cycle by changing the order in one process, adding a buffer, or communicating concurrently.',
-    picture: 'par',
+    picture: { ...STAGE, run: 'seq', from: { ms: 0 }, at: END, highlight: ['DATA'] },
     today:
       'Go’s unbuffered channels and MPI_Ssend block in the same way; select and MPI_Sendrecv avoid the cycle.',
     sources:

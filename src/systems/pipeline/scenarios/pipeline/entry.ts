@@ -22,7 +22,7 @@ export const entry: LibraryEntry = {
     'flow control',
   ],
   moment: {
-    step: 'pace',
+    step: 'full',
     says: 'The slowest stage hardly ever waits, and all the others wait for it.',
   },
   code: ['pipeline/model/pipeline.ts', 'pipeline/model/pipe.ts'],

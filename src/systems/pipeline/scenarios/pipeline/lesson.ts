@@ -6,7 +6,12 @@ const COMPLETE = [
   { occurs: { kind: 'streamEnded', entity: '*.print*' } },
   metricIs('recordsLost', '=', 0),
 ]
-const STAGES = { figures: ['stages'], show: { cards: false } }
+const STAGES = { figures: ['schedule'] }
+const taken = (stage: string, item: number) => ({
+  kind: 'recordTaken',
+  entity: `*.${stage}*`,
+  where: { item },
+})
 const ERRORS = { show: { messages: ['RECORD', 'ABORT STREAM', 'timeout', 'stop'] } }
 const PRINT_ENDS = { kind: 'streamEnded', entity: '*.print*' }
 
@@ -24,57 +29,74 @@ export const lesson: Lesson = {
     step('staircase', 'The stages of a pipeline overlap', {
       aliases: ['first', 'problem'],
       run: 'balanced',
-      at: { ms: 70 },
-      text: 'Every record passes through four **stages**, each on its own processor: read, format, check and print.\n\nWhile record #1 moves on, the earlier stages start on later records. Once the **pipeline** is full, all four work at once.',
-      figures: ['stages'],
+      from: { ms: 0 },
+      at: { ms: 112 },
+      text: 'Every record passes through four **stages**, each on its own processor: read, format, check and print. Each takes 10 ms. While record #1 moves on, read starts on #2. Once the **pipeline** is full, all four work at once.',
+      ...STAGES,
       highlight: ['#1'],
       suggestions: [
         { label: 'Make check twice as slow', set: { checkMs: 20 } },
-        { label: 'Crash the last stage now', action: 'crash', target: 'D' },
+        { label: 'Crash the last stage', action: 'crash', target: 'D', at: { ms: 70 } },
+      ],
+      ties: [
+        { sentence: 'While', at: taken('format', 1) },
+        { sentence: 'Once', at: taken('print', 1) },
       ],
     }),
     step.withoutButtons('pace', 'The slowest stage is the bottleneck', {
       aliases: ['pace-1', 'pace-2', 'pace-3', 'pace-4', 'pace-5', 'pace-6'],
-      run: 'balanced',
-      at: PRINTED,
+      run: 'short',
+      from: { ms: 10 },
+      at: { ms: 92 },
       ...STAGES,
-      highlight: ['format'],
-      compare: { run: 'short', at: { ms: 166 }, highlight: ['format'], place: 'below' },
-      text: 'If format needs 30 ms per record, check and print spend most of their time waiting for it. In the same time, four records are printed instead of ten.\n\nThis **bottleneck** sets the throughput of the whole pipeline.',
+      text: 'Now format needs 30 ms for each record. The records from read pile up in its buffer. Check and print are mostly idle. This **bottleneck** sets the throughput of the whole pipeline.',
+      ties: [
+        { sentence: 'The records', at: { ms: 35 }, highlight: ['B: records'] },
+        { sentence: 'Check and', at: taken('check', 2) },
+      ],
+      keywords: { 'records from read': 'B: records' },
     }),
     step('full', 'A full buffer slows the producer down', {
       aliases: ['first-direct', 'waits-for-format'],
       run: 'short',
-      at: { ms: 140 },
-      text: 'Records wait for format in a **bounded buffer** on B, which acknowledges each one as soon as it is stored.\n\nWhen the buffer is full, B withholds the acknowledgement, and read is blocked. This is **backpressure**.',
-      figures: ['stages'],
-      highlight: ['blocked', 'B: Buffer'],
+      at: { ms: 129.9 },
+      text: 'B’s **bounded buffer** holds four records, and is full. B does not acknowledge #8, so read is blocked. Read may go on only when format takes a record. This **backpressure** slows it to format’s pace.',
+      ...STAGES,
+      highlight: ['B: Buffer'],
       suggestions: [{ label: 'Enlarge the buffers', set: { bufferRecords: 16 } }],
       invariants: ['buffer-bounds'],
+      ties: [
+        { sentence: 'B does', at: { ms: 96 } },
+        { sentence: 'Read may', at: taken('format', 4) },
+      ],
+      keywords: { full: 'B: Buffer' },
     }),
     step('end', 'Four processors are not four times as fast', {
       aliases: ['end-with-print', 'end-on-one-side', 'end-shared'],
       run: 'usual',
+      from: { ms: 130 },
       at: PRINTED,
-      text: 'One processor would do the total work for these 100 records in sequence. The **speedup** is therefore about total work ÷ elapsed time.\n\nIt approaches four only if the stages are balanced.',
+      text: 'Over 100 records, format works three times as long as any other stage. One processor would do the total work in sequence, so the **speedup** is about total work ÷ elapsed time. It approaches four only if the stages are balanced.',
       figures: ['work'],
       show: { cards: false },
       highlight: ['Total work', 'Elapsed time'],
+      ties: [{ sentence: 'One processor', at: taken('print', 100) }],
     }),
     step('ask-faster', 'What if the other stages get faster?', {
-      at: { kind: 'recordPassed', entity: '*.print' },
+      from: { ms: 0 },
+      at: { ms: 52 },
       text: 'Read, check and print are now twice as fast. Before, 100 records took {metric:makespanMs@usual}.',
       ...STAGES,
-      highlight: ['#1'],
       ask: 'makespan',
       suggestions: [{ label: 'Make format twice as fast too', set: { formatMs: 15 } }],
     }),
     step.withoutButtons('ask-restart', 'What if a stage restarts?', {
       aliases: ['restart', 'gone', 'unheard', 'severed', 'silent', 'cut', 'short'],
+      from: { ms: 1496 },
       at: { ms: 1499 },
-      text: 'Check has received record #45 from format and is working on it.',
-      figures: ['stages'],
-      highlight: ['check: #45', 'C'],
+      text: 'C acknowledges record #45, and reboots while it is checking it.',
+      ...STAGES,
+      highlight: ['check: #45'],
       ask: 'restart',
     }),
   ],
@@ -85,15 +107,9 @@ export const lesson: Lesson = {
       run: 'faster',
       unit: 'ms',
       reveal: {
-        to: PRINTED,
-        figures: ['work'],
-        highlight: ['format', 'Elapsed time'],
-        compare: {
-          run: 'usual',
-          at: PRINTED,
-          highlight: ['format', 'Elapsed time'],
-          place: 'below',
-        },
+        to: { ms: 129.9 },
+        highlight: ['format'],
+        ties: [{ sentence: 'The faster', at: taken('check', 2) }],
       },
       metric: 'makespanMs',
       choices: [
@@ -101,13 +117,24 @@ export const lesson: Lesson = {
         answerBetween('About a quarter less', 2200, 3000),
         answer('About half as long', '<', 2200),
       ],
-      because: 'Format still needs 100 × 30 ms. The faster stages only wait longer for it.',
+      because:
+        'Format still needs 30 ms for each record, so the 100 take {metric:makespanMs@faster}. The faster stages are only idle or blocked for longer.',
     },
     {
       id: 'restart',
-      question: 'C reboots now. What is missing from the output?',
+      question: 'What is missing from the output?',
       run: 'restart',
-      reveal: { to: { ms: 1546 }, highlight: ['check: #45', 'print: #44', 'print: #46'] },
+      reveal: {
+        to: { ms: 1546 },
+        highlight: ['check: #45'],
+        ties: [
+          {
+            sentence: 'Print goes',
+            at: taken('print', 46),
+            highlight: ['print: #44', 'print: #46'],
+          },
+        ],
+      },
       metric: 'recordsLost',
       choices: [
         answer('Nothing, because format resends', '=', 0),
@@ -115,7 +142,7 @@ export const lesson: Lesson = {
         answer('Everything after the reboot', '>', 20),
       ],
       because:
-        'Print goes from #44 to #46. C had acknowledged #45, so format does not resend it. Detecting the loss needs an **end-to-end** check.',
+        'C had acknowledged #45, so format does not resend it. Print goes from #44 to #46. Detecting the loss needs an **end-to-end** check.',
     },
   ],
   invariants: ['stream-whole', 'buffer-bounds', 'stages-finish'],
@@ -134,7 +161,7 @@ export const lesson: Lesson = {
     outcome('Larger buffers do not remove the bottleneck', {
       when: [...COMPLETE, atLeast('bufferRecords', 16), is('variationPercent', 0)],
       witness: PRINT_ENDS,
-      ...STAGES,
+      figures: ['stages'],
       text: 'A fast stage can run further ahead, but its records only wait in the buffer. The {switch:records} records take **{metric:makespanMs}**.',
     }),
     outcome('The busiest stage sets the pace', {
@@ -162,7 +189,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'The slowest stage sets the pace',
-    picture: 'pace',
+    picture: 'full',
     sources:
       'A pipe is a server process with a bounded buffer, which delays its reply while the buffer is full. The stage times are invented.',
     text: 'A pipeline runs at the speed of its slowest stage. Bounded buffers absorb variation and slow the producer down, but cannot remove a bottleneck.',

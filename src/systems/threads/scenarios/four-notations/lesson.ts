@@ -1,11 +1,12 @@
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 
-const activity = (label: string) => ({ kind: 'threadActivity', where: { label } })
+const activity = (label: string, nth = 1) => ({ kind: 'threadActivity', where: { label }, nth })
 const ENDED = { kind: 'parallelEnded' }
-const UNDERFLOW = { kind: 'itemTaken', where: { item: 0 } }
 const show = { cards: false }
-const MONITOR = { figures: ['monitor', 'code'], show }
+const MONITOR = { figures: ['places', 'listing'], show }
+const CONSUMERS = { C1: 'C1', C2: 'C2' }
+const THREADS = { Prod: 'Prod', ...CONSUMERS }
 const ABORTED = { occurs: { kind: 'intervention', where: { action: 'destroy' } } } as const
 const NO_FAULT = { never: { kind: 'intervention' } }
 const ABORT = {
@@ -29,62 +30,83 @@ export const lesson: Lesson = {
       aliases: ['wait'],
       ...MONITOR,
       run: 'while',
+      from: { ms: 0.32 },
       at: activity('needs lock'),
-      text: 'A producer passes items to two consumers through a buffer. A **monitor** admits one thread at a time: the producer holds the lock, and consumer 2 queues for it.\n\nConsumer 1 found the buffer empty and called **Wait**, which released the lock and queued it on a **condition variable**.',
-      highlight: ['Wait(nonEmpty)'],
+      text: 'The producer Prod passes items to the consumers C1 and C2. A **monitor** admits one thread at a time. C1 finds the buffer empty. Its **Wait** releases the lock, and queues it on the **condition variable** nonEmpty. Prod gets the lock. C2 must queue to enter.',
+      ties: [
+        { sentence: 'C1 finds', at: activity('Wait(nonEmpty)') },
+        { sentence: 'Prod gets', at: activity('put') },
+        { sentence: 'C2 must', at: activity('needs lock') },
+      ],
+      keywords: THREADS,
     }),
     step('overtaken', 'Another consumer gets in first', {
       aliases: ['signal'],
       ...MONITOR,
       run: 'while',
       at: activity('take'),
-      text: 'The producer has added an item and called **Signal**. That does not hand over the lock: it only moves consumer 1 to the entry queue.\n\nConsumer 2 was ahead in that queue, so it gets the lock and takes the item.',
-      highlight: ['entry queue', 'Signal(nonEmpty)'],
+      text: 'Prod adds an item, and calls **Signal**. That does not hand over the lock: it only moves C1 to the entry queue. C2 is ahead in that queue, so it gets the lock and will take the item.',
+      ties: [
+        { sentence: 'That does', at: activity('needs lock', 2), highlight: ['Signal(nonEmpty)'] },
+        { sentence: 'C2 is', at: activity('take'), highlight: ['holds the lock: C2'] },
+      ],
+      keywords: THREADS,
     }),
     step('if', 'IF or WHILE?', {
       ...MONITOR,
+      from: { ms: 7 },
       at: activity('consume'),
-      text: 'This monitor tests with IF instead of WHILE, and consumer 2 has taken the only item.',
+      text: 'This monitor tests with IF instead of WHILE. C2 takes the only item, and leaves.',
       highlight: ['IF empty*'],
       ask: 'if',
       suggestions: [{ label: 'Use only one consumer', set: { consumers: 1 } }],
+      keywords: { C2: 'C2' },
     }),
     step.withoutButtons('recheck', 'The woken thread must test again', {
-      run: 'if',
-      from: activity('put'),
-      at: UNDERFLOW,
-      show,
-      compare: {
-        run: 'while',
-        from: activity('put'),
-        at: { kind: 'itemTaken', nth: 2 },
-        place: 'below',
-        highlight: ['consumer 1: take'],
-      },
-      text: 'With WHILE, consumer 1 finds the buffer empty, waits again, and takes the next item.\n\nUnder these **Mesa semantics**, a signal says only that the condition was once true, so Wait belongs in a loop.',
-      highlight: ['underflow'],
+      run: 'while',
+      from: { ms: 7 },
+      at: { ms: 9 },
+      ...MONITOR,
+      text: 'With WHILE, C1 tests the buffer again when it gets the lock. It is empty, so C1 goes back to the nonEmpty queue.\n\nUnder these **Mesa semantics**, a signal says only that the condition was once true.',
+      highlight: ['WHILE empty*'],
+      ties: [
+        { sentence: 'It is', at: activity('Wait(nonEmpty)', 2), highlight: ['nonEmpty queue: C1'] },
+      ],
+      keywords: { C1: 'C1' },
     }),
-    step.withoutButtons('semaphores', 'Semaphores count the items', {
-      aliases: ['counts'],
-      figure: 'code',
-      show,
+    step.withoutButtons('p-and-v', 'Semaphores count the items', {
+      ...MONITOR,
+      run: 'semaphores',
+      from: { ms: 0.32 },
       at: { ms: 6 },
-      text: 'The producer’s V(items) raises a count, and a consumer’s P(items) waits until it can lower it. Algol 68 calls them up and down. Likewise, slots counts the free places in the buffer.',
+      text: 'A **semaphore** is a count with a queue. **P** lowers the count, or waits if it is 0. **V** wakes one waiting thread, or else raises the count. There are no items, so C1 waits. Prod claims one of two free slots, and the lock, mutex. C2 waits behind C1.',
+      ties: [
+        { sentence: 'There are', at: activity('P(items)') },
+        { sentence: 'Prod claims', at: activity('put') },
+        { sentence: 'C2 waits', at: activity('P(items)', 2) },
+      ],
+      keywords: THREADS,
+    }),
+    step.withoutButtons('semaphores', 'No loop around P', {
+      aliases: ['counts'],
+      ...MONITOR,
+      at: { ms: 6 },
+      text: 'Prod calls V(items) for each item. Neither C1 nor C2 tests the buffer after its P.',
       ask: 'semaphores',
+      keywords: THREADS,
     }),
     step.withoutButtons('rendezvous', 'A rendezvous leaves the data to one task', {
       aliases: ['accept'],
-      figures: ['code', 'sequence'],
-      from: { kind: 'threadSignalled' },
-      show: {
-        ...show,
-        lanes: ['producer 1', 'buffer task', 'consumer 1'],
-        messages: ['call*', 'entry call', 'return', 'put', 'take'],
-      },
+      ...MONITOR,
+      from: { ms: 0.4 },
       run: 'rendezvous',
-      at: activity('consume'),
-      text: 'In Ada, one task owns the buffer and executes every put and take itself, so it needs no lock.\n\nConsumer 1 calls first, but the task accepts take only once there is an item. The caller is blocked until this **rendezvous** ends.',
-      highlight: ['call take', 'take'],
+      at: { ms: 7 },
+      text: 'In Ada, one task owns the buffer, and needs no lock. C1 calls take, but the buffer is empty. The task accepts the put of Prod, which is blocked until this **rendezvous** ends. Now there is an item, so the task accepts the take of C1.',
+      ties: [
+        { sentence: 'The task accepts', at: activity('put') },
+        { sentence: 'Now there', at: activity('take'), highlight: ['in rendezvous: C1'] },
+      ],
+      keywords: { Prod: 'Prod', C1: 'C1' },
     }),
     step('implicit', 'Implicit parallelism needs coarse grains', {
       aliases: ['tree', 'grain'],
@@ -102,31 +124,38 @@ export const lesson: Lesson = {
     {
       id: 'if',
       run: 'if',
-      question: 'Consumer 1 gets the lock next. What happens?',
+      question: 'C1 gets the lock next. What happens?',
       metric: 'underflows',
       choices: [
         answer('It waits for the next item', '=', 0),
         answer('It blocks and never finishes', '=', 'none'),
         answerBetween('It takes from the empty buffer', 1, 1000),
       ],
-      reveal: { to: { ms: 9 }, highlight: ['buffer', 'consumer 1'] },
+      reveal: {
+        to: { ms: 9 },
+        ties: [{ sentence: 'C1 continues', at: activity('take', 2), highlight: ['buffer: −1'] }],
+        keywords: { C1: 'C1' },
+      },
       because:
-        'It continues after Wait without testing again, and removes an item that is not there.',
+        'C1 continues after Wait without testing again, and removes an item that is not there.',
     },
     {
       id: 'semaphores',
       run: 'semaphores',
-      question:
-        'Two consumers wait, and neither tests again after P. How often will one find the buffer empty?',
+      question: 'How often will one find the buffer empty?',
       metric: 'underflows',
       choices: [
         answer('Never', '=', 0),
         answer('Once', '=', 1),
         answerBetween('Repeatedly', 2, 1000),
       ],
-      reveal: { to: { ms: 8 }, highlight: ['consumer 2'] },
+      reveal: {
+        to: { ms: 8 },
+        ties: [{ sentence: 'One V', at: activity('take'), highlight: ['holds mutex: C1'] }],
+        keywords: CONSUMERS,
+      },
       because:
-        'One V lets exactly one P through. Here it wakes consumer 1 directly, so items stays 0. Consumer 2 stays blocked until there is a second item.',
+        'One V lets exactly one P through, so the item is reserved for C1. C2 stays in the queue until there is a second item.',
     },
   ],
   invariants: ['buffer-bounds', 'mutual-exclusion', 'threads-finish'],
@@ -135,7 +164,7 @@ export const lesson: Lesson = {
     outcome('The program never finishes', {
       when: [ABORTED, { never: ENDED }],
       witness: { kind: 'runEnd' },
-      figures: ['sequence'],
+      ...MONITOR,
       text: 'An aborted thread releases no lock and sends no signal, so any thread that depends on it waits forever.',
     }),
     outcome('No consumer is overtaken', {
@@ -145,15 +174,15 @@ export const lesson: Lesson = {
         metricIs('underflows', '=', 0),
         NO_FAULT,
       ],
-      witness: { kind: 'itemTaken' },
-      figures: ['sequence'],
+      witness: activity('take'),
+      ...MONITOR,
       text: 'A single consumer always finds the item for which it was signalled, so even IF works.',
     }),
   ],
   takeaway: {
     title: 'Wait belongs in a loop',
     text: 'Under Mesa semantics, a monitor’s Signal reserves nothing, so the woken thread must test again. A semaphore counts instead, and a rendezvous leaves the data to one task.',
-    picture: 'overtaken',
+    picture: 'recheck',
     today: 'Java’s wait and notify have Mesa semantics, and Go’s select resembles Ada’s.',
     sources:
       'Mullender (1988) names the four notations. Their semantics are written from memory of Modula-2+, Algol 68 and Ada. The fourth, implicit parallelism, has a step of its own when it is the chosen notation. The listings are pseudocode, and all times are illustrative.',
