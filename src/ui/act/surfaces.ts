@@ -40,7 +40,7 @@ function lanesOfPanel(run: PictureRun, { sketch, scale, ...panel }: Panel): Lane
   const { model, cursor } = run
   const { trace } = model
   const first = run.step?.first ? trace.prefix(run.step.first) : 0
-  return sketch.lanes.flatMap(({ name, y, left }): Lane[] => {
+  return sketch.lanes.flatMap(({ name, y, left, depth = 12 }): Lane[] => {
     // A figure adds a failure to its lane's name, as in “P2 crashed”.
     const nodes = [...model.lanes, ...model.cards]
     const node =
@@ -82,7 +82,7 @@ function lanesOfPanel(run: PictureRun, { sketch, scale, ...panel }: Panel): Lane
     const lane: Lane = {
       machine,
       y: panel.y + y * scale,
-      depth: 12 * scale,
+      depth: depth * scale,
       left: panel.x,
       right: panel.x + sketch.width * scale,
       timeAt: (x) => timeAt((x - panel.x) / scale),
