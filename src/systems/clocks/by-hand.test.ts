@@ -3,6 +3,9 @@ import { parseFault } from '../../search/mutants.ts'
 import { figureOf } from '../../testing/lesson-run.ts'
 import { told } from '../../testing/told.ts'
 import { trial } from '../../testing/trial.ts'
+import { lanesOfDiagram } from '../../ui/act/surfaces.ts'
+import { loadLessonModel } from '../../ui/lesson/load-model.ts'
+import { sceneOf } from '../../ui/lesson/scene.ts'
 import { document as causal } from './scenarios/causal-multicast/document.ts'
 import { document as clocks } from './scenarios/clock-synchronization/document.ts'
 import { document as lamport } from './scenarios/lamport-clocks/document.ts'
@@ -14,12 +17,12 @@ test.each([
   [
     {},
     ['1', '2', '4'],
-    /P3 stamps the receipt with 5, because it takes the maximum of its own 0 and the message’s 4/,
+    /P3 takes the maximum of its own 0 and the message’s 4.*P3 stamps the event with 5/s,
   ],
   [
     { clock: 'vector', processes: '4' },
     ['[1, 0, 0, 0]', '[2, 0, 0, 0]', '[2, 2, 0, 0]'],
-    /P3 stamps the receipt with \[2, 2, 1, 0\]/,
+    /P3 stamps the event with \[2, 2, 1, 0\]/,
   ],
 ])('a given diagram gets its timestamps under %j', async (values, stamps, reason) => {
   const { operations, causes } = await told(lamport, DIAGRAM, byHand(values))
@@ -76,4 +79,74 @@ test.each([
 test('paths that the user makes too slow break an assumption, also beside the workload', () => {
   const interventions = [parseFault('1ms:call:C1:synchronize 0 10 855')]
   expect(trial(clocks, { interventions }).summary.violations).toEqual([])
+})
+
+const after = (...calls) =>
+  trial(clocks, {
+    ...byHand({}),
+    interventions: calls.map((call, i) => parseFault(`${100 * i}ms:call:C1:${call}`)),
+  })
+
+test.each([
+  ['ntp 12 20 26 24', 'The offset is 5, and the round-trip delay is 6'],
+  ['ntp 0 3000 9000 12001', 'The offset is −0.5, and the round-trip delay is 6001'],
+  ['ntp 13.43 23.48 25.7 15.725', 'The offset is 10.0125, and the round-trip delay is 0.075'],
+  ['cristian 100 28342 120', 'The offset is 28232, and the round-trip delay is 20'],
+  ['ntp 12 20 26 11', 'the reply would arrive (T4) before the request is sent (T1)'],
+  ['ntp 12 26 20 24', 'S would reply (T3) before the request arrives (T2)'],
+  ['ntp 12 20 40 24', 'S would take longer (T3 − T2) than the whole round trip'],
+  ['cristian 1 noon 3', '“noon” is not a number'],
+])('the exercise “%s” is answered: %s', (call, sentence) => {
+  const { trace, summary } = after(call)
+  expect(trace.notes.work.operations[0].sentence).toContain(sentence)
+  expect(summary.violations).toEqual([])
+})
+
+test.each([
+  [['synchronize', 'ntp 12 20 26 24'], 'T1 = 12, T2 = 20, T3 = 26, T4 = 24'],
+  [['ntp 12 20 26 24', 'synchronize'], 'T1 = 100, T2 = 110, T3 = 118, T4 = 128'],
+])('after %j, the figure has the latest readings', async (calls, readings) => {
+  const { events } = (await figureOf(after(...calls), 'exchange'))()
+  expect(events.map(({ label }) => label).join(', ')).toBe(readings)
+})
+
+test('the figure, the card and the reason give the same correction', async () => {
+  const run = after('synchronize 9 3 3', 'synchronize -5 3 3')
+  const { notes } = (await figureOf(run, 'exchange'))()
+  const { rows } = (await loadLessonModel(run)).cards.find(({ name }) => name === 'C1')
+  expect(notes[1]).toMatch(/^offset = .* = 5$/)
+  expect(rows[0].history.at(-1).chips).toEqual(['5 ms'])
+  expect(run.trace.notes.work.decisions.at(-1).act).toBe('sets its clock forward 5 ms')
+})
+
+async function pictureOf(made, figure) {
+  const model = await loadLessonModel(made)
+  const cursor = made.trace.cursorAfter(made.trace.length - 1)
+  const run = { model, cursor, step: { to: cursor, figures: [figure], show: { cards: false } } }
+  const [panel] = sceneOf([run], undefined, { width: 1006, height: 520 })
+  const texts = panel.sketch.shapes.filter((shape) => shape.type === 'text')
+  return { run, panel, labelOf: (label) => texts.find(({ text }) => text === label) }
+}
+
+test('each of 19 vectors is nearer to its own event than to any other on its lane', async () => {
+  const calls = 'P1 P3 P2>P3 P1>P2 P1 P1 P2 P2>P1 P1 P1 P3 P3 P3>P2 P3 P2'.split(' ')
+  const interventions = calls
+    .map((each) => each.split('>'))
+    .map(([from, to], i) => parseFault(`${10 * i}ms:call:${from}:${to ? `send ${to}` : 'local'}`))
+  const made = trial(lamport, { ...byHand({ clock: 'vector' }), interventions })
+  const { panel, labelOf } = await pictureOf(made, 'timestamps')
+  const { events } = (await figureOf(made, 'timestamps'))()
+  expect(events).toHaveLength(19)
+  for (const { id, lane, label } of events) {
+    const distance = ({ x }) => Math.abs(x - labelOf(label).at[0])
+    const own = panel.sketch.laneEvents.filter((each) => each.lane === lane)
+    expect(own.toSorted((a, b) => distance(a) - distance(b))[0].id).toBe(id)
+  }
+})
+
+test('the mark of a call has 10 px between its event and the reading', async () => {
+  const { run, panel, labelOf } = await pictureOf(after('synchronize -5 3 3'), 'exchange')
+  const { y, depth } = lanesOfDiagram(run, [panel]).find(({ machine }) => machine === 'C1')
+  const { at, size } = labelOf('T1 = −5')
+  expect(panel.y + (at[1] - size / 2) * panel.scale - (y + depth)).toBeGreaterThan(10)
 })

@@ -1,7 +1,11 @@
 C1 = nodes(Client)[0]
-ACTIONS = {"copy": "copies the time of S", "cristian": "uses Cristian’s algorithm", "ntp": "uses NTP"}
+ACTIONS = {
+    "copy": "copies the time of S",
+    "cristian": "uses Cristian’s algorithm",
+    "ntp": "uses NTP",
+}
 
-show(Client, correction=lambda c: f"{whole(c.correction)} ms")
+show(Client, correction=lambda c: f"{whole(correction(c))} ms")
 show(Server)
 crash_words(Client, origin="its unanswered request", correction="its clock’s setting")
 crash_words(Server, waiting="the requests that it has not answered")
@@ -14,12 +18,26 @@ def whole(value):
     return str(round(value)).replace("-", "−")
 
 
+def exact(value):
+    return f"{round(value, 6) + 0.0:.6f}".rstrip("0").rstrip(".").replace("-", "−")
+
+
 def verdict(error):
-    return f"{round(abs(error))} ms {'ahead' if error > 0 else 'behind'}" if round(error) else "correct"
+    return (
+        f"{round(abs(error))} ms {'ahead' if error > 0 else 'behind'}"
+        if round(error)
+        else "correct"
+    )
 
 
 def settings(client):
     return [(*readings, delay) for c, _, delay, *readings in history("set") if c == client]
+
+
+def correction(client):
+    """By hand it is the latest one, because the user may put the clock wrong before each."""
+    offsets = [offset for _, _, _, offset, _ in settings(client.id)]
+    return sum(offsets[-1:] if BY_HAND else offsets)
 
 
 def curve(client):
@@ -41,11 +59,18 @@ def first_mishap():
 
 def plot(least, markers):
     fast, slow = states(Client, crashed=True)
-    series = [] if markers else [{"label": "true time", "points": [(0, 0), (300, 0)], "tone": "pending"}]
+    series = (
+        [] if markers else [{"label": "true time", "points": [(0, 0), (300, 0)], "tone": "pending"}]
+    )
     series.append({"label": "C1, fast", "points": curve(fast), "tone": "request"})
     series.append({"label": "C2, slow", "points": curve(slow), "tone": "group"})
     values = [-least, least] + [1.1 * error for line in series for _, error in line["points"]]
-    y = {"label": "Clock minus true time (ms)", "min": min(values), "max": max(values), "markers": markers}
+    y = {
+        "label": "Clock minus true time (ms)",
+        "min": min(values),
+        "max": max(values),
+        "markers": markers,
+    }
     x = {"label": "Time (s)", "min": 0, "max": 300, "markers": first_mishap()}
     return {"type": "plot", "x": x, "y": y, "series": series}
 
@@ -54,7 +79,9 @@ def plot(least, markers):
 def errors():
     """Clock error over time"""
     if first_mishap() and worst_error() > 20:
-        return plot(25, [{"at": at, "label": f"limit: {whole(at)} ms", "tone": "loss"} for at in (20, -20)])
+        return plot(
+            25, [{"at": at, "label": f"limit: {whole(at)} ms", "tone": "loss"} for at in (20, -20)]
+        )
     return plot(15 if POLLING == "periodic" else 33, [])
 
 
@@ -67,19 +94,55 @@ def bounds():
     return plot(1.25 * (half + drift), [{**each, "tone": "loss"} for each in markers])
 
 
-def calculation(client, zero, T4, true, offset, delay):
-    new, error, delay = whole(T4 + offset - zero), T4 + offset - true, whole(delay)
-    lines = {
+def formulas(method, delay, offset, new):
+    return {
         "copy": [f"new time = T3 = {new}"],
         "cristian": [f"round trip = T4 − T1 = {delay}", f"new time = T3 + {delay} / 2 = {new}"],
         "ntp": [
             f"round-trip delay = (T4 − T1) − (T3 − T2) = {delay}",
-            f"offset = ((T2 − T1) + (T3 − T4)) / 2 = {whole(offset)}",
+            f"offset = ((T2 − T1) + (T3 − T4)) / 2 = {offset}",
             f"new time = T4 + offset = {new}",
         ],
-    }[METHOD]
+    }[method]
+
+
+def calculation(client, zero, T4, true, offset, delay):
+    lines = formulas(METHOD, whole(delay), whole(offset), whole(T4 + offset - zero))
+    error = T4 + offset - true
     result = f"S now reads {whole(true - zero)}, so {client} is {verdict(error)}"
     return lines + [(result, "loss" if round(error) else "reply")]
+
+
+def flaw_of(readings):
+    """Why no exchange can have these readings, or None"""
+    for each in readings:
+        if not isinstance(each, (int, float)):
+            return f"“{each}” is not a number"
+    T1, T2, T3, T4 = readings
+    if T4 < T1:
+        return "the reply would arrive (T4) before the request is sent (T1)"
+    if T3 < T2:
+        return "S would reply (T3) before the request arrives (T2)"
+    if round((T4 - T1) - (T3 - T2), 6) < 0:
+        return "S would take longer (T3 − T2) than the whole round trip (T4 − T1)"
+
+
+def exercise_figure(client, method, readings):
+    """Readings do not tell how long each way took, so the figure is not to scale."""
+    delay, offset = estimate(method, *readings)
+    places = zip(["T1", "T2", "T3", "T4"], [client, "S", "S", client], readings)
+    events = [{"id": name, "lane": lane, "at": i, "label": f"{name} = {exact(reading)}"}
+              for i, (name, lane, reading) in enumerate(places)]
+    if method == "cristian":
+        events[1]["label"] = None
+    arrows = [{"from": start, "to": end, "label": name, "tone": name, "message": ""}
+              for start, end, name in [("T1", "T2", "request"), ("T3", "T4", "reply")]]
+    notes = formulas(method, exact(delay), exact(offset), exact(readings[3] + offset))
+    return {
+        "type": "events", "title": f"{client} {ACTIONS[method]} on your readings (not to scale)",
+        "lanes": ["S", client], "from": -0.4, "to": 3.4, "events": events, "messages": arrows,
+        "notes": notes + [(f"the new time is off by at most {exact(delay / 2)}", "reply")],
+    }
 
 
 @figure
@@ -87,8 +150,16 @@ def exchange():
     polls = [(m["sender"], m["fields"]["T1"], m["sent"]) for m in messages()
              if m["sender"] == C1 or BY_HAND and m["name"] == "request"]
     client, T1, start = polls[-1] if polls else (C1, 0, 0)
-    zero = 0 if BY_HAND else round(T1 / 1000) * 1000  # Readings are shown from the nearest whole second.
-    legs = {m["name"]: m for m in messages() if m["fields"]["T1"] == T1 and client in (m["sender"], m["receiver"])}
+    for asker, method, readings, time in reversed(history("exercises")):
+        if time >= start and not flaw_of(readings):
+            return exercise_figure(asker, method, readings)
+    # Readings are shown from the nearest whole second.
+    zero = 0 if BY_HAND else round(T1 / 1000) * 1000
+    legs = {
+        m["name"]: m
+        for m in messages()
+        if m["fields"]["T1"] == T1 and client in (m["sender"], m["receiver"])
+    }
     events, arrows = [], []
     for m, (first, second) in zip(legs.values(), [("T1", "T2"), ("T3", "T4")]):
         has_arrived = m["state"] == "delivered"
@@ -102,13 +173,20 @@ def exchange():
         arrows.append({"from": first, "to": end, "label": label, "message": m})
     if "reply" in legs:
         wait = legs["reply"]["fields"]["T3"] - legs["reply"]["fields"]["T2"]
-        extra = max(0, (events[-1]["at"] - start) / 4 - wait) * BY_HAND  # Beside long delays, T2 and T3 would touch.
+        # Beside long delays, T2 and T3 would touch.
+        extra = max(0, (events[-1]["at"] - start) / 4 - wait) * BY_HAND
         events = [{**each, "at": each["at"] + extra * (each["id"] > "T2")} for each in events]
         arrows.append({"from": "T3", "to": "T2", "label": f"{whole(wait)} ms", "undirected": True})
-    notes = [line for own in settings(client) if own[0] == T1 for line in calculation(client, zero, *own[1:])]
+    notes = [
+        line
+        for own in settings(client)
+        if own[0] == T1
+        for line in calculation(client, zero, *own[1:])
+    ]
+    title = f"{client} starts {verdict(T1 - start)}, and {ACTIONS[METHOD]}"
     return {
         "type": "events", "lanes": ["S", client],
-        "title": f"{client} starts {verdict(T1 - start)}, and {ACTIONS[METHOD]}" if polls or not BY_HAND else "No client has asked yet",
+        "title": title if polls or not BY_HAND else "No client has asked yet",
         "from": start - 3, "to": max([start + 28] + [each["at"] for each in events]) + 3,
         "events": events, "messages": arrows, "notes": (notes + [""] * 4)[:4],
     }
@@ -158,35 +236,60 @@ def await_time(c, cause):
     c.awaits("a reply", f"{c.id} does not get the time, and its clock drifts on", cause=cause)
 
 
-@observer(Client)
-def synchronizations(c, event):
-    """A synchronization lasts until the clock is set, however many polls that takes."""
+@observer(Client, "start")
+def no_polling(c, event):
     if POLLING == "never" and true_time() == 0 and not BY_HAND:
         c.begins("synchronization")
-        c.because("lets its clock drift", "polling is off")
         c.fails("no poll", f"{c.id} never sets its clock")
-    elif event.handler in ("on_poll", "synchronize"):
-        if BY_HAND and event.before.origin is not None:
-            c.fails("replaced", f"{c.id} asks again before it has a reply", "synchronization")
-        c.begins("synchronization")
-        await_time(c, "poll")
-    elif "set" in event.recorded:
-        error, delay = c.time() - true_time(), settings(c.id)[-1][-1]
-        c.begins("synchronization")  # An unchecked duplicate makes a further one.
-        c.because("sets its clock for the last time", "it polls only once" if POLLING == "once" and not BY_HAND else None)
-        is_wrong, since = abs(error) > min(delay, MAX_DELAY) / 2, ([0] + [each[2] for each in settings(c.id)])[-2]
-        is_late = not (BY_HAND or is_wrong) and sum(m["sender"] == c.id and m["sent"] > since for m in messages()) > 1
-        c.completes(f"clock is {verdict(error)}", f"{c.id} sets its clock only at a later poll" if is_late
-                    else f"After synchronizing, {c.id}’s clock is {verdict(error)}", wrong=is_wrong)
-    elif event.handler == "on_reply" and event.before.origin != c.origin:
+
+
+@observer(Client, "on_poll", "synchronize")
+def poll(c, event):
+    """A synchronization lasts until the clock is set, however many polls that takes."""
+    if BY_HAND and event.before.origin is not None:
+        c.fails("replaced", f"{c.id} asks again before it has a reply", "synchronization")
+    c.begins("synchronization")
+    await_time(c, "poll")
+
+
+def report_setting(c):
+    _, T4, true, _, delay = settings(c.id)[-1]
+    error, previous = c.time() - true, ([0] + [each[2] for each in settings(c.id)])[-2]
+    is_wrong = abs(error) > min(delay, MAX_DELAY) / 2
+    polls = sum(m["sender"] == c.id and m["sent"] > previous for m in messages())
+    headline = f"After synchronizing, {c.id}’s clock is {verdict(error)}"
+    if polls > 1 and not (BY_HAND or is_wrong):
+        headline = f"{c.id} sets its clock only at a later poll, when it is {verdict(T4 - true)}"
+    c.begins("synchronization")  # An unchecked duplicate makes a further one.
+    c.completes(f"clock is {verdict(error)}", headline, wrong=is_wrong)
+
+
+@observer(Client, "on_reply")
+def reply(c, event):
+    if "set" in event.recorded:
+        report_setting(c)
+    elif event.before.origin != c.origin:
         await_time(c, "discarded")
         if BY_HAND:
             c.fails("reply discarded", f"{c.id} discards the slow reply, and keeps its old time")
 
 
-@observer(Client, Server)
-def losses(node, event):
-    for c in states(Client) if event.handler == "lost" else []:
+@observer(Client, Server, "lost")
+def loss(node, event):
+    often = "once a minute" if POLLING == "periodic" and not BY_HAND else "once"
+    for c in states(Client):
         if c.id in (node.id, event.receiver) and c.origin == event.fields["T1"]:
-            c.because("does not resend its request", f"it asks S only once{' a minute' * (POLLING == 'periodic' and not BY_HAND)}")
+            c.because("goes on drifting", f"it gets no reply, and asks S only {often}")
             await_time(c, "lost")
+
+
+@observer(Client, "ntp", "cristian")
+def exercise(c, event):
+    _, method, readings, _ = event.recorded["exercises"][0]
+    if flaw_of(readings):
+        return c.fails("impossible readings", f"These readings are impossible: {flaw_of(readings)}")
+    delay, offset = estimate(method, *readings)
+    c.because(f"estimates S’s time at T4 as {exact(readings[3] + offset)}",
+              f"it assumes that the reply took {exact(delay / 2)}, half of the delay")
+    c.completes(f"offset {exact(offset)}, delay {exact(delay)}",
+                f"The offset is {exact(offset)}, and the round-trip delay is {exact(delay)}")

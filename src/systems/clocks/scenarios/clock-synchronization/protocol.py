@@ -15,6 +15,15 @@ DRIFT = 0.0001  # 6 ms in a minute
 MAX_DELAY = 40
 
 
+def estimate(method, T1, T2, T3, T4):
+    """The round-trip delay, and the offset that the client must add to its clock"""
+    if method == "ntp":
+        return (T4 - T1) - (T3 - T2), ((T2 - T1) + (T3 - T4)) / 2
+    delay = T4 - T1
+    travel = delay / 2 if method == "cristian" else 0
+    return delay, T3 + travel - T4
+
+
 class Server(Node):
     def init(self):
         self.waiting = []
@@ -44,10 +53,12 @@ class Client(Node):
     def start(self):
         if POLLING != "never" and not BY_HAND:
             self.set_timer("poll", 60_000)
+        elif not BY_HAND:
+            self.because("lets its clock drift", "polling is off")
 
     @operation(out=range(1, 1000), back=range(1, 1000))
     def synchronize(self, offset=0, out=OUT, back=20 - OUT):
-        """Synchronize with S"""
+        """Synchronize with S (in ms)"""
         self.correction += offset
         record("paths", self.id)
         latency(out, sender=self.id)
@@ -59,26 +70,35 @@ class Client(Node):
         self.send(nodes(Server), "request", T1=self.origin)
         if POLLING == "periodic" and not BY_HAND:
             self.set_timer("poll", 60_000)
+        elif not BY_HAND:
+            self.because("asks S for the last time", "it sets its clock only once")
 
     def on_reply(self, sender, T1, T2, T3):
         if CHECK_ORIGIN and T1 != self.origin:
+            self.because("ignores the reply", "it is not waiting for an answer to that request")
             return self.mark("duplicate or old", tone="loss")
         self.origin = None
         T4 = self.time()
-        if METHOD == "ntp":
-            delay = (T4 - T1) - (T3 - T2)
-            offset = ((T2 - T1) + (T3 - T4)) / 2
-        else:
-            delay = T4 - T1
-            travel = delay / 2 if METHOD == "cristian" else 0
-            offset = T3 + travel - T4
+        delay, offset = estimate(METHOD, T1, T2, T3, T4)
         if DISCARD_SLOW and delay > MAX_DELAY:
-            self.because("discards the reply", f"a delay of {delay:.0f} ms is too long")
+            self.because("discards the reply",
+                         f"a delay of {delay:.0f} ms is too long for an accurate estimate")
             return self.mark("too slow", tone="loss")
-        self.because(f"adds {T4 + offset - T3:.0f} ms to S’s time",
-                     "it assumes that the reply took that long")
+        self.because(f"sets its clock {'back' if offset < 0 else 'forward'} {abs(offset):.0f} ms",
+                     f"it assumes that S’s time is {abs(T4 + offset - T3):.0f} ms old on arrival")
         self.correction += offset
         record("set", (self.id, abs(T4 + offset - true_time()), delay, T1, T4, true_time(), offset))
+
+    # An exercise gives the readings of a finished exchange, in any unit. No clock is set.
+    @operation
+    def ntp(self, T1=12.0, T2=20.0, T3=26.0, T4=24.0):
+        """Apply NTP to readings"""
+        record("exercises", (self.id, "ntp", [T1, T2, T3, T4], true_time()))
+
+    @operation
+    def cristian(self, T1=12.0, server=26.0, T4=24.0):
+        """Apply Cristian to readings"""
+        record("exercises", (self.id, "cristian", [T1, server, server, T4], true_time()))
 
 
 @always
