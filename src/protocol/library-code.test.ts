@@ -16,6 +16,7 @@ const textsOf = (pattern) =>
     .map((path) => [path, readFileSync(`src/systems/${path}`, 'utf8')])
 const lessons = textsOf(/\/protocol\.py$/)
 const caseStudies = textsOf(/case-studies\/.*(?<!-display)\.py$/)
+const displays = textsOf(/display\.py$/)
 const exercises = textsOf(/\/exercise(-\d)?\.py$/)
 
 /** The names of the whole system that a class uses, itself or through the file's functions. */
@@ -44,7 +45,7 @@ class A(Node):
     def start(self): self.because("counts", f"{total()} {safe()}")
 `
   expect(viewsOfHandlers(code)).toEqual(['safe', 'states'])
-  expect([lessons.length, caseStudies.length, exercises.length]).not.toContain(0)
+  expect([lessons.length, caseStudies.length, exercises.length, displays.length]).not.toContain(0)
 })
 
 test.each([...lessons, ...caseStudies, ...exercises])(
@@ -52,11 +53,14 @@ test.each([...lessons, ...caseStudies, ...exercises])(
   (_, text) => expect(viewsOfHandlers(text)).toEqual([]),
 )
 
-describe.each([...lessons, ...caseStudies])('%s', (_, text) => {
-  test(`has no line over ${COLUMNS_MAX} columns`, () => {
+test.each([...lessons, ...caseStudies, ...displays])(
+  `%s has no line over ${COLUMNS_MAX} columns`,
+  (_, text) => {
     expect(text.split('\n').filter((line) => line.length > COLUMNS_MAX)).toEqual([])
-  })
+  },
+)
 
+describe.each([...lessons, ...caseStudies])('%s', (_, text) => {
   test('leaves the fates to its observers, and reads the true time only to record it', () => {
     expect(text).not.toMatch(new RegExp(`\\.(${FATES.join('|')})\\(`))
     expect(text).not.toMatch(/because\(.*true_time/)

@@ -39,10 +39,15 @@ testStated('clock-synchronization', [
   [
     '1s:lose:C1/request.1',
     {},
-    /C1 sets its clock only at a later poll/,
-    /C1 does not resend its request.* once a minute/,
+    /C1 sets its clock only at a later poll, when it is 12 ms ahead/,
+    /C1 goes on drifting.* once a minute/,
   ],
   ['1s:delay:C1/request.1=50ms', {}, /C1 sets its clock only at a later poll/, /70 ms is too long/],
   ['1s:isolate:C2', {}, /C2 does not get the time, and its clock drifts on/],
-  ['1s:delay:C1/request.1=4ms', {}, /C1’s clock is 2 ms ahead/, /C1 adds 12 ms to S’s time/],
+  [
+    '1s:delay:C1/request.1=4ms',
+    {},
+    /C1’s clock is 2 ms ahead/,
+    /C1 sets its clock back 4 ms.* 12 ms old/,
+  ],
 ])

@@ -1,5 +1,5 @@
 def is_stale(client, value):
-    """Whether a higher value had been returned before the client's call. W writes ascending values."""
+    """Whether a higher value was returned before the client's call. W writes ascending values."""
     events = history("operations")
     call = max(i for i, event in enumerate(events) if event[:2] == (client, "call"))
     return any(event[1] == "return" and event[3] > value for event in events[:call])

@@ -7,6 +7,10 @@ def increments(client, event):
         storage = states(Storage, crashed=True)[0]
         lost = storage.writes - storage.counter
         if lost:
-            client.completes("miscounted", f"After {client.id}’s write, the counter is {lost} too low", wrong=True)
+            client.completes(
+                "miscounted",
+                f"After {client.id}’s write, the counter is {lost} too low",
+                wrong=True,
+            )
         else:
             client.completes("counted", f"{client.id} increments the counter")

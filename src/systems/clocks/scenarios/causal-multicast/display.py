@@ -39,7 +39,12 @@ def diagram(texts, lanes, readers, length=12.2, gap=1):
     dots, arrows, sends, held, at = [], [], {}, {}, 0
 
     def arrow(text, receiver, end):
-        return {"from": sends[text], "to": end, "tone": TONES.get(text, "group"), "label": text if receiver in readers else None}
+        return {
+            "from": sends[text],
+            "to": end,
+            "tone": TONES.get(text, "group"),
+            "label": text if receiver in readers else None,
+        }
 
     for i, (process, kind, text, VT) in enumerate(events):
         at += 2.6 if i > 0 and events[i - 1][0] == process else gap
@@ -53,11 +58,22 @@ def diagram(texts, lanes, readers, length=12.2, gap=1):
         if kind == "hold":
             held[process, text], dot = i, {"label": "held", "tone": "timer"}
         dots.append({"id": i, "lane": process, "at": at, **dot})
-    arrows += [dict(arrow(m["fields"]["text"], m["receiver"], m["receiver"]), message=m)
-               for m in messages() if m["state"] != "delivered" and m["fields"]["text"] in sends and m["receiver"] in lanes]
-    orders = {p: [text for process, kind, text, _ in events if process == p and kind != "hold"] for p in readers}
-    notes = [(f"{p} delivers: {', then '.join(order)}" if order else "", "loss" if order[:1] == ["reply"] else "plain")
-             for p, order in orders.items()]
+    arrows += [
+        dict(arrow(m["fields"]["text"], m["receiver"], m["receiver"]), message=m)
+        for m in messages()
+        if m["state"] != "delivered" and m["fields"]["text"] in sends and m["receiver"] in lanes
+    ]
+    orders = {
+        p: [text for process, kind, text, _ in events if process == p and kind != "hold"]
+        for p in readers
+    }
+    notes = [
+        (
+            f"{p} delivers: {', then '.join(order)}" if order else "",
+            "loss" if order[:1] == ["reply"] else "plain",
+        )
+        for p, order in orders.items()
+    ]
     return {"type": "events", "from": 0, "to": max(at + 1, length), "lanes": lanes,
             "events": dots, "messages": arrows, "notes": notes}
 
@@ -67,7 +83,10 @@ def vectors():
     """The question and its reply"""
     if BY_HAND:
         texts = [text for text, _ in history("causes")][-4:]
-        return {**diagram(texts, nodes(Process), nodes(Process)[-1:]), "title": "The latest multicasts"}
+        return {
+            **diagram(texts, nodes(Process), nodes(Process)[-1:]),
+            "title": "The latest multicasts",
+        }
     return diagram(["question", "reply"], [P1, P2, P3], [P3])
 
 
@@ -132,40 +151,62 @@ def has_delivered(p, text):  # A restart does not undo that.
 def report(p, text):
     copies = [m for m in messages() if m["fields"]["text"] == text]
     lacking = [q for q in nodes(Process) if not has_delivered(q, text)]
-    holders = [q.id for q in states(Process) if q.id in lacking and any(held[1] == text for held in q.queue)]
+    holders = [
+        q.id
+        for q in states(Process)
+        if q.id in lacking and any(held[1] == text for held in q.queue)
+    ]
     missing = listed(lacking)
     if not lacking:
-        p.completes(copies[0]["fields"]["VTm"] if BY_HAND else "delivered by all", f"Every process delivers “{text}”", text)
+        p.completes(
+            copies[0]["fields"]["VTm"] if BY_HAND else "delivered by all",
+            f"Every process delivers “{text}”",
+            text,
+        )
     elif holders:
-        p.awaits(f"delivery at {missing}", f"“{text}” stays in the hold-back queue of {listed(holders)}", text)
+        p.awaits(
+            f"delivery at {missing}",
+            f"“{text}” stays in the hold-back queue of {listed(holders)}",
+            text,
+        )
     elif any(m["state"] == "in transit" for m in copies):
         p.awaits(f"delivery at {missing}", f"“{text}” has not reached {missing} yet", text)
     else:
         p.fails(f"missed by {missing}", f"“{text}” is never delivered at {missing}", text)
 
 
-@observer(Process)
+def report_overtaking(p, text, cause):
+    if has_delivered(p.id, cause) and cause not in p.delivered:
+        headline = f"{p.id} delivers “{text}” after forgetting its cause “{cause}”"
+    else:
+        p.because(f"delivers “{text}” at once", f"this variant does not wait for “{cause}”")
+        headline = f"{p.id} delivers “{text}” before “{cause}”"
+    p.completes("delivered too early", headline, text, wrong=True)
+
+
+@observer(Process, "post", "on_ask", "on_write", "on_post")
 def multicasts(p, event):
-    for _, kind, text, VT in event.recorded.get("events", []):
+    for _, kind, text, _ in event.recorded.get("events", []):
         posts = [causes for each, causes in history("causes") if each == text]
         earlier = posts[0] if kind == "hold" else p.delivered[:p.delivered.index(text)]
         missed = [cause for cause in posts[0] if cause not in earlier]
-        if kind == "send" and event.asked:
-            p.because(f"stamps “{text}” with {VT}", "a stamp counts the messages delivered from each process")
-        elif kind == "send" and len(posts) > 1:
-            p.because(f"sends “{text}” again", "its program starts from the beginning after a restart")
+        if kind == "send" and len(posts) > 1 and not event.asked:
+            p.because(f"sends “{text}” again", "it does not remember having sent it")
         if kind == "send" and (len(posts) == 1 or BY_HAND or missed):
             p.begins(f"message “{text}”", durable=True, key=text)
-        if missed and has_delivered(p.id, missed[0]) and missed[0] not in p.delivered:
-            p.completes("delivered too early", f"{p.id} delivers “{text}” after forgetting its cause “{missed[0]}”", text, True)
-        elif missed:
-            p.because(f"delivers “{text}” at once", f"this variant does not wait for “{missed[0]}”")
-            p.completes("delivered too early", f"{p.id} delivers “{text}” before “{missed[0]}”", text, True)
-        elif kind == "deliver" and any(held[1] == text for held in event.before.queue):
-            p.because(f"delivers “{text}”", "it has now delivered every earlier message")
+        if missed:
+            report_overtaking(p, text, missed[0])
         report(p, text)
-    if event.handler == "lost":
-        p.because(f"does not resend “{event.fields['text']}”", "the algorithm assumes that no message is lost")
-        report(p, event.fields["text"])
-    for _, text, _ in p.queue if event.handler == "crash" else []:
+
+
+@observer(Process, "lost")
+def loss(p, event):
+    text = event.fields["text"]
+    p.because(f"does not resend “{text}”", "the algorithm assumes that no message is lost")
+    report(p, text)
+
+
+@observer(Process, "crash")
+def lost_queue(p, event):
+    for _, text, _ in p.queue:
         report(p, text)

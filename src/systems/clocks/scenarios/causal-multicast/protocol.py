@@ -27,6 +27,8 @@ class Process(Node):
 
     def multicast(self, text):
         self.VT[self.index - 1] += 1
+        self.because(f"stamps “{text}” with {self.VT}",
+                     "a stamp counts the messages delivered from each process")
         self.send(others(self), "post", text=text, VTm=self.VT)
         record("causes", (text, self.delivered))
         self.deliver(text, "send")
@@ -41,7 +43,8 @@ class Process(Node):
         if self.deliverable(i, VTm):
             self.accept(i, text, VTm)
         else:
-            self.because(f"holds back “{text}”", "it expects another message first")
+            self.because(f"holds back “{text}”, stamped {VTm}",
+                         f"at {self.VT} it expects another message first")
             self.queue.append((i, text, VTm))
             self.mark(f"holds {text}", tone="timer")
             record("events", (self.id, "hold", text, self.VT))
@@ -52,8 +55,11 @@ class Process(Node):
         # Each delivery may release a message that was held back.
         ready = [m for m in self.queue if self.deliverable(m[0], m[2])]
         if RECHECK and ready:
+            self.because(f"delivers “{ready[0][1]}”", "all its causes have now been delivered")
             self.queue.remove(ready[0])
             self.accept(*ready[0])
+        elif ready:
+            self.because(f"still holds back “{ready[0][1]}”", "this variant never tests it again")
 
     # The application is a bulletin board. P1 asks, and P2 replies.
     # Later, P1 and P3 each post once more.

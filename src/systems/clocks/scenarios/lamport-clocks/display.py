@@ -43,8 +43,12 @@ def diagram(is_stamped, order=None):
         process, kind, (C, _), message = events[i]
         # Sorting makes some arrows long and flat, and they must pass other events.
         gap = (2.2 if order else 1) if kind == "receive" else 0.8 if order else 0.3
-        at = max(at + gap, last.get(process, -2) + (1.5 if order else 2.1), last.get(message, -2) + 1.3)
-        last.update({process: at + (1.2 if order else 0), message: at} if kind == "send" else {process: at})
+        at = max(
+            at + gap, last.get(process, -2) + (1.5 if order else 2.1), last.get(message, -2) + 1.3
+        )
+        last.update(
+            {process: at + (1.2 if order else 0), message: at} if kind == "send" else {process: at}
+        )
         stamp = written(history("vectors")[i]) if VECTORS else C if LOGICAL else f"{C} ms"
         tone = "loss" if is_stamped and kind == "receive" and C <= message[-1] else "plain"
         circles.append({
@@ -60,10 +64,19 @@ def diagram(is_stamped, order=None):
         elif kind == "send":
             sends[message[0], message[2]] = name(i)
         if tone == "loss":
-            notes.append((f"sent at {message[-1]} ({start}), but received at {C} ({name(i)})", tone))
+            notes.append(
+                (f"sent at {message[-1]} ({start}), but received at {C} ({name(i)})", tone)
+            )
     for m in messages():
         if m["state"] != "delivered":
-            arrows.append({"message": m, "from": sends[m["sender"], m["fields"]["n"]], "label": None, "tone": "pending"})
+            arrows.append(
+                {
+                    "message": m,
+                    "from": sends[m["sender"], m["fields"]["n"]],
+                    "label": None,
+                    "tone": "pending",
+                }
+            )
     # The lesson's axis has room for its whole run, so that no event moves.
     length = 15.9 if not BY_HAND else 11.5 if len(events) > 6 else 6.5
     return {
@@ -85,14 +98,26 @@ def with_cones(drawn):
         for process in nodes(Process):
             own = [e["at"] for e, its in related if e["lane"] == process and its == relation]
             rest = [e["at"] for e, its in related if e["lane"] == process and its != relation]
-            border = outer(chosen["at"], (inner(own) + outer(rest)) / 2 if rest else chosen["at"]) if own else limit
+            border = (
+                outer(chosen["at"], (inner(own) + outer(rest)) / 2 if rest else chosen["at"])
+                if own
+                else limit
+            )
             edge.append(chosen["at"] if process == chosen["lane"] else border)
         while edge[-1] == limit:
             edge.pop()
-        return {"label": f"{relation} of {CHOSEN}", "tone": TONES[relation], "shade": shade, "at": (edge + [None] * N)[:N]}
+        return {
+            "label": f"{relation} of {CHOSEN}",
+            "tone": TONES[relation],
+            "shade": shade,
+            "at": (edge + [None] * N)[:N],
+        }
 
     others = ", ".join(e["id"] for e, its in related if its == "concurrent")
-    cuts = [cone("past", "before", drawn["from"], max, min), cone("future", "after", drawn["to"], min, max)]
+    cuts = [
+        cone("past", "before", drawn["from"], max, min),
+        cone("future", "after", drawn["to"], min, max),
+    ]
     events = [{**e, "tone": TONES[its]} for e, its in related]
     notes = [f"concurrent with {CHOSEN}: {others or 'none'}"]
     if VECTORS and others and chosen["label"]:
@@ -116,9 +141,15 @@ def rule():
     if 0 < len(events) <= len(LETTERS) and CLOCK == "logical" and TICK:
         process, kind, (C, _), message = events[-1]
         before = ([0] + [event[2][0] for event in events[:-1] if event[0] == process])[-1]
-        start = f"max({before}, {message[-1]})" if kind == "receive" and ON_RECEIVE == "advance" else before
+        start = (
+            f"max({before}, {message[-1]})"
+            if kind == "receive" and ON_RECEIVE == "advance"
+            else before
+        )
         drawn["notes"] = [f"C({name(len(events) - 1)}) = {start} + 1 = {C}"]
-        if kind == "receive" and len(drawn["messages"]) == 1:  # Crossing arrows have no room for a label.
+        if (
+            kind == "receive" and len(drawn["messages"]) == 1
+        ):  # Crossing arrows have no room for a label.
             drawn["messages"][0]["label"] = f"Tm = {message[-1]}"
     return drawn
 
@@ -143,7 +174,10 @@ def order():
     drawn = diagram(True, ranked)
     for circle, (C, index) in zip(drawn["events"], sorted(stamps)):
         circle["label"] = f"{C}.{index}" if BREAK_TIES else C
-    return {**drawn, "notes": ["total order: " + " ".join(name(i) for i in ranked)] if BREAK_TIES else []}
+    return {
+        **drawn,
+        "notes": ["total order: " + " ".join(name(i) for i in ranked)] if BREAK_TIES else [],
+    }
 
 
 @metric
@@ -158,7 +192,11 @@ def earlier_in_past():
     """Events with lower timestamps that are in its past"""
     if not relations():
         return None
-    lower = [(e[0], its) for e, its in zip(history("events"), relations()) if e[2][0] < chosen_timestamp()]
+    lower = [
+        (e[0], its)
+        for e, its in zip(history("events"), relations())
+        if e[2][0] < chosen_timestamp()
+    ]
     causes = [str(process) for process, its in lower if its == "past"]
     if not causes:
         return "none of them"
@@ -180,42 +218,40 @@ def unreceived():
     return sum(kind == "send" and m not in received for _, kind, _, m in events)
 
 
-def stamp(p):
-    return p.V if VECTORS else p.C
-
-
-def rule_of(p, event):
-    if not LOGICAL:
-        return "its own physical clock shows that time"
-    if not event.sender:
-        rule = f"each event adds 1 to its {'own entry' if VECTORS else 'clock'}" if TICK else "this variant does not count events"
-        return rule if BREAK_TIES else f"{rule}, and nothing breaks a tie"
-    if ON_RECEIVE != "advance":
-        return "this variant ignores the message’s timestamp"
-    sent = event.fields["Vm" if VECTORS else "Tm"]
-    return f"it takes the maximum of its own {stamp(event.before)} and the message’s {sent}" + ", and adds 1" * TICK
-
-
-@observer(Process)
-def events_and_messages(p, event):
-    key, time = (event.sender, event.fields.get("n")), stamp(p)
-    if event.recorded:
-        what = "the receipt" if event.sender else "its message" if event.sent else "its local event"
-        p.because(f"stamps {what} with {time}", rule_of(p, event))
-    if event.handler == "lost":
-        p.because("does not resend the message", "the algorithm assumes that no message is lost")
-        p.fails("never received", f"{event.receiver} never receives {p.id}’s message", key)
-    elif event.sender and not event.recorded:
-        p.fails("rejected", f"{p.id} rejects a message from {event.sender}", key)
-    elif event.sender:
-        harm = p.C <= event.fields["Tm"] and f"{p.id} receives a message at time {p.C}, although it was sent at {event.fields['Tm']}"
-        p.completes(f"received at time {time}", harm or f"{p.id} receives {event.sender}’s message at time {time}", key, harm)
-    elif event.sent and event.asked:
+@observer(Process, "local", "send_message", "on_act")
+def own_event(p, event):
+    time = p.time()
+    if not event.sent:
+        p.begins("local event")
+        p.completes(time if event.asked else f"at time {time}",
+                    f"{p.id}’s local event has the timestamp {time}")
+    elif event.asked:
         p.completes(time, f"{p.id}’s message carries the timestamp {time}")
-    elif event.sent:
+    else:
         to = event.sent[0]["receiver"]
         p.begins(f"message to {to}", durable=True, key=(p.id, p.actions))
         p.awaits("its arrival", f"{p.id}’s message has not reached {to} yet")
-    elif event.recorded:
-        p.begins("local event")
-        p.completes(time if event.asked else f"at time {time}", f"{p.id}’s local event has the timestamp {time}")
+
+
+@observer(Process, "on_message")
+def receipt(p, event):
+    key, Tm = (event.sender, event.fields["n"]), event.fields["Tm"]
+    if not event.recorded:
+        return p.fails("rejected", f"{p.id} rejects a message from {event.sender}", key)
+    headline = f"{p.id} receives {event.sender}’s message at time {p.time()}"
+    if p.C <= Tm:
+        headline = f"{p.id} receives a message at time {p.C}, although it was sent at {Tm}"
+    p.completes(f"received at time {p.time()}", headline, key, wrong=p.C <= Tm)
+
+
+@observer(Process, "lost")
+def loss(p, event):
+    p.because("does not resend the message", "the algorithm assumes that no message is lost")
+    p.fails("never received", f"{event.receiver} never receives {p.id}’s message",
+            (p.id, event.fields["n"]))
+
+
+@observer(Process)
+def tie(p, event):
+    if event.recorded and [each[2] for each in history("events")].count((p.C, 0)) > 1:
+        p.because(f"shares the timestamp {p.C} with another event", "nothing breaks a tie")

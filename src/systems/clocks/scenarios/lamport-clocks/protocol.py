@@ -28,13 +28,20 @@ class Process(Node):
         if not BY_HAND:
             self.set_timer("act", 1 + self.random(12))
 
+    def time(self):
+        return self.V if VECTORS else self.C
+
     def tick(self):
         if not LOGICAL:
             self.C = int(self.now())
+            self.because(f"stamps the event with {self.C}", "its physical clock shows that time")
         elif TICK:
             self.C += 1  # IR1: count every event.
             if VECTORS:
                 self.V[self.index - 1] += 1
+            self.because(f"stamps the event with {self.time()}", "each event adds 1 to its counter")
+        else:
+            self.because(f"stamps the event with {self.time()}", "this variant counts no events")
 
     @operation
     def local(self):
@@ -68,9 +75,13 @@ class Process(Node):
             self.because("rejects the message", f"its timestamp {Tm} is ahead of the clock")
             return self.mark("rejected", tone="loss")
         if ON_RECEIVE == "advance":
+            self.because(f"takes the maximum of its own {self.time()} and the message’s {Vm or Tm}",
+                         "a receipt must come after its sending" if LOGICAL else None)
             self.C = max(self.C, Tm)  # IR2: catch up with the sender.
             if VECTORS:
                 self.V = [max(pair) for pair in zip(self.V, Vm)]
+        elif Tm > self.C:
+            self.because("does not catch up", "this variant ignores the message’s timestamp")
         self.tick()
         self.log("receive", (sender, self.id, n, Tm))
 

@@ -1,7 +1,16 @@
 # A pentagon, clockwise from its lower left corner.
 PLACES = [(-0.81, 0.62), (-0.81, -0.55), (0.31, -0.95), (1, 0), (0.31, 0.95)]
 if N != 5:
-    OCTAGON = [(-1, 0.41), (-1, -0.41), (-0.41, -1), (0.41, -1), (1, -0.41), (1, 0.41), (0.41, 1), (-0.41, 1)]
+    OCTAGON = [
+        (-1, 0.41),
+        (-1, -0.41),
+        (-0.41, -1),
+        (0.41, -1),
+        (1, -0.41),
+        (1, 0.41),
+        (0.41, 1),
+        (-0.41, 1),
+    ]
     PLACES = [OCTAGON[8 * i // N] for i in range(N)]
 
 
@@ -17,7 +26,9 @@ def role(p):
 for kind in (Process, Member):
     show(kind, status=role, bar=lambda p: role(p) if role(p)[0] in ("leader", "waiting") else None)
     crash_words(kind, leader="the name of its leader", electing="its part in the election")
-message("election", lambda best=None: f"ELECTION {best.index}" if best else "ELECTION", tone="request")
+message(
+    "election", lambda best=None: f"ELECTION {best.index}" if best else "ELECTION", tone="request"
+)
 message("elected", lambda leader: f"ELECTED {leader.index}", tone="group")
 message("coordinator", tone="group")
 message("heartbeat", tone="muted")
@@ -42,46 +53,76 @@ def graph(title, log, links=()):
     """Draws the last message of the log on each link, and the other links as they are given."""
     everyone = states(Process, crashed=True) + states(Member, crashed=True)
     placed = [everyone[i - 1] for i in (NEXT if ALGORITHM == "ring" else sorted(NEXT))]
-    boxes = [{"id": p.id, "note": role(p)[0], "tone": role(p)[1], "at": at} for p, at in zip(placed, PLACES)]
+    boxes = [
+        {"id": p.id, "note": role(p)[0], "tone": role(p)[1], "at": at}
+        for p, at in zip(placed, PLACES)
+    ]
     edges = {(link["from"], link["to"]): link for link in links}
     for m in log:
         fan = [each for each in log if each["id"] == m["id"]]
-        is_crowded = m["name"] == "coordinator" or not all(connected(m["sender"], each["receiver"]) for each in fan)
+        is_crowded = m["name"] == "coordinator" or not all(
+            connected(m["sender"], each["receiver"]) for each in fan
+        )
         edges[m["sender"], m["receiver"]] = {"message": m, "bend": 0}
         if is_crowded and m != fan[len(fan) // 2]:  # A crowded fan has one label.
             edges[m["sender"], m["receiver"]]["label"] = None
     # Only the two on the left stand where one border can enclose them and nobody else.
     side = [p.id for p in everyone if p is everyone[0] or connected(p.id, everyone[0].id)]
-    outlines = [{"label": "partition", "members": side}] if [p.index for p in side] == [1, 2] else None
-    return {"type": "graph", "title": title, "nodes": boxes, "outlines": outlines, "edges": list(edges.values())}
+    outlines = (
+        [{"label": "partition", "members": side}] if [p.index for p in side] == [1, 2] else None
+    )
+    return {
+        "type": "graph",
+        "title": title,
+        "nodes": boxes,
+        "outlines": outlines,
+        "edges": list(edges.values()),
+    }
 
 
 def calls_at(log, time):
     """The ELECTION messages that were sent at this time, and the answers to them."""
     calls = [m for m in log if m["name"] == "election" and m["sent"] == time]
     answers = [(m["receiver"], m["sender"], m["ended"]) for m in calls]
-    return calls + [m for m in log if m["name"] == "ok" and (m["sender"], m["receiver"], m["sent"]) in answers]
+    return calls + [
+        m for m in log if m["name"] == "ok" and (m["sender"], m["receiver"], m["sent"]) in answers
+    ]
 
 
 @figure
 def processes():
     if ALGORITHM == "ring":
-        links = [{"from": p.id, "to": p.next, "tone": "muted"} for p in states(Member, crashed=True)]
+        links = [
+            {"from": p.id, "to": p.next, "tone": "muted"} for p in states(Member, crashed=True)
+        ]
         return graph("Ring election", messages(last=30), links)
     log = last_election()
     if log and log[-1]["name"] == "coordinator":
         if true_time() < log[-1]["sent"] + 10:
             winner = log[-1]["sender"]
             own = [m for m in log if m["sender"] == winner and m["name"] != "ok"]
-            reason = "has no higher process to ask" if winner.index == len(NEXT) else f"gets no OK in {TIMEOUT} ms"
+            reason = (
+                "has no higher process to ask"
+                if winner.index == len(NEXT)
+                else f"gets no OK in {TIMEOUT} ms"
+            )
             return graph(f"Bully election: {winner} {reason}", own)
     elif log and any(p.electing for p in running()):
         time = max([0] + [m["sent"] for m in log if m["name"] == "election"])
-        return graph("Bully election", calls_at(log, time) + [m for m in log if m["state"] == "in transit"])
+        return graph(
+            "Bully election", calls_at(log, time) + [m for m in log if m["state"] == "in transit"]
+        )
     # These lines are not messages, so they have no arrowheads.
     links = [
-        {"from": p.id, "to": p.leader, "tone": "pending", "undirected": True, "cut": not connected(p.id, p.leader)}
-        for p in running() if p.leader not in (None, p.id) and not p.electing
+        {
+            "from": p.id,
+            "to": p.leader,
+            "tone": "pending",
+            "undirected": True,
+            "cut": not connected(p.id, p.leader),
+        }
+        for p in running()
+        if p.leader not in (None, p.id) and not p.electing
     ]
     return graph("A dashed line joins a process to its leader", [], links)
 
@@ -103,7 +144,9 @@ def leaders():
 @metric
 def winner():
     """The leader that all follow"""
-    return next((str(p.id) for p in running() if all(other.leader == p.id for other in running())), None)
+    return next(
+        (str(p.id) for p in running() if all(other.leader == p.id for other in running())), None
+    )
 
 
 @metric
@@ -112,35 +155,46 @@ def cost():
     return len(last_election())
 
 
-@observer(Process, Member)
-def elections(p, event):
-    was_leader = event.before.leader == p.id
-    if event.handler in ("elect", "on_silence", "start") and p.electing:
+@observer(Process, Member, "start", "elect", "on_silence")
+def new_election(p, event):
+    if p.electing:
         p.begins("election", shared=True)
-    if "best" in event.fields and event.sent and event.fields["best"] != p.id:
-        best, is_kept = event.fields["best"], event.sent[0]["fields"] == event.fields
-        p.because(f"passes on the number {best.index}" if is_kept else f"replaces {best.index} with {p.index}",
-                  "this variant passes on every number" if is_kept and best < p.id else "only the higher number may go on")
-    if p.leader == p.id and not was_leader:
-        rivals = [q.id for q in running() if q.leader == q.id != p.id]
-        p.begins("election" if len(rivals) < 2 else None, shared=True)  # Further winners make no further election.
-        if rivals:
-            winners = listed(sorted(rivals + [p.id]))
-            return p.completes(f"{winners} win", f"{winners} are leaders at the same time", wrong=True)
-    # A higher process that waits for answers may still win too.
-    leader = p.is_running() and p.leader
-    is_news = event.before.electing and not p.electing
-    if (leader and is_news and not any(q.id > leader and q.time_left("no_answer") is not None for q in running())
-            or event.handler == "on_tick" and leader == p.id and not any(q.electing for q in running())):
-        p.completes(leader if BY_HAND else f"{leader} wins", f"{leader} wins the election" if leader == p.id else f"{leader} remains the leader")
-    elif ALGORITHM == "bully":
+
+
+def is_decided(p, event):
+    if not (p.is_running() and p.leader):
+        return False
+    if event.before.electing and not p.electing:
+        # A higher process that waits for answers may still win too.
+        return all(q.id <= p.leader or q.time_left("no_answer") is None for q in running())
+    is_heartbeat = event.handler == "on_tick" and p.leader == p.id
+    return is_heartbeat and not any(q.electing for q in running())
+
+
+@observer(Process, Member)
+def result(p, event):
+    if p.leader == p.id and event.before.leader != p.id:
+        winners = [q.id for q in running() if q.leader == q.id]
+        if len(winners) <= 2:  # Further winners make no further election.
+            p.begins("election", shared=True)
+        if len(winners) > 1:
+            names = listed(winners)
+            return p.completes(f"{names} win", f"{names} are leaders at the same time", wrong=True)
+    if is_decided(p, event):
+        fate = "wins the election" if p.leader == p.id else "remains the leader"
+        p.completes(p.leader if BY_HAND else f"{p.leader} wins", f"{p.leader} {fate}")
+    elif not IS_RING:
         p.awaits("a winner", "No process announces that it has won the election")
-    elif event.handler == "lost":
-        if event.receiver in running():
-            p.because("does not resend the message", "the algorithm assumes that no message is lost")
-        else:
-            p.because(f"cannot get past {event.receiver}", "it knows only its successor in the ring")
-        p.awaits("a winner", "The ring elects no leader", cause=event.fields)
-    elif event.handler in ("start", "on_silence"):
-        p.because("starts an election", "it knows of no leader" if event.sent else None)
-        p.awaits("a winner", "The ring elects no leader", cause="start")
+
+
+@observer(Member, "start", "on_silence", "lost")
+def undecided_ring(p, event):
+    p.awaits("a winner", "The ring elects no leader", cause=event.fields)
+
+
+@observer(Member, "lost")
+def broken_ring(p, event):
+    if event.receiver in running():
+        p.because("does not resend the message", "the algorithm assumes that no message is lost")
+    else:
+        p.because(f"cannot get past {event.receiver}", "it knows only its successor in the ring")

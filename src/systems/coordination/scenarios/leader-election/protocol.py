@@ -33,7 +33,7 @@ class Process(Node):  # in the bully algorithm
 
     def on_silence(self):
         self.mark("timeout", tone="timer")
-        self.because("holds an election", "it hears from no leader")
+        self.because("holds an election", "it has heard from no leader for too long")
         self.elect()
 
     @operation
@@ -50,7 +50,10 @@ class Process(Node):  # in the bully algorithm
 
     def on_election(self, sender):
         if BUG != "no-ok":
+            self.because(f"tells {sender} to give up", "its own number is higher")
             self.send(sender, "ok")
+        else:
+            self.because(f"does not answer {sender}", "this variant sends no OK")
         if not self.electing:
             self.hold_election()
 
@@ -59,6 +62,8 @@ class Process(Node):  # in the bully algorithm
         self.cancel_timer("no_answer")
         if BUG != "no-retry":
             await_leader(self)
+        else:
+            self.because("waits for a winner without a timeout", "this variant never tries again")
 
     def on_halt(self, sender):
         self.leader, self.electing = None, True
@@ -99,6 +104,7 @@ class Member(Node):  # of the ring
     @operation("elect")
     def on_silence(self):
         """Hold an election"""
+        self.because("starts an election", None if self.leader else "it knows of no leader")
         self.forward(self.id)
 
     def forward(self, best):
@@ -112,10 +118,17 @@ class Member(Node):  # of the ring
             self.leader, self.electing = self.id, False
             if BUG != "no-announcement":
                 self.send(self.next, "elected", leader=self.id)
-        elif best > self.id or BUG == "forward-all":
+        elif best > self.id:
+            self.because(f"passes on the number {best.index}", "its own number is lower")
+            self.forward(best)
+        elif BUG == "forward-all":
+            self.because(f"passes on the number {best.index}", "this variant passes on every one")
             self.forward(best)
         elif not self.electing:
+            self.because(f"replaces {best.index} with {self.index}", "its own number is higher")
             self.forward(self.id)
+        else:
+            self.because(f"drops the number {best.index}", "it has already sent a higher one")
 
     def on_elected(self, sender, leader):
         self.leader, self.electing = leader, False

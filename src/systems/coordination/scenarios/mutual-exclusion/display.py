@@ -1,7 +1,4 @@
 STATE_TONES = {"idle": "plain", "waiting": "pending", "inside": "strong"}
-RULES = {"ricart-agrawala": "it needs a REPLY from every other process",
-         "central": "only S can grant the lock",
-         "ring": "only the holder of the token may enter"}
 TRIANGLE = [(0, 2), (2, 2), (1, 0)]
 
 
@@ -37,10 +34,21 @@ show(Process, **CARD)
 show(Peer, "awaited", "deferred", **CARD)
 show(Server, "queue", holder=lambda s: s.holder)
 crash_words(Process, state="its request")
-crash_words(Peer, deferred="the replies that it owes", awaited="its request", highest="its logical clock")
+crash_words(
+    Peer, deferred="the replies that it owes", awaited="its request", highest="its logical clock"
+)
 crash_words(Server, queue="its queue", holder="the name of the lock’s holder")
-message("request", lambda stamp=None: f"REQUEST {written(stamp)}" if stamp else "REQUEST", tone="request")
-for name, tone in {"reply": "reply", "grant": "reply", "release": "group", "token": "timer"}.items():
+message(
+    "request",
+    lambda stamp=None: f"REQUEST {written(stamp)}" if stamp else "REQUEST",
+    tone="request",
+)
+for name, tone in {
+    "reply": "reply",
+    "grant": "reply",
+    "release": "group",
+    "token": "timer",
+}.items():
     message(name, tone=tone)
 
 
@@ -93,22 +101,43 @@ else:
 def graph(title, is_current=lambda name, a, b: False):
     """Draws the messages that have not arrived, and those that still explain a state."""
     everyone = {p.id: p for p in states(Process, crashed=True) + states(Server, crashed=True)}
-    edges = {(p.id, p.next): {"from": p.id, "to": p.next, "tone": "muted"} for p in states(Member, crashed=True)}
+    edges = {
+        (p.id, p.next): {"from": p.id, "to": p.next, "tone": "muted"}
+        for p in states(Member, crashed=True)
+    }
     for m in messages(last=4 * N * N):
-        if m["state"] != "delivered" or is_current(m["name"], everyone[m["sender"]], everyone[m["receiver"]]):
+        if m["state"] != "delivered" or is_current(
+            m["name"], everyone[m["sender"]], everyone[m["receiver"]]
+        ):
             edges[m["sender"], m["receiver"]] = m
             if m["name"] == "request" and nodes(Peer) and N > 3:  # The boxes show the stamps.
                 edges[m["sender"], m["receiver"]] = {"message": m, "label": None}
     boxes = [box(p) for p in everyone.values()]
-    return {"type": "graph", "title": title, "layout": "ring", "nodes": boxes, "edges": list(edges.values())}
+    return {
+        "type": "graph",
+        "title": title,
+        "layout": "ring",
+        "nodes": boxes,
+        "edges": list(edges.values()),
+    }
 
 
 def box(p):
     if p.id in nodes(Server):
         queue = ", ".join(str(each) for each in p.queue) or "empty"
-        return {"id": p.id, "note": f"holder: {p.holder or 'nobody'}; queue: {queue}", "tone": "group", "at": ((N + 1) / 2, 0)}
+        return {
+            "id": p.id,
+            "note": f"holder: {p.holder or 'nobody'}; queue: {queue}",
+            "tone": "group",
+            "at": ((N + 1) / 2, 0),
+        }
     note, tone = state_of(p)
-    drawn = {"id": p.id, "note": note, "tone": tone, "at": (p.index, 1) if nodes(Server) else TRIANGLE[p.index - 1] if N == 3 else None}
+    drawn = {
+        "id": p.id,
+        "note": note,
+        "tone": tone,
+        "at": (p.index, 1) if nodes(Server) else TRIANGLE[p.index - 1] if N == 3 else None,
+    }
     if nodes(Peer):
         names = ", ".join(str(other) for other in p.deferred if p.is_running())
         drawn["who"] = [f"defers: {names}"] if names else []
@@ -121,7 +150,9 @@ def permissions():
         if is_token_lost():
             return graph("Token ring: the token is lost")
         entered = ", ".join(str(p) for p, time in history("entries")[-N:])
-        return graph(f"Token ring: the latest to enter are {entered}" if "," in entered else "Token ring")
+        return graph(
+            f"Token ring: the latest to enter are {entered}" if "," in entered else "Token ring"
+        )
     if ALGORITHM == "central":
         return graph("Central server", lambda name, a, b: (
             name == "request" and a.id in b.queue or name == "grant" and b.id == a.holder))
@@ -181,54 +212,52 @@ def handover():
 def obstacle(p):
     """What a process waits for, and the sentence about it"""
     if ALGORITHM == "ricart-agrawala":
-        return f"a REPLY from {listed(p.awaited)}", f"{p.id} cannot enter without a REPLY from {listed(p.awaited)}"
+        what = f"a REPLY from {listed(p.awaited)}"
+        return what, f"{p.id} cannot enter without {what}"
     if ALGORITHM == "central":
         return "a GRANT", f"{p.id} cannot enter without a GRANT from S"
-    return "the token", f"The token is lost, so {p.id} cannot enter" if is_token_lost() else f"{p.id} waits for the token"
+    if is_token_lost():
+        return "the token", f"The token is lost, so {p.id} cannot enter"
+    return "the token", f"{p.id} waits for the token"
+
+
+@observer(Process, "request", "on_want")
+def new_request(p, event):
+    if p.state == "waiting" and event.before.state != "waiting":
+        if event.asked:
+            p.awaits(*obstacle(p))
+        p.begins("request to enter", key="request")
+    elif event.asked:
+        p.awaits("an earlier request", f"{p.id} is still busy with an earlier request")
+
+
+@observer(Process, "on_reply", "on_grant", "on_token")
+def entry(p, event):
+    if "entries" not in event.recorded:
+        return
+    if exclusion():
+        p.completes("enters", f"{p.id} enters the critical section")
+    else:
+        both = listed(inside()[:2])
+        p.completes("enters too early", f"{both} are both in the critical section", wrong=True)
 
 
 @observer(Process)
-def requests(p, event):
-    if event.asked:
-        p.awaits("an earlier request", f"{p.id} is still busy with an earlier request")
-    if "entries" in event.recorded:
-        harm = None if exclusion() else f"{listed(inside()[:2])} are both in the critical section"
-        p.completes("enters too early" if harm else "enters", harm or f"{p.id} enters the critical section", wrong=harm)
-    elif p.state == "waiting" and event.before.state != "waiting":
-        p.begins("request to enter", key="request")
-        p.because("waits to enter", RULES[ALGORITHM])
-    elif event.asked:
-        return
+def waits(p, event):
+    if event.asked and p.state == event.before.state:
+        return  # The call waits for the earlier request.
     for q in processes():
         if q.state == "waiting":
             # A staged question is about the order of the requests, which a deferral decides.
             q.awaits(*obstacle(q), cause=(obstacle(q), BY_HAND and q in nodes(Peer) and q.deferred))
 
 
-@observer(Peer, Server, Member)
-def permissions_given(p, event):
-    for m in event.sent:
-        if m["name"] == "grant":
-            holder = event.handler == "on_request" and event.before.holder
-            p.because(f"grants {m['receiver']} the lock", f"this variant ignores that {holder} holds it" if holder
-                      else "its own table shows the lock as free")
-        elif m["name"] == "reply" and event.handler == "on_request":
-            is_first = p.state != "idle" and p.stamp < event.fields["stamp"]
-            p.because(f"replies to {m['receiver']}", "it does not want to enter" if p.state == "idle"
-                      else "this variant never defers a REPLY" if is_first else "its own request is not earlier")
-        elif m["name"] == "token" and event.handler == "start":
-            p.because("creates a token", "P1 does so every time it starts")
-        elif m["name"] == "token" and p.state == "inside":
-            p.because("passes the token on", "this variant does not keep it while working")
-    if event.handler == "on_request" and p in nodes(Server) and BUG == "no-queue" and not event.sent:
-        p.because(f"drops {event.sender}’s request", f"{p.holder} has the lock, and there is no queue")
-
-
-@observer(Process, Server)
-def losses(p, event):
+@observer(Process, Server, "lost")
+def loss(p, event):
     """The reason follows the loss of the last copy."""
-    copies = [m for m in messages(last=N * N) if (m["sender"], m["fields"]) == (p.id, event.fields)] if event.handler == "lost" else []
-    if copies and event.receiver in processes() + states(Server) and all(m["state"] != "in transit" for m in copies):
+    copies = [m for m in messages(last=N * N) if (m["sender"], m["fields"]) == (p.id, event.fields)]
+    is_last = all(m["state"] != "in transit" for m in copies)
+    if is_last and event.receiver in processes() + states(Server):
         p.because("does not resend the message", "the algorithm assumes that no message is lost")
         for q in processes():
             if q.state == "waiting" and q.id in (p.id, event.receiver):

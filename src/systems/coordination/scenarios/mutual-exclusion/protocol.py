@@ -52,18 +52,24 @@ class Peer(Process):  # Ricart and Agrawala
         self.state = "waiting"
         tie_break = 0 if BUG == "no-tie-break" else self.index
         self.stamp = (self.highest + 1, tie_break)
+        self.because("waits to enter", "it needs a REPLY from every other process")
         self.awaited = others(self)
         self.send(self.awaited, "request", stamp=self.stamp)
 
     def on_request(self, sender, stamp):
         if BUG != "no-clock":
             self.highest = max(self.highest, stamp[0])
-        is_first = self.state != "idle" and self.stamp < stamp
-        if is_first and BUG != "no-deferral":
+        if self.state == "idle":
+            self.because(f"replies to {sender}", "it does not want to enter")
+        elif stamp <= self.stamp:
+            self.because(f"replies to {sender}", "its own request is not earlier")
+        elif BUG == "no-deferral":
+            self.because(f"replies to {sender}", "this variant never defers a REPLY")
+        else:
             self.because(f"defers its REPLY to {sender}", "its own request is earlier")
             self.deferred.append(sender)
-        else:
-            self.send(sender, "reply")
+            return
+        self.send(sender, "reply")
 
     def on_reply(self, sender):
         self.awaited = [p for p in self.awaited if p != sender]
@@ -84,15 +90,20 @@ class Server(Node):
 
     def on_request(self, sender):
         if self.holder is None or BUG == "always-grant":
+            self.because(f"grants {sender} the lock", "it knows of no holder" if self.holder is None
+                         else f"this variant ignores that {self.holder} holds it")
             self.holder = sender
             self.send(sender, "grant")
         elif BUG != "no-queue":
             self.because(f"queues {sender}", f"it has had no RELEASE from {self.holder}")
             self.queue.append(sender)
+        else:
+            self.because(f"drops {sender}’s request", "the lock is taken, and there is no queue")
 
     def on_release(self, sender):
         self.holder = self.queue.pop(0) if self.queue else None
         if self.holder is not None:
+            self.because(f"grants {self.holder} the lock", f"{sender} has released it")
             self.send(self.holder, "grant")
 
 
@@ -105,6 +116,7 @@ class Client(Process):
 
     def on_want(self):
         self.state = "waiting"
+        self.because("waits to enter", "only S can grant the lock")
         self.send(nodes(Server), "request")
 
     def on_grant(self, sender):
@@ -122,15 +134,20 @@ class Member(Process):  # of the token ring
         self.entries, self.next = 0, nodes(Member)[self.index % N]
         think(self)
         if self.index == 1:
+            self.because("creates a token", "the first process does so every time it starts")
             self.send(self.next, "token")
 
     def on_want(self):
         self.state = "waiting"
+        self.because("waits to enter", "only the holder of the token may enter")
 
     def on_token(self, sender):
         if self.state == "waiting":
             enter(self)
-        if self.state != "inside" or BUG == "early-pass":
+        if self.state != "inside":
+            self.send(self.next, "token")
+        elif BUG == "early-pass":
+            self.because("passes the token on", "this variant does not keep it while working")
             self.send(self.next, "token")
 
     def on_leave(self):

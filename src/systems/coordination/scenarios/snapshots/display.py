@@ -81,7 +81,11 @@ def summary():
         return ("The banks own $300 in all", "muted")
     text = dollars(b.recorded for b in states(Bank, crashed=True))
     text += f" + ${transit()} in channels" if transit() else ""
-    return (f"{text} = $300", "reply") if total() == 300 else (f"{text} = ${total()}, not $300", "loss")
+    return (
+        (f"{text} = $300", "reply")
+        if total() == 300
+        else (f"{text} = ${total()}, not $300", "loss")
+    )
 
 
 def diagram(shown, has_cut=True, marks_crossings=True):
@@ -92,7 +96,8 @@ def diagram(shown, has_cut=True, marks_crossings=True):
     for number, m in enumerate(shown, 1):
         start = event_of(m, "sent", number)
         end = event_of(m, "ended", number) if m["state"] == "delivered" else None
-        is_named = not has_cut or (m["sender"], m["receiver"]) != (B1, B3)  # B1's fan has one label.
+        # B1's fan has one label.
+        is_named = not has_cut or (m["sender"], m["receiver"]) != (B1, B3)
         arrow = {"message": m, "from": str(start), "label": "marker" if is_named else None}
         events.setdefault(start, {})
         if m["state"] == "delivered":
@@ -100,10 +105,18 @@ def diagram(shown, has_cut=True, marks_crossings=True):
             causes[end], arrow["to"] = start, str(end)
         if m["name"] == "transfer":
             how = crossing(m) if marks_crossings else None
-            arrow.update(label=None, tone={"in transit": "reply", "counted twice": "loss", None: "request"}[how])
+            arrow.update(
+                label=None,
+                tone={"in transit": "reply", "counted twice": "loss", None: "request"}[how],
+            )
             label = f"${m['fields']['amount']} {how or ''}".strip()
             channel = states(Bank, crashed=True)[m["receiver"].index - 1].channel[m["sender"]]
-            if how == "in transit" and MARKERS != "none" and total() and m["fields"]["amount"] not in channel:
+            if (
+                how == "in transit"
+                and MARKERS != "none"
+                and total()
+                and m["fields"]["amount"] not in channel
+            ):
                 label, arrow["tone"] = f"${m['fields']['amount']} not recorded", "loss"
             events[end if how == "in transit" else start].update(label=label, tone=arrow["tone"])
         arrows.append(arrow)
@@ -116,19 +129,35 @@ def diagram(shown, has_cut=True, marks_crossings=True):
         places[event], free[event[1]] = at, at + (2.4 if event in recorded else 1.2)
     # A recorded balance is the state just before the marker, so all markers lie after the cut.
     edge = {event[1]: places[event] - 0.9 for event in recorded}
-    line = {"label": "before the cut", "at": [edge.get(bank) for bank in LANES], "shade": "before", "tone": "group"}
+    line = {
+        "label": "before the cut",
+        "at": [edge.get(bank) for bank in LANES],
+        "shade": "before",
+        "tone": "group",
+    }
     return {
-        "type": "events", "from": 0, "to": max([12 if has_cut else 7] + [at + 1 for at in places.values()]),
-        "events": [{"id": str(e), "lane": e[1], "at": places[e], **its} for e, its in events.items()],
-        "steady": has_cut, "lanes": LANES, "messages": arrows, "notes": [summary()],
+        "type": "events",
+        "from": 0,
+        "to": max([12 if has_cut else 7] + [at + 1 for at in places.values()]),
+        "events": [
+            {"id": str(e), "lane": e[1], "at": places[e], **its} for e, its in events.items()
+        ],
+        "steady": has_cut,
+        "lanes": LANES,
+        "messages": arrows,
+        "notes": [summary()],
         "cuts": [line] if has_cut and len(edge) == 3 else [],
     }
 
 
 def makes_cut(m):
-    """A transfer, a marker that makes its receiver record, or one of B1's that may still do so."""
+    """A transfer, a marker that makes its receiver record, or one of B1's that still may"""
     time = cuts().get(m["receiver"])
-    return m["name"] == "transfer" or m["state"] == "lost" or (m["ended"] == time if time else m["sender"] == B1)
+    return (
+        m["name"] == "transfer"
+        or m["state"] == "lost"
+        or (m["ended"] == time if time else m["sender"] == B1)
+    )
 
 
 @figure
@@ -141,7 +170,7 @@ def cut():
 def incoming():
     """All transfers, and the markers to and from B1"""
     shown = [m for m in messages() if makes_cut(m) or B1 in (m["sender"], m["receiver"])]
-    # The lesson asks which transfers are in transit, so they look alike until the snapshot is complete.
+    # The transfers look alike until the snapshot is complete, so that a step can ask about them.
     return diagram(shown, marks_crossings=total() is not None)
 
 
@@ -155,14 +184,19 @@ def progress():
 def transfers():
     """The transfers and the cut, without the markers"""
     drawn = cut()
-    return {**drawn, "messages": [arrow for arrow in drawn["messages"] if arrow["message"]["name"] != "marker"]}
+    return {
+        **drawn,
+        "messages": [arrow for arrow in drawn["messages"] if arrow["message"]["name"] != "marker"],
+    }
 
 
 @figure
 def overtaking():
     """From the first marker on"""
     start = min(cuts().values(), default=0)
-    return diagram([m for m in messages() if makes_cut(m) and (m["ended"] or start + 1) > start], has_cut=False)
+    return diagram(
+        [m for m in messages() if makes_cut(m) and (m["ended"] or start + 1) > start], has_cut=False
+    )
 
 
 def graph(edges):
@@ -184,7 +218,11 @@ def channel(bank, peer):
     if bank.recorded is None or not bank.is_running():
         return {**edge, "tone": "muted"}
     if peer in bank.awaited:
-        return {**edge, "label": f"recording: {amounts}" if amounts else "recording", "tone": "pending"}
+        return {
+            **edge,
+            "label": f"recording: {amounts}" if amounts else "recording",
+            "tone": "pending",
+        }
     return {**edge, "label": amounts or "empty", "tone": "reply" if amounts else "plain"}
 
 
@@ -192,7 +230,10 @@ def channel(bank, peer):
 def snapshot():
     """The recorded state of each bank and each channel"""
     pairs = [(bank, peer) for bank in states(Bank, crashed=True) for peer in bank.peers]
-    closed = sum(bank.is_running() and bank.recorded is not None and peer not in bank.awaited for bank, peer in pairs)
+    closed = sum(
+        bank.is_running() and bank.recorded is not None and peer not in bank.awaited
+        for bank, peer in pairs
+    )
     title = f"Only {closed} of {len(pairs)} channels recorded" if closed < len(pairs) else None
     return {**graph([channel(bank, peer) for bank, peer in pairs]), "title": title}
 
@@ -215,7 +256,9 @@ def total():
 @metric
 def transit():
     """Dollars recorded in channels"""
-    return None if total() is None else total() - sum(b.recorded for b in states(Bank, crashed=True))
+    return (
+        None if total() is None else total() - sum(b.recorded for b in states(Bank, crashed=True))
+    )
 
 
 @metric
@@ -248,7 +291,10 @@ def gap():
             return f"{b.id}’s lost part", f"{b.id}’s crash erases its part of the snapshot"
     parts = [b.id for b in banks if b.recorded is None]
     if parts:
-        return f"{listed(parts)} to record", f"The snapshot stays incomplete without {listed(parts)}"
+        return (
+            f"{listed(parts)} to record",
+            f"The snapshot stays incomplete without {listed(parts)}",
+        )
     waiting = [b for b in banks if b.awaited]
     if len({listed(b.awaited) for b in waiting}) != 1:
         return "several markers", "The snapshot cannot end while markers are missing"
@@ -261,50 +307,85 @@ def miscount():
     log, errors = messages(), []
     for m in [m for m in log if m["name"] == "transfer"]:
         a, b, amount = m["sender"], m["receiver"], m["fields"]["amount"]
-        closed = [each["ended"] or 0 for each in log if (each["name"], each["sender"], each["receiver"]) == ("marker", a, b)]
-        has_arrived = m["state"] == "delivered" and (precedes_cut(m, "ended") or RECORDING and m["ended"] < max([0] + closed))
+        closed = [
+            each["ended"] or 0
+            for each in log
+            if (each["name"], each["sender"], each["receiver"]) == ("marker", a, b)
+        ]
+        has_arrived = m["state"] == "delivered" and (
+            precedes_cut(m, "ended") or RECORDING and m["ended"] < max([0] + closed)
+        )
         error = amount * (has_arrived - precedes_cut(m, "sent"))
         errors += [(error, f"${amount} from {a} to {b}")] if error else []
     if [error for error, _ in errors] != [total() - 300]:
         return ""
-    return f", because it counts the {errors[0][1]} twice" if total() > 300 else f", because it misses the {errors[0][1]}"
+    return (
+        f", because it counts the {errors[0][1]} twice"
+        if total() > 300
+        else f", because it misses the {errors[0][1]}"
+    )
 
 
 def has_further_copy(b, event):
     """Whether the fault that has lost a marker may still lose its other copy"""
     is_dropped = connected(b.id, event.receiver) and event.receiver in states(Bank)
-    return is_dropped and not event.fields and any((m["name"], m["sender"], m["state"]) == ("marker", b.id, "in transit") for m in messages())
+    return (
+        is_dropped
+        and not event.fields
+        and any(
+            (m["name"], m["sender"], m["state"]) == ("marker", b.id, "in transit")
+            for m in messages()
+        )
+    )
 
 
-@observer(Bank)
-def the_snapshot(b, event):
-    has_recorded = any(kind == "cut" for _, kind, _ in event.recorded.get("events", []))
-    if event.handler == "transfer" and event.sent:
-        return b.completes(f"${b.balance} left", f"{b.id} sends ${event.fields['amount']} to {event.fields['to']}, and keeps ${b.balance}")
-    if event.handler == "transfer":
-        b.because("refuses the transfer", f"it has only ${b.balance}")
-        return b.fails("too little money", f"{b.id} cannot pay ${event.fields['amount']}")
-    if event.asked and not has_recorded:
-        b.because("does not record again", "a run has one snapshot")
-        return b.fails("already recorded", f"{b.id} has already recorded ${b.recorded}")
-    if has_recorded:
-        b.begins("snapshot", shared=True)
-        b.because(f"records ${b.recorded}", None if event.sender else "it starts the snapshot")
-        if MARKERS != "none" and not event.sent:
-            b.because("sends no markers now", "this variant delays them by 3 ms" if MARKERS == "late" else "in this variant only B1 sends them")
-    if event.handler == "start" and true_time() > 0:
-        b.because("starts again with $100", "it has not saved its balance")
-    if event.handler == "lost" and not has_further_copy(b, event):
-        b.because(f"does not resend the {'money' if event.fields else 'marker'}", "the algorithm assumes that no message is lost")
-    if has_recorded:
-        earlier = b.awaited & {m["sender"] for m in messages() if (m["name"], m["receiver"], m["state"]) == ("marker", b.id, "delivered")}
-        b.because(f"waits again for a marker from {listed(earlier)}", "it has forgotten the one from before its crash" if earlier else None)
-    if event.handler == "on_transfer" and event.sender in b.awaited and not RECORDING:
-        b.because(f"does not record the ${event.fields['amount']}", "this variant ignores money in transit")
-    if total() is None or len(states(Bank)) < Bank.count:
-        progress = [(each.recorded, len(each.awaited), each.channel) for each in states(Bank)]
-        b.awaits(*gap(), "snapshot", (progress, event.handler == "lost" and (event.fields, event.receiver)))
+@observer(Bank, "transfer")
+def payment(b, event):
+    amount, to = event.fields["amount"], event.fields["to"]
+    if event.sent:
+        b.completes(f"${b.balance} left", f"{b.id} sends ${amount} to {to}, and keeps ${b.balance}")
     else:
-        b.because("completes the snapshot", "it has now had a marker on every channel" if event.handler == "on_marker" and event.before.awaited else None)
-        error = "" if total() == 300 else f", not $300{miscount()}"
-        b.completes(f"${total()}", f"The snapshot holds ${total()}{error}", "snapshot", error)
+        b.fails("too little money", f"{b.id} cannot pay ${amount}")
+
+
+@observer(Bank, "on_snapshot", "on_marker")
+def own_record(b, event):
+    if event.recorded:
+        b.begins("snapshot", shared=True)
+        arrived = [m for m in messages() if m["name"] == "marker" and m["state"] == "delivered"]
+        forgotten = b.awaited & {m["sender"] for m in arrived if m["receiver"] == b.id}
+        if forgotten:
+            b.because(f"waits again for a marker from {listed(forgotten)}",
+                      "it has forgotten the one from before its crash")
+    elif event.asked:
+        b.fails("already recorded", f"{b.id} has already recorded ${b.recorded}")
+
+
+@observer(Bank, "start")
+def restart(b, event):
+    if true_time() > 0:
+        b.because("starts again with $100", "it has not saved its balance")
+
+
+@observer(Bank, "lost")
+def loss(b, event):
+    if not has_further_copy(b, event):
+        b.because(f"does not resend the {'money' if event.fields else 'marker'}",
+                  "the algorithm assumes that no message is lost")
+    if not is_complete():
+        b.awaits(*gap(), "snapshot", cause=(event.fields, event.receiver))
+
+
+def is_complete():
+    return total() is not None and len(states(Bank)) == Bank.count
+
+
+@observer(Bank, "start", "crash", "on_snapshot", "on_marker", "on_transfer")
+def result(b, event):
+    if not is_complete():
+        parts = [(each.recorded, len(each.awaited), each.channel) for each in states(Bank)]
+        return b.awaits(*gap(), "snapshot", cause=parts)
+    if event.before.awaited:
+        b.because("completes the snapshot", "it has now had a marker on every channel")
+    error = "" if total() == 300 else f", not $300{miscount()}"
+    b.completes(f"${total()}", f"The snapshot holds ${total()}{error}", "snapshot", wrong=error)

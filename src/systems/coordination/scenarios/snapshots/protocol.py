@@ -34,6 +34,7 @@ class Bank(Node):
     def transfer(self, to, amount=10):
         """Transfer money"""
         if amount > self.balance:
+            self.because(f"does not pay ${amount}", f"it has only ${self.balance}")
             return
         self.balance -= amount
         self.send(to, "transfer", amount=amount)
@@ -51,18 +52,24 @@ class Bank(Node):
         self.log("ended")
         # It was sent before the cut, and arrives after it.
         if sender in self.awaited and RECORDING:
-            self.because(f"records ${amount} in transit", "it arrives before the marker")
+            self.because(f"records ${amount} in transit", f"{sender}’s marker has not arrived yet")
             self.channel[sender].append(amount)
+        elif sender in self.awaited:
+            self.because(f"does not record the ${amount}", "this variant ignores money in transit")
 
     @operation("snapshot")
     def on_snapshot(self):
         """Start the snapshot"""
         if self.recorded is None:
+            self.because(f"records its balance of ${self.balance}", "it starts the snapshot")
             self.record_state()
+        else:
+            self.because("does not record again", "it already takes part in the snapshot")
 
     def on_marker(self, sender):
         if self.recorded is None:
-            self.because(f"records ${self.balance}", "a marker arrives and it has no record yet")
+            self.because(f"records its balance of ${self.balance}",
+                         f"{sender}’s marker tells it that a snapshot has begun")
             self.record_state()
         self.awaited.discard(sender)
 
@@ -74,9 +81,12 @@ class Bank(Node):
         self.awaited = set(self.peers)
         # The markers must leave before any further transfer.
         if MARKERS == "late":
+            self.because("sends no markers yet", "this variant delays them by 3 ms")
             self.set_timer("send_markers", 3)
         elif MARKERS == "at-once" or self.index == 1:
             self.on_send_markers()
+        else:
+            self.because("sends no markers", "in this variant only B1 sends them")
 
     def on_send_markers(self):
         self.send(self.peers, "marker")
