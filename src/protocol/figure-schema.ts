@@ -104,7 +104,7 @@ const FIGURES: Readonly<Record<string, readonly [v.ObjectEntries, v.ObjectEntrie
   ],
   gantt: [
     { ...span, rows: rowsOf({ bars: list(bar) }) },
-    { origin: number, markers },
+    { origin: number, markers, rowHeight: size },
   ],
   plot: [{ x: axis, y: axis, series: list(curve) }],
   graph: [

@@ -66,8 +66,9 @@ export function describeLesson(lesson: Lesson): void {
 /** The chart, with the deadlines of the first viewer's reads. */
 function describeStreams(lesson: Lesson, chart: Schedule, periodNs: number): void {
   const { trace } = lesson
-  const [first] = lesson.processes('film-viewer')
-  const shownNs = Math.max(CHART_AXIS_NS, 2.25 * periodNs)
+  const [first, ...others] = lesson.processes('film-viewer')
+  // More viewers make shorter bars, whose labels need a larger scale.
+  const shownNs = others.length < 3 ? Math.max(CHART_AXIS_NS, 2.25 * periodNs) : 2.5 * periodNs
   const blocks = new Set<number>()
   const deadlines = lesson.packets.flatMap(({ type, from, sent, field }) => {
     const block = field('sequence')

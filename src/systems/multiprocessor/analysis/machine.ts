@@ -215,12 +215,7 @@ export function describeMachine(
         {
           id: `cache ${cpu}`,
           label: namesStates ? `cache ${cpu}: ${state.charAt(0)}` : `cache ${cpu}`,
-          note:
-            state === 'Invalid'
-              ? namesStates
-                ? 'no copy'
-                : state
-              : contents(copy?.words, copy?.line),
+          note: state === 'Invalid' ? state : contents(copy?.words, copy?.line),
           tone: isOld ? 'loss' : TONES[state],
         },
       ]

@@ -61,22 +61,26 @@ function withTokens({ markers = [], ...code }: Figure & Code): Figure {
   return { ...code, markers: tokens, longestMarker: 'Prod', variables: [] }
 }
 
-/** A preempted thread stays where it was, and one that has not begun is outside. */
-function livingThreads(lesson: Lesson, spans: readonly ActivitySpan[]): (now: Now) => Thread[] {
+/** A preempted thread stays where it was. So does one that is aborted at the buffer, because it keeps the lock. */
+function threadsOf(lesson: Lesson, spans: readonly ActivitySpan[]): (now: Now) => Thread[] {
   const own = groupBy(
     spans.filter(({ label }) => label !== 'preempted'),
     ({ thread }) => thread,
   )
   const births = lesson.records('processCreated').filter(({ entity }) => own.has(entity))
   const deaths = lesson.records('processDestroyed')
+  const crashes = lesson.records('crash')
   return (now) =>
     now
       .past(births)
-      .filter(({ entity }) => !now.past(deaths).some((each) => each.entity === entity))
-      .map(
-        ({ entity, name, index }) =>
-          now.past(own.get(entity) ?? [], 1)[0] ?? { index, name: threadName(name), label: '' },
-      )
+      .filter(({ index }) => index > (now.past(crashes, 1)[0]?.index ?? -1))
+      .flatMap(({ entity, name, index }): (Thread & { index: number })[] => {
+        const [span] = now.past(own.get(entity) ?? [], 1)
+        const death = now.past(deaths).find((each) => each.entity === entity)
+        if (!death) return [span ?? { index, name: threadName(name), label: '' }]
+        const keepsLock = span?.endIndex === death.index && ['put', 'take'].includes(span.label)
+        return keepsLock ? [{ ...span, tone: 'loss' }] : []
+      })
       .sort((a, b) => a.index - b.index)
 }
 
@@ -141,7 +145,7 @@ export function describeBuffer(
   }
   lesson.figure('code', codeAt)
   lesson.figure('listing', (now) => withTokens(codeAt(now)))
-  const threadsAt = livingThreads(lesson, spans)
+  const threadsAt = threadsOf(lesson, spans)
   const values = groupBy(lesson.records('change:value'), ({ name }) => name)
   lesson.figure('places', (now) =>
     placesFigure({

@@ -2,7 +2,7 @@
 import type { Chip, Code, GanttBar, Lesson, Tone } from '../../../analysis/api.ts'
 import { type ActivitySpan, threadName } from './activities.ts'
 
-const UPDATE = ['slot = next', 'cache[slot] = block', 'next = slot + 1']
+const UPDATE = ['  slot = next', '  cache[slot] = block', '  next = slot + 1']
 const SLOTS_SHOWN = 2
 /** Shorter gaps are context switches and message handling. */
 const SHORT_NS = 1e6

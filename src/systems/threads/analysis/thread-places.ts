@@ -2,7 +2,7 @@
 import type { Chip, Figure, Slots, Tone } from '../../../analysis/api.ts'
 import type { ActivitySpan } from './activities.ts'
 
-/** A living thread and its latest activity. */
+/** A thread and its latest activity. The tone `loss` means that it has been aborted. */
 export type Thread = Pick<ActivitySpan, 'name' | 'label' | 'tone'>
 
 export interface Places {
@@ -80,7 +80,9 @@ export function placesFigure(places: Places): Figure {
       label: words[place],
       cells: words[place]
         ? padded(
-            here.map(({ name }) => tokenOf(name)),
+            here.map(({ name, tone }) =>
+              tone === 'loss' ? { text: `${tokenOf(name).text} dead`, tone } : tokenOf(name),
+            ),
             room,
           )
         : [],

@@ -194,3 +194,56 @@ test.each(['table', 'slots'])(
     expect(early[0].box).toEqual(late[0].box)
   },
 )
+
+const textsOf = (figure) => {
+  const [{ sketch, scale }] = sceneWith([figure])
+  return new Map(
+    sketch.shapes
+      .filter((shape) => shape.type === 'text')
+      .map(({ text, at }) => [text, at.map((each) => each * scale)]),
+  )
+}
+
+test('steady lanes stay in place when a cut appears', () => {
+  const figure = {
+    type: 'events',
+    title: 'Run',
+    steady: true,
+    from: 0,
+    to: 3,
+    lanes: ['X', 'Y'],
+    events: [],
+    messages: [],
+  }
+  const cut = { ...figure, cuts: [{ label: 'cut', at: [1, 2] }] }
+  expect(sceneWith([cut])[0].sketch.lanes).toEqual(sceneWith([figure])[0].sketch.lanes)
+})
+
+test('a listing with room for its markers stays in place when one appears', () => {
+  const code = { type: 'code', title: 'Code', lines: ['skip'], longestMarker: 'thread 1' }
+  const marked = { ...code, markers: [{ line: 0, label: 'thread 1' }] }
+  expect(textsOf(marked).get('skip')[0]).toBe(textsOf(code).get('skip')[0])
+})
+
+test('a frame is named between the rows outside it and those inside', () => {
+  const rows = [{ cells: ['out'] }, { cells: ['in'] }]
+  const texts = textsOf({
+    type: 'slots',
+    title: 'Rows',
+    rows,
+    frame: { label: 'monitor', from: 1, to: 1 },
+  })
+  expect(['in', 'monitor', 'out'].sort((a, b) => texts.get(a)[1] - texts.get(b)[1])).toEqual([
+    'out',
+    'monitor',
+    'in',
+  ])
+})
+
+test('a chart with low rows keeps larger type in a low panel', () => {
+  const rows = [...'WXYZ'].map((label) => ({ label, bars: [] }))
+  const scaleOf = (rowHeight) =>
+    sceneWith([{ type: 'gantt', title: 'Jobs', rowHeight, from: 0, to: 1e6, rows }], 840, 270)[0]
+      .scale
+  expect(scaleOf(26)).toBeGreaterThan(scaleOf(52))
+})

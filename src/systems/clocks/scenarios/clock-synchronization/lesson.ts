@@ -75,7 +75,7 @@ export const lesson: Lesson = {
       text: 'Setting a clock does not change its rate. C1 and C2 therefore poll S every minute, and their errors drop back to zero. With equal delays, the error never exceeds the drift of one minute: {metric:worst_error@ntp}.',
       invariants: ['synchronized'],
       ties: [
-        { sentence: 'C1 and', at: ANSWERED },
+        { sentence: 'C1 and', at: { ...ANSWERED, nth: 2 } },
         { sentence: 'With equal', at: { ...ANSWERED, nth: 3 } },
       ],
       keywords: CLIENTS,

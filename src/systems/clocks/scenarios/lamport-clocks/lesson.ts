@@ -111,10 +111,10 @@ export const lesson: Lesson = {
       from: { ms: 11 },
       at: END,
       ...alone('stamped-cones'),
-      text: 'A **vector clock** has a counter for each process, which adds 1 to its own at every event. A receiver first takes the larger value in each position. An event happened before j exactly if its vector is lower somewhere and higher nowhere. The vectors of a and j are each higher somewhere: they are concurrent.',
+      text: 'A **vector clock** has a counter for each process, which adds 1 to its own at every event. A receiver first takes the larger value in each position. Now x happened before y exactly if their vectors differ and no entry of x exceeds that of y. Events a and j each lead in one entry: they are concurrent.',
       ties: [
         { sentence: 'A receiver', at: received('P2'), highlight: ['f'] },
-        { sentence: 'An event', at: acted('P1', 3), highlight: ['a', 'j'] },
+        { sentence: 'Now x', at: acted('P1', 3), highlight: ['a', 'j'] },
       ],
     }),
     step('order', 'One order that all can agree on', {

@@ -3,7 +3,6 @@ import { fault, is, type Lesson, metricIs } from '../../../../document/shorthand
 import { handled } from '../instants.ts'
 
 const STAGE = { figures: ['topology'] }
-const SUSPECTED = handled('P2', 'silence', 2)
 const CALLS = { ELECTION: 'ELECTION', OK: 'OK' }
 /** The first such handler after the first election, which every bully run begins with. */
 const later = (node: string, name: string) => ({
@@ -54,7 +53,7 @@ export const lesson: Lesson = {
       highlight: ['P2: ELECTION', 'OK'],
       show: { messages: ['P2: ELECTION', 'OK'] },
       ties: [
-        { sentence: 'In the', at: SUSPECTED },
+        { sentence: 'In the', at: later('P2', 'silence') },
         { sentence: 'P3 and', at: later('P4', 'election') },
       ],
       keywords: { ...CALLS, timer: 'silence' },
@@ -68,8 +67,8 @@ export const lesson: Lesson = {
       highlight: ['ELECTION', 'OK'],
       show: { messages: ['P3: ELECTION', 'P4: ELECTION', 'OK'] },
       ties: [
-        { sentence: 'P4 answers', at: { ...later('P4', 'election'), nth: 2 } },
-        { sentence: 'P4 has', at: later('P3', 'ok') },
+        { sentence: 'P4 answers', at: later('P3', 'ok') },
+        { sentence: 'P4 has', at: { ms: 84.8 } },
       ],
       keywords: { ...CALLS, bar: 'no_answer' },
     }),
@@ -174,7 +173,7 @@ export const lesson: Lesson = {
         to: ANNOUNCED,
         highlight: ['COORDINATOR', 'P2: ELECTION'],
         ties: [
-          { sentence: 'To P2', at: SUSPECTED },
+          { sentence: 'To P2', at: later('P2', 'silence') },
           { sentence: 'It gets', at: later('P2', 'no_answer'), highlight: ['P2', 'P5'] },
         ],
       },

@@ -51,7 +51,7 @@ export const lesson: Lesson = {
       run: 'fifo',
       from: { ms: 0 },
       at: { ms: 420 },
-      text: 'Now a bulk reader, such as a backup, shares the disk, which serves its queue in order of arrival (**FIFO**). The viewers’ reads join the back of the queue. They are still waiting when they are due, so both films are frozen.',
+      text: 'Now a bulk reader, such as a backup, shares the disk, which serves its queue in order of arrival (**FIFO**). The viewers’ reads join the queue on the right. They are still waiting when they are due, so both films are frozen.',
       invariants: [],
       suggestions: [ELEVATOR, { label: 'Stop the bulk reader', set: { bulk: 'off' } }],
       ties: [
@@ -125,9 +125,10 @@ export const lesson: Lesson = {
         answer('Every viewer’s film', '=', 4),
       ],
       because:
-        'Four reads take longer than a period, so V4 is frozen first. Each late read delays the next, until all freeze in turn. No order of reads can cure an **overload**.',
+        'Four reads take longer than a period, so a film is soon frozen. Each late read delays the next, until all freeze in turn. No order of reads can cure an **overload**.',
       reveal: {
-        to: { ms: 1150 },
+        to: { ms: 1200 },
+        invariants: ['admitted-never-starves'],
         ties: [
           { sentence: 'Four reads', at: STARVED },
           { sentence: 'Each late', at: { ...STARVED, entity: 'V2.*' } },
@@ -217,6 +218,7 @@ export const lesson: Lesson = {
       run: 'overload',
       at: { ms: 1160 },
       show: { cards: false },
+      invariants: [],
       highlight: ['frozen'],
       compare: { run: 'fast', at: { ms: 1160 }, place: 'below' },
     },

@@ -31,7 +31,6 @@ export const lesson: Lesson = {
         { sentence: 'CPU 1 writes', at: stored(1), highlight: ['cache 1'] },
         { sentence: 'CPU 2 reads its', at: READ_AGAIN, highlight: ['CPU 2'] },
       ],
-      keywords: { stale: 'CPU 2' },
     }),
     step.withoutButtons('snoop', 'The caches watch the bus', {
       ...MSI,

@@ -42,7 +42,14 @@ export const lesson: Lesson = {
       show: { machines: ['T3', 'T4'] },
       text: 'T4 now reaches its input. It takes the value, and sends an ACK. Only then is T3’s output done, and T3 can go on.',
       highlight: ['DATA', 'ACK'],
-      ties: [{ sentence: 'It takes', at: input('T4') }, { sentence: 'Only then', at: { kind: 'occamOutput', entity: 'T3.*' }, highlight: ['T3: output*'] }],
+      ties: [
+        { sentence: 'It takes', at: input('T4') },
+        {
+          sentence: 'Only then',
+          at: { kind: 'occamOutput', entity: 'T3.*' },
+          highlight: ['T3: output*'],
+        },
+      ],
       keywords: { ACK: 'ACK' },
       invariants: ['meet-together'],
     }),
@@ -65,9 +72,9 @@ export const lesson: Lesson = {
     }),
     step.withoutButtons('ask-reversed', 'What if one inputs first?', {
       ...STAGE,
-      at: { ms: 0 },
+      at: waits(4),
       text: 'T1 inputs first, while the other three still output first.',
-      highlight: ['T1: input from T4'],
+      highlight: ['T1: input*'],
       ask: 'reversed',
     }),
     step('par', 'PAR breaks the cycle everywhere', {

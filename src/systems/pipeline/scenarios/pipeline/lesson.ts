@@ -30,7 +30,7 @@ export const lesson: Lesson = {
       aliases: ['first', 'problem'],
       run: 'balanced',
       from: { ms: 0 },
-      at: { ms: 112 },
+      at: { ms: 94.5 },
       text: 'Every record passes through four **stages**, each on its own processor: read, format, check and print. Each takes 10 ms. While record #1 moves on, read starts on #2. Once the **pipeline** is full, all four work at once.',
       ...STAGES,
       highlight: ['#1'],
@@ -47,7 +47,7 @@ export const lesson: Lesson = {
       aliases: ['pace-1', 'pace-2', 'pace-3', 'pace-4', 'pace-5', 'pace-6'],
       run: 'short',
       from: { ms: 10 },
-      at: { ms: 92 },
+      at: { ms: 87 },
       ...STAGES,
       text: 'Now format needs 30 ms for each record. The records from read pile up in its buffer. Check and print are mostly idle. This **bottleneck** sets the throughput of the whole pipeline.',
       ties: [
@@ -60,13 +60,13 @@ export const lesson: Lesson = {
       aliases: ['first-direct', 'waits-for-format'],
       run: 'short',
       at: { ms: 129.9 },
-      text: 'B’s **bounded buffer** holds four records, and is full. B does not acknowledge #8, so read is blocked. Read may go on only when format takes a record. This **backpressure** slows it to format’s pace.',
+      text: 'B’s **bounded buffer** holds four records, and is full. B delays its acknowledgement of #8, so read is blocked. Read may go on only when format takes a record. This **backpressure** slows it to format’s pace.',
       ...STAGES,
       highlight: ['B: Buffer'],
       suggestions: [{ label: 'Enlarge the buffers', set: { bufferRecords: 16 } }],
       invariants: ['buffer-bounds'],
       ties: [
-        { sentence: 'B does', at: { ms: 96 } },
+        { sentence: 'B delays', at: { ms: 96 } },
         { sentence: 'Read may', at: taken('format', 4) },
       ],
       keywords: { full: 'B: Buffer' },
@@ -126,6 +126,7 @@ export const lesson: Lesson = {
       run: 'restart',
       reveal: {
         to: { ms: 1546 },
+        invariants: [],
         highlight: ['check: #45'],
         ties: [
           {

@@ -77,11 +77,11 @@ export const lesson: Lesson = {
       ...SECTION,
       run: 'mutex',
       at: FILLED,
-      text: '**V** wakes one blocked thread, or raises the count if there is none. Thread 1 fills slot 0, and its V wakes thread 2. By now next is 1, so thread 2 picks slot 1. The updates never overlap: this is **mutual exclusion**.',
+      text: '**V** wakes one blocked thread, or raises the count if there is none. Thread 1 fills slot 0, and its V wakes thread 2. Thread 2 finds next advanced, and picks slot 1. The updates never overlap: this is **mutual exclusion**.',
       invariants: ['mutual-exclusion'],
       ties: [
         { sentence: 'Thread 1', at: { kind: 'mutexReleased' }, highlight: ['V'] },
-        { sentence: 'By now', at: { kind: 'slotChosen', nth: 2 }, highlight: ['picks slot 1'] },
+        { sentence: 'Thread 2', at: { kind: 'slotChosen', nth: 2 }, highlight: ['picks slot 1'] },
       ],
       keywords: { 'fills slot 0': 'fills slot 0', 'picks slot 1': 'picks slot 1' },
     }),

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { parseFault } from '../../../search/mutants.ts'
+import { figureOf } from '../../../testing/lesson-run.ts'
+import { trial } from '../../../testing/trial.ts'
+import { document } from '../scenarios/four-notations/document.ts'
+
+test.each([
+  [
+    '7ms:destroy:M.sum-consumer2',
+    ['entry queue: C1', 'entry queue: Prod', 'holds the lock: C2 dead', 'buffer: item'],
+  ],
+  ['7ms:crash:M', []],
+  ['7ms:reboot:M', []],
+])('after %s, the monitor ends with %j', async (fault, places) => {
+  const run = trial(document, { interventions: [parseFault(fault)] })
+  const { rows } = (await figureOf(run, 'places'))()
+  expect(
+    rows.flatMap(({ label, cells }) =>
+      cells.filter(Boolean).map(({ text }) => `${label}: ${text}`),
+    ),
+  ).toEqual(places)
+})
