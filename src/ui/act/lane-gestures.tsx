@@ -79,11 +79,12 @@ export function LaneGestures({ svg, run, panels = [], lanes }: Props): ReactElem
 }
 
 function AddButton({ lane, onPress }: { lane: Lane; onPress(): void }): ReactElement {
+  const nameOf = machineNamer(useApp((s) => lessonModelOf(s.run)))
   return (
     <g
       role="button"
       tabIndex={0}
-      aria-label={`Act on ${machineNamer(lessonModelOf(store.getState().run))(lane.machine)}`}
+      aria-label={`Act on ${nameOf(lane.machine)}`}
       className="lane-add"
       transform={`translate(${lane.right - 10} ${lane.y})`}
       onClick={onPress}
