@@ -1,6 +1,6 @@
 // “Try your own” starts from a ready system, and takes an exercise's own data.
 import { expect, test } from './page.ts'
-import { ask, bar, begin, button, menuOf } from './pointing.ts'
+import { ask, bar, begin, button, laneOf, menuOf, textOf } from './pointing.ts'
 import { defaultInputs, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
