@@ -60,7 +60,7 @@ describe('optimistic-pages', () => {
   })
 
   test('a copied index is not called a copy of its pages, but stored highlights still find it', async () => {
-    const slide = await slideOf(id, 'concurrent')
+    const slide = await slideOf(id, 'sharing')
     const runs = slide.runs.map((run) => ({
       ...run,
       step: { ...run.step, highlight: ['copy of pages 0–4'] },
@@ -115,4 +115,27 @@ test.each([
   ['consensus/scenarios/primary-backup', /has confirmed, as in the labs/],
 ])('%s credits its rule to the source that has it', (folder, credit) => {
   expect(readFileSync(`src/systems/${folder}/protocol.py`, 'utf8')).toMatch(credit)
+})
+
+test.each([
+  ['half-done-work', 'problem', 'X + Y = $195'],
+  ['intentions-list', 'answer to relative', 'Total: 15'],
+  ['stable-storage', 'problem', 'torn|bytes|new|new|old|old|checksum|wrong'],
+  ['optimistic-pages', 'problem', 'newest version|p0 = 1'],
+  ['optimistic-pages', 'retry', 'newest version|p0 = 2'],
+  ['immutable-versions', 'problem', 'torn read|old|new|new'],
+  ['sweep-after-crash', 'problem', 'window: held|lock: held'],
+])('%s, %s: the stage draws the state that the text reports', async (id, name, state) => {
+  const [{ sketch }] = panelsOf(await slideOf(id, name))
+  expect(sketch.shapes.flatMap(({ text }) => text ?? []).join('|')).toContain(state)
+})
+
+test('the tree of a nested transaction grows in place', async () => {
+  const placesIn = async (name) => {
+    const { sketch } = panelsOf(await slideOf('nested-transactions', name)).at(-1)
+    return new Map(sketch.shapes.map(({ text, at }) => [text, at]))
+  }
+  const [early, late] = [await placesIn('child-aborts'), await placesIn('alternative')]
+  expect([early, late].map((each) => each.has('T1.4 car at D'))).toEqual([false, true])
+  expect(early.get('T1 trip')[0]).toBe(late.get('T1 trip')[0])
 })

@@ -60,6 +60,10 @@ export function describeLesson(lesson: Lesson): void {
   for (const client of lesson.processes('eden-client'))
     lesson.row(0, client, 'Capability', [capability])
   describeObject(lesson, capability)
+  markEvents(lesson)
+}
+
+function markEvents(lesson: Lesson): void {
   for (const record of lesson.records('ejectActivated'))
     lesson.mark(record, record.host, 'activate', 'strong')
   const storing = new Map<string, number>()

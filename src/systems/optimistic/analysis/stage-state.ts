@@ -22,6 +22,15 @@ const leavesOf = (tree: TreeState | undefined) =>
   [...(tree?.copies ?? [])].filter(([range]) => isLeaf(range))
 
 export function describeSets(lesson: Lesson, histories: Histories): void {
+  for (const { index, entity, outcome } of lesson.records('bookingEnded'))
+    if (outcome === 'failed' || outcome === 'unknown')
+      lesson.row(
+        index,
+        entity,
+        'Outcome',
+        [{ text: `outcome: ${outcome}`, tone: 'loss' }],
+        ON_STAGE,
+      )
   for (const [clerk, history] of histories)
     for (const tree of [undefined, ...history]) {
       const reads = leavesOf(tree).flatMap(([leaf, { read }]) =>

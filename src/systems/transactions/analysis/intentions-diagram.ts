@@ -67,7 +67,25 @@ function historyOf(lesson: Lesson, host: string): DiskHistory {
 const totalOf = ({ packets }: Lesson): string[] =>
   packets.some(({ text }) => text.includes('=')) ? [] : ['Total']
 
-/** A page reads as its first good copy. */
+/** The pages of the row that has changed. A page reads as its first good copy. */
+function chipsOfRow(
+  pages: ReadonlyMap<string, ReadonlyMap<EntityId, BlockChange>>,
+  change: BlockChange,
+): Chip[] {
+  return [...pages]
+    .filter(([other]) => rowOf(other) === rowOf(change.label))
+    .map(([other, copies]) =>
+      chipOf(
+        [...copies.values()].find(({ isGood }) => isGood) ?? {
+          ...change,
+          label: other,
+          text: 'lost',
+          isGood: false,
+        },
+      ),
+    )
+}
+
 function describePages(lesson: Lesson): void {
   const first = lesson.records('blockNamed')[0]?.host ?? ''
   const history = historyOf(lesson, first)
@@ -82,18 +100,7 @@ function describePages(lesson: Lesson): void {
     const pages = hosts.get(record.host) ?? new Map<string, Map<EntityId, BlockChange>>()
     hosts.set(record.host, pages)
     pages.set(label, (pages.get(label) ?? new Map()).set(record.entity, change))
-    const chips = [...pages]
-      .filter(([other]) => rowOf(other) === rowOf(label))
-      .map(([other, copies]) =>
-        chipOf(
-          [...copies.values()].find(({ isGood }) => isGood) ?? {
-            ...change,
-            label: other,
-            text: 'lost',
-            isGood: false,
-          },
-        ),
-      )
+    const chips = chipsOfRow(pages, change)
     lesson.row(change.since, record.host, rowOf(label), chips, { durable: true })
     if (rowOf(label) === 'Flag')
       flags.push({

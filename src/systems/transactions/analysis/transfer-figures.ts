@@ -148,7 +148,7 @@ function statesAcross(states: FigureSource, order: 'in order' | 'in any order'):
     const nodes = figure.nodes.map(({ at: [x, y] = [0, 0], ...node }): Graph['nodes'][number] => ({
       ...node,
       at: [y, x],
-      hidden: order === 'in order' && node.tone === 'muted' && node.id !== `${2 ** y - 1}`,
+      hidden: order === 'in order' && node.tone === 'muted' && node.id !== `${(1 << y) - 1}`,
     }))
     return { ...figure, title: `States of the disk, if the writes reach it ${order}`, nodes }
   }

@@ -190,14 +190,13 @@ export const lesson: Lesson = {
     outcome('An update is lost', {
       when: [metricIs('lostUpdates', '>', 0)],
       witness: { kind: 'violation' },
-      figures: ['accesses'],
-      show: { machines: ['C*', 'F'] },
+      show: WORK,
       text: 'A booking was acknowledged, but the final version does not contain it.',
     }),
     outcome('Write skew', {
       when: [isNot('validation', 'reads-and-writes'), is('workload', 'write-skew')],
       witness: { kind: 'violation' },
-      figures: ['accesses'],
+      show: WORK,
       text: 'Each clerk read the page that the other wrote. F does not validate reads, and their writes do not overlap, so both commit.',
     }),
     ...[
@@ -217,8 +216,7 @@ export const lesson: Lesson = {
     outcome('Validation finds a conflict', {
       when: [is('validation', 'reads-and-writes')],
       witness: ABORTED,
-      figures: ['accesses'],
-      show: { machines: ['C*', 'F'] },
+      show: WORK,
       text: 'One clerk read a page that the other has since written and committed. F aborts it, and it will start again from the newest version.',
     }),
   ],
