@@ -73,6 +73,10 @@ export const stagePlan: Schema<StagePlan> = objectOf({
     list(list(label, 2, 2), 64),
     'Pairs of names that a fixed arrow joins, as in a token ring.',
   ),
+  namesNetwork: optional(
+    yesOrNo,
+    'Names the network at the top, for a stage that does not draw it.',
+  ),
   groups: optional(list(label, 8), 'The process groups that get an outline. `*` matches any text.'),
   history: optional(
     oneOf(['below', 'right']),

@@ -68,6 +68,7 @@ export interface StagePlan {
   readonly layout: (typeof LAYOUTS)[number]
   readonly machines: readonly MachineSet[]
   readonly links?: readonly (readonly string[])[]
+  readonly namesNetwork?: boolean
   readonly groups?: readonly string[]
   readonly history?: 'below' | 'right'
   readonly share?: number

@@ -120,8 +120,11 @@ function arrived(moment: Moment, layout: StageLayout, underWay: readonly Flight[
   const directionOf = ({ item, to }: Flight): string => `${item.node.id} ${to.node.id}`
   const flights = [...moment.highlighted.values()]
     .flat()
-    .filter(({ end }) => end >= (moment.step?.from ?? 0))
+    // The history may have folded the message into an earlier one that is equal.
+    .flatMap((item) => [item, ...(item.repeats ?? [])])
+    .filter(({ at, end }) => at < moment.prefix && end >= (moment.step?.from ?? 0))
     .sort(byRecord)
+    .slice(-MESSAGES_SEARCHED)
     .flatMap((item) => flightsOf(moment, layout, item))
     .filter(({ arrival, fate }) => arrival < moment.prefix && !fate)
   const latest = new Map(flights.map((flight) => [directionOf(flight), flight]))

@@ -1,5 +1,7 @@
 /** What encloses several machines: the heading of a set, and the cut of a partition. */
+
 import { partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
+import { rangeName } from '../alike.ts'
 import { drawBreak, gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, boxAround, centreOf, clamp, grown, overlap, type Sketch } from '../sketch.ts'
@@ -37,6 +39,10 @@ export function drawHeadings(
 ): void {
   for (const set of plan.machines) {
     const own = slots.filter((slot) => slot.set === set)
+    // The cards call like machines `S1–S5`, so a stored step may highlight that name.
+    const range = rangeName(own.flatMap(({ nodes }) => nodes))
+    if (own.length > 1 && highlights.patterns.includes(range))
+      for (const { body } of own) sketch.highlight(body, [range])
     if (!set.label || !own[0]) continue
     const all = union(own.map(({ extent }) => extent))
     const { side } = own[0]

@@ -89,6 +89,18 @@ test('a machine in the background is drawn only if it fails or the step names it
   expect(stages.map((each) => textsOf(each).includes('P1'))).toEqual([false, true, true])
 })
 
+test('a highlighted message stays even if the history folds it as a repeat', async () => {
+  const protocol = PING.replace('"hello")', '"hello")\n        self.set_timer("ping", 20)').replace(
+    'run_for(50)',
+    'run_for(200)',
+  )
+  const at = await stageOf(
+    loadDocument({ format: 1, protocol: protocol + RING }, { hosts: 8 }).document,
+  )
+  const first = { time: 145e6, ordinal: -1 }
+  expect(textsOf(at(165, { first, highlight: ['HELLO'] }))).toContain('HELLO')
+})
+
 test('a timer drains with the time', async () => {
   const at = await stageOf(load(RING).document)
   const left = (ms) => at(ms).sketch.shapes.find(({ fill }) => fill === 'timer')?.box.width

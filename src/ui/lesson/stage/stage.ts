@@ -92,6 +92,16 @@ function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, bu
     sketch.text([x, bus.y + bus.height + 15], title, { size: TYPE, ink: 'ink-3' })
 }
 
+/** On a stage without a cable or links, this name is all that a step can highlight of the network. */
+function drawNetworkName(sketch: Sketch, moment: Moment): void {
+  const [network] = networksOf(moment.model.setup)
+  if (!network) return
+  const title = `Network: ${networkTitle(network)}`
+  const box = boxAround([sketch.width / 2, TYPE], textWidth(title, TYPE), TYPE)
+  sketch.text(centreOf(box), title, { size: TYPE, anchor: 'middle', ink: 'ink-3' })
+  sketch.highlight(box, patternsOf(moment, network))
+}
+
 /** The links between machines stand for the network. Those between the parts of one machine do not. */
 function drawLinks(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const [network] = networksOf(moment.model.setup)
@@ -145,6 +155,7 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   sketch.shapes.push(...sketch.shapes.splice(0, headings))
   if (layout.bus && hasNetwork) drawCable(sketch, moment, layout, layout.bus)
   if (hasNetwork) drawLines(sketch, moment, layout)
+  if (hasNetwork && layout.plan.namesNetwork) drawNetworkName(sketch, moment)
   drawLinks(sketch, moment, layout)
   for (const { body } of layout.slots.filter(({ set }) => set.crowd))
     sketch.rect(grown(body, 2), { stroke: 'line-strong' }, 10)
