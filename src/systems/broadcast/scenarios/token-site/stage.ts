@@ -3,7 +3,7 @@ import type { StagePlan } from '../../../../trace/stage-plan.ts'
 export const stage: StagePlan = {
   layout: 'ring',
   history: 'right',
-  share: 0.55,
+  share: 0.5,
   machines: [
     {
       names: ['R*'],

@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       at: { ms: 11 },
       ...onStage('ACCEPT*', 'Accepted *'),
       highlight: ['ACCEPT', 'ACCEPTED(*'],
-      text: 'No promise reports a value, so P1 sends its own X in ACCEPT. An acceptor accepts unless it has promised a higher ballot. X is **chosen** once a majority has accepted it in one ballot. P1 learns that from the ACCEPTED replies.',
+      text: 'A majority has promised, and reports no value. So P1 sends its own X in ACCEPT. An acceptor accepts unless it has promised a higher ballot. X is **chosen** once a majority has accepted it in one ballot. P1 learns that from the ACCEPTED replies.',
       ties: [
         { sentence: 'An acceptor', at: handled('A3', 'accept') },
         { sentence: 'P1 learns', at: DECIDES },
@@ -160,7 +160,7 @@ export const lesson: Lesson = {
       at: { ms: 14 },
       show: { ...DUEL, messages: ['PREPARE', 'ACCEPT*', 'NACK', 'random wait', 'decides*'] },
       highlight: ['random wait'],
-      text: 'This time P1 waits for a random time after its NACK. P2 finishes undisturbed, and decides Y.\n\nProgress is now likely, but not certain. No deterministic protocol can guarantee it if delays are unbounded and a machine may crash (the **FLP result**).',
+      text: 'This time P1 waits for a random time after its NACK. P2 finishes undisturbed: the other acceptors answer like A2, and it decides Y.\n\nProgress is now likely, but not certain. No deterministic protocol can guarantee it if delays are unbounded and a machine may crash (the **FLP result**).',
       ties: [{ sentence: 'P2 finishes', at: DECIDES }],
       keywords: { NACK: 'NACK' },
     }),

@@ -81,10 +81,10 @@ export const lesson: Lesson = {
       at: ACKNOWLEDGED,
       ...onStage('STATE', 'INSTALLED', 'S2: PING(2)'),
       highlight: ['STATE', 'S2: PING(2)'],
-      text: 'The new backup starts without the data. So S2 copies its STATE to S3 before it serves any client. This is **state transfer**. Only then does its PING carry the number 2. That **acknowledges** the view: V now knows that S3 is up to date.',
+      text: 'The new backup starts without the data. So S2 copies its STATE to S3 before it serves any client. This is **state transfer**. Only when S3 has confirmed does the PING of S2 carry the number 2. That **acknowledges** the view: V now knows that S3 is up to date.',
       ties: [
         { sentence: 'So S2', at: handled('S3', 'state'), highlight: ['S3: x'] },
-        { sentence: 'Only then', at: ACKNOWLEDGED, highlight: ['acknowledged'] },
+        { sentence: 'Only when', at: ACKNOWLEDGED, highlight: ['acknowledged'] },
       ],
       keywords: { STATE: 'STATE', PING: 'PING' },
     }),

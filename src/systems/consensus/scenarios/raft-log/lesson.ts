@@ -39,7 +39,7 @@ export const lesson: Lesson = {
       formerlyAt: [{ ms: 61.5 }],
       ...onStage('write*', 'AppendEntries*', 'OK', 'Reply*'),
       highlight: ['OK', 'Reply*'],
-      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**. S1 applies it, and replies without waiting for S3.\n\nReads use the log too, so they are **linearizable**: each sees the latest completed write.',
+      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**. S1 applies it, and replies without waiting for S3. Its next message will tell the followers.\n\nReads use the log too, so they are **linearizable**: each sees the latest completed write.',
       ties: [
         {
           sentence: 'Two servers',
@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       at: { ms: 138.9 },
       ...onStage('S1: AppendEntries*', 'RequestVote*'),
       highlight: ['AppendEntries*'],
-      text: 'Now S1 is cut off with C1. It goes on appending entries of term 1, but cannot commit them without a majority. S2 wins term 2 with the vote of S3. It commits other entries at indexes 2 and 3.',
+      text: 'Now S1 is cut off with C1. It goes on appending an entry of term 1 for each retry by C1, but commits none without a majority. S2 wins term 2 with the vote of S3. It commits other entries at indexes 2 and 3.',
       ties: [
         { sentence: 'It goes', at: handled('S1', 'request', 2) },
         { sentence: 'S2 wins', at: elected('S2') },
@@ -127,7 +127,7 @@ export const lesson: Lesson = {
       from: { ms: 135.5 },
       at: { ms: 139.3 },
       ...TERMS,
-      text: 'So a Raft leader counts copies only for entries of its own term. A majority alone does not commit the entry of term 2. S1 copies a new entry of term 4 to a majority, which would now refuse to vote for S5. That entry commits, with all those before it.',
+      text: 'So a Raft leader counts copies only for entries of its own term. Back before the crash, the entry of term 2 is therefore not committed. S1 copies a new entry of term 4 to a majority, which would now refuse to vote for S5. That entry commits, with all those before it.',
       ties: [
         { sentence: 'S1 copies', at: { ms: 137.7 } },
         { sentence: 'That entry', at: { ms: 139.2 }, highlight: ['term 4'] },

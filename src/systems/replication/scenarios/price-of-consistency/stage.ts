@@ -2,6 +2,7 @@ import type { StagePlan } from '../../../../trace/stage-plan.ts'
 
 export const stage: StagePlan = {
   layout: 'tiers',
+  namesNetwork: true,
   history: 'right',
   share: 0.6,
   machines: [

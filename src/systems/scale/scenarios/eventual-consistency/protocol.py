@@ -65,7 +65,8 @@ class Replica(Node):
     @operation("read")
     def read_cart(self):
         """Read the cart"""
-        self.because("answers at once", "a read asks no other replica")
+        self.because(f"answers “{listed(self.cart) or 'empty'}” at once",
+                     "a read asks no other replica")
         return self.cart
 
     def write(self, op, item, is_asked=True):

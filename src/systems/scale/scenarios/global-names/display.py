@@ -85,7 +85,7 @@ def resolution():
         if domain and (r.now() < expiry or not EXPIRY)
     ]
     captions = [
-        {"at": (0.8, 1.8 + 0.2 * i), "text": text, "tone": tone}
+        {"at": (0.8, 1.72 + 0.18 * i), "text": text, "tone": tone}
         for i, (text, tone) in enumerate(
             [("The resolver’s cache", "plain")] + (cache or [("empty", "muted")])
         )
