@@ -1,6 +1,8 @@
 /** Divides a run's part of the picture between its declared stage and its history. */
+import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
 import type { Shown } from '../division.ts'
+import { patternsOf } from '../machines/topology.ts'
 import { isCrowded, layoutOf } from '../sequence/layout.ts'
 import type { Box } from '../sketch.ts'
 import type { StageLayout } from './layout.ts'
@@ -63,6 +65,16 @@ function roomFor(
   return { layout: stageLayout(moment, plan, stage), stage, history }
 }
 
+/** A stored step may highlight or hide the cable. Tiers without links have nothing that stands for it. */
+function lacksNetwork({ layout, links = [] }: StagePlan, { moment }: Shown): boolean {
+  const { setup } = moment.model
+  if (layout !== 'tiers' || links.length > 0 || setup.protocol) return false
+  return (
+    moment.show.network === false ||
+    networksOf(setup).some((network) => patternsOf(moment, network).length > 0)
+  )
+}
+
 /**
  * Undefined if the cards are drawn instead, which need less room. A teacher's stored step or an experiment may ask for
  * several figures or a long range, and these must stay whole.
@@ -72,6 +84,7 @@ export function stageRoom(shown: Shown, box: Box): StageRoom | undefined {
   const plan = model.stage
   if (!plan || model.isDetailed || show.cards === false || shown.finalFigures.length > 1)
     return undefined
+  if (lacksNetwork(plan, shown)) return undefined
   const mayNarrow = plan.history === 'right' && box.width >= NARROW
   return (
     roomFor(plan, shown, box) ??
