@@ -171,7 +171,7 @@ test('a long result is not clipped by the buttons below it', async ({ app, page 
 
 test('an experiment on a step with two runs says which one it changes', async ({ app }) => {
   await app.openLesson('processor-pool')
-  const title = app.story.getByRole('heading', { name: 'In a pool, any processor serves any user' })
+  const title = app.story.getByRole('heading', { name: 'Sharing shortens the response time' })
   while (!(await title.isVisible())) await press(app, 'PageDown')
   await crash(app, 'P4')
   await expect(app.story).toContainText('In the run “Private processors”')

@@ -47,7 +47,15 @@ test('a rest of Play changes no state, so nothing is rendered until it ends', as
 })
 
 test('an answer plays in one picture, and the Timeline draws each of its runs once', async () => {
-  const { state, act } = await opened('remote-disk-beats-local')
+  const lesson = libraryDocument('remote-disk-beats-local')
+  const [first, second] = lesson.predictions
+  // The second answer gets a further figure of its own run.
+  const compare = { run: second.run, at: second.reveal.to, figures: ['page-time'] }
+  const { state, act, open } = testPage()
+  await open({
+    ...lesson,
+    predictions: [first, { ...second, reveal: { ...second.reveal, compare } }],
+  })
   for (const distinct of [2, 1]) {
     await act(() => state().play())
     state().reveal()

@@ -227,9 +227,10 @@ function describeSharing(lesson: Lesson): void {
     .filter(({ time, host }) => time >= start && hosts.includes(host))
   const server = lesson.setup.hosts.find(({ role }) => role === 'file-server')?.name ?? ''
   const perRow = Math.max(1, Math.ceil(hosts.length / 2))
+  const ends = phases.filter(({ phase }) => phase === 'done')
   lesson.figure('sharing', (now) => ({
     type: 'graph',
-    title: 'The benchmark is under way',
+    title: `After ${Math.round(Math.max(0, now.time - start) / 1e9)} s: ${now.past(ends).length} of ${hosts.length} have finished`,
     nodes: [
       {
         id: 'Server',
@@ -238,9 +239,17 @@ function describeSharing(lesson: Lesson): void {
         tone: 'strong',
         note: `${now.past(calls).length} calls so far`,
       },
-      ...hosts.map((id, i) => ({ id, at: [i % perRow, i < perRow ? 0 : 2] as const })),
+      ...hosts.map((id, i) => ({
+        id,
+        at: [i % perRow, i < perRow ? 0 : 2] as const,
+        tone: now.past(ends).some(({ host }) => host === id)
+          ? ('reply' as const)
+          : ('plain' as const),
+      })),
     ],
-    edges: hosts.map((from) => ({ from, to: 'Server', tone: 'request', message: '' })),
+    edges: hosts
+      .filter((id) => !now.past(ends).some(({ host }) => host === id))
+      .map((from) => ({ from, to: 'Server', tone: 'request', message: '' })),
   }))
 }
 

@@ -45,6 +45,16 @@ export function editOf(lesson: Lesson): LessonRecord | undefined {
     .find(({ index, entity }) => lastOpen && index > lastOpen.index && entity === lastOpen.entity)
 }
 
+/** The Sends that store a whole file. By then the program has written all of it, and has called close. */
+export function storesOf(lesson: Lesson): LessonRecord[] {
+  const exchanges = new Set(
+    lesson.packets
+      .filter(({ program, request }) => program === 'sample-client' && request === 'Store')
+      .map(({ exchange }) => exchange),
+  )
+  return lesson.records('sendOpen').filter(({ entity }) => exchanges.has(entity))
+}
+
 /** An outline around the first pages, unless they are the whole file. */
 function outline(pages: number, total: number, label: string): CellRange[] {
   return pages > 0 && pages < total ? [{ from: 0, to: pages - 1, label, tone: 'group' }] : []
@@ -75,6 +85,7 @@ function historyOf(lesson: Lesson, path: string, server: string, client: string)
     last = { ...last, ...change }
     history.push(last)
   }
+  const stores = new Set(storesOf(lesson).map(({ index }) => index))
   let isCurrent = false
   let begun = 0
   for (const record of lesson.records(
@@ -83,6 +94,7 @@ function historyOf(lesson: Lesson, path: string, server: string, client: string)
     'vnodeStored',
     'sampleRead',
     'sampleEdited',
+    'sendOpen',
     'crash',
   )) {
     const { index, host } = record
@@ -100,6 +112,8 @@ function historyOf(lesson: Lesson, path: string, server: string, client: string)
       // The page client has no cache: each page replaces the one before.
       if (record.call === 'read' && record.bytes > 0)
         set({ index, client: transfer(all('absent'), 'old', index) })
+    } else if (record.type === 'sendOpen') {
+      if (stores.has(index)) set({ index, client: all('new') })
     } else if (!isPaged) {
       const written = record.isClosed ? bytes : bytes >> 1
       set({

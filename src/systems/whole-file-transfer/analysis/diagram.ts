@@ -4,7 +4,7 @@ import type { EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
 import { count, hostName } from '../../../analysis/api.ts'
 import { messageName } from '../../andrew/analysis/messages.ts'
 import { SERVICES } from '../records.ts'
-import { describeCopies, editOf, pageOf } from './copies.ts'
+import { describeCopies, editOf, pageOf, storesOf } from './copies.ts'
 import { describeWork } from './file-work.ts'
 
 const TITLES = ['Pages', 'Whole file', 'Immutable file']
@@ -96,6 +96,7 @@ export function describeLesson(lesson: Lesson): void {
   })
   describeReads(lesson)
   describeCopies(lesson)
+  for (const store of storesOf(lesson)) lesson.mark(store, store.host, 'all written: close')
   for (const record of lesson.records('sampleEdited')) {
     const state = record.isClosed ? 'closed' : 'half written'
     lesson.status(record, record.host, state, record.isClosed ? 'plain' : 'pending')

@@ -21,6 +21,7 @@ export function describeStage(lesson: Lesson, client: string, files: readonly St
     Array.from({ length: Math.ceil(pages / COLUMNS) }, (_, row) => ({
       state: `${name} ${row + 1}`,
       as: 'cells' as const,
+      large: pages <= COLUMNS / 2,
       room: Math.min(pages, COLUMNS),
     }))
   const show = (at: number, host: string, name: string, cells: readonly Chip[]): void => {
@@ -40,7 +41,7 @@ export function describeStage(lesson: Lesson, client: string, files: readonly St
       show(copies.index, client, memory, copies.client)
     }
   }
-  const width = used.length === 1 ? 330 : 220
+  const width = used.length === 1 ? 300 : 240
   lesson.stage({
     layout: 'cable',
     share: 0.45,
@@ -56,15 +57,22 @@ export function describeStage(lesson: Lesson, client: string, files: readonly St
           ...(used.length === 1 ? [{ state: 'Read time', large: true }] : []),
         ],
       },
-      ...used.map(({ server, serverLabel }) => ({
+      ...files.map(({ server, serverLabel, history }) => ({
         names: [server],
         shape: 'server' as const,
         label: serverLabel,
-        width,
+        width: history[0]?.server.length ? width : 80,
         colour: 'role',
         inside: rowsOf('Pages'),
       })),
-      { names: ['*'], shape: 'server', label: 'Other', width: 64, colour: 'role', optional: true },
+      {
+        names: ['*'],
+        shape: 'server',
+        label: 'Other',
+        width: 64,
+        colour: 'role',
+        background: true,
+      },
     ],
   })
 }

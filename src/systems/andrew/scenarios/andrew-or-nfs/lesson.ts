@@ -26,6 +26,8 @@ const STORED_REPLY = {
   text: 'R’s request arrives again, and this model’s transport answers with a stored reply. A real NFS server would execute it again, which is safe because the request is **idempotent**.',
 }
 const BEGUN = { kind: 'benchmarkPhase' }
+/** Just after the last AFS-2 workstation has finished. */
+const DECIDED = { ms: 158_000 }
 
 export const lesson: Lesson = {
   runs: [
@@ -86,7 +88,7 @@ export const lesson: Lesson = {
       from: { ms: 21_000 },
       at: { ms: 23_000 },
       show: { ...SHARERS, messages: ['Store', 'BreakCallback', 'Fetch', '*read v*'] },
-      text: 'E stores version 2 while a partition cuts R off. S will soon reply to E anyway, and retry the break from time to time.',
+      text: 'E stores version 2 while a partition cuts R off. S will soon reply to E anyway, and retry the break every ten seconds.',
       keywords: { 'version 2': 'version 2' },
       ask: 'partition',
       suggestions: [{ label: 'Let callbacks expire after 5 s', set: { callbackSeconds: 5 } }],
@@ -117,9 +119,9 @@ export const lesson: Lesson = {
     step('nfs', 'Ten workstations share the server', {
       from: BEGUN,
       at: UNDER_WAY,
-      figure: 'server-time',
+      figure: 'sharing',
       show: { cards: false },
-      compare: { place: 'below', run: 'afs-ten', from: BEGUN, at: UNDER_WAY },
+      compare: { place: 'right', run: 'afs-ten', from: BEGUN, at: UNDER_WAY },
       text: 'One workstation needed 45 s under NFS, of which the server worked for 8 s. Under AFS-2 it needed 54 s, and the server 4 s.',
       ask: 'nfs',
       suggestions: [FASTER],
@@ -131,7 +133,7 @@ export const lesson: Lesson = {
       at: DONE,
       figures: ['plot:scaling'],
       show: { cards: false },
-      text: 'The plot shows the workstations’ mean time, which is a little less than the time of the last one.\n\nNFS is faster for a few workstations, but each adds twice as much load to its server. From about four workstations on, AFS-2 is ahead.',
+      text: 'The plot shows the mean time that a workstation needs for the benchmark.\n\nNFS is faster for a few workstations, but each adds twice as much load to its server. From about four workstations on, AFS-2 is ahead.',
     }),
   ],
   predictions: [
@@ -165,15 +167,8 @@ export const lesson: Lesson = {
       run: 'nfs-ten',
       reveal: {
         from: UNDER_WAY,
-        to: DONE,
-        highlight: ['Elapsed time'],
-        compare: {
-          place: 'below',
-          run: 'afs-ten',
-          from: UNDER_WAY,
-          at: DONE,
-          highlight: ['Elapsed time'],
-        },
+        to: DECIDED,
+        compare: { place: 'right', run: 'afs-ten', from: UNDER_WAY, at: DECIDED },
       },
       metric: 'afsRatio',
       choices: [
@@ -182,7 +177,7 @@ export const lesson: Lesson = {
         answer('AFS-2 is now clearly ahead', '>', 1.08),
       ],
       because:
-        'The workstations compile in parallel, but their work for the server adds up. Under NFS, that alone takes longer than the whole AFS-2 run.',
+        'The server’s work adds up: ten times 8 s under NFS. All AFS-2 workstations finish while those of NFS still queue at their server.',
     },
   ],
   invariants: ['close-to-open', 'whole-contents'],

@@ -33,13 +33,14 @@ export const lesson: Lesson = {
       run: 'query',
       from: ASKED,
       at: OFFERED,
-      formerlyAt: [ASKED],
       ...STAGE,
       text: 'The user U1 needs a host for a program. A host’s **load** is the number of programs that it runs, and only its own **program manager** knows it. So U1 **multicasts** one QUERY to all the managers.',
       highlight: ['QUERY'],
       ties: [{ sentence: 'So U1', at: { kind: 'packetOut', entity: 'U1.user/*' } }],
       keywords: { QUERY: 'QUERY' },
-      suggestions: [{ label: 'Crash H6 now', action: 'crash', target: 'H6' }],
+      suggestions: [
+        { label: 'Crash H6 before the query', action: 'crash', target: 'H6', at: ASKED },
+      ],
     }),
     step('idlest', 'The idle host replies first', {
       aliases: ['any'],

@@ -130,9 +130,10 @@ export const lesson: Lesson = {
       reveal: {
         from: { ms: 720 },
         to: remotePage(PAGES),
+        highlight: ['Pace'],
         ties: [
           { sentence: 'W’s disk', at: localPage(PAGES) },
-          { sentence: 'D now', at: remotePage(PAGES), highlight: ['Pace'] },
+          { sentence: 'D falls', at: remotePage(PAGES) },
         ],
       },
       metric: 'remoteToLocalRatio',

@@ -97,15 +97,6 @@ export const lesson: Lesson = {
       keywords: { 'version 1': 'version 1' },
       invariants: ['current-at-open'],
     }),
-    step.withoutButtons('cost', 'Callbacks cost nothing until a file changes', {
-      aliases: ['asked-again', 'end', 'unchanged'],
-      run: 'polling',
-      ...THREE_OPENS,
-      show: { lanes: ['F', 'W1'], cards: false },
-      compare: { run: 'waiting', ...THREE_OPENS },
-      text: 'Later, W1 opens an unchanged file three times.\n\nAbove, it has no callback, and must **validate** its copy by asking F for the latest version number. That takes six messages.\n\nBelow, it has a callback, and sends none.',
-      highlight: ['VALIDATE'],
-    }),
     step('state', 'Callbacks make the server stateful', {
       aliases: [
         'restarted',
@@ -154,6 +145,15 @@ export const lesson: Lesson = {
         { sentence: 'It learns', at: opened(3), highlight: ['W2: Version'] },
       ],
       keywords: { 'version 2': 'version 2' },
+    }),
+    step.withoutButtons('cost', 'Callbacks cost nothing until a file changes', {
+      aliases: ['asked-again', 'end', 'unchanged'],
+      run: 'polling',
+      ...THREE_OPENS,
+      show: { lanes: ['F', 'W1'], cards: false },
+      compare: { run: 'waiting', ...THREE_OPENS },
+      text: 'Later, W1 opens an unchanged file three times.\n\nAbove, it has no callback, and must **validate** its copy by asking F for the latest version number. That takes six messages.\n\nBelow, it has a callback, and sends none.',
+      highlight: ['VALIDATE'],
     }),
   ],
   predictions: [

@@ -54,7 +54,7 @@ export const lesson: Lesson = {
     step('biggest-last', 'A straggler holds up the build', {
       run: 'as-given',
       from: TWELFTH_JOB,
-      at: { ms: 30_500 },
+      at: { kind: 'jobClose', nth: 22 },
       ...SCHEDULE,
       text: 'M hands out the jobs in the makefile’s order. The longest, big.o, comes late. The final job, which links the program, needs it, so the queue runs empty. Three workers stand idle while they wait for this **straggler**.',
       highlight: ['big.o', 'idle'],
@@ -77,7 +77,6 @@ export const lesson: Lesson = {
         'critical',
       ],
       when: [is('answers', 'when-done')],
-      from: { ...FIRST_JOB, nth: -1 },
       at: BUILT,
       ...SCHEDULE,
       figures: ['schedule-bounds'],
@@ -129,7 +128,7 @@ export const lesson: Lesson = {
         highlight: ['big.o'],
         ties: [
           { sentence: 'The short', at: jobsLeft(2) },
-          { sentence: 'With file', at: BUILT },
+          { sentence: 'As all', at: BUILT },
         ],
       },
       metric: 'makespanSeconds',
@@ -139,7 +138,7 @@ export const lesson: Lesson = {
         answer('More than 12 s', '>', 12),
       ],
       because:
-        'The short jobs are soon done, but more workers cannot shorten the critical path: this is **Amdahl’s law**. With file I/O, the build still takes {metric:makespanSeconds}.',
+        'The short jobs are soon done, but more workers cannot shorten the critical path: this is **Amdahl’s law**. As all workers also queue at F, the build still takes {metric:makespanSeconds}.',
     },
     {
       id: 'crash',

@@ -213,7 +213,7 @@ export const lesson: Lesson = {
     picture: { run: 'distributed', at: ended(10), ...COMMANDS },
     sources:
       'The distinction between network and distributed operating systems is that of Mullender’s 1988 survey. Locating a server by multicast, and caching it as a hint, follows the V system.',
-    text: 'The files have moved to F2, and all five commands still work. When names contain no location, files and services can move without breaking any command.',
+    text: 'The files have moved to F2, and all five commands still work. When names contain no location, files and services can move without breaking any command: **location transparency**.',
     today: 'DNS names, service discovery and object stores.',
     omits: 'All files move together, and hosts trust each other.',
     next: 'message-exchange',

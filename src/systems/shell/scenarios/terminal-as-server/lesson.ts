@@ -126,7 +126,7 @@ export const lesson: Lesson = {
         answer('It is given to the mailer', '=', 0),
       ],
       because:
-        'E does not answer, so W keeps the line. It goes to the next program with the focus. That is also a hazard: it was meant for the editor.',
+        'E does not answer W’s check (the cross), so W keeps the line. It goes to the next program with the focus. That is also a hazard: it was meant for the editor.',
       reveal: {
         from: { ms: 2500 },
         to: READ,

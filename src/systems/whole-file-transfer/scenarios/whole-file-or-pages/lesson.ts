@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       run: 'whole',
       from: EDITING,
       at: CLOSED,
-      show: withServer('A'),
+      show: { ...withServer('A'), messages: ['half written', 'all written*', 'STORE'] },
       text: 'C makes the same edit to A’s file. The writes change only C’s cache. Closing sends the whole file in one STORE, so others see all the changes at once: **session semantics**.',
       highlight: ['STORE'],
       ties: [
@@ -118,7 +118,7 @@ export const lesson: Lesson = {
       aliases: ['crashed'],
       from: EDITING,
       at: { ms: 200_011.9 },
-      show: { ...BOTH, messages: ['GETATTR', 'WRITE*'] },
+      show: { ...BOTH, messages: ['GETATTR'] },
       text: 'P and A hold the same file. C opens it on both, to rewrite it. Only P must be asked (GETATTR), since A’s file is cached.',
       ask: 'crash',
       suggestions: [{ label: 'Let C finish the edit', set: { happens: 'nothing' } }],
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
         historyFrom: OPENING,
         from: { kind: 'fileServerCalled', after: OPENING },
         to: READ,
-        ties: [{ sentence: 'A sends', at: READ, highlight: ['C: Read time'] }],
+        ties: [{ sentence: 'A sends', at: READ, highlight: ['C: Read time', 'C: 1'] }],
       },
       metric: 'readMs',
       unit: 'ms',
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
       question: 'C writes the first half, and crashes before closing. What do the servers hold?',
       run: 'crash',
       reveal: {
-        historyFrom: EDITING,
+        show: { ...BOTH, messages: ['WRITE*'] },
         from: { ms: 200_011.9 },
         to: { ms: 240_000 },
         ties: [
