@@ -173,7 +173,7 @@ function expectedConflicts({ setup }: Lesson): number | undefined {
   const args = Object.values(setup.programs ?? {}).find(
     ({ program }) => program === 'booking-clerk',
   )?.args
-  if (args?.workload !== 'random') return undefined
+  if (args?.workload !== 'random' || args.byHand === 'on') return undefined
   const [pages, touched] = [Number(args.pages), Number(args.pagesTouched)]
   let disjoint = 1
   for (let i = 0; i < touched; i++) disjoint *= Math.max(0, pages - touched - i) / (pages - i)
