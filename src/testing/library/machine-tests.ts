@@ -86,9 +86,11 @@ function expectNothingVanishes(model, record, sketch) {
 
 /** A highlight adds outlines, and changes no fill. */
 function expectHalo(model, record) {
-  const fills = (highlight) =>
-    machinesAt(model, record, { highlight }).shapes.flatMap(({ fill }) => fill ?? [])
   const names = model.cards.map(({ name }) => name)
+  // Both pictures name every machine, because a highlight brings an absent one onto the stage.
+  const show = model.stage && { machines: names }
+  const fills = (highlight) =>
+    machinesAt(model, record, { highlight, show }).shapes.flatMap(({ fill }) => fill ?? [])
   expect(fills([...names, latest(model.cards[0].statuses, record + 1)?.text || 'none'])).toEqual(
     fills([]),
   )

@@ -119,7 +119,7 @@ test.each([
 
 test.each([
   ['half-done-work', 'problem', 'X + Y = $195'],
-  ['intentions-list', 'answer to relative', 'Total: 15'],
+  ['intentions-list', 'cut', 'Total: 20'],
   ['stable-storage', 'problem', 'torn|bytes|new|new|old|old|checksum|wrong'],
   ['optimistic-pages', 'problem', 'newest version|p0 = 1'],
   ['optimistic-pages', 'retry', 'newest version|p0 = 2'],
