@@ -66,6 +66,8 @@ export function describeLesson(lesson: Lesson): void {
   describeCalls(lesson, 'job-client', 'job-server')
   describeCallState(lesson, 'job-client', 'job-server', /^send1$/)
   describeJobs(lesson)
+  for (const record of lesson.records('reboot'))
+    lesson.row(record, record.host, 'Boot', [String(record.incarnation)], ON_STAGE)
   lesson.nameMessages(({ program, type, code, arrivals, field }) => {
     if (program !== 'job-client') return undefined
     // It is the lookup that first tells the server of a restart.

@@ -34,7 +34,7 @@ export const lesson: Lesson = {
       aliases: ['bound'],
       from: CALLED,
       at: { kind: 'received', entity: 'A.client/send1' },
-      text: 'A local call executes once. In a **remote procedure call** (RPC), the request or the reply can be lost.\n\nClient A asks to raise the balance on server S from 100 to 105.',
+      text: 'A local call executes once. In a **remote procedure call** (RPC), the request or the reply can be lost.\n\nClient A asks server S to add 5 to a balance of 100.',
       ties: [{ sentence: 'Client A asks', at: SENT, highlight: ['S: Balance'] }],
       keywords: { request: 'ADD*' },
       run: 'unfiltered',

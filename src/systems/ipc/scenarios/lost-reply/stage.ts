@@ -2,11 +2,10 @@ import type { StagePlan } from '../../../../trace/stage-plan.ts'
 
 export const stage: StagePlan = {
   layout: 'cable',
-  share: 0.44,
+  share: 0.4,
   machines: [
     {
       names: ['A'],
-      label: 'Client',
       shape: 'workstation',
       width: 210,
       colour: 'Activity',
@@ -18,7 +17,6 @@ export const stage: StagePlan = {
     },
     {
       names: ['S'],
-      label: 'Server',
       shape: 'processor',
       width: 320,
       side: 'right',

@@ -23,7 +23,10 @@ const WITH_ORPHAN = {
   messages: [...CALL, 'takes effect', 'discarded', 'has an orphan'],
 }
 const HEARTBEATS = { messages: ['RUN', 'REPLY*', 'job', 'call fails'] }
-const ORPHANS = { messages: ['RUN', 'new RUN', 'REPLY', 'job', '*orphan', 'discarded'] }
+const ORPHANS = {
+  ...TO_SCALE,
+  messages: ['RUN', 'new RUN', 'REPLY', 'job', '*orphan', 'discarded'],
+}
 const RETRANSMITTED = { kind: 'packetOut', entity: `${JOB}/SEND.2` }
 const HEARD = { kind: 'change:retries', entity: JOB, where: { after: 0 } }
 const A_REBOOTS = { kind: 'reboot', entity: 'A' }
@@ -140,9 +143,9 @@ export const lesson: Lesson = {
       run: 'exterminated',
       historyFrom: CALLED,
       from: A_REBOOTS,
-      at: { ms: 600 },
-      show: { messages: [...ORPHANS.messages, 'LOOKUP, *'] },
-      text: 'Every packet carries its sender’s **boot number**. After its restart, A looks S up with “boot 2”.\n\nS sees the higher number and kills the orphan. This is called **reincarnation**.\n\nThe new job starts at once, but what the orphan did is not undone.',
+      at: REPLIED,
+      show: ORPHANS,
+      text: 'Every packet carries its sender’s **boot number**. After its restart, A’s is 2.\n\nS sees the higher number and kills the orphan. This is called **reincarnation**.\n\nThe new job starts at once and ends sooner, but what the orphan did is not undone.',
       ties: [
         { sentence: 'S sees', at: { kind: 'orphanEnded' }, highlight: ['kills the orphan'] },
         {
@@ -151,7 +154,7 @@ export const lesson: Lesson = {
           highlight: ['kills the orphan'],
         },
       ],
-      keywords: { 'kills the orphan': 'kills the orphan', 'boot 2': 'LOOKUP, *' },
+      keywords: { 'kills the orphan': 'kills the orphan' },
       suggestions: [],
     }),
   ],

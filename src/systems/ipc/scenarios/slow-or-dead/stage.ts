@@ -2,13 +2,14 @@ import type { StagePlan } from '../../../../trace/stage-plan.ts'
 
 export const stage: StagePlan = {
   layout: 'cable',
-  share: 0.42,
+  share: 0.38,
   machines: [
     {
       names: ['A'],
-      label: 'Client',
       shape: 'workstation',
       width: 250,
+      side: 'right',
+      outside: [{ state: 'Boot', label: 'boot', large: true, width: 90 }],
       colour: 'Activity',
       inside: [
         { state: 'Activity', large: true },
@@ -18,7 +19,6 @@ export const stage: StagePlan = {
     },
     {
       names: ['S'],
-      label: 'Server',
       shape: 'server',
       width: 270,
       colour: 'Work',

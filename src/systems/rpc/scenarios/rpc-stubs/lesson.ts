@@ -56,7 +56,7 @@ export const lesson: Lesson = {
       text: 'A is **little-endian**: it stores the least significant byte first. S is **big-endian**. If the bytes are copied as they are, 1 arrives as 16,777,216.\n\nSo the stubs convert every integer to an agreed order, here big-endian.',
       figures: ['arguments'],
       show: { cards: false },
-      compare: { run: 'call', at: UNMARSHALLED, place: 'right' },
+      compare: { run: 'call', from: MARSHALLED, at: UNMARSHALLED, place: 'right' },
       suggestions: [{ label: 'Turn the conversion on', set: { conversion: 'on' } }],
       from: MARSHALLED,
       invariants: [],
@@ -112,11 +112,11 @@ export const lesson: Lesson = {
         answer('It never answers', '=', 'no-answer'),
       ],
       because:
-        'S may have executed this call before its crash, so it refuses the old id as a **stale binding**.\n\nThe caller gets an error that no local call has.',
+        'S cannot know whether it ran this call before its crash, so it refuses the old id as a **stale binding**.\n\nThe caller gets an error that no local call has.',
       reveal: {
         to: RETURNED,
         ties: [
-          { sentence: 'S may', at: { kind: 'bindingRefused' }, highlight: ['server stub'] },
+          { sentence: 'S cannot', at: { kind: 'bindingRefused' }, highlight: ['server stub'] },
           { sentence: 'The caller', at: RETURNED, highlight: ['STALE BINDING'] },
         ],
         keywords: { 'stale binding': 'STALE BINDING' },

@@ -101,7 +101,7 @@ export const lesson: Lesson = {
       run: 'busy',
       from: CALLED,
       at: SECOND_CALL,
-      text: 'In Birrell and Nelson’s RPC, every RESULT must be acknowledged.\n\nThe second CALL proves that the first RESULT arrived, and frees the saved copy.\n\nSo a busy client needs only two packets per call.',
+      text: 'In Birrell and Nelson’s RPC, every RESULT must be acknowledged.\n\nThe second CALL proves that the first RESULT arrived, and frees the saved copy.\n\nSo a busy client needs only two packets per call, as in V.',
       show: PAIR,
       suggestions: CEDAR,
       formerlyAt: [RELEASED],

@@ -14,7 +14,7 @@ export const stage: StagePlan = {
     {
       names: ['*'],
       label: 'Server',
-      shape: 'server',
+      shape: 'processor',
       width: 190,
       colour: 'role',
       inside: [{ state: 'Saved', as: 'list', label: 'Saved reply', width: 150 }],
