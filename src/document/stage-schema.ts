@@ -35,6 +35,7 @@ export const thing: Schema<Thing> = objectOf({
   label: optional(text(40), 'A word before it.'),
   room: optional(wholeNumber(1, 48), 'The number of cells or voters, or of a value’s lines.'),
   width: optional(length, 'Its width; by default that of the machine.'),
+  vacant: optional(yesOrNo, '`false` leaves out the cells that have no value.'),
   large: optional(yesOrNo, 'Draws a value, cells or a list in large type.'),
 })
 

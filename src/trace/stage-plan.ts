@@ -34,6 +34,8 @@ export interface Thing {
   readonly room?: number
   readonly width?: number
   readonly large?: boolean
+  /** `false` leaves out the cells that have no value. */
+  readonly vacant?: boolean
 }
 
 /** Machines that look alike and stand together. */

@@ -1,6 +1,7 @@
-import type { Bars, Chip, Lesson, LessonRecord, Packet, Tone } from '../../../analysis/api.ts'
+import type { Bars, Lesson, LessonRecord, Packet, Tone } from '../../../analysis/api.ts'
 import { hostName } from '../../../analysis/api.ts'
 import { describeWork } from './link-work.ts'
+import { describeReceiveBuffers } from './receive-buffers.ts'
 import { addWindowFigure } from './window-figure.ts'
 
 const TONES: readonly Tone[] = ['request', 'reply', 'group', 'timer', 'strong', 'plain']
@@ -110,6 +111,8 @@ export function describeLesson(lesson: Lesson): void {
     const tone = type === 'RESET' ? 'loss' : program === 'link-writer' ? 'request' : 'reply'
     const train = program === 'link-writer' ? 'DATA' : 'REPLY'
     if (type === 'DATA') return { label: `${train} #${field('sequence')}`, tone, train }
+    if (['OPEN', 'ACCEPT', 'CLOSE'].includes(type))
+      return { label: type, tone: 'timer', isReply: tone === 'reply' }
     const update = updates.get(sent)
     if (update) return { label: update, tone: 'group', dashed: false }
     return type === 'ACK' ? { label: type, tone, dashed: false } : { label: type, tone }
@@ -122,14 +125,9 @@ export function describeLesson(lesson: Lesson): void {
     lesson.status(record, record.host, text, STATE_TONES[record.state])
     if (record.state === 'broken') lesson.mark(record, record.host, 'aborts', 'loss')
   }
-  for (const record of lesson.records('linkBuffers')) {
+  for (const record of lesson.records('linkBuffers'))
     lesson.row(record, record.host, 'Buffers', [`${record.buffers}`])
-    const reserved = Array.from(
-      { length: record.buffers },
-      (): Chip => ({ text: '•', tone: 'timer' }),
-    )
-    lesson.row(record, record.host, 'Reserved', reserved, { stageOnly: true })
-  }
+  if (isCircuit) describeReceiveBuffers(lesson)
   for (const record of lesson.records('linkTimeout'))
     lesson.mark(record, record.host, 'timeout', 'timer')
   const totals = new Map<string, number>()

@@ -47,7 +47,7 @@ function describeJobs(lesson: Lesson): void {
         first(server, 'processDestroyed'),
       )
       const abandoned = Math.max(index, first(entity, 'sendClose'))
-      lesson.span(index, end, server, 'job')
+      lesson.span(index, Math.min(abandoned, end), server, 'job', { tone: 'request' })
       lesson.span(first(entity, 'sendOpen'), first(entity, 'sendClose'), entity, 'waiting', {
         tone: 'pending',
       })

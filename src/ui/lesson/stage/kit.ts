@@ -84,7 +84,7 @@ function drawValue(drawing: Drawing): void {
 
 function drawCell({ sketch, thing }: Drawing, box: Box, value: Value | undefined): void {
   if (!value) {
-    sketch.rect(box, { stroke: 'line-strong', weight: 1 })
+    if (thing.vacant !== false) sketch.rect(box, { stroke: 'line-strong', weight: 1 })
     return
   }
   const { text, tone, matches, entity } = value

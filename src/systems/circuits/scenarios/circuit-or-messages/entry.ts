@@ -22,10 +22,7 @@ export const entry: LibraryEntry = {
     'buffer management',
   ],
   code: ['circuits/model/link.ts', 'circuits/model/circuit.ts', 'circuits/model/message-link.ts'],
-  moment: {
-    step: 'packets',
-    says: 'A circuit fills packets without regard to the boundaries of writes.',
-  },
+  moment: { step: 'full', says: 'A slow reader’s buffers are full, so the writer must wait.' },
   mutants: [
     mutant('reordering', 'stream-prefix', {
       args: { 'link-reader': { omit: 'reordering' } },

@@ -32,6 +32,8 @@ const aborts = (host: string) => ({
 const WRITTEN = { kind: 'linkWritten' }
 const BEFORE_REBOOT = { ms: 45 }
 const arrival = (nth: number) => ({ kind: 'packetIn', nth })
+const FULL = arrival(6)
+const FLOW = { messages: ['DATA*', 'ACK*', 'WINDOW UPDATE', 'reads *'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -71,34 +73,47 @@ export const lesson: Lesson = {
       ...BOTH_STREAMS,
       text: 'A **message transport**, below, starts a new packet for each write. It splits only c, which is too long for one.\n\nIt needs more packets, but each read returns exactly one write.',
     }),
-    step('window', 'A window controls the flow', {
+    step('full', 'A slow reader stops the writer', {
       run: 'slow-reader',
       from: WRITTEN,
+      at: FULL,
+      show: FLOW,
+      text: 'Now B reads slowly. It has three buffers, so A may send a **window** of three packets.\n\nThey fill B’s buffers.\n\nB acknowledges them, but has not read them yet. The window is closed, and A must wait.',
+      ties: [
+        {
+          sentence: 'They fill',
+          at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.3' },
+          highlight: ['B: Reserved'],
+        },
+        { sentence: 'B acknowledges', at: FULL, highlight: ['A: Window'] },
+      ],
+      keywords: { 'three buffers': 'B: Reserved', window: 'A: Window' },
+      suggestions: [],
+    }),
+    step('window', 'A window controls the flow', {
+      run: 'slow-reader',
+      from: FULL,
       at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.6' },
-      text: 'Now B reads slowly, and has three buffers. So A has a **sliding window** of three packets.\n\nA sends them and waits, even after the ACK.\n\nOnce B has read them, its WINDOW UPDATE moves the window to 4–6. This **flow control** protects a slow reader.',
+      text: 'When B reads the three packets, its buffers are free again.\n\nIts WINDOW UPDATE moves the **sliding window** to 4–6, and A sends those. This **flow control** protects a slow reader.',
       figures: ['sequence'],
-      show: { messages: ['DATA*', 'ACK*', 'WINDOW UPDATE', 'reads 684 B'] },
+      show: FLOW,
       suggestions: [
         { label: 'Use a window of one', set: { bufferPackets: 1 } },
         { label: 'Crash the writer', action: 'crash', target: 'A' },
       ],
       ties: [
         {
-          sentence: 'A sends',
-          at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.3' },
-          highlight: ['B: Buffers'],
-        },
-        {
-          sentence: 'Once B',
+          sentence: 'Its WINDOW',
           at: { kind: 'packetOut', entity: 'A.writer/link1/DATA.4' },
           highlight: ['A: 4', 'A: 5', 'A: 6'],
         },
       ],
       keywords: {
-        'three buffers': 'B: Reserved',
+        buffers: 'B: Reserved',
         'sliding window': 'A: Window',
         'WINDOW UPDATE': 'WINDOW UPDATE',
       },
+      historyFrom: WRITTEN,
     }),
     step('open', 'A circuit must be opened and closed', {
       aliases: ['close'],
@@ -110,7 +125,7 @@ export const lesson: Lesson = {
       suggestions: [{ label: 'Make three requests on the circuit', set: { rounds: 3 } }],
       ties: [
         { sentence: 'One short', at: arrival(3), highlight: ['DATA*'] },
-        { sentence: 'Three more', at: arrival(7), highlight: ['B: Buffers'] },
+        { sentence: 'Three more', at: arrival(7), highlight: ['B: Reservation'] },
       ],
       keywords: { OPEN: 'OPEN', ACCEPT: 'ACCEPT', request: 'DATA*', REPLY: 'REPLY*' },
     }),
@@ -127,7 +142,7 @@ export const lesson: Lesson = {
       at: BEFORE_REBOOT,
       text: 'In a remote login, B echoes a keystroke and waits silently for the next.',
       show: { messages: [...PACKETS, 'restart'] },
-      highlight: ['B: Buffers'],
+      highlight: ['B: Reservation'],
       ask: 'half-open',
     }),
     step('keepalive', 'A probe finds the half-open circuit', {
@@ -139,7 +154,7 @@ export const lesson: Lesson = {
       suggestions: [{ label: 'Turn keepalive off', set: { keepalive: 'off' } }],
       ties: [
         { sentence: 'A no longer', at: { kind: 'linkTimeout', entity: 'B.*' } },
-        { sentence: 'B aborts', at: aborts('B'), highlight: ['aborts', 'B: Buffers'] },
+        { sentence: 'B aborts', at: aborts('B'), highlight: ['aborts', 'B: Reservation'] },
       ],
       keywords: { PROBE: 'PROBE', aborts: 'aborts' },
     }),
@@ -177,7 +192,11 @@ export const lesson: Lesson = {
       reveal: {
         to: END,
         ties: [
-          { sentence: 'A has', at: { kind: 'reboot' }, highlight: ['B: Buffers', 'circuit open'] },
+          {
+            sentence: 'A has',
+            at: { kind: 'reboot' },
+            highlight: ['B: Reservation', 'circuit open'],
+          },
         ],
       },
     },

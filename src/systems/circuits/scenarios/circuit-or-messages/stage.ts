@@ -11,7 +11,7 @@ export const stage: StagePlan = {
       colour: 'role',
       inside: [
         { state: 'status', large: true },
-        { state: 'Packets', as: 'cells', label: 'Packets', room: 7, width: 300 },
+        { state: 'Packets', as: 'cells', label: 'Packets', room: 7, vacant: false, width: 300 },
         { state: 'Window' },
       ],
     },
@@ -22,8 +22,8 @@ export const stage: StagePlan = {
       colour: 'role',
       inside: [
         { state: 'status', large: true },
-        { state: 'Reserved', as: 'cells', room: 8, width: 270 },
-        { state: 'Buffers', label: 'Buffers reserved:' },
+        { state: 'Reserved', as: 'cells', label: 'Buffers', room: 8, width: 306, vacant: false },
+        { state: 'Reservation' },
       ],
     },
   ],

@@ -28,7 +28,7 @@ export const lesson: Lesson = {
       aliases: ['all-ask', 'by-chance', 'first-collision'],
       run: 'short',
       at: { ms: 0.41 },
-      text: 'Four stations all have frames to send: the network is **saturated**.\n\nThey collide, and each waits a random number of slots: its **backoff**.\n\nThis contention ends when one starts alone. The others defer until its frame has passed.',
+      text: 'Four stations send as fast as they can: the network is **saturated**.\n\nThey collide, and each waits a random number of slots: its **backoff**.\n\nThis contention ends when one starts alone. The others defer to its frame. It then idles for {switch:turnaroundMicros} while it prepares the next.',
       ...CONTENTION,
       suggestions: [SHORTEST, { label: 'Crash S1 now', action: 'crash', target: 'S1' }],
       ties: [
@@ -74,7 +74,7 @@ export const lesson: Lesson = {
       at: { ms: 1000 },
       figures: ['shares'],
       show: { cards: false },
-      text: 'Over a whole second, one station sends hundreds of frames in a row while the other sends none.\n\nThe roles can change when the loser gives up its frame after 16 attempts, and starts afresh.',
+      text: 'For about 200 ms at a time, one station sends hundreds of frames in a row while the other sends none.\n\nThe roles can change when the loser gives up its frame after 16 attempts, and starts afresh.',
       ties: [{ sentence: 'The roles', at: { kind: 'frameDone', where: { outcome: 'abandoned' } } }],
     }),
   ],
@@ -84,11 +84,11 @@ export const lesson: Lesson = {
       question: 'How much of the 10 Mb/s carries data?',
       run: 'crowd',
       reveal: {
-        to: { ms: 7.6 },
+        to: { ms: 5.1 },
         highlight: ['Cable'],
         ties: [
-          { sentence: 'Frames fill', at: sent(3) },
-          { sentence: 'In the long', at: sent(5) },
+          { sentence: 'Frames fill', at: sent(2) },
+          { sentence: 'In the long', at: sent(3) },
         ],
         keywords: { collision: 'collision' },
       },
@@ -110,7 +110,7 @@ export const lesson: Lesson = {
         to: { ms: 2.8 },
         ties: [
           { sentence: 'S2 draws', at: backsOff(8), highlight: ['S1: Range'] },
-          { sentence: 'Each further', at: sent(4), highlight: ['S1: Range'] },
+          { sentence: 'Each further', at: backsOff(32), highlight: ['S1: Range'] },
         ],
         keywords: { range: 'Range' },
       },
@@ -121,7 +121,7 @@ export const lesson: Lesson = {
         answerBetween('Either, about equally', 0.4, 0.6),
       ],
       because:
-        'S2 draws from 0–1 slots, but S1 from 0–7.\n\nEach further defeat doubles S1’s range, so S2 sends frame after frame: the **capture effect**.',
+        'S2 draws from only 0–1 slots, so it tends to win.\n\nEach further collision doubles S1’s range, here to 0–31. S2 sends frame after frame: the **capture effect**.',
     },
   ],
   invariants: ['channel-progress', 'no-intact-overlap'],

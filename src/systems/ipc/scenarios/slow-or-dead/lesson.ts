@@ -30,6 +30,7 @@ const ORPHANS = {
 const RETRANSMITTED = { kind: 'packetOut', entity: `${JOB}/SEND.2` }
 const HEARD = { kind: 'change:retries', entity: JOB, where: { after: 0 } }
 const A_REBOOTS = { kind: 'reboot', entity: 'A' }
+const NEARLY_DONE = { ms: 960 }
 
 export const lesson: Lesson = {
   runs: [
@@ -124,8 +125,8 @@ export const lesson: Lesson = {
       aliases: ['reborn', 'orphan-done', 'orphan'],
       run: 'orphan',
       from: CALLED,
-      at: REPLIED,
-      text: 'A client’s crash also leaves an orphan.\n\nA restarts and sends a new RUN, which must wait until the orphan has finished.\n\nS then runs the job again, so it takes effect twice.',
+      at: NEARLY_DONE,
+      text: 'A client’s crash also leaves an orphan.\n\nA restarts and sends a new RUN, which waits (dashed) until the orphan has finished.\n\nS then runs the job again, so it takes effect twice.',
       show: ORPHANS,
       suggestions: [{ label: 'Let S kill orphans', set: { orphanExtermination: 'on' } }],
       invariants: [],
@@ -143,9 +144,9 @@ export const lesson: Lesson = {
       run: 'exterminated',
       historyFrom: CALLED,
       from: A_REBOOTS,
-      at: REPLIED,
+      at: NEARLY_DONE,
       show: ORPHANS,
-      text: 'Every packet carries its sender’s **boot number**. After its restart, A’s is 2.\n\nS sees the higher number and kills the orphan. This is called **reincarnation**.\n\nThe new job starts at once and ends sooner, but what the orphan did is not undone.',
+      text: 'Every packet carries its sender’s **boot number**. After its restart, A’s is 2.\n\nS sees the higher number and kills the orphan. This is called **reincarnation**.\n\nThe new job starts at once, but what the orphan did is not undone.',
       ties: [
         { sentence: 'S sees', at: { kind: 'orphanEnded' }, highlight: ['kills the orphan'] },
         {

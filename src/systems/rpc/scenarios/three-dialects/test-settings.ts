@@ -3,7 +3,7 @@ import { lowers, type TestSettings } from '../../../../testing/library/settings.
 export const settings: TestSettings = {
   scale: { requests: 20 },
   otherAnswers: [
-    { prediction: 'packets', parameters: { dialect: 'amoeba' }, answer: /^Three/ },
+    { prediction: 'packets', parameters: { requests: 5 }, answer: /^Two/ },
     { prediction: 'crash', parameters: { dialect: 'all' }, answer: /certainly executed/ },
   ],
   outage: [

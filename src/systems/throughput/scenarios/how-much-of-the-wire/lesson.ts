@@ -63,7 +63,7 @@ export const lesson: Lesson = {
         run: 'layered',
         at: { kind: 'bulkStageBegan', where: { packet: 5 } },
         place: 'below',
-        highlight: ['checksum'],
+        highlight: ['protocol: ACK'],
       },
       suggestions: [FREE_PROTOCOL],
       from: START,
