@@ -109,9 +109,6 @@ function describeCalls(lesson: Lesson): void {
     if (reader) lesson.mark(record, reader, 'partition heals')
 }
 
-/** The bars of the benchmark's times span at least this, so that its runs share a scale. */
-const LEAST_SECONDS = 100
-
 function describeServerTime(lesson: Lesson): void {
   const phases = lesson.records('benchmarkPhase')
   const start = phases[0]?.time ?? Number.POSITIVE_INFINITY
@@ -129,7 +126,6 @@ function describeServerTime(lesson: Lesson): void {
       type: 'bars',
       title: `Running the benchmark under ${designOf(lesson)}`,
       unit: 's',
-      max: Math.max(LEAST_SECONDS, elapsed / 1e9),
       rows: [
         { label: 'Elapsed time', parts: [{ value: elapsed / 1e9, tone: 'request' }] },
         { label: 'Server busy', parts: [{ value: busy / 1e9, tone: 'strong' }] },

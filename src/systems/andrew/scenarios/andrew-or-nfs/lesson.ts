@@ -27,7 +27,7 @@ const STORED_REPLY = {
 }
 const BEGUN = { kind: 'benchmarkPhase' }
 /** Just after the last AFS-2 workstation has finished. */
-const DECIDED = { ms: 158_000 }
+const DECIDED = { ms: 157_400 }
 
 export const lesson: Lesson = {
   runs: [
@@ -168,7 +168,7 @@ export const lesson: Lesson = {
       reveal: {
         from: UNDER_WAY,
         to: DECIDED,
-        compare: { place: 'right', run: 'afs-ten', from: UNDER_WAY, at: DECIDED },
+        compare: { place: 'right', run: 'afs-ten', from: UNDER_WAY, at: DONE },
       },
       metric: 'afsRatio',
       choices: [
