@@ -50,7 +50,7 @@ test('a long insertion and a rewritten protocol come back as they were typed', (
 })
 
 test('the same edition lends its later story, but does not change the run', () => {
-  const story = paxos.story.map((step) => ({ ...step, text: 'New.' }))
+  const story = paxos.story.map((step) => ({ ...step, text: `${step.text} New.` }))
   const later = { ...paxos, story, revision: 99, seed: 7 }
   const { document } = withLesson(stateOf(edited(paxos)), later, [paxos])
   expect(document.story).toEqual(story)
