@@ -1,6 +1,7 @@
 /** The stage that an author has declared. Without a declaration, the cards in ../machines are the stage. */
 
 import { signalsAt } from '../../../analysis/lesson/cable.ts'
+import { describeItem } from '../../../analysis/lesson/events.ts'
 import { chipText } from '../../../analysis/lesson/figure.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { networksOf } from '../../../trace/networks.ts'
@@ -32,6 +33,7 @@ import { drawSets } from './sets.ts'
 import { actorsOf, nameOf, union } from './slots.ts'
 import { stateOf } from './state.ts'
 
+const MESSAGES_LISTED = 32
 const SIZES_KEPT = 24
 const layouts = new WeakMap<LessonModel, Map<string, StageLayout>>()
 
@@ -145,6 +147,16 @@ function drawStateMark(sketch: Sketch, { slots }: StageLayout, list: readonly Li
   })
 }
 
+/** The messages under way from or to a machine that is not drawn. */
+function messagesOffStage({ model, prefix }: Moment, { machines }: StageLayout): Listed[] {
+  return model.traffic
+    .overlapping(prefix - 1, prefix, MESSAGES_LISTED)
+    .filter(
+      ({ node, arrivals }) => !machines.has(node) || arrivals.some(({ to }) => !machines.has(to)),
+    )
+    .map((item) => ({ text: describeItem(item, prefix), entity: model.trace.nameOf(item.entity) }))
+}
+
 export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const hasNetwork = moment.show.network !== false
   drawHeadings(sketch, moment, layout)
@@ -165,6 +177,6 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   )
   drawPartitions(sketch, moment, layout)
   if (hasNetwork) drawMessages(sketch, moment, layout, background)
-  drawStateMark(sketch, layout, states)
+  drawStateMark(sketch, layout, [...states, ...messagesOffStage(moment, layout)])
   sketch.description = `${states.map(({ text }) => text).join('. ')}.${sketch.description}`
 }
