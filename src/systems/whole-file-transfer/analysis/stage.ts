@@ -41,7 +41,7 @@ export function describeStage(lesson: Lesson, client: string, files: readonly St
       show(copies.index, client, memory, copies.client)
     }
   }
-  const width = used.length === 1 ? 300 : 240
+  const width = used.length === 1 ? 300 : 224
   lesson.stage({
     layout: 'cable',
     share: 0.45,
@@ -71,7 +71,7 @@ export function describeStage(lesson: Lesson, client: string, files: readonly St
         label: 'Other',
         width: 64,
         colour: 'role',
-        background: true,
+        optional: true,
       },
     ],
   })
