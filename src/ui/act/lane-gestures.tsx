@@ -67,7 +67,11 @@ export function LaneGestures({ svg, run, panels = [], lanes }: Props): ReactElem
     <g className="lane-gestures" data-drags={byHand} data-points={!!at}>
       {pointing.handles.map(({ lane, x }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: entries can be equal, and hold no state
-        <path key={i} className="entry-handle" d={`M${x} ${lane.y + lane.depth}l7 12h-14z`} />
+        <path
+          key={i}
+          className="entry-handle"
+          d={`M${x} ${lane.y + (lane.depthAt?.(x) ?? lane.depth)}l7 12h-14z`}
+        />
       ))}
       {(byHand ? lanes : []).map((each) => (
         <AddButton key={each.y} lane={each} onPress={() => addTo(each)} />

@@ -12,6 +12,8 @@ export interface Lane {
   readonly y: number
   /** How far its marks reach below it. */
   readonly depth: number
+  /** The same for the event at a place that `xOf` has given, where events differ in size. */
+  depthAt?(x: number): number
   /** Where it can be pointed at. In a diagram that includes its name. */
   readonly left: number
   readonly right: number
@@ -40,7 +42,7 @@ function lanesOfPanel(run: PictureRun, { sketch, scale, ...panel }: Panel): Lane
   const { model, cursor } = run
   const { trace } = model
   const first = run.step?.first ? trace.prefix(run.step.first) : 0
-  return sketch.lanes.flatMap(({ name, y, left, depth = 12 }): Lane[] => {
+  return sketch.lanes.flatMap(({ name, y, left }): Lane[] => {
     // A figure adds a failure to its lane's name, as in “P2 crashed”.
     const nodes = [...model.lanes, ...model.cards]
     const node =
@@ -82,7 +84,11 @@ function lanesOfPanel(run: PictureRun, { sketch, scale, ...panel }: Panel): Lane
     const lane: Lane = {
       machine,
       y: panel.y + y * scale,
-      depth: depth * scale,
+      depth: 12 * scale,
+      depthAt: (x) =>
+        scale *
+        (sketch.laneEvents.find((each) => each.lane === name && panel.x + each.x * scale === x)
+          ?.depth ?? 12),
       left: panel.x,
       right: panel.x + sketch.width * scale,
       timeAt: (x) => timeAt((x - panel.x) / scale),

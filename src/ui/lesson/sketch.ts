@@ -120,14 +120,14 @@ export class Sketch {
   /** Whether time is proportional to the distance between the `instants`. */
   isToScale = false
   /** The lines on which the user can act, by the name of their machine or process. */
-  lanes: readonly {
-    readonly name: string
-    readonly y: number
-    readonly left: number
-    /** How far its events reach below it, if that differs from a sequence diagram. */
-    readonly depth?: number
+  lanes: readonly { readonly name: string; readonly y: number; readonly left: number }[] = []
+  /** `depth` is how far an event reaches below its lane. */
+  laneEvents: readonly {
+    readonly x: number
+    readonly id: string
+    readonly lane: string
+    readonly depth: number
   }[] = []
-  laneEvents: readonly { readonly x: number; readonly id: string; readonly lane: string }[] = []
   /** The record that is drawn for each record of a folded round. */
   readonly standIns = new Map<number, number>()
   /** For each record of a folded round but the first: the count, which stands for the later rounds. */

@@ -79,10 +79,13 @@ export function drawEvents(canvas: Canvas, figure: Events): void {
   const [left, right] = [box.x + names, box.x + box.width]
   const x = scaleLinear([from, to], [left, right]).clamp(true)
   const frame: Frame = { left, right, x, y: (lane) => first + lane * pitch }
-  sketch.laneEvents = figure.events.map(({ id, lane, at }) => ({ id, lane, x: x(at) }))
-  // The mark of a user's entry hangs from the edge of its event, above the event's label.
-  const depth = (figure.events.some(({ text }) => text) ? CIRCLE : DOT) / 2 - 1
-  sketch.lanes = lanes.map((name, i) => ({ name, y: frame.y(i), left, depth }))
+  sketch.laneEvents = figure.events.map(({ id, lane, at, text }) => ({
+    id,
+    lane,
+    x: x(at),
+    depth: (text ? CIRCLE : DOT) / 2 - 1,
+  }))
+  sketch.lanes = lanes.map((name, i) => ({ name, y: frame.y(i), left }))
   const borders = drawCuts(canvas, figure, frame)
   for (const [i, lane] of lanes.entries()) {
     sketch.line([left, frame.y(i)], [right, frame.y(i)], { stroke: 'edge', weight: 1.5 })
