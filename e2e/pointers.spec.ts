@@ -88,7 +88,7 @@ test('the click that ends a drag in the Timeline neither seeks nor closes the me
   await app.tab('Timeline')
   const time = await page.getByRole('timer').innerText()
   const [two, three] = await placesOn(app, 'B2', 'B3')
-  const earlier = { ...three, x: 300 }
+  const earlier = { ...three, x: three.x - 200 }
   await page.mouse.move(two.x, two.y)
   await page.mouse.down()
   await page.mouse.move(earlier.x, earlier.y, { steps: 4 })

@@ -116,7 +116,7 @@ test('the figure, the card and the reason give the same correction', async () =>
   const { rows } = (await loadLessonModel(run)).cards.find(({ name }) => name === 'C1')
   expect(notes[1]).toMatch(/^offset = .* = 5$/)
   expect(rows[0].history.at(-1).chips).toEqual(['5 ms'])
-  expect(run.trace.notes.work.decisions.at(-1).act).toBe('sets its clock forward 5 ms')
+  expect(run.trace.notes.work.decisions.at(-1).act).toBe('corrects its clock by 5 ms')
 })
 
 async function pictureOf(made, figure) {
@@ -146,7 +146,7 @@ test('each of 19 vectors is nearer to its own event than to any other on its lan
 
 test('the mark of a call has 10 px between its event and the reading', async () => {
   const { run, panel, labelOf } = await pictureOf(after('synchronize -5 3 3'), 'exchange')
-  const { y, depth } = lanesOfDiagram(run, [panel]).find(({ machine }) => machine === 'C1')
+  const { y, depthAt, xOf } = lanesOfDiagram(run, [panel]).find(({ machine }) => machine === 'C1')
   const { at, size } = labelOf('T1 = −5')
-  expect(panel.y + (at[1] - size / 2) * panel.scale - (y + depth)).toBeGreaterThan(10)
+  expect(panel.y + (at[1] - size / 2) * panel.scale - (y + depthAt(xOf(0, 0)))).toBeGreaterThan(10)
 })

@@ -48,6 +48,6 @@ testStated('clock-synchronization', [
     '1s:delay:C1/request.1=4ms',
     {},
     /C1’s clock is 2 ms ahead/,
-    /C1 sets its clock back 4 ms.* 12 ms old/,
+    /C1 corrects its clock by −4 ms.* 12 ms old/,
   ],
 ])

@@ -66,8 +66,8 @@ export function LaneGestures({ svg, run, panels = [], lanes }: Props): ReactElem
   return (
     <g className="lane-gestures" data-drags={byHand} data-points={!!at}>
       {pointing.handles.map(({ lane, x }, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: entries can be equal, and hold no state
         <path
+          // biome-ignore lint/suspicious/noArrayIndexKey: entries can be equal, and hold no state
           key={i}
           className="entry-handle"
           d={`M${x} ${lane.y + (lane.depthAt?.(x) ?? lane.depth)}l7 12h-14z`}

@@ -22,8 +22,8 @@ def process_set(members, column, side):
     return {
         "names": [str(p) for p in members], "at": [[column, p.index] for p in members],
         "shape": "workstation", "width": 90 + 18 * N, "side": side,
-        "inside": [{"state": "vector", "large": True},
-                   {"state": "held back", "as": "list", "room": 2, "label": "held back"}],
+        "inside": [{"state": "vector", "label": "clock"},
+                   {"state": "held back", "as": "list", "room": 2, "label": "hold-back queue"}],
         "outside": [{"state": "delivered", "as": "list", "room": 4, "label": "delivered",
                      "width": 88}],
     }
@@ -33,7 +33,7 @@ stage("graph", history="right", share=0.5, machines=[
     process_set(nodes(Process)[0::2], 0, "left"), process_set(nodes(Process)[1::2], 1, "right")])
 
 
-def diagram(texts, lanes, readers, length=12.2, gap=1):
+def diagram(texts, lanes, readers, length=13.9, gap=1):
     """The readers are those whose arrows are named, and whose order of delivery is written out."""
     events = [e for e in history("events") if e[2] in texts and e[0] in lanes]
     dots, arrows, sends, held, at = [], [], {}, {}, 0
@@ -48,6 +48,8 @@ def diagram(texts, lanes, readers, length=12.2, gap=1):
 
     for i, (process, kind, text, VT) in enumerate(events):
         at += 2.6 if i > 0 and events[i - 1][0] == process else gap
+        if text == "question" and "reply" in sends:
+            at += 1.2  # The late question's arrow must pass clear of the sending of the reply.
         dot = {"label": vector(VT) if WAIT_FOR_CAUSES else None, "tone": TONES.get(text, "group")}
         if kind == "send":
             sends[text] = i
@@ -96,20 +98,37 @@ def crossing():
     return vectors() if BY_HAND else diagram(["notice", "news"], [P1, P3], [P1, P3], 6.6)
 
 
+def queue_note(p):
+    held = ", ".join(f"{text} {vector(VTm)}" for _, text, VTm in p.queue if p.is_running())
+    return (f"{p.id}’s hold-back queue: {held or 'empty'}", "timer" if held else "muted")
+
+
 @figure
-def later_posts():
-    """News and notice, at P1 and P3"""
-    drawn = crossing()
-    return {**drawn, "lanes": nodes(Process), "notes": drawn["notes"][-1:]}
+def delivery():
+    """The question and its reply"""
+    drawn, p = vectors(), states(Process, crashed=True)[2]
+    state = drawn["notes"][0]
+    if not state[0] and WAIT_FOR_CAUSES and p.is_running():
+        state = f"P3’s clock: {vector(p.VT)}"
+    if has_delivered(P2, "reply") and not has_delivered(P3, "question"):
+        # A label on the question's growing arrow would cover the reply's arrow.
+        first = drawn["events"][0]
+        first["label"] = f"question {first['label'] or ''}".strip()
+        drawn["messages"] = [dict(m, label=None) if m["label"] == "question" else m
+                             for m in drawn["messages"]]
+    has_held = any(event[:2] == (P3, "hold") for event in history("events"))
+    return {**drawn, "notes": [state, queue_note(p) if has_held else ""]}
 
 
 @figure
 def consequences():
     """The question, the reply and the notice"""
     drawn = diagram(["question", "reply", "notice"], [P1, P2, P3], [P3], 18, 2)
-    # The stage shows every clock, so the crowded middle lane has no labels.
-    events = [dict(e, label=None) if e["lane"] == P2 else e for e in drawn["events"]]
-    return vectors() if BY_HAND else {**drawn, "events": events}
+    for event in drawn["events"]:
+        if (event["lane"], event["tone"]) == (P2, TONES["notice"]):
+            event["label"] = None  # That clock also counts the news, which is not drawn.
+    notes = [queue_note(states(Process, crashed=True)[2])] + drawn["notes"]
+    return vectors() if BY_HAND else {**drawn, "notes": notes}
 
 
 @metric

@@ -18,7 +18,8 @@ const AFTER_HOLDING = {
   after: { kind: 'nodeMarked', entity: 'P3', where: { label: 'holds reply' } },
 }
 const NO_CRASH = { never: { kind: 'crash' } }
-const QUEUE = { figures: ['vectors'] }
+const show = { cards: false }
+const QUEUE = { figures: ['delivery'], show }
 
 export const lesson: Lesson = {
   runs: [
@@ -44,7 +45,7 @@ export const lesson: Lesson = {
       suggestions: [{ label: 'Wait for causes', set: { causes: 'on' } }],
       ties: [
         { sentence: 'P2 **delivers**', at: arrival('P2', 1) },
-        { sentence: 'The question is', at: arrival('P3', 1), highlight: ['P3: delivered'] },
+        { sentence: 'The question is', at: arrival('P3', 1) },
       ],
       keywords: POSTS,
     }),
@@ -58,7 +59,7 @@ export const lesson: Lesson = {
         {
           sentence: 'P1 counts',
           at: { kind: 'messageSent', entity: 'P1/post.1' },
-          highlight: ['P1: vector'],
+          highlight: ['P1: [1,0,0]'],
         },
         { sentence: 'P2 stamps', at: arrival('P2', 1), highlight: ['P2: [1,1,0]'] },
       ],
@@ -72,7 +73,7 @@ export const lesson: Lesson = {
       text: 'A message is delivered only if it is its sender’s next, and no other entry of its stamp exceeds the receiver’s clock. The reply, [1,1,0], follows one message from P1, but P3 is still at [0,0,0]. So P3 puts it in its **hold-back queue**.',
       suggestions: [],
       invariants: ['causal_order'],
-      ties: [{ sentence: 'The reply', at: arrival('P3', 1), highlight: ['P3: held back'] }],
+      ties: [{ sentence: 'The reply', at: arrival('P3', 1), highlight: ['*hold-back queue*'] }],
       keywords: { reply: 'reply', 'hold-back queue': 'held' },
     }),
     step('release', 'The question releases the reply', {
@@ -85,14 +86,15 @@ export const lesson: Lesson = {
         { label: 'Do not wait for causes', set: { causes: 'off' } },
       ],
       invariants: ['causal_order'],
-      ties: [{ sentence: 'P3 delivers', at: arrival('P3', 2), highlight: ['P3: delivered'] }],
+      ties: [{ sentence: 'P3 delivers', at: arrival('P3', 2) }],
       keywords: POSTS,
     }),
     step('concurrent', 'Two messages cross', {
       at: { ms: 36.2 },
       from: { ms: 33 },
-      figures: ['later-posts'],
-      text: 'Later, when every clock has reached [1,1,0], P3 multicasts some news and P1 a notice.',
+      figures: ['crossing'],
+      show,
+      text: 'Later, when every clock has reached [1,1,0], P3 multicasts some news and P1 a notice. We leave out P2.',
       suggestions: [],
       ask: 'concurrent',
       keywords: { notice: 'notice' },
@@ -101,11 +103,11 @@ export const lesson: Lesson = {
       at: { ms: 36.2 },
       from: { ms: 0 },
       figures: ['consequences'],
-      text: 'This time P3’s copy of the question is lost, so the reply waits. Later, P3 posts its own news, and P1 its notice, stamped [2,1,0].',
+      text: 'This time P3’s copy of the question is lost, so the reply waits. Later, P1 multicasts its notice, stamped [2,1,0].',
       suggestions: [],
       ask: 'loss',
       keywords: { ...POSTS, notice: 'notice' },
-      show: { messages: ['question*', 'reply*', 'notice*', 'holds*'] },
+      show,
     }),
   ],
   predictions: [
@@ -122,11 +124,11 @@ export const lesson: Lesson = {
       reveal: {
         to: END,
         ties: [
-          { sentence: 'The notice', at: arrival('P3', 3), highlight: ['P3: vector'] },
+          { sentence: 'The notice', at: arrival('P3', 3), highlight: ['P3: [2,1,1]'] },
           {
             sentence: 'P1 delivers',
             at: arrival('P1', 2),
-            highlight: ['P1: notice', 'P3: notice'],
+            highlight: ['P3: [2,1,1]'],
           },
         ],
         keywords: { notice: 'notice' },
@@ -146,7 +148,7 @@ export const lesson: Lesson = {
       ],
       reveal: {
         to: END,
-        ties: [{ sentence: 'Both follow', at: arrival('P3', 2), highlight: ['P3: held back'] }],
+        ties: [{ sentence: 'Both follow', at: arrival('P3', 2), highlight: ['*hold-back queue*'] }],
       },
       because:
         'Both follow the question, so both are held back for ever. Causal multicast needs reliable multicast beneath it.',
@@ -183,7 +185,7 @@ export const lesson: Lesson = {
         is('causes', 'on'),
       ],
       witness: AFTER_HOLDING,
-      figures: ['vectors'],
+      ...QUEUE,
       text: 'P3 holds the reply back until it has delivered the question. The delay costs time, but causal order is kept.',
     }),
   ],

@@ -5,7 +5,7 @@ ACTIONS = {
     "ntp": "uses NTP",
 }
 
-show(Client, correction=lambda c: f"{whole(correction(c))} ms")
+show(Client, correction=lambda c: correction(c))
 show(Server)
 crash_words(Client, origin="its unanswered request", correction="its clock’s setting")
 crash_words(Server, waiting="the requests that it has not answered")
@@ -36,8 +36,11 @@ def settings(client):
 
 def correction(client):
     """By hand it is the latest one, because the user may put the clock wrong before each."""
+    set_at = max([0] + [true for _, _, true, _, _ in settings(client.id)])
+    if any(asker == client.id and time >= set_at for asker, _, _, time in history("exercises")):
+        return None  # The figure shows an exercise, which corrects no clock.
     offsets = [offset for _, _, _, offset, _ in settings(client.id)]
-    return sum(offsets[-1:] if BY_HAND else offsets)
+    return f"{whole(sum(offsets[-1:] if BY_HAND else offsets))} ms"
 
 
 def curve(client):

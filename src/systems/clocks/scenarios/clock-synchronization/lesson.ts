@@ -38,7 +38,7 @@ export const lesson: Lesson = {
       from: ASKED,
       at: ANSWERED,
       ...EXCHANGE,
-      text: 'C1 sends a request to the server S, which has the true time. Each T is a reading of the local clock, in ms. S puts its time, T3, in the reply. C1 copies it. But the reply took 10 ms, so C1 is now that far behind.',
+      text: 'C1, which is {metric:first_drift@copy} ahead, sends a request to the server S, which has the true time. Each T is a reading of the local clock, in ms. S puts its time, T3, in the reply. C1 copies it. But the reply took 10 ms, so C1 is now that far behind.',
       ties: [
         { sentence: 'S puts', at: REPLIED, highlight: ['T3 = *'] },
         { sentence: 'C1 copies', at: ANSWERED, highlight: ['T3 = *'] },
@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       from: ASKED,
       at: ANSWERED,
       ...EXCHANGE,
-      text: '**NTP** finds the **offset**: how much C1 must add to its clock. S also reports when the request arrives. T2\u00a0−\u00a0T1 = 4 is the offset plus the delay of the request. T3\u00a0−\u00a0T4 = −16 is the offset minus the delay of the reply. In their average, −6, equal delays cancel.',
+      text: '**NTP** finds the **offset**: how much C1 must add to its clock. S also reports when the request arrives. T2\u00a0−\u00a0T1 = 4 is the offset plus the delay of the request. T3\u00a0−\u00a0T4 = −16 is the offset minus the delay of the reply. In their average, −6, equal delays cancel. The round-trip delay now leaves out the time at S.',
       ties: [
         { sentence: 'S also', at: RECEIVED, highlight: ['T2 = *'] },
         { sentence: 'T3', at: ANSWERED, highlight: ['offset = *'] },
@@ -72,7 +72,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       run: 'ntp',
       ...ERRORS,
-      text: 'Setting a clock does not change its rate. C1 and C2 therefore poll S every minute, and their errors drop back to zero. With equal delays, the error never exceeds the drift of one minute: {metric:worst_error@ntp}.',
+      text: 'Setting a clock does not change its rate. C1 and C2 therefore poll S every minute, and their errors drop back to zero. With equal delays, the error never exceeds the drift of one minute: {metric:worst_error@ntp}. Real NTP corrects gradually, so that time never runs backwards.',
       invariants: ['synchronized'],
       ties: [
         { sentence: 'C1 and', at: { ...ANSWERED, nth: 2 } },

@@ -84,7 +84,7 @@ class Client(Node):
             self.because("discards the reply",
                          f"a delay of {delay:.0f} ms is too long for an accurate estimate")
             return self.mark("too slow", tone="loss")
-        self.because(f"sets its clock {'back' if offset < 0 else 'forward'} {abs(offset):.0f} ms",
+        self.because(f"corrects its clock by {round(offset)} ms".replace("-", "−"),
                      f"it assumes that S’s time is {abs(T4 + offset - T3):.0f} ms old on arrival")
         self.correction += offset
         record("set", (self.id, abs(T4 + offset - true_time()), delay, T1, T4, true_time(), offset))

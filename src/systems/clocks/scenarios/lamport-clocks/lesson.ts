@@ -37,7 +37,7 @@ export const lesson: Lesson = {
       from: { ms: 6 },
       at: END,
       ...alone('timestamps'),
-      text: 'Each line is a process, each circle an event, and each arrow a message. Every process stamps its events with its own clock. P3 sends a message at 27 ms. P2’s clock is behind, so the message seems to arrive before it was sent. The same happens from h to l.',
+      text: 'Each line is a process, each circle an event, and each arrow a message. Time runs to the right. Every process stamps its events with its own clock. P3 sends a message at 27 ms. P2’s clock is behind, so the message seems to arrive before it was sent. The same happens from h to l.',
       ties: [
         { sentence: 'P3 sends', at: acted('P3', 3), highlight: ['e'] },
         { sentence: 'P2’s clock', at: received('P2'), highlight: ['e', 'f'] },
@@ -54,7 +54,7 @@ export const lesson: Lesson = {
       from: { ms: 14.2 },
       at: END,
       ...alone('cones'),
-      text: 'One event **happened before** another if a path leads from it to the other, along lines and arrows. Only f’s past can have influenced f. Its future spreads with each message that follows it. No path joins f to b, h or j: they are **concurrent** with f.',
+      text: 'One event **happened before** another if a path leads from it to the other, forwards along lines and arrows. Only f’s past can have influenced f. Its future spreads with each message that follows it. No path joins f to b, h or j: they are **concurrent** with f.',
       highlight: ['f'],
       suggestions: [
         { label: 'Choose event h', set: { event: 'h' } },
@@ -111,7 +111,7 @@ export const lesson: Lesson = {
       from: { ms: 11 },
       at: END,
       ...alone('stamped-cones'),
-      text: 'A **vector clock** has a counter for each process, which adds 1 to its own at every event. A receiver first takes the larger value in each position. Now x happened before y exactly if their vectors differ and no entry of x exceeds that of y. Events a and j each lead in one entry: they are concurrent.',
+      text: 'A **vector clock** has one counter for each process. An event adds 1 to that of its process. A receiver first takes the larger value in each position. Now x happened before y exactly if their vectors differ and no entry of x exceeds that of y. Events a and j each lead in one entry: they are concurrent.',
       ties: [
         { sentence: 'A receiver', at: received('P2'), highlight: ['f'] },
         { sentence: 'Now x', at: acted('P1', 3), highlight: ['a', 'j'] },

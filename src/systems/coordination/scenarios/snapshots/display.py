@@ -35,11 +35,11 @@ def part(bank):
 on_stage(Bank, part=part)
 CHANNELS = [[str(a), str(b)] for a in LANES for b in LANES if a != b]
 stage("graph", history="right", share=0.45, links=CHANNELS, machines=[{
-    "names": [str(bank)], "at": [at], "side": "left", "width": 88,
+    "names": [str(bank)], "at": [at], "width": 88,
     "inside": [{"state": "balance", "label": "has"}],
     "outside": [{"state": "part", "as": "list", "room": 3, "width": 168,
                  "label": f"{bank} has recorded"}],
-} for bank, at in zip(LANES, [[1, 0], [0, 1], [1, 2]])])
+} for bank, at in zip(LANES, [[0, 1], [1, 0], [2, 1]])])
 
 
 def cuts():
@@ -118,7 +118,8 @@ def diagram(shown, has_cut=True, marks_crossings=True):
                 and m["fields"]["amount"] not in channel
             ):
                 label, arrow["tone"] = f"${m['fields']['amount']} not recorded", "loss"
-            events[end if how == "in transit" else start].update(label=label, tone=arrow["tone"])
+            named = end if how == "in transit" and MARKERS != "none" else start
+            events[named].update(label=label, tone=arrow["tone"])
         arrows.append(arrow)
     # An event stands just after its causes, which keeps the markers steep and apart from the cut.
     places, free = {}, {}

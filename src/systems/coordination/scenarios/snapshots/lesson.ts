@@ -48,7 +48,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 4.9 },
       ...CHANNELS,
-      text: 'A **snapshot** must also hold the money on the channels between the banks. We start again, and B1 pays $20. B1 records its balance of $80, and at once sends a **marker** on each outgoing channel.',
+      text: 'A **Chandy–Lamport snapshot** also holds the money on the channels between the banks. We start again, and B1 pays $20. B1 records its balance of $80, and at once sends a **marker** on each outgoing channel.',
       ties: [
         { sentence: 'B1 records', at: handled('B1', 'snapshot'), highlight: ['B1: balance $80'] },
       ],
@@ -138,7 +138,7 @@ export const lesson: Lesson = {
       from: { ms: 8.5 },
       at: END,
       ...CUT,
-      text: 'A **FIFO channel** keeps its messages in order. The marker is as slow as before, but the $10 stays behind it. B2 records $110 before the money arrives. The snapshot adds up again.',
+      text: 'A **FIFO channel** keeps its messages in order. The $10 now stays behind the marker. B2 records $110 before the money arrives. The snapshot adds up again.',
       ties: [
         { sentence: 'B2 records', at: handled('B2', 'marker'), highlight: ['B2: balance $110'] },
         { sentence: 'The snapshot', at: END, highlight: ['*= $300'] },

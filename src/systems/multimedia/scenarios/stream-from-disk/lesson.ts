@@ -127,7 +127,7 @@ export const lesson: Lesson = {
       because:
         'Four reads take longer than a period, so a film is soon frozen. Each late read delays the next, until all freeze in turn. No order of reads can cure an **overload**.',
       reveal: {
-        to: { ms: 1200 },
+        to: { ms: 1199.9 },
         invariants: ['admitted-never-starves'],
         ties: [
           { sentence: 'Four reads', at: STARVED },
