@@ -233,9 +233,9 @@ export function addFirewallFigure(lesson: Lesson): void {
       ...graph,
       captions: [
         ...(graph.captions ?? []),
-        { at: [1.2, 0.9], text: `${waiting} queued`, tone: 'group' },
+        { at: [1.2, 0.75], text: `${waiting} queued`, tone: 'group' },
         ...(dropped > 0
-          ? [{ at: [1.2, 0.55], text: `${dropped} dropped`, tone: 'loss' } as const]
+          ? [{ at: [1.2, 0.2], text: `${dropped} dropped`, tone: 'loss' } as const]
           : []),
       ],
     }

@@ -6,6 +6,7 @@ import { addProcessorTime } from './processor-time.ts'
 import { describeWork } from './query-work.ts'
 import { describeBuffers } from './receive-buffers.ts'
 import { addReplyStar } from './reply-star.ts'
+import { addWaitingChart } from './waiting-chart.ts'
 
 function describeMembers(
   lesson: Lesson,
@@ -105,8 +106,10 @@ export function describeLesson(lesson: Lesson): void {
   const bystanders = joins.map(({ member }) => member).filter((each) => !members.includes(each))
   describeBystanders(lesson, bystanders, warmUps)
   const query = lesson.packets.find(({ exchange }) => !warmUps.has(exchange))
-  if (lesson.processes('questioner').length > 0)
+  if (lesson.processes('questioner').length > 0) {
+    addWaitingChart(lesson, members, warmUps)
     addProcessorTime(lesson, query?.sent ?? trace.length, members, bystanders)
+  }
   for (const client of lesson.processes('asker', 'questioner')) {
     lesson.role(client, 'client')
     lesson.row(0, client, 'Replies', ['0'])

@@ -9,7 +9,7 @@ test.each([
   ['k-of-n-replies', 'end', 'R1 ? | R2 | R3'],
   ['job-as-a-group', 'end', 'W1 master: ACK | W1 worker: ACK'],
   ['multicast-or-unicast', 'answer to bystander', '0.348 ms'],
-  ['multicast-or-unicast', 'one-frame', '+8 ms'],
+  ['multicast-or-unicast', 'answer to time', '+8 ms'],
   ['reply-implosion', 'taken', 'receive buffers | M6 | M5'],
 ])('%s, %s: the picture says “%s”', async (lesson, slide, texts) => {
   expect(await textsOfSlide(lesson, slide)).toContain(texts)

@@ -4,11 +4,10 @@ import { answer, answerBetween, outcome, run, step } from '../../../../document/
 const SMALL = { members: 4, bystanders: 3 }
 const QUERY = { kind: 'sendOpen', entity: 'A.client/send2' }
 const ANSWERED = { kind: 'change:value', entity: 'A.client/replies', nth: -1 }
-const MEMBERS = { lanes: ['A', 'M*'], axis: 'time', axisMs: 9.3 } as const
+const MEMBERS = { lanes: ['A', 'M*'], messages: ['QUERY', 'REPLY'] }
 const ONE_SCALE = {
-  run: 'multicast',
   from: QUERY,
-  at: ANSWERED,
+  figures: ['waiting'],
   show: { ...MEMBERS, machines: MEMBERS.lanes, cards: false },
   compare: { run: 'unicast', from: QUERY, at: ANSWERED, place: 'below' },
 } as const
@@ -39,24 +38,29 @@ export const lesson: Lesson = {
     }),
     step('one-frame', 'One frame reaches every member', {
       aliases: ['heard', 'first', 'last', 'frames'],
+      run: 'multicast',
       from: QUERY,
-      at: DELIVERED,
-      text: 'With **multicast**, A sends one QUERY to the group’s address. The network interfaces of the other machines, the **bystanders**, filter it out.',
+      at: ANSWERED,
+      text: 'With **multicast**, A sends one QUERY to the group’s address. The members accept it, and the other machines, the **bystanders**, filter it out. With a REPLY from each member, that is {metric:framesPerQuery@multicast} frames instead of {metric:framesPerQuery@unicast}.',
       show: MEMBERS,
-      keywords: { QUERY: 'QUERY' },
-      ask: 'time',
-    }),
-    step('compare', 'The round trips overlap', {
-      ...ONE_SCALE,
-      text: 'On one time scale, multicast overlaps the four round trips that unicast makes in a row.\n\nIt also takes {metric:framesPerQuery@multicast} frames instead of {metric:framesPerQuery@unicast}: one QUERY, and a REPLY from each member.',
       keywords: { QUERY: 'QUERY', REPLY: 'REPLY' },
+      ties: [
+        { sentence: 'The members', at: DELIVERED },
+        { sentence: 'With a', at: ANSWERED, highlight: ['A: Frames'] },
+      ],
+    }),
+    step('compare', 'How much time does it save?', {
+      ...ONE_SCALE,
+      text: 'Unicast took four round trips in a row. With multicast, A must still take in the replies one at a time.',
+      at: QUERY,
+      ask: 'time',
     }),
     step('filtered', 'The bystanders pay nothing', {
       run: 'multicast',
       from: QUERY,
       at: ANSWERED,
       figures: ['processor-time'],
-      text: 'The multicast QUERY passes every machine on the cable. A bystander’s interface filters it out in hardware, without interrupting the CPU. Only the members spend CPU time, to receive it and to reply.',
+      text: 'What does the multicast QUERY cost the others? A bystander’s interface filters it out in hardware, without interrupting the CPU. Only the members spend CPU time, to receive it and to reply.',
       ties: [
         { sentence: 'A bystander', at: DELIVERED },
         { sentence: 'Only the', at: FIRST_REPLY },
@@ -76,19 +80,19 @@ export const lesson: Lesson = {
     {
       id: 'time',
       run: 'multicast',
-      question: 'Unicast took four round trips. How long does A now need for all four replies?',
+      question: 'How long does A wait for all four?',
       metric: 'allRepliesMs',
       unit: 'ms',
       choices: [
-        answer('One round trip', '<', 2.6),
-        answerBetween('About two round trips', 2.6, 7),
+        answer('Exactly one round trip', '<', 2.6),
+        answerBetween('Between one and three', 2.6, 7),
         answer('Four round trips, as before', '>', 7),
       ],
       because:
-        'The members work in parallel, but their replies share one cable and one receiver. A must collect them one by one, which takes about another round trip.',
+        'The members work in parallel, so the round trips overlap. But four replies at once keep A’s CPU busy, which delays even the first.',
       reveal: {
         to: ANSWERED,
-        ties: [{ sentence: 'A must', at: FIRST_REPLY }],
+        ties: [{ sentence: 'But four', at: FIRST_REPLY }],
         keywords: { replies: 'REPLY' },
       },
     },
@@ -134,7 +138,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'One frame instead of n',
     text: 'Multicast cuts a query to n members from 2n frames to 1 + n, and lets the members work in parallel. It is free for other machines only if their interfaces filter by address.',
-    picture: ONE_SCALE,
+    picture: 'one-frame',
     today: 'IP multicast carries market data and IPTV, and IPv6 uses it for neighbour discovery.',
     sources:
       'Send to a group and GetReply follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory.',
