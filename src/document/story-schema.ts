@@ -151,10 +151,6 @@ export const subject = objectOf({
     oneOf(['events', 'time']),
     'Whether the sequence diagram spaces events evenly or to scale.',
   ),
-  axisMs: optional(
-    number(0, 1e9),
-    'The least time that an axis to scale covers, so that several steps share one scale.',
-  ),
 })
 
 const figureName = named(

@@ -34,8 +34,6 @@ export interface Subject {
   readonly cards?: boolean
   readonly network?: boolean
   readonly axis?: 'events' | 'time'
-  /** The least time that an axis to scale covers. */
-  readonly axisMs?: number
   /** Shortens a label such as `ACCEPT(ballot=11, value=X)` to `ACCEPT 11, X` or `ACCEPT`. Not a field of steps. */
   readonly labels?: 'values' | 'names'
   /** Not a field of steps. */

@@ -229,10 +229,9 @@ function rangeByOrder(moment: Moment, size: Size, range: Range): Layout | undefi
 }
 
 function rangeByTime(moment: Moment, size: Size, range: Range): Layout | undefined {
-  const least = (moment.show.axisMs ?? 0) * 1e6
   const axis = {
     from: range.from,
-    duration: Math.max(1, least, moment.duration ?? range.to - range.from),
+    duration: Math.max(1, moment.duration ?? range.to - range.from),
   }
   return remembered(moment, size, [range, axis], () => {
     const selection = selectionOf(moment, range)
