@@ -5,6 +5,15 @@ import { describeWork } from './call-work.ts'
 import { describeCalls, stateLabel } from './calls.ts'
 import { addTimingFigures } from './timing-figures.ts'
 
+const arrowsByEvent = (near: string, far: string): Readonly<Record<string, readonly Edge[]>> => ({
+  sendOpen: [{ from: 'client', to: near, label: 'Send()', tone: 'request' }],
+  received: [{ from: far, to: 'server', label: 'Receive() returns', tone: 'request' }],
+  replied: [{ from: 'server', to: far, label: 'Reply()', tone: 'reply' }],
+  packet: [{ from: far, to: near, label: 'REPLY', tone: 'reply' }],
+  failed: [{ from: near, to: 'client', label: 'Send() fails', tone: 'loss' }],
+  sendClose: [{ from: near, to: 'client', label: 'Send() returns', tone: 'reply' }],
+})
+
 /** The first exchange, as calls to the kernels and packets between them. */
 function addKernelsFigure(lesson: Lesson): void {
   const { trace } = lesson
@@ -13,14 +22,7 @@ function addKernelsFigure(lesson: Lesson): void {
   const [near, far] = [hostName(trace, client), hostName(trace, server)]
   const steps = lesson.records('sendOpen', 'received', 'replied', 'sendClose')
   const exchange = steps.find(({ entity }) => trace.parentOf(entity) === client)?.entity
-  const edges: Readonly<Record<string, readonly Edge[]>> = {
-    sendOpen: [{ from: 'client', to: near, label: 'Send()', tone: 'request' }],
-    received: [{ from: far, to: 'server', label: 'Receive() returns', tone: 'request' }],
-    replied: [{ from: 'server', to: far, label: 'Reply()', tone: 'reply' }],
-    packet: [{ from: far, to: near, label: 'REPLY', tone: 'reply' }],
-    failed: [{ from: near, to: 'client', label: 'Send() fails', tone: 'loss' }],
-    sendClose: [{ from: near, to: 'client', label: 'Send() returns', tone: 'reply' }],
-  }
+  const edges = arrowsByEvent(near, far)
   const own = steps
     .filter(({ entity }) => entity === exchange)
     .filter((step) => step.type !== 'sendClose' || outcomeOf(step.result) !== 'nobody-waits')
