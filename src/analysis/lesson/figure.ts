@@ -186,7 +186,7 @@ export type Place = readonly [x: number, y: number]
 export interface Graph {
   readonly type: 'graph'
   readonly layout?: 'down' | 'right' | 'ring' | 'torus'
-  /** It is scaled down until it has this width, so that its size does not change with its labels. */
+  /** It is enlarged only while it keeps this width, so that its size does not change with its labels. */
   readonly leastWidth?: number
   /** Of a torus. */
   readonly columns?: number

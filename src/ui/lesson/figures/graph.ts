@@ -195,7 +195,8 @@ export function drawGraph(canvas: Canvas, graph: Graph): void {
     graph.edges.some(
       ({ from, to }) => from !== to && isNear(byId.get(from)?.box, byId.get(to)?.box),
     )
-  const leastWidth = Math.max(graph.leastWidth ?? 0, ...notes.map(({ text }) => captionWidth(text)))
+  const wanted = canvas.scale > 1 ? (graph.leastWidth ?? 0) : 0
+  const leastWidth = Math.max(wanted, ...notes.map(({ text }) => captionWidth(text)))
   if (canvas.lacks(isCrowded ? Number.POSITIVE_INFINITY : leastWidth, 0)) return
   const outlines = (graph.outlines ?? []).flatMap(({ label, members }) =>
     drawOutline(
