@@ -30,7 +30,7 @@ export const lesson: Lesson = {
     step('wire', 'The protocol and the hardware', {
       aliases: ['protocol'],
       at: ARRIVED,
-      text: 'A’s kernel builds the packet. The **protocol** has a budget of {switch:protocolMicros} per message, half at each end. That is only {metric:instructionsInBudget} instructions.\n\nThe **hardware**, two interfaces and the cable, takes {switch:hardwareMicros} to carry the packet to S.',
+      text: 'A’s kernel builds the packet. The **protocol** has a budget of {switch:protocolMicros} per message, half at each end. At {switch:mips}, that is only {metric:instructionsInBudget} instructions.\n\nThe **hardware**, two interfaces and the cable, takes {switch:hardwareMicros} to carry the packet to S.',
       ...BUDGET,
       from: CALLED,
       ties: [{ sentence: 'The hardware', at: ARRIVED, highlight: ['Network: hardware'] }],
