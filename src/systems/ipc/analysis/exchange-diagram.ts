@@ -45,12 +45,8 @@ function addKernelsFigure(lesson: Lesson): void {
     .filter(({ arrivals }) => arrivals.some(({ lost }) => !lost))
     .slice(0, 1)
     .map(({ sent }) => ({ index: sent, type: 'packet' }))
-  const kernel = (id: string): Layer => ({
-    id,
-    label: 'kernel',
-    tone: 'muted',
-    span: near === far ? 2 : 1,
-  })
+  const span = near === far ? 2 : 1
+  const kernel = (id: string): Layer => ({ id, label: 'kernel', tone: 'muted', span })
   const changes = lesson.records('change:state')
   const [ofClient = [], ofServer = []] = [client, server].map((process) =>
     changes.filter(({ entity }) => entity === process),
