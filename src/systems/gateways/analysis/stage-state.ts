@@ -47,7 +47,7 @@ export function describeWindow(lesson: Lesson): void {
       acknowledged < total
         ? `window: ${acknowledged + 1} to ${Math.min(total, credit)}`
         : 'all acknowledged'
-    lesson.row(event, host, 'Packets', packets, { stageOnly: true })
-    lesson.row(event, host, 'Window', [{ text, tone: 'group' }], { stageOnly: true })
+    lesson.row(event, host, 'File packets', packets, { stageOnly: true })
+    lesson.row(event, host, 'File window', [{ text, tone: 'group' }], { stageOnly: true })
   }
 }

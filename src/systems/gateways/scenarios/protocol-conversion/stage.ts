@@ -21,8 +21,8 @@ export const stage: StagePlan = {
       colour: 'role',
       inside: [{ state: 'role' }],
       outside: [
-        { state: 'Packets', as: 'cells', room: 6, width: 240, large: true },
-        { state: 'Window', width: 240 },
+        { state: 'File packets', as: 'cells', room: 6, width: 240, large: true },
+        { state: 'File window', width: 240 },
       ],
     },
     {
