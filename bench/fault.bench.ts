@@ -10,6 +10,8 @@ const FAULTS = [
   ['lost-reply', 0, 'S'],
   ['two-phase-commit', 2, 'P2'],
   ['raft-election', 1, 'S2'],
+  // Its run has more than ten times the records of the others.
+  ['hundred-workstations', 2, 'F1'],
 ] as const
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 5)
 const SETTLED = '[data-settled="true"]'

@@ -32,7 +32,7 @@ test('a question offers its suggestion with the answer', async ({ app }) => {
   await expect(button(app, 'Reboot the coordinator')).toBeHidden()
   await press(app, 'PageDown')
   await button(app, 'Reboot the coordinator').click()
-  await expect(app.story.getByRole('list', { name: 'Causes' })).toContainText('C restarts')
+  await expect(app.story.getByRole('list', { name: 'Events' })).toContainText('C restarts')
 })
 
 test('a fault plays to its result, whose verdict waits for the picture, and the next move is one button', async ({
@@ -63,7 +63,7 @@ test('a fault plays to its result, whose verdict waits for the picture, and the 
     expect(title).toBeTruthy()
     if (hasTable || title === result.title) expect(time).toBe(result.time)
   }
-  const causes = app.story.getByRole('list', { name: 'Causes' }).getByRole('listitem')
+  const causes = app.story.getByRole('list', { name: 'Events' }).getByRole('listitem')
   await expect(page.locator('.cause-marks text').last()).toHaveText(`${await causes.count()}`)
 
   await page.emulateMedia({ reducedMotion: 'reduce' })

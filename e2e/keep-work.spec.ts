@@ -82,7 +82,7 @@ test('Check finds a bug while the lesson is run by hand, and the staged run can 
   })
   await button(app, 'Return to it').click()
   await expect(page).toHaveURL(/call:P1:propose/)
-  await expect(page.getByRole('list', { name: 'Causes' })).toContainText('**y**')
+  await expect(page.getByRole('list', { name: 'Events' })).toContainText('**y**')
 })
 
 test('Check shows no tick if no run does any work', async ({ app, page }) => {

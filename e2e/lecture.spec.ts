@@ -39,7 +39,7 @@ test('a lesson and an experiment are completed by keyboard alone, in the dark th
   await expect(app.story).toContainText('only C knows')
 
   await activate(app, 'Crash the coordinator now')
-  await expect(app.story.getByRole('list', { name: 'Causes' })).toContainText('crashes')
+  await expect(app.story.getByRole('list', { name: 'Events' })).toContainText('crashes')
   expect(await app.findings()).toEqual([])
   await activate(app, 'Resume the story')
   expect(await app.playTo()).toBe(2)

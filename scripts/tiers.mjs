@@ -10,6 +10,7 @@ export const SLOW = [
   'cli/input.',
   'cli/mark.',
   'experiment/',
+  'counterexample/',
   'hardware/ethernet/edge-oracle.',
   'hardware/ethernet/oracle-access.',
   'kernel/migration/frozen-',

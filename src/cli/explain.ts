@@ -6,7 +6,12 @@ import type { ScenarioDocument } from '../document/document.ts'
 import { ownInterventions } from '../document/placed-faults.ts'
 import { askedPairs } from '../experiment/context.ts'
 import { explain, omissionsOf } from '../experiment/explain.ts'
-import type { ExplainedRun, Explanation, ExplanationStep } from '../experiment/explanation.ts'
+import type {
+  Cause,
+  ExplainedRun,
+  Explanation,
+  ExplanationStep,
+} from '../experiment/explanation.ts'
 import { faultsOf } from '../experiment/faults.ts'
 import { operationsOf, type TimedOperation } from '../experiment/operations.ts'
 import { lessonsFor } from '../registry/lessons.ts'
@@ -19,12 +24,16 @@ import { Trace } from '../trace/trace.ts'
 
 export interface PrintedExplanation extends Pick<Explanation, 'title' | 'verdict' | 'subject'> {
   readonly context: readonly string[]
-  readonly steps: readonly {
-    readonly kind: ExplanationStep['kind']
-    readonly atMs: number
-    readonly text: string
-    readonly reason?: string
-  }[]
+  readonly steps: readonly PrintedStep[]
+}
+
+interface PrintedStep {
+  readonly kind: ExplanationStep['kind']
+  readonly atMs: number
+  readonly text: string
+  readonly reason?: string
+  /** How often the machine applies this rule, if more than once. */
+  readonly count?: number
 }
 
 interface PrintedOperation extends Pick<TimedOperation, 'machine' | 'label' | 'state' | 'result'> {
@@ -55,26 +64,55 @@ export async function recorded(
   return { model, inputs, summary, interventions, given: own.length }
 }
 
-/** A step's text begins with the causes that no earlier step has named. */
-function textOf(step: ExplanationStep, previous: ExplanationStep | undefined): string {
-  const causes = step.causes.slice(previous?.causes.length ?? 0).map(({ sentence }) => sentence)
-  const title = step.kind !== 'result' && causes.length > 0 ? '' : `${literal(step.title)}.`
-  const sentences = [
-    ...causes,
-    step.ground ?? '',
-    step.others ?? '',
-    title,
-    ...step.text.split(/\n\s*\n/),
-  ]
-  return [...new Set(sentences.map(withoutMarks).filter(Boolean))].join(' ')
+function printedResult({ title, text, ground = '' }: ExplanationStep): string {
+  const sentences = [ground, `${literal(title)}.`, ...text.split(/\n\s*\n/)]
+  return sentences.map(withoutMarks).filter(Boolean).join(' ')
 }
 
-function reasonOf(
-  { causes }: ExplanationStep,
-  previous: ExplanationStep | undefined,
-): { reason?: string } {
-  const reasons = causes.slice(previous?.causes.length ?? 0).flatMap(({ reason }) => reason ?? [])
-  return reasons.length > 0 ? { reason: withoutMarks(reasons.join('; ')) } : {}
+const reasonOf = (cause: Cause | undefined): { reason?: string } =>
+  cause?.reason ? { reason: withoutMarks(cause.reason) } : {}
+
+/** A counterexample has a step for each cause, and its last handler may be the result. */
+function counterexampleSteps(steps: readonly ExplanationStep[]): PrintedStep[] {
+  return steps.map((step, i) => {
+    const cause = step.causes[i]
+    const texts = [
+      withoutMarks(cause?.sentence ?? ''),
+      step.kind === 'result' ? printedResult(step) : '',
+    ]
+    return {
+      kind: step.kind,
+      atMs: step.picture.to.time / NS_PER_MS,
+      text: texts.join(' ').trim(),
+      ...reasonOf(cause),
+    }
+  })
+}
+
+/** A new value, the list, and then the result. The lesson's own faults are printed as the context. */
+function printedSteps({ steps }: Explanation): PrintedStep[] {
+  const [first, result] = [steps[0], steps.at(-1)] as [ExplanationStep, ExplanationStep]
+  if (result.lines) return counterexampleSteps(steps)
+  const listed = result.causes
+    .filter(({ isGiven }) => !isGiven)
+    .map(
+      (cause): PrintedStep => ({
+        kind: cause.kind,
+        atMs: (cause.atNs ?? 0) / NS_PER_MS,
+        text: withoutMarks(cause.sentence),
+        ...reasonOf(cause),
+        ...(cause.repeats?.[0] && { count: cause.repeats.length + 1 }),
+      }),
+    )
+  const value: PrintedStep[] =
+    first.kind === 'change' && first.text
+      ? [{ kind: 'change', atMs: 0, text: printedResult(first) }]
+      : []
+  const atMs = Math.max(
+    (result.atNs ?? result.picture.to.time) / NS_PER_MS,
+    listed.at(-1)?.atMs ?? 0,
+  )
+  return [...value, ...listed, { kind: 'result', atMs, text: printedResult(result) }]
 }
 
 /** The baseline is the same run without its faults, or else with the default parameters. */
@@ -108,13 +146,10 @@ export function printed(explanation: Explanation | null): PrintedExplanation | n
       title: explanation.title,
       verdict: explanation.verdict,
       subject: explanation.subject,
-      context: explanation.context.map(({ sentence }) => withoutMarks(sentence)),
-      steps: explanation.steps.map((step, i, all) => ({
-        kind: step.kind,
-        atMs: (step.atNs ?? step.picture.to.time) / NS_PER_MS,
-        text: textOf(step, all[i - 1]),
-        ...reasonOf(step, all[i - 1]),
-      })),
+      context: (explanation.steps.at(-1)?.causes ?? []).flatMap(({ isGiven, sentence }) =>
+        isGiven ? withoutMarks(sentence) : [],
+      ),
+      steps: printedSteps(explanation),
     }
   )
 }

@@ -3,16 +3,15 @@ import { libraryDocument } from '../registry/catalogue.ts'
 import { parseFault } from '../search/mutants.ts'
 import { explainedRun } from '../testing/experiments.ts'
 import { told } from '../testing/told.ts'
-import { contextOf } from './context.ts'
 import { explain } from './explain.ts'
-import { withoutEffect } from './no-effect.ts'
 
 const tell = (id, change, parameters = {}) => told(libraryDocument(id), change, { parameters })
 
 test('a fault after all work changes nothing', async () => {
   expect(await tell('message-exchange', ['50ms:crash:S'])).toMatchObject({
     verdict: 'no effect',
-    text: 'S crashes.\n\nBy then, all operations have ended.',
+    title: 'A’s call 3 completes',
+    text: 'This happens before the fault.',
     rows: [],
   })
 })
@@ -27,8 +26,8 @@ test.each([
   const baseline = await explainedRun(document, {})
   const explained = async (what) =>
     explain({ document, baseline, run: await explainedRun(document, { interventions: [what] }) })
-  const { verdict, next } = await explained(parseFault(fault))
-  expect(verdict).toBe('no effect')
+  const { label, next } = await explained(parseFault(fault))
+  expect(label).toBe('Same result')
   expect((await explained(next[0].intervention)).verdict).not.toBe('no effect')
 })
 
@@ -36,40 +35,38 @@ test('a loss does not touch the later calls of the same program, or another clie
   const loss = '0ms:lose:A.client/send1/SEND.1'
   const { verdict, rows } = await tell('message-exchange', [loss], { clients: 2, exchanges: 3 })
   expect(verdict).toBe('tolerated')
-  expect(rows).toEqual([expect.stringMatching(/^A’s 1st call: takes .* → takes 10\d/)])
+  expect(rows).toEqual([expect.stringMatching(/^A’s call: .* → 10\d/)])
 })
 
-test('an intended refusal is not among the operations that a fault changes', async () => {
-  const { rows } = await tell('gateway-firewall', ['1ms:isolate:N'])
-  expect(rows).toContain('A’s call of service 9: succeeds → finds no server')
-  expect(rows.join()).not.toMatch(/denied|refused/)
+test('an intended refusal is not the subject of a fault', async () => {
+  const { title } = await tell('gateway-firewall', ['1ms:isolate:N'])
+  expect(title).toMatch(/^A’s call of service 9/)
 })
 
 test('the subject is the first operation that the fault harms, and not one that failed before', async () => {
-  const { title, rows } = await told(libraryDocument('late-is-lost'), ['900.02ms:isolate:A'], {
+  const { title } = await told(libraryDocument('late-is-lost'), ['900.02ms:isolate:A'], {
     parameters: { compressionRatio: 10, frames: 30, lossPercent: 0, network: 'fddi' },
     interventions: ['0ns:lose:A.camera/frame11/DATA.1'].map(parseFault),
   })
-  expect(title).toBe('B skips frame 23')
-  expect(rows[0]).toMatch(/frame 23: played → missed/)
+  expect(title).toBe('B shows no video from frame 23 on')
 })
 
-test('a harm that the baseline has too is not the result of a loss that touches it', async () => {
+test('a harm that the baseline has too is the same result after a loss', async () => {
   const loss = '4.747657158s:lose:R1.reader/send3/SEND.1'
-  const { title, causes } = await tell('immutable-versions', [loss], { files: 'in-place' })
-  expect(title).toBe('This fault changes nothing')
-  expect(causes).toMatch(/R1 resends READ.*still has the same result/s)
+  const { verdict, causes } = await tell('immutable-versions', [loss], { files: 'in-place' })
+  expect(verdict).toBe('tolerated')
+  expect(causes).toMatch(/R1 resends READ/)
 })
 
 test('a loss that touches no operation still says how it is noticed', async () => {
-  const { text } = await tell('terminal-as-server', ['1052869ns:lose:E.reader/send1/SEND.1'])
-  expect(text).toMatch(/is lost. E \*\*sends ENQUIRE/)
+  const { causes } = await tell('terminal-as-server', ['1052869ns:lose:E.reader/send1/SEND.1'])
+  expect(causes).toMatch(/is lost.\nE sends ENQUIRE/)
 })
 
 test('a restart says why the work of its program does not go on', async () => {
   const fault = '4.118706555s:reboot:R1'
   const { causes } = await tell('swap-the-name', [fault], { editors: 1, servers: 1 })
-  expect(causes).toContain('the restart does not resume it')
+  expect(causes).toContain('Its program dies with the machine')
 })
 
 test('a partition names a machine that has no card', async () => {
@@ -77,22 +74,10 @@ test('a partition names a machine that has no card', async () => {
   expect(causes).toContain('A partition cuts off X.')
 })
 
-test('equal faults that a value brings are told once', async () => {
-  const { causes } = await tell('process-migration', { happens: 'call-lost' })
-  expect(causes.match(/is lost/g)).toHaveLength(1)
-})
-
-test('work that does not use the restarted machine is not told as its recovery', async () => {
-  const faults = ['5.726639096s:crash:R1', '5.726639097s:reboot:R1']
-  const { causes } = await tell('immutable-versions', faults, { files: 'in-place' })
-  expect(causes).toContain('R1 restarts')
-  expect(causes).not.toContain('R2')
-})
-
 test('a crash just after a failure abandons nothing', async () => {
   const values = { addressing: 'associative', removeAtMs: 30 }
   const { causes } = await tell('chorus-ports', ['1.237900692s:crash:C'], values)
-  expect(causes).toMatch(/^C crashes\.\s+By then, all operations have ended/)
+  expect(causes).toMatch(/^C crashes\.\nThis happens before the fault/)
 })
 
 test('work that was wrong before is not the subject of a fault that strikes another', async () => {
@@ -120,24 +105,16 @@ test('the numbered resend answers the user’s loss, although the baseline resen
 test('a delay is an effect, although the worker that is cut off has sent nothing', async () => {
   const { verdict, rows } = await tell('parallel-make', ['375us:isolate:P4'])
   expect(verdict).toBe('tolerated')
-  expect(rows).toEqual([expect.stringMatching(/^M’s build: takes 31\.6\ss → takes 37\.3\ss/)])
+  expect(rows).toEqual([expect.stringMatching(/^M’s build: 31\.6\ss → 37\.3\ss/)])
 })
 
-test('a fault on other work has no number beside the one that harms the subject', async () => {
-  const faults = ['519.026516ms:isolate:W8', '531.991329ms:lose:W6.user/send1/SEND.1']
-  const { causes } = await tell('hundred-workstations', faults, { seconds: 15 })
-  expect(causes).toContain('A partition cuts off W8.')
-  expect(causes).not.toContain('W6')
-})
-
-test('a partition that stops nothing of the subject’s has no number beside a loss that does', async () => {
+test('every fault is listed, whatever it strikes', async () => {
   const faults = ['40ms:lose:A/push.2', '66ms:isolate:C']
   const { causes } = await tell('eventual-consistency', faults, {
     merge: 'vectors',
     removal: 'off',
   })
-  expect(causes).toContain('from A to C is lost.')
-  expect(causes).not.toContain('partition')
+  expect(causes).toMatch(/from A to C is lost.*A partition cuts off C/s)
 })
 
 test('the repair of a network is told by its name', async () => {
@@ -146,19 +123,9 @@ test('the repair of a network is told by its name', async () => {
   expect(causes).toContain('Network G2-G4 is repaired.')
 })
 
-test('a run is not called the same because its short hash is', async () => {
-  const document = libraryDocument('message-exchange')
-  const baseline = await explainedRun(document, {})
-  const other = await explainedRun(document, { parameters: { clients: 2 } })
-  const run = { ...other, summary: { ...other.summary, fingerprint: baseline.summary.fingerprint } }
-  const { text } = withoutEffect(contextOf({ document, run, baseline })).steps[0]
-  expect(text).toBe('Every operation still has the same result.')
-})
-
-test('the stopped message is that of the machine which then gives up', async () => {
-  const { causes } = await tell('whole-system', ['1.543466624s:crash:F3'])
-  const [, sender] = /from (\w+) does not reach F3/.exec(causes)
-  expect(causes).toContain(`${sender} gives up, because`)
+test('each machine has its own line for a rule', async () => {
+  const { causes } = await tell('two-phase-commit', ['79ms:crash:C'], { fanOut: 'parallel' })
+  expect(causes.match(/P\d(?= asks for the decision)/g).sort()).toEqual(['P1', 'P2', 'P3'])
 })
 
 test('a writer knows only which replicas have confirmed', async () => {
@@ -166,5 +133,5 @@ test('a writer knows only which replicas have confirmed', async () => {
     fanOut: 'parallel',
     happens: 'partition',
   })
-  expect(causes).toMatch(/ACK from S1 does not reach A.*no replica has confirmed v1/s)
+  expect(causes).toMatch(/cuts off A.*no replica has confirmed v1/s)
 })

@@ -1,188 +1,153 @@
-/** Chooses the verdict, the subject, the headline and the table of a run whose code states its operations. */
+/** The three routes for code that states its operations: a fault, a new value, and operations by hand. */
 
-import { dependsOn } from '../analysis/lesson/slice.ts'
-import { isCall } from '../trace/calls.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
-import { isPartOf, restsAt, settledAt } from './by-hand.ts'
-import { causesOf } from './causes.ts'
+import { decisionSentence, decisionsAt } from '../analysis/lesson/work.ts'
+import { literal } from '../analysis/marks.ts'
+import { capital } from '../analysis/names.ts'
+import { NONE } from '../trace/record.ts'
+import { restsAt } from './by-hand.ts'
 import type { Context } from './context.ts'
+import { byMachineAndRule, byMachineAndWords } from './decisions.ts'
 import type { Verdict } from './explanation.ts'
 import { failureOf, newFailures } from './failures.ts'
-import { AT_THE_END, failureWords, metricHeadline, parameterChanges } from './headline.ts'
+import { aboutValues, metricHeadline, violationWords } from './headline.ts'
+import { listOf } from './list.ts'
 import {
-  CHANGES,
   delayOf,
   differs,
   eitherOf,
   fateSentence,
+  isAmount,
   isGood,
-  isHarmed,
+  isSlower,
+  operationName,
   type Pair,
-  pairsOf,
-  takesOtherTime,
 } from './operations.ts'
-import { type Reach, reachOf } from './reach.ts'
 import type { Account } from './result.ts'
-import { asTitle, type Words } from './sentences.ts'
-import { metricChanges, operationTable, resultTable } from './table.ts'
+import { asTitle } from './sentences.ts'
+import { subjectByHand, subjectOfFaults, subjectOfValues } from './subject.ts'
+import { delayRow, metricChanges, resultRows } from './table.ts'
 
-const LONGEST_HEADLINE = 90
-const OLD_HARM = 'This happens anyway, with or without the injected fault.'
-
-const severityOf = ({ change }: Pair): number => (CHANGES as readonly string[]).indexOf(change)
-const isSlower = (pair: Pair): boolean => delayOf(pair) > 0 && takesOtherTime(pair)
-const isAim = (pair: Pair): number => Number(!!eitherOf(pair).isShared)
-
-/** What a user asked for comes before the service's own aims. */
-const worstFirst = (pairs: readonly Pair[]): Pair[] =>
-  pairs.toSorted((a, b) => isAim(a) - isAim(b) || severityOf(a) - severityOf(b))
-
-/** Work that succeeds comes first, because a harm that the baseline has too is no news. */
-const mostDelayedFirst = (pairs: readonly Pair[], delay: (pair: Pair) => number): Pair[] =>
-  pairs.toSorted(
-    (a, b) => Number(isGood(eitherOf(b))) - Number(isGood(eitherOf(a))) || delay(b) - delay(a),
-  )
-
-/** The operations that faults touch, the subject first. The first of these lists that is not empty applies. */
-function touchedByFaults({ faults, run }: Context, pairs: readonly Pair[], reach: Reach): Pair[] {
-  const isStruck = ({ after }: Pair): boolean => !!after && reach.strikes(after)
-  const isReached = ({ after }: Pair): boolean =>
-    !!after && [after.end, ...(after.restsOn ?? [])].some((at) => at <= after.end && reach.has(at))
-  const isPrevented = ({ before, after }: Pair): boolean =>
-    !after &&
-    faults.some(
-      ({ isChange, node, intervention: { action } }) =>
-        isChange && ['crash', 'halt', 'reboot'].includes(action) && node?.host === before?.host,
-    )
-  const [changed, same] = [pairs.filter(differs), pairs.filter(({ change }) => change === 'none')]
-  // A harm may come from a message that is never sent, which no dependency shows.
-  const touched = [isStruck, isReached, isHarmed, isPrevented].flatMap((is) => changed.filter(is))
-  const struck = mostDelayedFirst(same.filter(isStruck), delayOf)
-  // That a crashed machine begins nothing more is no news beside the recovery of the others.
-  const isOnlyPrevented = touched.length > 0 && touched.every(({ after }) => !after)
-  const suffers = dependsOn(run.model, isOnlyPrevented ? reach.setbacks : [])
-  const recovered = struck.filter((each) => delayOf(each) > 0 && suffers(eitherOf(each).end))
-  const lists = [
-    touched[0] ? [...recovered.slice(0, 1), ...worstFirst([...new Set(touched)])] : struck,
-    worstFirst(changed.filter(({ isAtEnd }) => !isAtEnd)),
-    // A delay too may come from a message that is never sent, as when a worker never asks for a job.
-    mostDelayedFirst(
-      same.filter((each) => isReached(each) || isSlower(each)),
-      delayOf,
-    ),
-  ]
-  return lists.find((list) => list.length > 0) ?? []
+function verdictOf({ pairs, decisions }: Context): Verdict {
+  if (pairs.some(differs)) return 'changed'
+  const isNoticed = decisions.length > 0 || pairs.some((each) => delayOf(each) !== 0)
+  return isNoticed ? 'tolerated' : 'no effect'
 }
 
-/** A new value touches all work, unless it brings a fault. More or less of it is a matter of amounts, as its times are. */
-function touchedByValues(context: Context, pairs: readonly Pair[], reach: Reach): Pair[] {
-  const changed = pairs.filter((each) => differs(each) && !isAmount(each))
-  const timed = pairs.filter((each) => each.change === 'none' && delayOf(each) !== 0)
-  if (changed.length > 0) return worstFirst(changed)
-  const struck =
-    context.faults.some(({ isChange }) => isChange) && touchedByFaults(context, pairs, reach)
-  if (struck && struck.length > 0) return struck
-  const amounts = pairs.filter((each) => differs(each) && !each.isAtEnd)
-  const kept = amounts.every(({ after }) => !after)
-    ? pairs.filter(({ after }) => after).slice(-1)
-    : []
-  return amounts.length > 0
-    ? [...kept, ...amounts]
-    : mostDelayedFirst(timed, (each) => Math.abs(delayOf(each)))
-}
-
-const isAmount = ({ change }: Pair): boolean => change === 'added' || change === 'missing'
-
-/** The last call's operation, unless the last entry harms or is a fault during an earlier one, or comes after all and sets off an aim of the service. */
-function subjectByHand({ faults }: Context, asked: readonly Pair[], all: readonly Pair[]): Pair {
-  const entry = faults.findLast(({ isChange }) => isChange)
-  const latest = entry?.at ?? 0
-  const open = asked.filter((each) => eitherOf(each).end >= latest)
-  const isFault = entry && !isCall(entry.intervention)
-  const harmed = open.filter((each) => isHarmed(each) && (isFault || eitherOf(each).end !== NONE))
-  const aim = all.find(({ after }) => after?.isShared && isGood(after) && after.start > latest)
-  const other = open.length > 0 ? worstFirst(harmed.toReversed())[0] : aim
-  return other ?? ((isFault && open.at(-1)) || (asked.at(-1) as Pair))
-}
-
-/** A violation is told by the operation that it harms, or else by its check. */
-function violationWords(context: Context, subject: Pair | undefined): Words | undefined {
-  const failure = newFailures(context).find(({ state }) => state === 'violated')
-  const isLiveness = failure?.kind === 'liveness'
-  if (!failure || subject?.change === 'wrong') return undefined
-  // The table shows which of the user's other calls still waits.
-  const waits = [...context.asked.values()].some(({ after }) => after?.state === 'waiting')
-  const isStuck = subject?.after && !isGood(subject.after) && !subject.after.isInterrupted
-  if (isLiveness && (isStuck || waits)) return undefined
-  const words = failureWords(context, failure, !isLiveness)
-  const isShort = words.text !== '' && words.text.length <= LONGEST_HEADLINE
-  const sentence = words.text.replace(AT_THE_END, '')
-  const text = sentence === words.text ? '' : 'The run ends in this state.'
-  return isShort ? { title: asTitle(sentence), text } : words
-}
-
-const lastEnd = (pairs: readonly Pair[]): RecordIndex =>
-  pairs.reduce((last, { after }) => Math.max(last, after?.end === NONE ? 0 : (after?.end ?? 0)), 0)
-
-export function workAccount(context: Context): Account {
-  const pairs = pairsOf(context.run, context.baseline)
-  const reach = reachOf(context)
-  const asked = [...context.asked.values()]
-  const isValue = parameterChanges(context).length > 0
-  const touchedBy = isValue ? touchedByValues : touchedByFaults
-  const touched = asked[0]
-    ? [subjectByHand(context, asked, pairs)]
-    : touchedBy(context, pairs, reach)
-  const [first] = touched
-  const violated = newFailures(context).filter(({ state }) => state === 'violated')
-  const violation = failureOf(context, violated)
-  const ofCheck = violationWords(context, first)
-  const isQuantitative =
-    isValue &&
-    context.faults.every(({ isChange }) => !isChange) &&
-    violated.length + asked.length === 0 &&
-    touched.every((each) => !differs(each) || isAmount(each))
-  const metrics = isQuantitative ? metricChanges(context) : []
-  const subject = ofCheck && violation !== NONE && !(first && isHarmed(first)) ? undefined : first
-  const verdict: Verdict =
-    violated.length > 0
-      ? 'violation'
-      : touched.some(differs)
-        ? 'changed'
-        : metrics[0] || (isQuantitative ? touched.some(takesOtherTime) : first)
-          ? 'tolerated'
-          : 'no effect'
-  const fate = subject ? fateSentence(subject, pairs) : ''
-  const title = metrics[0] ? metricHeadline(metrics[0]) : fate
-  const isGoodSubject = !!subject && isGood(eitherOf(subject))
-  const isOldHarm = verdict === 'tolerated' && !isValue && !asked[0] && !isGoodSubject
-  const listed = touched.filter((each) => differs(each) || (!ofCheck && isSlower(each)))
-  const table =
-    first && asked.length > 0
-      ? resultTable(asked, first)
-      : metrics[0]
-        ? { comparison: metrics.slice(1), more: 0 }
-        : operationTable([...new Set([subject ?? [], listed].flat())], pairs, isValue)
-  // The last arrival belongs to the operation that ends last, if it is part of that.
-  const isLast = (pair: Pair): boolean =>
-    lastEnd([pair]) >= lastEnd(asked) && isPartOf(context, settledAt(context), eitherOf(pair))
+/** What all three routes share. Without a subject, the headline only repeats the entry. */
+function accountOf(context: Context, subject: Pair | undefined, keyOf = byMachineAndRule): Account {
+  const operation = subject?.after
+  const entry = asTitle(context.entries[0]?.label ?? 'No operation ends in this run')
   return {
-    verdict,
-    words: ofCheck ?? { title, text: isOldHarm ? OLD_HARM : '' },
-    question: {
-      operation: subject?.after,
-      missing: subject?.after ? undefined : subject?.before,
-      roots: [violation, (isGoodSubject && isLast(subject) && settledAt(context)) || NONE].filter(
-        (each) => each !== NONE,
-      ),
-      isReached: reach.has,
-      isOldHarm,
-    },
-    causes: causesOf,
-    table,
-    violation,
-    earliest: Math.max(lastEnd(asked), restsAt(context)),
-    lastDifference: lastEnd(pairs.filter((each) => differs(each) || delayOf(each) !== 0)),
-    isQuantitative,
+    verdict: verdictOf(context),
+    words: { title: operation ? fateSentence(operation) : entry, text: '' },
+    operation,
+    points: listOf(context, keyOf),
+    comparison: [],
+    witness: operation?.end ?? NONE,
   }
+}
+
+/** A new violation comes first. It is told by the operation that it harms, or else by its check. */
+function withViolation(context: Context, account: Account): Account {
+  const failure = newFailures(context).find(({ state }) => state === 'violated')
+  if (!failure) return account
+  const harm = failure.kind === 'liveness' ? 'unfinished' : 'wrong'
+  const harmed = context.pairs.filter(({ change }) => change === harm).map(eitherOf)
+  const operation = harmed.find(({ index }) => index === account.operation?.index) ?? harmed[0]
+  const record = failureOf(context, [failure])
+  const end = operation?.end ?? record
+  return {
+    ...account,
+    verdict: 'violation',
+    operation,
+    words: operation
+      ? { title: fateSentence(operation), text: '' }
+      : violationWords(context, failure),
+    comparison: account.comparison.filter(({ before }) => before === ''),
+    witness: record === NONE ? end : Math.max(record, end),
+  }
+}
+
+/** Operations that only the baseline has cannot speak for themselves. */
+function missingWork({ pairs }: Context): string {
+  const missing = pairs.filter((each) => differs(each) && !each.after).map(eitherOf)
+  const [first] = missing
+  if (!first) return ''
+  const isRepeated = pairs.some(
+    ({ after }) => after && operationName(after) === operationName(first),
+  )
+  const name = capital(operationName(first, isRepeated ? 'next' : ''))
+  const others =
+    missing.length === 2 ? 'one other operation' : `${missing.length - 1} other operations`
+  return missing.length === 1
+    ? `${name} does not take place.`
+    : `${name} and ${others} do not take place.`
+}
+
+/** What the subject's own sentence cannot say, because it knows only one run. */
+function comparedWithBaseline(context: Context, subject: Pair | undefined): string {
+  const [entry] = context.entries
+  const { before, after } = subject ?? {}
+  if (!entry) return 'From this instant on, the fault has nothing to act on.'
+  if (!after) return missingWork(context)
+  if (after.end < entry.record && subject?.change === 'none')
+    return 'This happens before the fault.'
+  if (subject?.change === 'none') return missingWork(context)
+  if (!before || subject?.change !== 'result' || !isGood(after)) return ''
+  return fateSentence(before) === fateSentence(after)
+    ? literal(`Its result is “${after.result}” instead of “${before.result}”.`)
+    : literal(`Without the fault: ${fateSentence(before)}.`)
+}
+
+export function faultAccount(context: Context): Account {
+  const subject = subjectOfFaults(context)
+  const account = accountOf(context, subject)
+  const isSame = subject?.change === 'none'
+  const text = comparedWithBaseline(context, subject)
+  return withViolation(context, {
+    ...account,
+    words: { ...account.words, text },
+    comparison: isSame && isSlower(subject) ? [delayRow(subject)] : [],
+  })
+}
+
+/** The rule that sets the operation's duration, if its system states one, and otherwise the parameter's description. */
+function whyThisValue(context: Context, { operation }: Account): string {
+  const { model } = context.run
+  const rule = [...(operation?.restsOn ?? []), operation?.end ?? NONE]
+    .flatMap((at) => decisionsAt(model, at))
+    .findLast(({ isTiming }) => isTiming)
+  return rule ? decisionSentence(model, rule) : aboutValues(context)
+}
+
+export function valueAccount(context: Context): Account {
+  const { pairs, baseline, decisions } = context
+  const account = withViolation(context, accountOf(context, subjectOfValues(context)))
+  const hasOtherFate = pairs.some((each) => differs(each) && !isAmount(each))
+  const text = whyThisValue(context, account)
+  if (account.verdict === 'violation') return account
+  if (hasOtherFate)
+    return decisions[0] ? account : { ...account, words: { ...account.words, text } }
+  const [metric, ...comparison] = metricChanges(context)
+  const rules = new Set(baseline?.model.work().decisions.map(({ rule }) => rule))
+  const isQuantitative = decisions.every(({ rule }) => rules.has(rule))
+  return {
+    ...account,
+    verdict: metric && account.verdict === 'no effect' ? 'tolerated' : account.verdict,
+    words: { title: metric ? metricHeadline(metric) : account.words.title, text },
+    points: isQuantitative ? [] : account.points,
+    comparison,
+    isMeasured: metric !== undefined,
+  }
+}
+
+/** A decision shares its line only with exact repeats, because the user asks about each one. */
+export function accountByHand(context: Context): Account {
+  const asked = [...context.asked.values()].map(eitherOf)
+  const ends = asked.flatMap(({ end }) => (end === NONE ? [] : end))
+  return withViolation(context, {
+    ...accountOf(context, subjectByHand(context), byMachineAndWords),
+    comparison: resultRows(asked),
+    settled: Math.max(restsAt(context), ...ends),
+  })
 }

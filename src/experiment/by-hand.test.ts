@@ -19,7 +19,7 @@ const RIVALS = [
 ]
 
 test.each([
-  ['raft-log', RIVALS, {}, /“write 2”.*C1 resends.*“write 3”.*commits entry 2 \(x=3\)/s],
+  ['raft-log', RIVALS, {}, /C1 resends.*“write 2”.*“write 3”.*commits entry 2 \(x=3\)/s],
   ['raft-log', [...RIVALS, '500ms:heal:cable'], {}, /\(x=3\).*heals.*S2 replaces entry 2/s],
   [
     'raft-log',
@@ -77,10 +77,14 @@ test.each([
   expect(causes).toMatch(answer)
 })
 
-test('the headline is about the causes’ operation, although another one waits', async () => {
+test('a violation is told by the operation that waits, and the other call has its row', async () => {
   const before = { parameters: { byHand: 'on' } }
-  const { title, verdict } = await told(libraryDocument('raft-log'), RIVALS, before)
-  expect([title, verdict]).toEqual(['C2’s write of x=3 is committed', 'violation'])
+  const { title, verdict, rows } = await told(libraryDocument('raft-log'), RIVALS, before)
+  expect([title, verdict]).toEqual([
+    expect.stringMatching(/^C1’s write is not answered/),
+    'violation',
+  ])
+  expect(rows.at(-1)).toMatch(/C2: write 3.*committed/)
 })
 
 test('a fault as the first entry is the headline', async () => {
@@ -110,7 +114,7 @@ class Server(Node):
         self.send(sender, "value")
 `
 
-test('an operation fails at its own instant, and without another’s reason', async () => {
+test('an operation fails at its own instant, and the list goes on to the end of another', async () => {
   const file = join(mkdtempSync(join(tmpdir(), 'busy-')), 'busy.py')
   writeFileSync(file, BUSY)
   const calls = ['5ms:call:C:get a', '6ms:call:C:get b'].flatMap((call) => ['--at', call])
@@ -120,8 +124,10 @@ test('an operation fails at its own instant, and without another’s reason', as
   rmSync(dirname(file), { recursive: true })
   expect(operations[explanation.subject]).toMatchObject({ label: 'get b', state: 'failed' })
   expect(operations[0].endMs).toBeGreaterThan(6)
-  expect(explanation.steps.at(-1).atMs).toBe(6)
-  expect(explanation.steps.filter(({ reason }) => reason)).toEqual([])
+  expect(operations[1].endMs).toBe(6)
+  expect(explanation.steps.filter(({ reason }) => reason)).toMatchObject([
+    { atMs: operations[0].endMs },
+  ])
 })
 
 test('a multicast that is held at one receiver is shown until it has reached the other', async () => {
@@ -140,15 +146,19 @@ test.each([
   ['raft-log', 'C1:write 1, +181:isolate:S2,C1, +1:C1:write 2, +27:C2:write 3, +300:heal:cable'],
   ['paxos', 'P1:propose a, P2:propose b'],
   ['raft-election', 'S1:elect, S2:elect'],
-])('%s keeps its cards and its figure beside a crowded diagram', async (id, steps) => {
-  const { panels, figures, diagram } = (await stage(id, 0, steps)).drawing()
+])('%s keeps its stage and all its lanes beside a long history', async (id, steps) => {
+  const {
+    panels,
+    views: [diagram],
+  } = (await stage(id, 0, steps)).drawing()
   expect(panels.map(({ name }) => name)).toContain('Machines')
-  expect(figures).toHaveLength(1)
   expect(diagram.lanes).toHaveLength(5)
 })
 
 test('idle machines keep their lanes, so that the user can point at them', async () => {
-  const { diagram } = (await stage('two-phase-commit', 50, 'C:begin T, C:write T c 1')).drawing()
+  const {
+    views: [diagram],
+  } = (await stage('two-phase-commit', 50, 'C:begin T, C:write T c 1')).drawing()
   expect(diagram.lanes.map(({ nodes }) => nodes[0].name)).toEqual(['C', 'P1', 'P2', 'P3'])
 })
 
@@ -156,9 +166,9 @@ test('a machine that the figures lack is drawn when it is asked', async () => {
   expect((await stage('consistent-hashing', 0, 'N26:lookup 54')).findings).toEqual([])
 })
 
-test('the message of another call is no cause of an event elsewhere', async () => {
+test('the list has the decisions of every call', async () => {
   const { screen, findings } = await stage('lamport-clocks', 1, 'P1:send P2, P3:local')
-  expect(screen.causes.map(({ sentence }) => sentence).join()).not.toContain('P1 stamps')
+  expect(screen.lines.map(({ sentence }) => sentence).join()).toMatch(/P1 stamps.*P3 stamps/)
   expect(findings).toEqual([])
 })
 
@@ -167,10 +177,10 @@ test.each([
   ['paxos', 'P1:propose a, hold:A1/promise.1=10s', 'P1'],
 ])('in %s, a held message has a dashed arrow', async (id, steps, receiver) => {
   const { drawing, screen } = await stage(id, 0, steps)
-  const { drawn, sketch } = drawing().diagram
+  const { drawn, sketch } = drawing().views[0]
   const { item } = drawn.find((each) => each.item.underWayTo?.length)
   expect(item.underWayTo[0].name).toBe(receiver)
-  expect(screen.causes.map(({ sentence }) => sentence).join()).toMatch(`to ${receiver}`)
+  expect(screen.lines.map(({ sentence }) => sentence).join()).toMatch(`to ${receiver}`)
   expect(sketch.shapes.some(({ dashed }) => dashed)).toBe(true)
 })
 

@@ -1,7 +1,6 @@
 /** A run by hand is no variation of the lesson's run. It has no baseline, and the story's outcomes are not about it. */
 
 import type { LessonModel } from '../analysis/lesson/model.ts'
-import { originOf } from '../analysis/lesson/slice.ts'
 import type { Subject } from '../analysis/lesson/subject.ts'
 import { BEGIN } from '../analysis/steps.ts'
 import type { ScenarioDocument } from '../document/document.ts'
@@ -10,7 +9,6 @@ import { figuresOf, takeawayPicture } from '../document/pictures.ts'
 import { HELD_US, isByHand, isCall } from '../trace/calls.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import { NS_PER_US } from '../trace/time-units.ts'
-import type { Operation } from '../trace/work.ts'
 import { type Context, cursorAfter } from './context.ts'
 import type { PictureEvent } from './events.ts'
 import { type Experiment, type Explanation, fromSteps } from './explanation.ts'
@@ -24,7 +22,7 @@ const keyFigures = (document: ScenarioDocument): readonly string[] =>
   document.view?.figuresByHand ??
   figuresOf(document, document.view?.figure ? null : takeawayPicture(document))
 
-export const MOST_LANES = 7
+const MOST_LANES = 7
 
 /** The user acts on the machines' cards and lanes, so they stay, unless two figures or many machines need the room. */
 export const showByHand = ({ cards }: LessonModel, figures: readonly string[]): Subject => ({
@@ -45,7 +43,7 @@ export function withoutStory(experiment: Experiment): Experiment {
 }
 
 /** The last arrival of a run that comes to rest, since an operation such as `send` ends before its message arrives. */
-export function settledAt(context: Context): RecordIndex {
+function settledAt(context: Context): RecordIndex {
   const { run, faults, baseline } = context
   const isOpen = run.model.work().operations.some(({ end }) => end === NONE)
   if (baseline || !isMadeByHand(context) || isOpen) return 0
@@ -68,25 +66,6 @@ function arrivalsOf({ graph, run }: Context): PictureEvent[] {
   )
 }
 
-/**
- * What follows an operation's start is part of it, unless another call brings it about on another machine. Nor is a reply
- * that the operation has not waited for, such as a third vote that is still on its way when two have made a quorum.
- */
-export function isPartOf(context: Context, at: RecordIndex, operation: Operation): boolean {
-  const { start, end, host } = operation
-  const origin = originOf(context.run.model, at)
-  const arrivals = context.graph.eventsAt(at).filter(({ type }) => type === 'arrival')
-  const isForeign =
-    origin !== start &&
-    [...context.asked.values()].some(({ after }) => after?.start === origin) &&
-    arrivals.some(({ node }) => node?.host !== host)
-  const isSurplus =
-    origin === start &&
-    end < at &&
-    arrivals.some(({ node, item }) => node?.host === host && !!item && item.at < end)
-  return start <= at && !isForeign && !isSurplus
-}
-
 /** The next entry follows the messages that the last call and the last decision have sent. */
 export function restsAt(context: Context): RecordIndex {
   if (context.baseline || !isMadeByHand(context)) return 0
@@ -98,33 +77,6 @@ export function restsAt(context: Context): RecordIndex {
     ({ item }) => item && instants.includes(trace.time(item.at)),
   )
   return Math.max(settled, sent?.at ?? 0)
-}
-
-/**
- * A staged question is often about how two operations relate. Beside the subject, these are an aim that the last fault sets
- * off, and another machine's call: the latest that overlaps the subject, or else the previous one if it uses the same server.
- */
-export function rivalsOf(context: Context, subject: Operation | undefined): Operation[] {
-  const { run, baseline, asked, faults } = context
-  if (!subject || baseline || context.subject !== undefined || !isMadeByHand(context)) return []
-  const { model } = run
-  const receiversOf = ({ start }: Operation): number[] =>
-    model.unfolded.all.flatMap(({ at, arrivals }) =>
-      originOf(model, at) === start ? arrivals.map(({ to }) => to.host) : [],
-    )
-  const calls = [...asked.values()].flatMap(({ after }) => after ?? [])
-  const others = calls.filter(({ host }) => host !== subject.host)
-  const previous = calls[calls.findIndex(({ start }) => start === subject.start) - 1]
-  const servers = new Set(receiversOf(subject))
-  const call =
-    others.findLast(({ start, end }) => start < subject.end && subject.start < end) ??
-    others.find((each) => each === previous && receiversOf(each).some((to) => servers.has(to)))
-  const entry = faults.findLast(({ isChange }) => isChange)
-  const since = entry && !isCall(entry.intervention) ? entry.at : NONE
-  const aim = model
-    .work()
-    .operations.find(({ isShared, state, start }) => isShared && state === 'done' && start > since)
-  return [aim ?? [], call ?? []].flat().filter(({ start }) => start !== subject.start)
 }
 
 /** Null once there is work to explain. */

@@ -1,18 +1,24 @@
 /** What the parts of an explanation all need to know about an experiment. */
+import { runKey } from '../document/pictures.ts'
 import { isCall } from '../trace/calls.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import type { RecordIndex } from '../trace/record.ts'
-import { type Difference, differenceOf } from './difference.ts'
+import type { Decision } from '../trace/work.ts'
+import { newDecisions } from './decisions.ts'
 import type { Experiment, ExplainedRun } from './explanation.ts'
-import { type Fault, faultsOf } from './faults.ts'
-import { changeOf, operationsOf, type Pair } from './operations.ts'
+import { addedTo, type Fault, faultsOf } from './faults.ts'
+import { changeOf, operationsOf, type Pair, pairsOf } from './operations.ts'
 import { TriggerGraph } from './triggers.ts'
 
 export interface Context extends Experiment {
   readonly faults: readonly Fault[]
+  /** Those of the faults that the baseline lacks, with the user's calls. */
+  readonly entries: readonly Fault[]
+  readonly pairs: readonly Pair[]
+  /** The decisions that the baseline lacks. */
+  readonly decisions: readonly Decision[]
   /** The operation of each of the user's calls. */
   readonly asked: ReadonlyMap<Fault, Pair>
-  readonly difference: Difference
   readonly graph: TriggerGraph
 }
 
@@ -35,6 +41,15 @@ export function askedPairs(run: ExplainedRun, faults: readonly Fault[]): Map<Fau
   return found
 }
 
+/** The instant of the user's first entry, or 0 if a value differs too. */
+function changeNs({ document, run, baseline }: Experiment): number {
+  const [own, usual] = [run, baseline ?? run].map(({ inputs }) =>
+    runKey(document, { ...inputs, interventions: [] }),
+  )
+  const times = addedTo(baseline, run).map(({ time }) => time)
+  return baseline && own === usual && times.length > 0 ? Math.min(...times) : 0
+}
+
 export function contextOf(experiment: Experiment): Context {
   const { run, baseline } = experiment
   // A lost multicast is shown at its last copy, but a question may be about an earlier one.
@@ -44,9 +59,15 @@ export function contextOf(experiment: Experiment): Context {
       ? { ...fault, at: copy.at }
       : fault
   })
-  const difference = differenceOf(run.model, baseline?.model)
-  const graph = new TriggerGraph(run.model, faults)
-  return { ...experiment, faults, asked: askedPairs(run, faults), difference, graph }
+  return {
+    ...experiment,
+    faults,
+    entries: faults.filter(({ isChange }) => isChange),
+    asked: askedPairs(run, faults),
+    pairs: pairsOf(run, baseline),
+    decisions: newDecisions(run.model, baseline?.model, changeNs(experiment)),
+    graph: new TriggerGraph(run.model, faults),
+  }
 }
 
 /** A handler is atomic, so a step shows all of an instant. */

@@ -4,10 +4,9 @@ import { groupBy } from '../trace/group-by.ts'
 import { Kind } from '../trace/kinds.ts'
 import type { Decision } from '../trace/work.ts'
 
-type Key = (decision: Decision) => string
-
-export const inWords: Key = ({ act, reason }) => `${act}\n${reason}`
-export const byRule: Key = ({ rule }) => rule
+export const inWords = ({ act, reason }: Decision): string => `${act}\n${reason}`
+export const byMachineAndRule = ({ host, rule }: Decision): string => `${host} ${rule}`
+export const byMachineAndWords = (each: Decision): string => `${each.host} ${inWords(each)}`
 
 const OF_FAULTS: readonly number[] = [Kind.crash, Kind.isolated]
 
@@ -15,21 +14,25 @@ const OF_FAULTS: readonly number[] = [Kind.crash, Kind.isolated]
 export const decisionsIn = ({ trace, work }: LessonModel): Decision[] =>
   work().decisions.filter(({ at, isTiming }) => !isTiming && !OF_FAULTS.includes(trace.kind(at)))
 
-/** The decisions that the baseline does not make at the same instant, and of which a machine makes at least `surplus` more. */
+/**
+ * The decisions from `sinceNs` on that a machine states more often than in the baseline. If A resends a request once in the
+ * baseline and twice in the run, both resends count, because nothing tells which of them is the extra one.
+ */
 export function newDecisions(
   model: LessonModel,
   baseline: LessonModel | undefined,
-  key: Key,
-  surplus = 1,
-): Set<Decision> {
+  sinceNs: number,
+): Decision[] {
   const grouped = (run: LessonModel): Map<string, Decision[]> =>
-    groupBy(decisionsIn(run), (each) => `${run.trace.nameOf(each.host)} ${key(each)}`)
+    groupBy(
+      decisionsIn(run).filter(({ at }) => run.trace.time(at) >= sinceNs),
+      (each) => `${run.trace.nameOf(each.host)} ${inWords(each)}`,
+    )
   const usual = baseline && grouped(baseline)
-  const found = [...grouped(model)].flatMap(([name, own]) => {
-    const others = usual?.get(name) ?? []
-    const times = new Set(others.map(({ at }) => baseline?.trace.time(at)))
-    const isMore = own.length - others.length >= surplus
-    return isMore ? own.filter(({ at }) => !times.has(model.trace.time(at))) : []
-  })
-  return new Set(found.sort((a, b) => a.at - b.at))
+  const found = new Set(
+    [...grouped(model)].flatMap(([key, own]) =>
+      own.length > (usual?.get(key)?.length ?? 0) ? own : [],
+    ),
+  )
+  return model.work().decisions.filter((each) => found.has(each))
 }

@@ -1,6 +1,7 @@
 /** A run as the list of events that its picture shows. */
 
 import { chipText } from '../analysis/lesson/figure.ts'
+import { isOutage } from '../analysis/lesson/is-outage.ts'
 import type { Item, LessonModel, LessonNode } from '../analysis/lesson/model.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
 import { isWakeUp } from '../analysis/why.ts'
@@ -35,11 +36,6 @@ export const nameOf = (label: string): string =>
 /** Why a message is lost. Other events have no reason. */
 export const reasonOf = ({ type, at, item }: PictureEvent): string =>
   (type === 'loss' && item?.arrivals.find((each) => each.at === at)?.lost) || ''
-
-/** Whether an item draws a crash, a restart or a pause. */
-export const isOutage = (trace: Trace, { at, type }: Item): boolean =>
-  type !== 'message' &&
-  [Kind.crash, Kind.reboot, Kind.nodePaused].some((kind) => kind === trace.kind(at))
 
 export const isExpiry = (trace: Trace, at: RecordIndex): boolean =>
   isWakeUp(trace, at) ||

@@ -180,7 +180,7 @@ test('a datagram that waited in the queue is the cause of its own answer', async
 
 test('a fault on a machine that has nothing left to do can be moved to its last message', async () => {
   const { title, causes, next } = await experiment(own(VOTES), { faults: ['12ms:crash:V1'] })
-  expect([title, causes]).toEqual(['This fault changes nothing', []])
+  expect([title, causes]).toEqual(['The same messages arrive as before', ['V1 crashes.']])
   expect(next).toEqual([
     {
       label: 'Try it before VOTE',
@@ -205,10 +205,7 @@ test('a masked loss names the retransmission and its delay, and nothing before t
     expect.stringMatching(/^B resends #1, because/),
     expect.stringMatching(/^A resends CLOSE, because/),
   ])
-  expect([verdict, comparison[0].after]).toEqual([
-    'tolerated',
-    expect.stringMatching(/^takes 10\d/),
-  ])
+  expect([verdict, comparison[0].after]).toEqual(['tolerated', expect.stringMatching(/^10\d/)])
 })
 
 test('a lost request is listed before its retransmissions, which are folded', async () => {
@@ -294,7 +291,7 @@ test('requests that wait for each other are not told as one fan', async () => {
 test('retransmissions are folded, and lead to giving up', async () => {
   const { causes } = await experiment('lost-reply', { faults: ['50ms:crash:S'] })
   expect(causes.join(' ')).toMatch(/The resent ADD 5 \(#1\) .*gives up/)
-  expect(causes.filter((cause) => /resen[dt]/.test(cause))).toHaveLength(1)
+  expect(causes.filter((cause) => /resends/.test(cause))).toHaveLength(1)
 })
 
 test('a loss that both values have is the lesson’s, and no cause', async () => {
@@ -302,15 +299,17 @@ test('a loss that both values have is the lesson’s, and no cause', async () =>
     ({ id }) => id === 'all',
   )
   const inputs = { parameters: overrides, interventions, set: { class: '1' } }
-  const { title, causes } = await experiment('k-of-n-replies', inputs)
+  const { title, causes, steps } = await experiment('k-of-n-replies', inputs)
   expect(title).toBe('A reports OK, but R1 misses update #1')
-  expect(causes.at(-1)).toMatch(/^A reports OK, because a group Send ends at the first reply/)
-  expect(causes.join()).not.toContain('is lost')
+  expect(causes.join()).toMatch(/A reports OK, because a group Send ends at the first reply/)
+  expect(steps.at(-1).causes.filter(({ kind }) => kind === 'change')).toMatchObject([
+    { isGiven: true, isFault: false },
+  ])
 })
 
 test('a value that the run never uses is not given the credit for its result', async () => {
-  const { title, steps } = await experiment('lost-reply', { set: { retriesMax: 10 } })
-  expect([title, steps.length]).toEqual(['This value changes no result', 1])
+  const { title, label } = await experiment('lost-reply', { set: { retriesMax: 10 } })
+  expect([label, title]).toEqual(['Same result', 'ADD 5 is executed once and returns 105'])
 })
 
 test('a value that changes only times has the main metric as its headline', async () => {

@@ -1,26 +1,25 @@
 /**
- * Explains a changed run as steps: the change, what follows, and the result. It selects and quotes what the systems state,
- * and composes no claim of its own. explanation.ts defines the terms.
+ * Explains a changed run: a headline that a system wrote, a list of what is new, and the complete history. Nothing is ranked.
+ * explanation.ts defines the terms.
  *
- * reach.ts finds what depends on the change, account.ts chooses the subject, and causes.ts its causes. Code that states no
- * operations is described in its own names (plain-account.ts), and a violation beside the code by its lines (counterexample/).
+ * This file chooses the route once. account.ts has those for a fault, a new value and operations by hand, and why.ts the one
+ * for “Why?”. Code that states no operations is described in its own names (plain-account.ts).
  */
 
 import { summarised } from '../analysis/lesson/subject.ts'
+import { explainCounterexample } from '../counterexample/steps.ts'
 import { isFromTerminal } from '../trace/run-inputs.ts'
-import { workAccount } from './account.ts'
-import { explainIdle, withoutStory } from './by-hand.ts'
+import { accountByHand, faultAccount, valueAccount } from './account.ts'
+import { explainIdle, isMadeByHand, withoutStory } from './by-hand.ts'
 import { type Context, contextOf } from './context.ts'
-import { explainCounterexample } from './counterexample/steps.ts'
 import { type Experiment, type ExplainedRun, type Explanation, fromSteps } from './explanation.ts'
 import { failuresIn, isErrorFirst, necessaryFaults, newFailures } from './failures.ts'
 import { hasAddedFaults } from './faults.ts'
 import { parameterChanges } from './headline.ts'
 import { nextMovesOf } from './next-moves.ts'
-import { withoutEffect } from './no-effect.ts'
 import { statesItsWork } from './operations.ts'
 import { plainAccount } from './plain-account.ts'
-import { explainResult } from './result.ts'
+import { type Account, explainResult } from './result.ts'
 import { withFittingOutcomes } from './suggested.ts'
 import { explainEvent } from './why.ts'
 
@@ -29,7 +28,7 @@ export { omissionsOf } from './faults.ts'
 function asCounterexample(context: Context): Explanation | undefined {
   const { document, showsCode = document.story.length === 0 } = context
   const failures = newFailures(context)
-  if (!failures[0] || !showsCode || !document.protocol) return undefined
+  if (!failures[0] || isErrorFirst(context) || !showsCode || !document.protocol) return undefined
   const found = explainCounterexample(context, failures[0], necessaryFaults(context))
   if (!found) return undefined
   return {
@@ -55,6 +54,14 @@ function asDrawn(experiment: Experiment): Experiment {
   }
 }
 
+function accountOf(context: Context): Account {
+  if (isErrorFirst(context) || !statesItsWork(context)) return plainAccount(context)
+  if (context.asked.size > 0 || (isMadeByHand(context) && !context.baseline))
+    return accountByHand(context)
+  const isValue = context.entries.length === 0 && !hasAddedFaults(context.run, context.baseline)
+  return isValue ? valueAccount(context) : faultAccount(context)
+}
+
 /** Null if nothing was changed and nothing fails. It reads the runs and changes none. */
 export function explain(given: Experiment): Explanation | null {
   const experiment = withFittingOutcomes(withoutStory(asDrawn(given)))
@@ -63,13 +70,14 @@ export function explain(given: Experiment): Explanation | null {
   if (subject !== undefined) return explainEvent(context, subject)
   const idle = run.summary.error ? null : explainIdle(context)
   if (idle) return idle
-  if (parameterChanges(context).length === 0 && !context.faults.some(({ isChange }) => isChange)) {
-    if (hasAddedFaults(run, baseline)) return withoutEffect(context)
+  if (
+    parameterChanges(context).length === 0 &&
+    context.entries.length === 0 &&
+    !hasAddedFaults(run, baseline)
+  ) {
     if (failuresIn(run).length === 0 && !run.summary.error) return null
     // The baseline is the same run, and so there is nothing to compare.
     if (baseline) return explain({ ...experiment, baseline: null })
   }
-  if (isErrorFirst(context)) return explainResult(context, plainAccount(context))
-  const accountOf = statesItsWork(context) ? workAccount : plainAccount
   return asCounterexample(context) ?? explainResult(context, accountOf(context))
 }

@@ -4,9 +4,9 @@
  * - The **change** is what the user has added: faults, calls or new values. Each fault or call is an **entry**.
  * - The **baseline** is the run without the change. What the baseline lacks is **new**.
  * - An operation's **fate** is its state and its result.
- * - The **reach** is the set of records that depend on the change. An operation is **touched** if the reach meets it.
- * - The **subject** is the operation that the headline is about.
- * - A **cause** is a numbered sentence: an entry, a message that it stops, or a new decision that the subject depends on.
+ * - The **subject** is the operation that the headline is about, and the **witness** is the record that makes the headline true.
+ * - A **point** is a sentence of the list, with its event: a fault, the first message that it stops, or a new decision.
+ * - An **account** is a verdict, a headline and a list of points.
  * - An **outcome** is a result that a lesson's author has written for one experiment.
  */
 import type { LessonModel } from '../analysis/lesson/model.ts'
@@ -60,11 +60,15 @@ export type Verdict = 'violation' | 'changed' | 'tolerated' | 'no effect'
 
 export type StepKind = 'change' | 'effect' | 'decision' | 'result'
 
+/** A numbered sentence. Only in a counterexample and in the answer to “Why?” is it claimed to lead to the result. */
 export interface Cause {
   readonly number: number
   readonly kind: StepKind
   /** The record at which it happens. */
   readonly at: RecordIndex
+  readonly atNs?: number
+  /** The record by which all that it tells has happened, such as the arrival of a message that it sends. */
+  readonly end?: RecordIndex
   /** May contain `**bold**` text. */
   readonly sentence: string
   /** If it tells a decision, the rule that the deciding code stated. */
@@ -76,6 +80,12 @@ export interface Cause {
   /** If none of the records is drawn, its number goes beside this machine. */
   readonly machine?: string | undefined
   readonly isFault: boolean
+  /** A fault of the lesson's own, which the baseline has too. */
+  readonly isGiven?: boolean | undefined
+  /** A decision of the kernel or a transport, which is set in quieter type. */
+  readonly isQuiet?: boolean | undefined
+  /** The other decisions of the same machine under the same rule. */
+  readonly repeats?: readonly Pick<Cause, 'at' | 'sentence'>[] | undefined
 }
 
 export interface ExplanationStep {
@@ -86,14 +96,10 @@ export interface ExplanationStep {
   readonly picture: ExplanationPicture
   /** When the result comes about, if the picture goes on to the end of the user's other operations. */
   readonly atNs?: number | undefined
-  /** Those that have happened by the end of this step, in order. */
+  /** Those that have happened by the end of this step, in order. The result has all, even later ones. */
   readonly causes: readonly Cause[]
-  /** A decision that settles the result, but that the change has not brought about. It follows the causes. */
+  /** A decision that settles the result, but that the change has not brought about. */
   readonly ground?: string | undefined
-  /** The user's further faults, which come too late or strike other work, and so have no number. */
-  readonly others?: string | undefined
-  /** Further causes, which the user can unfold. */
-  readonly folded?: readonly string[] | undefined
   /** In a counterexample, which has a step for each cause: the lines of code that the step is about. */
   readonly lines?: readonly number[] | undefined
   /** The lines of the tests that let those lines run. */
@@ -107,17 +113,10 @@ export interface ComparisonRow {
   /** Empty for an operation that the user asked for. */
   readonly before: string
   readonly after: string
-  /** Its operation's index in the run and in the baseline, or null where it has none. */
-  readonly operation?: number | null
-  readonly usual?: number | null
+  /** Its operation's index in the run. */
+  readonly operation?: number
   /** The name of its metric. */
   readonly metric?: string
-}
-
-/** A fault of the lesson's own on which the subject depends. */
-export interface ContextLine {
-  readonly sentence: string
-  readonly records: readonly RecordIndex[]
 }
 
 export interface NextMove {
@@ -134,15 +133,16 @@ export interface Explanation {
   readonly verdict: Verdict | null
   /** An index into the run's operations. */
   readonly subject: number | null
-  readonly context: readonly ContextLine[]
+  /** The verdict in a few words, such as “Same result”. */
+  readonly label?: string | undefined
   readonly steps: readonly ExplanationStep[]
   /** The record that makes the headline true. */
   readonly witness: RecordIndex
   /** The ids of the invariants that the result reports as failed, even if only the end of the run decides them. */
   readonly failed: readonly string[]
   readonly comparison: readonly ComparisonRow[]
-  /** How many touched operations the table has no room for. */
-  readonly more: number
+  /** The end of the run, if that comes while the subject is still waiting. */
+  readonly unsettledNs?: number | undefined
   readonly next: readonly NextMove[]
   /** The id of a scenario that explains more. */
   readonly lesson?: string | undefined
@@ -155,6 +155,6 @@ export function fromSteps(
   verdict: Verdict | null,
 ): Explanation {
   const { title } = steps.at(-1) as ExplanationStep
-  const lists = { context: [], failed: [], comparison: [], next: [] }
-  return { title, verdict, subject: null, steps, witness, more: 0, ...lists }
+  const lists = { failed: [], comparison: [], next: [] }
+  return { title, verdict, subject: null, steps, witness, ...lists }
 }

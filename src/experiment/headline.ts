@@ -1,5 +1,7 @@
 /** Says what was changed, and what came of it. */
+
 import type { InvariantStatus } from '../analysis/invariants.ts'
+import { inPictureWords } from '../analysis/lesson/picture-words.ts'
 import { capital } from '../analysis/names.ts'
 import { filled } from '../analysis/placeholders.ts'
 import type { ScenarioDocument } from '../document/document.ts'
@@ -9,7 +11,7 @@ import type { Context } from './context.ts'
 import type { ComparisonRow } from './explanation.ts'
 import { newFailures } from './failures.ts'
 import { figuresOf, textOf } from './outcomes.ts'
-import { asTitle, inPictureWords, paragraphs, type Words } from './sentences.ts'
+import { asTitle, paragraphs, type Words } from './sentences.ts'
 
 function changedParameters({ document, run, baseline }: Context): ScenarioDocument['switches'] {
   if (!baseline) return []
@@ -39,21 +41,16 @@ export function parameterChanges(context: Context): string[] {
     : [...changed, `Seed: **${run.inputs.seed}**`]
 }
 
-export const AT_THE_END = 'At the end of the run: '
+const LONGEST_HEADLINE = 90
 
-/** `isNow` is false for a failure that only the end of the run decides. */
-export function failureWords({ run }: Context, failure: InvariantStatus, isNow: boolean): Words {
-  const { label, state, kind } = failure
-  const sentence = inPictureWords(run.model, failure.sentence ?? '').replace(`“${label}”`, 'It')
-  const isEmpty = sentence === '' || sentence.startsWith('It is false when')
-  const text = isEmpty
-    ? ''
-    : isNow || (kind !== 'liveness' && state === 'violated') || /\b(ends?|never)\b/.test(sentence)
-      ? sentence
-      : AT_THE_END + sentence
-  if (kind === 'liveness') return { title: `The goal “${capital(label)}” is not met`, text }
-  const verdict = state === 'violated' ? 'is violated' : 'can no longer be guaranteed'
-  return { title: `“${capital(label)}” ${verdict}`, text }
+/** The check's own sentence is the headline if it is short enough, and otherwise follows the check's name. */
+export function violationWords({ run }: Context, failure: InvariantStatus): Words {
+  const sentence = inPictureWords(run.model, failure.sentence ?? '')
+  if (sentence !== '' && sentence.length <= LONGEST_HEADLINE)
+    return { title: asTitle(sentence), text: '' }
+  const name = `“${capital(failure.label)}”`
+  const title = failure.kind === 'liveness' ? `The goal ${name} is not met` : `${name} is violated`
+  return { title, text: sentence }
 }
 
 /** A violation's own sentence follows the author's text, because it has this run's values. */
@@ -61,15 +58,8 @@ export function outcomeWords(context: Context, outcome: Outcome): Words {
   const { document, run } = context
   const [failure] = newFailures(context)
   const isNow = failure?.state === 'violated' && failure.kind !== 'liveness'
-  const { text = '' } =
-    failure && (isNow || document.protocol) ? failureWords(context, failure, isNow) : {}
-  return {
-    title: outcome.title,
-    text: paragraphs(
-      textOf(document, outcome, run),
-      text.startsWith('It becomes false') ? '' : text,
-    ),
-  }
+  const text = isNow ? inPictureWords(run.model, failure.sentence ?? '') : ''
+  return { title: outcome.title, text: paragraphs(textOf(document, outcome, run), text) }
 }
 
 export function parameterWords(changes: readonly string[]): Words {

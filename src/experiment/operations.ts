@@ -16,25 +16,11 @@ export interface TimedOperation extends Operation {
   readonly isInterrupted: boolean
 }
 
-/** How a fate can differ from the baseline's, the worst first. */
-export const CHANGES = [
-  'wrong',
-  'unfinished',
-  'interrupted',
-  'result',
-  'repaired',
-  'harmed again',
-  'missing',
-  'added',
-] as const
-
 export interface Pair {
   readonly before: TimedOperation | undefined
   readonly after: TimedOperation | undefined
   /** A pair is `cut short` if the end of either run leaves nothing to compare. */
-  readonly change: (typeof CHANGES)[number] | 'none' | 'cut short'
-  /** Only one run has it, and so near its end that a small shift in time explains that. */
-  readonly isAtEnd?: boolean
+  readonly change: 'none' | 'wrong' | 'unfinished' | 'result' | 'missing' | 'added' | 'cut short'
 }
 
 export const statesItsWork = ({ run, baseline }: Experiment): boolean =>
@@ -57,8 +43,7 @@ export const isGood = ({ state, isWrong }: Operation): boolean => state === 'don
 export const eitherOf = ({ before, after }: Omit<Pair, 'change'>): TimedOperation =>
   (after ?? before) as TimedOperation
 export const differs = ({ change }: Pair): boolean => change !== 'none' && change !== 'cut short'
-export const isHarmed = ({ change }: Pair): boolean =>
-  change === 'wrong' || change === 'unfinished' || change === 'interrupted'
+export const isAmount = ({ change }: Pair): boolean => change === 'added' || change === 'missing'
 
 /** How much longer an operation takes than in the baseline. One that merely starts later has no delay. */
 export const delayOf = ({ before, after }: Pair): number =>
@@ -72,19 +57,13 @@ export const takesOtherTime = (pair: Pair): boolean =>
   delayOf(pair) !== 0 &&
   differsVisibly(durationOf(eitherOf(pair)), durationOf(eitherOf(pair)) - delayOf(pair))
 
+export const isSlower = (pair: Pair): boolean => delayOf(pair) > 0 && takesOtherTime(pair)
+
 export const operationName = ({ machine, label, isShared }: TimedOperation, ordinal = ''): string =>
   [isShared ? 'The' : `${machine}’s`, ordinal, label].filter(Boolean).join(' ')
 
 /** The system's own sentence. Code that gives none is quoted by its label and its result. */
-export function fateSentence({ before, after }: Pair, all: readonly Pair[]): string {
-  const { machine, label, isShared } = eitherOf({ before, after })
-  if (!after) {
-    const isRepeated = all.some(
-      (each) => each.after?.machine === machine && each.after.label === label,
-    )
-    const name = isRepeated ? `next ${label}` : label
-    return isShared ? `The ${name} never begins` : `${machine} never begins its ${name}`
-  }
+export function fateSentence(after: TimedOperation): string {
   const { state, result, sentence } = after
   const predicate = {
     done: result ? `returns ${result}` : 'is done',
@@ -94,17 +73,14 @@ export function fateSentence({ before, after }: Pair, all: readonly Pair[]): str
   return sentence ?? `${operationName(after)} ${predicate}`
 }
 
-/** A failure or wait that the baseline has too, in other words, is less than any other change of result. */
 export function changeOf(before: Operation | undefined, after: TimedOperation): Pair['change'] {
   const { state, result, isWrong, isRefused, isInterrupted } = after
   if (before?.state === state && before.result === result && !before.isWrong === !isWrong)
     return 'none'
   if (isWrong && !before?.isWrong) return 'wrong'
   if (state !== 'done' && (before ? isGood(before) : !isRefused))
-    return isInterrupted ? 'interrupted' : 'unfinished'
-  if (!before) return 'added'
-  if (isGood(before)) return 'result'
-  return isGood(after) ? 'repaired' : before.state === state && !isWrong ? 'harmed again' : 'result'
+    return isInterrupted ? 'result' : 'unfinished'
+  return before ? 'result' : 'added'
 }
 
 /** In the order of their starts, and then those that only the baseline has. */
@@ -121,19 +97,27 @@ export function pairsOf(run: ExplainedRun, baseline: ExplainedRun | null | undef
     each?.state === 'waiting' &&
     summary.endReason !== 'quiescent' &&
     (each.isUnderWay ?? durationOf(each) <= longest)
+  // A small shift in time decides whether an operation this near to the end begins at all.
   const isAtEnd = ({ startNs }: TimedOperation): boolean =>
     run.summary.endReason !== 'quiescent' && run.summary.simulatedNs - startNs <= longest
   const pairs = own.map((after): Pair => {
     const before = unpaired.get(keyOf(after))?.pop()
     const isOpen = isCutShort(after, run) || (isGood(after) && isCutShort(before, baseline ?? run))
-    const change = isOpen ? 'cut short' : changeOf(before, after)
-    return { before, after, change, isAtEnd: !before && isAtEnd(after) }
+    const change =
+      isOpen || (baseline && !before && isGood(after) && isAtEnd(after))
+        ? 'cut short'
+        : changeOf(before, after)
+    return { before, after, change }
   })
   const missing = [...unpaired.values()].flat().sort((a, b) => a.start - b.start)
   return [
     ...pairs,
     ...missing.map(
-      (before): Pair => ({ before, after: undefined, change: 'missing', isAtEnd: isAtEnd(before) }),
+      (before): Pair => ({
+        before,
+        after: undefined,
+        change: isAtEnd(before) ? 'cut short' : 'missing',
+      }),
     ),
   ]
 }

@@ -4,16 +4,18 @@
  */
 
 import { handlerAt } from '../analysis/protocol/handlers.ts'
+import { failureWords } from '../counterexample/failure-words.ts'
+import { failureFrom, rootsOfFailure } from '../counterexample/roots.ts'
+import { sliceOf } from '../counterexample/slice.ts'
+import { handlerStop } from '../counterexample/stops.ts'
+import { quorumOf, suspectsOf } from '../counterexample/suspects.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
-import { type Causes, causesOf, type Question } from './causes.ts'
 import type { Context } from './context.ts'
-import { failureFrom, rootsOfFailure } from './counterexample/roots.ts'
-import { sliceOf } from './counterexample/slice.ts'
-import { handlerStop } from './counterexample/stops.ts'
-import { quorumOf, suspectsOf } from './counterexample/suspects.ts'
+import { byMachineAndRule } from './decisions.ts'
+import { type Difference, differenceOf } from './difference.ts'
 import { nameOf, type PictureEvent } from './events.ts'
 import { failureOf, failuresIn, isErrorFirst, newFailures } from './failures.ts'
-import { failureWords } from './headline.ts'
+import { listOf } from './list.ts'
 import { eventPoint, type Point } from './points.ts'
 import type { Account } from './result.ts'
 import { asTitle, eventSentence, messageName, type Words } from './sentences.ts'
@@ -23,7 +25,7 @@ const MOST_EVENTS = 3
 
 /** The handlers that a counterexample would stop at. */
 function handlersBehind(context: Context, record: RecordIndex): Point[] {
-  const { run, graph, faults, subject } = context
+  const { run, faults, subject } = context
   const status =
     subject === undefined
       ? newFailures(context)[0]
@@ -43,7 +45,7 @@ function handlersBehind(context: Context, record: RecordIndex): Point[] {
   return suspectsOf(context, sliceOf(run.model, roots), roots, limits).map((suspect) => {
     const votes = suspect.handler === last && !failure ? quorumOf(context, last, [record]) : []
     const others = votes.length > 0 ? votes : suspect.others
-    const { at, sentence, anchors, drawn, mark, machine, reason } = handlerStop(context, {
+    const { at, sentence, anchors, mark, machine, reason } = handlerStop(context, {
       ...suspect,
       others,
     })
@@ -51,7 +53,6 @@ function handlersBehind(context: Context, record: RecordIndex): Point[] {
       ...{ at, end: at, title: asTitle(sentence), sentence, machine, reason, isFault: false },
       kind: 'decision',
       ...{ records: anchors, additions: mark ? [mark] : [] },
-      events: [suspect.handler.at, ...drawn].flatMap((each) => graph.eventsAt(each)),
     }
   })
 }
@@ -71,42 +72,29 @@ export function chainTo(context: Context, record: RecordIndex): Point[] {
   return chain.map((each) => eventPoint(context, each))
 }
 
-/** The faults and whatever reasons are stated, with the events that lead to the question's last record. */
-export function plainCauses(context: Context, question: Question): Causes {
-  const causes = causesOf(context, question)
-  const { points } = causes
-  const record = question.roots.at(-1) ?? NONE
+/** Adds the handlers or messages that lead to a record, for code that states no reason for it. */
+export function withEventsBehind(
+  context: Context,
+  points: readonly Point[],
+  record: RecordIndex,
+): Point[] {
   const { model } = context.run
   const isCode = model.setup.protocol && model.work().operations.length === 0
   const isLoss = context.graph.eventsAt(record).some(({ type }) => type === 'loss')
-  const hasRoot = record !== NONE || newFailures(context).length > 0
-  const isNews = ({ events }: Point): boolean =>
-    context.subject !== undefined ||
-    events.some((each) => context.difference.noveltyOf(each) !== 'same')
-  const found =
-    isCode && hasRoot && !isLoss
-      ? handlersBehind(context, record)
-      : chainTo(context, record).filter(isNews)
-  const isFailure = context.subject !== undefined || newFailures(context).length > 0
-  // What precedes a harmless fault happens without it too.
-  const since = (!isFailure && points.find(({ isFault }) => isFault)?.at) || 0
-  const added = found
-    .filter(({ at }) => at >= since)
-    .filter(
-      (each) =>
-        !points.some(({ at, reason }) => at === each.at || (reason && reason === each.reason)),
-    )
-    .filter(
-      ({ at }) =>
-        question.until === NONE || model.trace.time(at) <= model.trace.time(question.until),
-    )
-    .slice(-Math.max(1, 2 * MOST_EVENTS - 1 - points.length))
-  return { ...causes, points: [...points, ...added].sort((a, b) => a.at - b.at) }
+  const found = isCode && !isLoss ? handlersBehind(context, record) : chainTo(context, record)
+  const added = found.filter(
+    (each) =>
+      !points.some(({ at, reason }) => at === each.at || (reason && reason === each.reason)),
+  )
+  return [...points, ...added].sort((a, b) => a.at - b.at)
 }
 
 /** What differs first among the messages that arrive, and the record that shows it. */
-function differenceIn(context: Context): Words & { readonly record: RecordIndex } {
-  const { run, graph, difference, faults } = context
+function differenceIn(
+  context: Context,
+  difference: Difference,
+): Words & { readonly record: RecordIndex } {
+  const { run, graph, faults } = context
   const { trace } = run.model
   const keyOf = ({ node, item, label }: PictureEvent): string =>
     `${node?.id} ${item?.node.id} ${nameOf(label)}`
@@ -145,11 +133,12 @@ function differenceIn(context: Context): Words & { readonly record: RecordIndex 
 }
 
 export function plainAccount(context: Context): Account {
-  const { run, graph, difference } = context
+  const { run, graph, baseline } = context
+  const difference = differenceOf(run.model, baseline?.model)
   const { error } = run.summary
   const failures = newFailures(context)
   const violation = failureOf(context, failures)
-  const { record, ...different } = differenceIn(context)
+  const { record, ...different } = differenceIn(context, difference)
   const failed =
     error && isErrorFirst(context)
       ? { title: `The code has an error in line ${error.line}`, text: error.message }
@@ -159,17 +148,14 @@ export function plainAccount(context: Context): Account {
   )
   const isMissing = difference.missing.some(({ item }) => item)
   const isIdle = changed.length === 0 && !isMissing
-  const isLate = !isMissing && changed.every((each) => difference.noveltyOf(each) === 'moved')
+  const points = listOf(context, byMachineAndRule)
   const verdict = isIdle ? 'no effect' : record === NONE && isMissing ? 'changed' : 'tolerated'
   return {
     verdict: failures[0]?.state === 'violated' ? 'violation' : failed ? 'changed' : verdict,
     words: failed ?? different,
-    question: { roots: [failed ? violation : record].filter((each) => each !== NONE) },
-    causes: plainCauses,
-    table: { comparison: failed ? [] : metricChanges(context), more: 0 },
-    violation,
-    earliest: 0,
-    lastDifference: changed.findLast(({ type }) => type !== 'loss')?.at ?? 0,
-    isQuantitative: !failed && isLate,
+    operation: undefined,
+    points: failed ? withEventsBehind(context, points, violation) : points,
+    comparison: failed ? [] : metricChanges(context),
+    witness: failed ? violation : record,
   }
 }

@@ -1,25 +1,22 @@
 /** Turns faults, stopped messages and decisions into the points of an explanation, each with what shows it in the diagram. */
+import { isOutage } from '../analysis/lesson/is-outage.ts'
 import type { Item } from '../analysis/lesson/model.ts'
 import { decisionsBehind } from '../analysis/lesson/slice.ts'
-import { type Addition, laneFor } from '../analysis/lesson/subject.ts'
+import type { Addition } from '../analysis/lesson/subject.ts'
 import { decisionSentence, decisionsAt, machineName } from '../analysis/lesson/work.ts'
 import { Kind } from '../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import { countWhile } from '../trace/search.ts'
-import type { Decision, Operation } from '../trace/work.ts'
+import type { Decision } from '../trace/work.ts'
 import type { Context } from './context.ts'
-import { isOutage, type PictureEvent } from './events.ts'
+import type { PictureEvent } from './events.ts'
 import type { Cause } from './explanation.ts'
 import type { Fault } from './faults.ts'
-import type { TimedOperation } from './operations.ts'
 import { asTitle, eventSentence, lossSentence } from './sentences.ts'
 
 export interface Point extends Omit<Cause, 'number'> {
-  /** The record by which all that it tells has happened. */
   readonly end: RecordIndex
   readonly title: string
-  /** What the diagram must draw for it. */
-  readonly events: readonly PictureEvent[]
   /** Its own marks, if the diagram has nothing that shows it. */
   readonly additions?: readonly Addition[]
 }
@@ -48,46 +45,25 @@ function markOf(
   return isStruck && !item ? { label: MARKS[action] ?? action, tone } : undefined
 }
 
-interface Affected {
-  readonly operation?: Operation | undefined
-  readonly missing?: TimedOperation | undefined
-}
-
-/** Why a crash ends an operation, or keeps one of the baseline from beginning. The label is for the diagram. */
-function preventedBy(
-  { run: { model } }: Context,
-  crash: RecordIndex | undefined,
-  { operation, missing }: Affected,
-): { label: string; reason: string } | undefined {
-  const { trace, outages } = model
-  const outage = outages.find(({ at }) => at === crash)
-  if (outage && operation?.host === outage.host && operation.end === outage.at)
-    return { label: `${operation.label} interrupted`, reason: PROGRAM_DIES }
-  if (!outage || missing?.host !== outage.host || missing.startNs < trace.time(outage.at))
-    return undefined
-  const reason =
-    outage.end === NONE || trace.time(outage.end) > missing.startNs
-      ? PROGRAM_DIES
-      : 'Its program dies, and the restart does not resume it'
-  return { label: `${missing.label} not begun`, reason }
-}
-
-/** A crash says what it erased, or else which operation it prevents. */
-export function faultPoint(context: Context, fault: Fault, affected: Affected = {}): Point {
-  const { run, subject } = context
-  const { model } = run
+/** A crash also says what it erased, if its system states that, or else that it ends a program with work to do. */
+export function faultPoint(context: Context, fault: Fault): Point {
+  const { model } = context.run
   const { at, label, drawn, node, isChange } = fault
   const crash = drawn.find((record) => model.trace.kind(record) === Kind.crash)
   const partition = model.trace.kind(at) === Kind.isolated ? at : NONE
   const erased = decisionsAt(model, crash ?? partition).filter(({ host }) => host === node?.host)
-  const prevented = preventedBy(context, crash, affected)
   const stated = erased.find(({ isShared }) => !isShared) ?? erased[0]
-  const told = affected.missing && prevented ? undefined : stated
-  const why = told ? `It **${told.act}**, because ${told.reason}` : prevented?.reason
+  const endsWork =
+    crash !== undefined &&
+    context.pairs.some(({ before, after }) =>
+      after
+        ? after.end === crash && after.host === node?.host
+        : before?.host === node?.host && !before?.isShared,
+    )
+  const reason = stated?.reason ?? (endsWork ? PROGRAM_DIES : undefined)
+  const why = stated ? `It **${stated.act}**, because ${reason}` : reason
   const mark = markOf(context, fault)
-  // A machine that is back looks healthy, so the diagram says what it no longer does.
-  const shown = prevented && at !== crash ? { label: prevented.label, tone: 'loss' as const } : mark
-  const shownAt = prevented && !affected.missing ? (crash ?? at) : at
+  const isGiven = !isChange && context.subject === undefined
   return {
     kind: 'change',
     // Others may react to a crash before the restart of the same instant.
@@ -95,13 +71,13 @@ export function faultPoint(context: Context, fault: Fault, affected: Affected = 
     end: at,
     title: asTitle(label),
     sentence: why ? `${label} ${why}.` : label,
-    reason: (told ?? prevented)?.reason,
+    reason,
     records: mark ? [at, ...drawn] : crash === undefined ? drawn : [crash, ...drawn],
     label: (mark ?? fault.item)?.label,
-    additions: shown && node ? [{ at: shownAt, host: node.host, ...shown }] : [],
+    additions: mark && node && !isGiven ? [{ at, host: node.host, ...mark }] : [],
     machine: node && model.trace.nameOf(node.host),
-    isFault: isChange || subject !== undefined,
-    events: [fault],
+    isFault: !isGiven,
+    isGiven,
   }
 }
 
@@ -110,7 +86,7 @@ export function lossPoint(context: Context, losses: readonly PictureEvent[]): Po
   const sentence = lossSentence(losses)
   return {
     ...eventPoint(context, losses.at(-1) as PictureEvent),
-    ...{ title: asTitle(sentence), sentence, events: losses },
+    ...{ title: asTitle(sentence), sentence },
     records: losses.flatMap((each) => [each.at, each.item?.at ?? each.at]),
   }
 }
@@ -131,7 +107,6 @@ export function eventPoint({ run }: Context, event: PictureEvent): Point {
     label: item?.label,
     machine,
     isFault: false,
-    events: [event],
   }
 }
 
@@ -162,11 +137,8 @@ function effectsOf({ run: { model }, faults }: Context, { at, host, isShared }: 
 
 export function decisionPoint(context: Context, decision: Decision): Point {
   const { model } = context.run
-  const { at, host, process, act, reason } = decision
-  const [effect, sent] = effectsOf(context, decision)
-  const node = laneFor(model, decision)
-  const own: PictureEvent = { type: 'mark', at, node, label: act, item: effect }
-  const trigger = context.graph.triggerOf(own)
+  const { at, host, process, act, reason, isShared } = decision
+  const [effect] = effectsOf(context, decision)
   return {
     kind: 'decision',
     at,
@@ -178,17 +150,14 @@ export function decisionPoint(context: Context, decision: Decision): Point {
     label: effect?.label ?? act,
     machine: model.trace.nameOf(host),
     isFault: false,
-    events: [
-      own,
-      trigger?.type === 'arrival' ? trigger : [],
-      sent ? { ...own, item: sent } : [],
-    ].flat(),
+    isQuiet: isShared,
     additions: effect ? [] : [{ at, host, process, label: act, tone: 'plain' }],
   }
 }
 
-export const numbered = (points: readonly Point[]): Cause[] =>
-  points.map(({ kind, at, sentence, reason, records, label, machine, isFault }, i) => ({
-    ...{ number: i + 1, kind, at, sentence, reason },
-    ...{ records, label, machine, isFault },
+export const numbered = ({ run }: Context, points: readonly Point[]): Cause[] =>
+  points.map(({ title: _title, additions: _additions, ...cause }, i) => ({
+    ...cause,
+    number: i + 1,
+    atNs: run.model.trace.time(cause.at),
   }))

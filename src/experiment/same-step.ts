@@ -8,7 +8,6 @@ import { type Context, cursorAfter } from './context.ts'
 import { eventsOf, type PictureEvent } from './events.ts'
 import type { ExplainedRun, ExplanationPicture } from './explanation.ts'
 import { figureAt, figureText } from './picture.ts'
-import { roundsOf } from './rounds.ts'
 
 /** In the order of the lesson. */
 function picturesOf({ document }: Context): Picture[] {
@@ -58,11 +57,7 @@ export function sameStepOf(context: Context): ExplanationPicture | null {
   const [content, usual] = [contentOf(run, again), contentOf(baseline, { ...picture, figures })]
   if (content === usual) return null
   if (!first || show?.axis === 'time') return again
-  const { trace } = run.model
-  const [from, until] = [trace.prefix(first), trace.prefix(to)]
-  const chosen = roundsOf(context, { needed: [], related: [], causes: [from], until }, show)
-  const rounds = { ...chosen, isFallback: true }
-  return { ...again, show: { ...show, rounds } }
+  return { ...again, show: { ...show, history: { entries: [], end: run.model.trace.prefix(to) } } }
 }
 
 /** Just after the picture's first message, because empty lanes give the class nothing to predict from. */

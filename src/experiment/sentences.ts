@@ -1,11 +1,7 @@
 /** Puts events into sentences, in the words of the picture. */
 import { listed } from '../analysis/describe-intervention.ts'
-import type { Item, LessonModel, LessonNode } from '../analysis/lesson/model.ts'
+import type { Item, LessonNode } from '../analysis/lesson/model.ts'
 import { literal, withoutMarks } from '../analysis/marks.ts'
-import { entityTitle } from '../analysis/names.ts'
-import { numbered } from '../analysis/transaction-names.ts'
-import { EntityType } from '../trace/entities.ts'
-import { NONE } from '../trace/record.ts'
 import { type PictureEvent, reasonOf } from './events.ts'
 
 export interface Words {
@@ -69,32 +65,4 @@ export function eventSentence(event: PictureEvent): string {
   if (type !== 'send') return `${node?.name} shows “${bold(label)}”.`
   const to = namesOf(item?.arrivals.map((each) => each.to) ?? [])
   return `${node?.name} sends ${messageName(event)}${to && ` to ${to}`}.`
-}
-
-/** Replaces internal paths such as `A.client/send1` with what the picture calls them. */
-export function inPictureWords(
-  { trace, unfolded, cards, lanes }: LessonModel,
-  text: string,
-): string {
-  return text.replace(/\b[A-Za-z]\w*(?:[./][\w#-]*\w)+/g, (path) => {
-    const entity = trace.find(path)
-    if (entity === NONE) return path
-    const type = trace.typeOf(entity)
-    const item =
-      (type === EntityType.exchange || type === EntityType.frame) &&
-      unfolded.all.find(
-        (each) =>
-          each.type === 'message' &&
-          each.entity !== NONE &&
-          trace.within(each.entity, type) === entity,
-      )
-    if (item) return item.label
-    const nodes = [...lanes, ...cards]
-    const node =
-      nodes.find(({ id }) => id === path) ??
-      (type === EntityType.process || type === EntityType.branch
-        ? nodes.find(({ id }) => id === trace.nameOf(trace.within(entity, EntityType.host)))
-        : undefined)
-    return node?.name ?? numbered(trace, entityTitle(trace, entity))
-  })
 }

@@ -1,16 +1,18 @@
 /** Answers “Why this event?” with the decisions in the event's backward slice. */
 import { hasFailed, invariantsAt } from '../analysis/invariants.ts'
-import { decisionsBehind } from '../analysis/lesson/slice.ts'
+import { decisionsBehind, originOf, sliceOf } from '../analysis/lesson/slice.ts'
 import { machineName } from '../analysis/lesson/work.ts'
+import { failureWords } from '../counterexample/failure-words.ts'
 import type { RecordIndex } from '../trace/record.ts'
-import type { Decision } from '../trace/work.ts'
-import { causesOf } from './causes.ts'
+import type { Decision, Operation } from '../trace/work.ts'
 import { type Context, cursorAfter } from './context.ts'
+import { byMachineAndRule, decisionsIn } from './decisions.ts'
 import { type Explanation, fromSteps } from './explanation.ts'
-import { failureWords } from './headline.ts'
+import type { Fault } from './faults.ts'
+import { decisionPoints, stoppedBy } from './list.ts'
 import { pictureFor } from './picture.ts'
-import { chainTo, plainCauses } from './plain-account.ts'
-import { eventPoint, numbered } from './points.ts'
+import { chainTo, withEventsBehind } from './plain-account.ts'
+import { eventPoint, faultPoint, numbered, type Point } from './points.ts'
 import { asTitle } from './sentences.ts'
 
 /** The decision that a record carries out, or that a mark begins, as the forced write of a commit does. */
@@ -25,6 +27,31 @@ function decisionShownBy(
   const trigger = mark && graph.triggerOf(mark)
   const isBegun = next && trigger && graph.triggerBehind(next.at) === trigger
   return decisionsBehind(model, record).at(-1) ?? (isBegun ? next : undefined)
+}
+
+/** The faults and decisions in the slice. Of one machine's decisions under one rule, the latest stands for the others. */
+function pointsBehind(
+  context: Context,
+  until: RecordIndex,
+  operation: Operation | undefined,
+): Point[] {
+  const { model } = context.run
+  const decisions = decisionsIn(model).filter(({ at }) => at <= until)
+  // An attempt that leads nowhere, such as a resend that is lost too, is in no slice but still explains the fate.
+  const isAttempt = (at: RecordIndex): boolean =>
+    at <= until && originOf(model, at) === operation?.start
+  const attempts = decisions.map(({ at }) => at).filter(isAttempt)
+  const slice = sliceOf(model, [until, ...attempts, ...(operation?.restsOn ?? [])])
+  const matters = (fault: Fault): boolean =>
+    fault.at <= until &&
+    [fault.at, ...fault.drawn, ...stoppedBy(context, fault).map(({ at }) => at)].some(
+      (at) => slice.has(at) || isAttempt(at),
+    )
+  const latestFirst = decisions.filter(({ at }) => slice.has(at)).reverse()
+  return [
+    ...context.faults.filter(matters).map((fault) => faultPoint(context, fault)),
+    ...decisionPoints(context, latestFirst, byMachineAndRule).reverse(),
+  ].sort((a, b) => a.at - b.at)
 }
 
 export function explainEvent(context: Context, subject: RecordIndex): Explanation | null {
@@ -44,13 +71,13 @@ export function explainEvent(context: Context, subject: RecordIndex): Explanatio
     ? `${machineName(model, decision.host)} ${decision.act}`
     : operation?.sentence
   const failed = failure && failureWords(context, failure, failure.kind !== 'liveness')
-  const question = { operation, roots: [until], until, text: failed?.text ?? '' }
-  const causes = (stated || (failure && operations.length > 0)) && causesOf(context, question)
-  const found = causes && causes.points.length > 0 ? causes : plainCauses(context, question)
+  const behind = pointsBehind(context, until, operation)
+  const hasReason = (stated || (failure && operations.length > 0)) && behind.length > 0
+  const found = hasReason ? behind : withEventsBehind(context, behind, until)
   // An event that only a figure shows has the lesson's own sentence.
   const label = model.sentences.get(subject)
   const own = label ? [eventPoint(context, { type: 'state', at: subject, label })] : []
-  const { points, folded } = found.points.length > 0 ? found : { ...found, points: own }
+  const points = found.length > 0 ? found : own
   if (points.length === 0) return null
   const drawn = [...points, ...chainTo(context, subject)].findLast(({ at }) => at === subject)
   const words = failed ?? {
@@ -59,7 +86,7 @@ export function explainEvent(context: Context, subject: RecordIndex): Explanatio
   }
   const end = operation?.state === 'waiting' ? Math.max(...points.map(({ end }) => end)) : subject
   const to = cursorAfter(context, Math.min(end, subject))
-  const picture = pictureFor(context, points, [subject], to)
-  const step = { kind: 'result', ...words, picture, causes: numbered(points), folded } as const
+  const picture = pictureFor(context, points, to)
+  const step = { kind: 'result', ...words, picture, causes: numbered(context, points) } as const
   return { ...fromSteps([step], subject, null), failed: failure ? [failure.id] : [] }
 }

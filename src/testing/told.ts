@@ -15,7 +15,7 @@ interface Told {
   readonly title: string
   readonly text: string
   readonly verdict: Explanation['verdict']
-  /** One line for each numbered cause, and then for the quoted text and for each of the lesson's own faults. */
+  /** The sentences of the list, and then the text under the headline. */
   readonly causes: string
   /** Each is `label: before → after`. */
   readonly rows: readonly string[]
@@ -46,9 +46,12 @@ export async function told(
   const result = explanation?.steps.at(-1)
   if (!explanation || !result) throw new Error('The experiment has no explanation.')
   const causes = [
-    ...result.causes,
-    { sentence: result.ground ?? result.text },
-    ...explanation.context,
+    ...result.causes.flatMap((each) => [
+      each,
+      ...(each.repeats ?? []).filter(({ sentence }) => sentence !== each.sentence),
+    ]),
+    { sentence: result.ground ?? '' },
+    { sentence: result.text },
   ]
     .flatMap(({ sentence }) => sentence.replaceAll('**', '') || [])
     .join('\n')
@@ -81,17 +84,20 @@ export async function told(
 export const faultsIn = (text: string): RunInputs['interventions'] =>
   text.split(' ').map((each) => parseFault(each))
 
-/** A reason that the run must state, although the screen has no room for it. */
+/** A reason that the run must state, although the baseline states it too. */
 export const stated = (pattern: RegExp) => ({ stated: pattern })
 
 /** A decision that the screen must quote, in whatever words. */
 export const decides = (machine: string, rule: string) => ({ rule: `${machine}: ${rule}` })
 
+/** The headline of a change that leaves every result as it was. */
+export const stays = (headline: RegExp) => ({ stays: headline })
+
 /** A pattern for the fate is matched with the headline, and a text with an operation's line. */
 type Row = readonly [
   change: Parameters<typeof told>[1],
   given: RunInputs['parameters'],
-  fate: RegExp | string,
+  fate: RegExp | string | ReturnType<typeof stays>,
   ...reasons: (RegExp | ReturnType<typeof stated | typeof decides>)[],
 ]
 
@@ -107,7 +113,10 @@ export function testReasons(
     const result = await told(document, change, { parameters: { ...common, ...given } })
     if (typeof fate === 'string')
       expect(result.operations).toContainEqual(expect.stringContaining(fate))
-    else expect(result.title).toMatch(fate)
+    else if ('stays' in fate) {
+      expect(['no effect', 'tolerated']).toContain(result.verdict)
+      expect(result.title).toMatch(fate.stays)
+    } else expect(result.title).toMatch(fate)
     for (const reason of reasons)
       if ('stated' in reason) expect(result.decisions()).toMatch(reason.stated)
       else if ('rule' in reason) expect(result.rules()).toContain(reason.rule)

@@ -16,10 +16,8 @@ export interface Decision {
   readonly rule: string
   /** Earlier records that it needs besides its trigger, such as all the votes of a quorum. */
   readonly restsOn: readonly RecordIndex[]
-  /** Made by a layer below the lesson's protocol, such as the kernel. These are folded first. */
+  /** Made by a layer below the lesson's protocol, such as the kernel. The list sets these in quieter type. */
   readonly isShared?: boolean | undefined
-  /** It only tells the program that nobody answers, and the program's next decision says more. */
-  readonly isTimeout?: boolean | undefined
   /** It says where one operation's time went, and so is told only for that operation. A shared one is told only if a parameter moves it. */
   readonly isTiming?: boolean | undefined
 }
@@ -36,7 +34,7 @@ export interface Fate {
   readonly isUnderWay?: boolean | undefined
   /** It fails because the system means to refuse it, as a firewall or admission control does. */
   readonly isRefused?: boolean | undefined
-  /** The records of the decisions that settle its fate, or that keep it waiting. These are always told. */
+  /** The records of the decisions that settle its fate, or that keep it waiting. */
   readonly restsOn?: readonly RecordIndex[] | undefined
 }
 

@@ -100,27 +100,6 @@ export function sliceOf(model: LessonModel, roots: readonly RecordIndex[]): Set<
   return slice
 }
 
-/** The forward slice: whether a record is a seed, or depends on one. */
-export function dependsOn(
-  model: LessonModel,
-  seeds: readonly RecordIndex[],
-): (record: RecordIndex) => boolean {
-  const { parents, requests } = lineageOf(model)
-  const barriers = new Set(requests)
-  const marks = new Uint8Array(parents.length)
-  for (const seed of seeds) {
-    barriers.delete(seed)
-    marks[seed] = 1
-  }
-  const isMarked = (record: RecordIndex): boolean => marks[record] === 1
-  for (let at = seeds.reduce((a, b) => Math.min(a, b), NONE); at < parents.length; at++) {
-    const parent = parents[at] ?? NONE
-    if ((isMarked(parent) && !barriers.has(parent)) || groundsOf(model, at).some(isMarked))
-      marks[at] = 1
-  }
-  return isMarked
-}
-
 /** Each of these begins a new piece of work, for which an earlier decision is not the reason. */
 const BEGINNINGS: ReadonlySet<number> = new Set([
   Kind.accepted,

@@ -5,17 +5,25 @@ import type { Item, LessonModel, LessonNode } from './model.ts'
 import { foldRepeats } from './repeats.ts'
 import { byRecord, Intervals } from './sorted.ts'
 
-/** What an explanation draws of its range. Items are given by their first records. */
+/** What a counterexample draws of its range. Items are given by their first records. */
 export interface Rounds {
   readonly needed: readonly number[]
-  /** Each is a message with all its timeouts and retransmissions. It is drawn whole if it is short or folds. */
-  readonly series?: readonly (readonly number[])[]
   /** The rest of the needed items' rounds. Each is drawn if it fits at all. */
   readonly wanted: readonly (readonly number[])[]
   /** The first of these are drawn, for as long as the diagram stays legible. */
   readonly optional: readonly (readonly number[])[]
-  /** They apply only if the whole range does not fit. */
-  readonly isFallback?: boolean
+}
+
+/** Asks for the complete history of a run, which scrolls if it does not fit. */
+export interface History {
+  /** The first records of the items that the user has struck or asked for. No fold or filter hides them. */
+  readonly entries: readonly number[]
+  /** The record before which playback stops. No fold crosses it, so that each count is exact there. */
+  readonly end: number
+  /** Whether the user can go on beyond `end`. The answer to “Why?” stops at its event. */
+  readonly goesOn?: boolean
+  /** The names of the folds that the user has opened. */
+  readonly opened?: readonly string[]
 }
 
 /** A mark, or with an `end` a bar, that only an explanation draws. */
@@ -38,6 +46,8 @@ export interface Subject {
   readonly labels?: 'values' | 'names'
   /** Not a field of steps. */
   readonly rounds?: Rounds
+  /** Not a field of steps. */
+  readonly history?: History
   /** Not a field of steps. */
   readonly additions?: readonly Addition[]
   /** Idle machines have lanes too. Not a field of steps. */
@@ -102,7 +112,7 @@ function withLanesFor(model: LessonModel, { additions = [], keepsLanes }: Subjec
 }
 
 /** The lane of the process, or else the machine's own, or else that of its first part. */
-export function laneFor(
+function laneFor(
   { lanes, trace }: Pick<LessonModel, 'lanes' | 'trace'>,
   { host, process }: Pick<Addition, 'host' | 'process'>,
 ): LessonNode | undefined {
@@ -128,8 +138,8 @@ function reduce(model: LessonModel, subject: Subject): LessonModel {
   const isShown = (node: LessonNode): boolean => shown.has(node)
   const withLanes = new Set(model.lanes.filter((node) => isShown(node) && isLane(node.name)))
   const isListed = namedBy(model, messages)
-  // An author's choice of messages must not hide the event on which a cause's number stands.
-  const needed = new Set(subject.rounds?.needed)
+  // An author's choice of messages must not hide one that the user has struck.
+  const needed = new Set(subject.history?.entries)
   const isNamed = (item: Item): boolean =>
     needed.has(item.at) ||
     (isListed(item) &&
@@ -188,7 +198,7 @@ export function withSubject(model: LessonModel, subject: Subject | undefined): L
     labels,
     additions,
     keepsLanes,
-    subject.rounds?.needed,
+    subject.history?.entries,
   ])
   const found = known.get(key) ?? reduce(withLanesFor(model, subject), subject)
   reduced.set(model, known.set(key, found))

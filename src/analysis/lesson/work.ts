@@ -32,7 +32,7 @@ export interface WorkDraft {
     where: Where,
     act: string,
     reason: string,
-    options?: Partial<Pick<Decision, 'rule' | 'isShared' | 'isTiming' | 'isTimeout'>> & Grounds,
+    options?: Partial<Pick<Decision, 'rule' | 'isShared' | 'isTiming'>> & Grounds,
   ): void
   /** A rule, without times, that says why the operation which ends at `at` takes as long as it does. */
   timing(at: When, where: Where, act: string, reason: string): void

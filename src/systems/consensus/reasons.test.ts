@@ -79,22 +79,25 @@ test('a proposer adopts the value of the highest ballot, although another was ac
 })
 
 test.each([1, 2, 3].flatMap((seed) => ['3', '5'].map((acceptors) => [seed, acceptors])))(
-  'with seed %i and %s acceptors, only a vote of the quorum is a cause of the decision',
+  'with seed %i and %s acceptors, each vote of the quorum is listed before the decision',
   async (seed, acceptors) => {
     const calls = ['0ms:call:P1:propose X', '8ms:call:P2:propose Y']
     const { causes } = await told(paxos, calls, { seed, parameters: { byHand: 'on', acceptors } })
     const [, quorum] = /P2 decides X, because a quorum \((.*)\)/.exec(causes)
-    for (const voter of causes.match(/A\d(?= accepts)/g)) expect(quorum).toContain(voter)
+    for (const voter of quorum.match(/A\d/g))
+      expect(causes.split('P2 decides')[0]).toContain(`${voter} accepts X`)
   },
 )
 
 test('an ACCEPT that outlives its proposer gets the value chosen', async () => {
-  const { title, causes, rows, decisions } = await told(paxos, ['6.3ms:crash:P1'], { seed: 6 })
+  const { title, causes, operations, decisions } = await told(paxos, ['6.3ms:crash:P1'], {
+    seed: 6,
+  })
   expect(title).toBe('X is chosen although P1 crashes')
   expect(causes).toMatch(
-    /^P1 crashes.*\nA\d accepts X, because it has made no promise for a higher/,
+    /^P1 crashes.*\nA\d accepts X, because it has made no promise for a higher/s,
   )
-  expect(rows).toEqual(['P1’s proposal of X: decides X → never learns that X is chosen'])
+  expect(operations[0]).toMatch(/^P1 proposal of X: .*never learns that X is chosen/)
   expect(decisions()).toMatch(/P2 adopts X, because .* \(11\)/)
 })
 

@@ -2,19 +2,18 @@
  * Compares an experiment's screen with its two traces, and with the operations and decisions that their systems state.
  * Like a check, it imports only types from what it judges, so that it shares none of its mistakes.
  */
-import { CAUSE_RULES } from './cause-rules.ts'
+
 import { compare } from './comparison.ts'
 import { DIAGRAM_RULES } from './diagram-rules.ts'
 import type { Evidence, Rule } from './evidence.ts'
 import { FIGURE_RULES } from './figure-rules.ts'
 import { HEADLINE_RULES } from './headline-rules.ts'
-import { TABLE_RULES } from './table-rules.ts'
+import { LIST_RULES } from './list-rules.ts'
 import { WORK_RULES } from './work-rules.ts'
 
 export const RULE_GROUPS: Readonly<Record<string, readonly Rule[]>> = {
   headline: HEADLINE_RULES,
-  causes: CAUSE_RULES,
-  table: TABLE_RULES,
+  list: LIST_RULES,
   work: WORK_RULES,
   diagram: DIAGRAM_RULES,
   figures: FIGURE_RULES,

@@ -3,10 +3,9 @@
 import type { ExplainedRun } from '../../experiment/explanation.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
-import { NONE, type RecordIndex } from '../../trace/record.ts'
+import { NONE } from '../../trace/record.ts'
 import { type Intervention, written } from '../../trace/run-inputs.ts'
-import type { Trace } from '../../trace/trace.ts'
-import type { Operation } from '../../trace/work.ts'
+import type { Decision, Operation } from '../../trace/work.ts'
 
 export interface Timed extends Operation {
   readonly index: number
@@ -16,8 +15,6 @@ export interface Timed extends Operation {
   readonly startNs: number
   /** Infinite while it waits. */
   readonly endNs: number
-  /** It waits only because the run ends. */
-  readonly isCutShort: boolean
 }
 
 export interface Pair {
@@ -35,26 +32,22 @@ export interface Comparison {
   readonly operations: readonly Timed[]
   readonly usual: readonly Timed[]
   readonly pairs: readonly Pair[]
+  /** The pairs whose fates differ, apart from those that the end of a run leaves open. */
+  readonly changed: readonly Pair[]
+  readonly newDecisions: readonly Decision[]
   /** The checks that only the run violates. */
   readonly newViolations: readonly string[]
 }
 
-function timed({ model, summary }: ExplainedRun): Timed[] {
+function timed({ model }: ExplainedRun): Timed[] {
   const { trace } = model
   const { operations } = model.work()
-  const longest = operations.reduce(
-    (most, { state, start, end }) =>
-      state === 'done' ? Math.max(most, trace.time(end) - trace.time(start)) : most,
-    0,
-  )
   return operations.map((each, index) => {
     const [machine, startNs] = [trace.nameOf(each.host), trace.time(each.start)]
-    const isYoung = each.isUnderWay ?? summary.simulatedNs - startNs <= longest
     return {
       ...each,
       ...{ index, machine, startNs, name: `${machine}’s ${each.label}` },
       endNs: each.end === NONE ? Number.POSITIVE_INFINITY : trace.time(each.end),
-      isCutShort: each.state === 'waiting' && summary.endReason !== 'quiescent' && isYoung,
     }
   })
 }
@@ -66,6 +59,52 @@ function paired(operations: readonly Timed[], usual: readonly Timed[]): Pair[] {
   return [...pairs, ...[...waiting.values()].flat().map((before) => ({ before, after: undefined }))]
 }
 
+function changedAmong(
+  pairs: readonly Pair[],
+  run: ExplainedRun,
+  baseline: ExplainedRun | null,
+): Pair[] {
+  const longest = pairs
+    .flatMap(({ before, after }) => [before, after])
+    .reduce(
+      (most, each) => (each?.state === 'done' ? Math.max(most, each.endNs - each.startNs) : most),
+      0,
+    )
+  const isLate = ({ startNs }: Timed, { summary }: ExplainedRun): boolean =>
+    summary.endReason !== 'quiescent' && summary.simulatedNs - startNs <= longest
+  const isUnderWay = (each: Timed, its: ExplainedRun): boolean =>
+    each.state === 'waiting' &&
+    its.summary.endReason !== 'quiescent' &&
+    (each.isUnderWay ?? isLate(each, its))
+  const isLeftOpen = ({ before, after }: Pair): boolean => {
+    if (!after) return !!before && isLate(before, run)
+    if (isUnderWay(after, run)) return true
+    return (
+      !!baseline && isGood(after) && (before ? isUnderWay(before, baseline) : isLate(after, run))
+    )
+  }
+  return pairs.filter((each) => !hasSameFate(each) && !isLeftOpen(each))
+}
+
+/** Those that a machine states more often after the change than it does in the baseline. */
+function newDecisionsOf(
+  run: ExplainedRun,
+  baseline: ExplainedRun | null,
+  changeNs: number,
+): Decision[] {
+  const balance = new Map<string, number>()
+  const count = ({ model: { trace, work } }: ExplainedRun, by: number): [string, Decision][] =>
+    work().decisions.flatMap((each): [string, Decision][] => {
+      const isOfFault = trace.kind(each.at) === Kind.crash || trace.kind(each.at) === Kind.isolated
+      if (each.isTiming || isOfFault || trace.time(each.at) < changeNs) return []
+      const key = [trace.nameOf(each.host), each.act, each.reason].join('|')
+      balance.set(key, (balance.get(key) ?? 0) + by)
+      return [[key, each]]
+    })
+  if (baseline) count(baseline, -1)
+  return count(run, 1).flatMap(([key, each]) => ((balance.get(key) ?? 0) > 0 ? each : []))
+}
+
 export function compare(run: ExplainedRun, baseline: ExplainedRun | null): Comparison {
   const known = new Set(baseline?.inputs.interventions.map(written))
   const entries = run.inputs.interventions.filter((each) => !known.has(written(each)))
@@ -74,9 +113,12 @@ export function compare(run: ExplainedRun, baseline: ExplainedRun | null): Compa
   const hasNewValue = !!baseline && valuesOf(run) !== valuesOf(baseline)
   const [operations, usual] = [timed(run), baseline ? timed(baseline) : []]
   const violated = new Set(baseline?.summary.violations.map(({ check }) => check))
+  const pairs = paired(operations, usual)
+  const changeNs = hasNewValue || !baseline ? 0 : Math.min(...entries.map(({ time }) => time))
   return {
-    ...{ entries, hasNewValue, operations, usual, pairs: paired(operations, usual) },
-    changeNs: hasNewValue || !baseline ? 0 : Math.min(...entries.map(({ time }) => time)),
+    ...{ entries, hasNewValue, operations, usual, pairs, changeNs },
+    changed: changedAmong(pairs, run, baseline),
+    newDecisions: newDecisionsOf(run, baseline, changeNs),
     newViolations: run.summary.violations
       .map(({ check }) => check)
       .filter((id) => !violated.has(id)),
@@ -92,24 +134,3 @@ export const hasSameFate = ({ before, after }: Pair): boolean =>
 
 export const fateOf = (operation: Timed | undefined): string =>
   operation ? `${operation.state} (${operation.result})` : 'absent'
-
-export const nameOf = ({ before, after }: Pair): string => (after ?? before).name
-
-const RECEIPTS = ['packetIn', 'accepted', 'lost', 'ignored', 'overrun', 'damaged'] as const
-const RECEIPT_KINDS: ReadonlySet<number> = new Set(RECEIPTS.map((name) => Kind[name]))
-
-/** The host that a frame reaches or misses at this record, -1 if it is lost on the wire, and otherwise undefined. */
-export const receiverAt = (trace: Trace, record: RecordIndex): number | undefined =>
-  RECEIPT_KINDS.has(trace.kind(record)) ? trace.read(record, RECEIPTS).receiver : undefined
-
-/** Whether the other trace has a record of the same kind about the same things at the same instant. */
-export function occursIn(other: Trace, trace: Trace, record: RecordIndex): boolean {
-  const identityOf = (its: Trace, at: RecordIndex): string => {
-    const receiver = receiverAt(its, at) ?? -1
-    return `${its.nameOf(its.entity(at))} ${receiver < 0 ? '' : its.nameOf(receiver)}`
-  }
-  const [time, identity] = [trace.time(record), identityOf(trace, record)]
-  for (let at = other.firstAt(time); at < other.length && other.time(at) === time; at++)
-    if (other.kind(at) === trace.kind(record) && identityOf(other, at) === identity) return true
-  return false
-}

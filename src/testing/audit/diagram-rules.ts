@@ -1,4 +1,4 @@
-/** The rules of the sequence diagram, and of the causes' numbers in it. */
+/** The rules of the sequence diagram, and of the list's numbers in it. */
 
 import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -7,20 +7,10 @@ import { networkOfFrame } from '../../trace/networks.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Box, Point } from '../../ui/lesson/sketch.ts'
-import {
-  type Diagram,
-  type Drawn,
-  footnotesOf,
-  type Given,
-  mentions,
-  type Rule,
-  textsOf,
-} from './evidence.ts'
-import type { Screen } from './screen.ts'
+import type { Diagram, Drawn, Given, Rule } from './evidence.ts'
 
 /** Rounding, in px. */
 const SLACK = 0.5
-const NUMBER_RADIUS = 11
 const NUMBER_DISTANCE = 48
 const TRIGGER_STEPS = 12
 /** Up to this many arrows, a reader counts them. */
@@ -39,7 +29,9 @@ const laneOf = ({ lanes }: Diagram, node: LessonNode): Diagram['lanes'][number] 
 /** Where an arrow ends on its receiver's lane. */
 function landingOf(diagram: Diagram, { rays }: Drawn, to: LessonNode): Point | undefined {
   const y = laneOf(diagram, to)?.y
-  return rays.map((ray) => ray.at(-1)).find((end) => Math.abs(end[1] - y) < SLACK)
+  return rays
+    .map((ray) => ray.at(-1))
+    .find((end) => end && y !== undefined && Math.abs(end[1] - y) < SLACK)
 }
 
 function happeningsIn(diagram: Diagram, prefix: number): Happening[] {
@@ -51,7 +43,7 @@ function happeningsIn(diagram: Diagram, prefix: number): Happening[] {
       return end ? { at: taken, x: end[0], node: to, what: `the arrival of ${item.label}` } : []
     })
     return [
-      { at: item.at, x: rays[0]?.[0][0] ?? x, node: item.node, what: item.label },
+      { at: item.at, x: rays[0]?.[0]?.[0] ?? x, node: item.node, what: item.label },
       ...arrivals,
     ]
   })
@@ -91,89 +83,77 @@ const sameKind = (a: Item, b: Item): boolean =>
   a.arrivals[0]?.to === b.arrivals[0]?.to &&
   !a.dashed === !b.dashed
 
-/** The items that are left out of a lane, unless a break stands between their drawn neighbours or the footer counts them. */
-function unmarkedIn(diagram: Diagram, all: readonly Item[], { prefix, causes }: Screen): Item[] {
-  const footer = footnotesOf(diagram.sketch).join(' ')
-  if (/other events/i.test(footer)) return []
-  const shown = diagram.drawn.flatMap(({ standsFor }) => standsFor)
-  const records = new Set(shown.map(({ at }) => at))
-  const first = Math.min(
-    ...shown.filter(({ type, power }) => type !== 'span' || power).map(({ at }) => at),
-  )
-  const happenings = groupBy(happeningsIn(diagram, prefix), ({ node }) => node)
-  const folds = diagram.drawn.flatMap(({ standsFor, group }) => [standsFor, group])
-  return all.filter((item) => {
-    const { at, node, arrivals } = item
-    const isVisible =
-      laneOf(diagram, node) &&
-      (arrivals.length === 0 || arrivals.some(({ to }) => laneOf(diagram, to)))
-    if (at >= prefix || records.has(at) || !isVisible) return false
-    // Without causes, the picture is a step's own, and begins where its author has it begin.
-    if (at < first && (causes.length === 0 || /earlier event/.test(footer))) return false
-    // A bar lasts, and so only the sends and marks of a lane bound the place of its break.
-    const own = (happenings.get(node) ?? []).filter(({ what }) => !what.startsWith('the arrival'))
-    // What is counted as one is marked as one, and so its break may follow it.
-    const isInFold = folds.some((items) => items[0].at < at && at < items.at(-1).at)
-    const left = Math.max(0, ...own.filter((each) => each.at < at && !isInFold).map(({ x }) => x))
-    const right = Math.min(...own.filter((each) => each.at > at && !isInFold).map(({ x }) => x))
-    return !diagram.breaks.some(
-      ({ x, nodes }) =>
-        left <= x &&
-        x <= right &&
-        nodes.some((each) => laneOf(diagram, each) === laneOf(diagram, node)),
-    )
-  })
-}
-
-/** A rule that applies if there is a diagram. */
+/** A rule that applies to each view of the diagram. */
 const ofDiagram =
   (check: (diagram: Diagram, given: Given) => string[]): Rule['check'] =>
   (given) =>
-    given.drawing().diagram ? check(given.drawing().diagram, given) : []
+    given.drawing().views.flatMap((view) => check(view, given))
+
+const identityOf = ({ at, node, arrivals }: Item): string =>
+  [at, node.id, ...arrivals.map((each) => `${each.to.id} ${each.at} ${each.lost}`)].join()
 
 export const DIAGRAM_RULES: readonly Rule[] = [
   {
-    name: 'number-is-on-its-event',
-    says: 'Each cause has a number in the picture. In the diagram it stands beside that cause’s event.',
-    check: ({ screen, drawing }) =>
-      screen.causes.flatMap(({ number, records, sentence, at }) => {
-        const { numbers, diagram } = drawing()
-        const place = numbers.find((each) => each.number === number)
-        if (!place) return `Cause ${number}, “${sentence}”, has no number.`
-        if (place.sketch !== diagram?.sketch) return []
-        const own = new Set([at, ...records])
-        const isOwn = (item: Item): boolean =>
-          own.has(item.at) || item.arrivals.some((each) => own.has(each.at))
-        const counts = diagram.sketch.shapes.flatMap(({ text, box }) =>
-          text?.startsWith('×') ? box : [],
+    name: 'message-is-drawn',
+    says: 'Scrolling back through the history shows every message, as an arrow or inside a fold.',
+    check: ({ screen, drawing }) => {
+      const { views, items } = drawing()
+      const shown = new Set(
+        views.flatMap(({ drawn }) => drawn.flatMap(({ standsFor }) => standsFor)).map(identityOf),
+      )
+      const from = views.at(-1)?.from ?? NONE
+      return items
+        .filter(
+          (item) =>
+            item.type === 'message' &&
+            (item.at > from || from === 0) &&
+            item.at < screen.prefix &&
+            !shown.has(identityOf(item)),
         )
-        const boxes = diagram.drawn
-          .filter(({ standsFor }) => standsFor.some(isOwn))
-          .flatMap(({ box, rays, isInBracket }) =>
-            [
-              box ?? [],
-              isInBracket ? counts : [],
-              rays.flat().map(([x, y]) => ({ x, y, width: 0, height: 0 })),
-            ].flat(),
-          )
-        if (boxes.length === 0) return `The event of cause ${number}, “${sentence}”, is not drawn.`
-        return boxes.some((box) => distanceTo(box, place.at) <= NUMBER_DISTANCE)
-          ? []
-          : `Number ${number} is far from its event.`
-      }),
+        .map(({ node, label, at }) => `${node.name}’s ${label} at record ${at} is not drawn.`)
+    },
   },
   {
-    name: 'numbers-are-in-order',
-    says: 'Where time runs to the right, the numbers stand in the trace’s order.',
-    check: ({ drawing }) =>
-      drawing().numbers.flatMap(({ number, at, sketch }, _, all) => {
-        const earlier = all.find(
-          (each) =>
-            each.sketch === sketch && each.number < number && each.at[0] > at[0] + NUMBER_RADIUS,
+    name: 'arrow-is-a-message',
+    says: 'Each arrow is a message of the run, with its sender, its receivers and its fate.',
+    check: ({ drawing }) => {
+      const { views, items } = drawing()
+      const sent = new Set(items.map(identityOf))
+      return views
+        .flatMap(({ drawn }) => drawn)
+        .filter(({ item }) => item.type === 'message' && !sent.has(identityOf(item)))
+        .map(({ item }) => `${item.node.name} sends no such ${item.label}.`)
+    },
+  },
+  {
+    name: 'number-is-on-its-event',
+    says: 'A line whose event is in view has its number beside that event.',
+    check: ({ screen, drawing }) =>
+      screen.lines.flatMap(({ number, records, at }) => {
+        const {
+          numbers,
+          views: [diagram],
+        } = drawing()
+        const isOwn = (item: Item): boolean =>
+          [item, ...item.arrivals].some(
+            (each) => each.at < screen.prefix && records.includes(each.at),
+          )
+        const own = diagram?.drawn.filter(({ standsFor }) => standsFor.some(isOwn)) ?? []
+        if (!diagram || at >= screen.prefix || own.length === 0) return []
+        const place = numbers.find((each) => each.number === number)
+        const counts = diagram.sketch.shapes.flatMap((shape) =>
+          shape.type === 'text' && shape.text.startsWith('×') ? shape.box : [],
         )
-        return earlier && sketch.pointAt
-          ? `Number ${number} stands left of number ${earlier.number}.`
-          : []
+        const boxes = own.flatMap(({ box, rays, isInBracket }) =>
+          [
+            box ?? [],
+            isInBracket ? counts : [],
+            rays.flat().map(([x, y]) => ({ x, y, width: 0, height: 0 })),
+          ].flat(),
+        )
+        return place && boxes.some((box) => distanceTo(box, place.at) <= NUMBER_DISTANCE)
+          ? []
+          : `Number ${number} is not beside its event.`
       }),
   },
   {
@@ -205,7 +185,7 @@ export const DIAGRAM_RULES: readonly Rule[] = [
         const isAlone = laneOf(diagram, item.node)?.nodes.length === 1
         const isOnce = request?.item.arrivals.filter(({ to }) => to === item.node).length === 1
         const taken = isAlone && isOnce && rays[0] && landingOf(diagram, request, item.node)
-        return taken && taken[0] > rays[0][0][0] + SLACK
+        return taken && taken[0] > (rays[0]?.[0]?.[0] ?? 0) + SLACK
           ? `${item.label} leaves before ${request.item.label} is taken.`
           : []
       }),
@@ -218,9 +198,16 @@ export const DIAGRAM_RULES: readonly Rule[] = [
       diagram.drawn.flatMap((drawn) =>
         drawn.item.arrivals.flatMap(({ to, at, lost }) => {
           const [from, goal] = [drawn.item.node, to].map((node) => laneOf(diagram, node)?.y)
-          if (!lost || at >= screen.prefix || goal === undefined || from === goal) return []
-          const isOnWay = drawn.rays.some(
-            (ray) => (ray.at(-1)[1] - from) * (ray.at(-1)[1] - goal) < 0,
+          if (
+            !lost ||
+            at >= screen.prefix ||
+            goal === undefined ||
+            from === undefined ||
+            from === goal
+          )
+            return []
+          const isOnWay = drawn.rays.some((ray) =>
+            ray.slice(-1).some(([, y]) => (y - from) * (y - goal) < 0),
           )
           return isOnWay
             ? []
@@ -266,15 +253,15 @@ export const DIAGRAM_RULES: readonly Rule[] = [
           (each) =>
             like &&
             !isInBracket &&
-            each.at > members[0].at &&
-            each.at < members.at(-1).at &&
+            each.at > (members[0]?.at ?? 0) &&
+            each.at < (members.at(-1)?.at ?? 0) &&
             !records.has(each.at) &&
             sameKind(each, like),
         )
         const all = members.length + missed.length
         if (all !== count) return `“${text}” stands for ${all}.`
         // A step's own picture may sample a burst.
-        if (item.type !== 'message' || isInBracket || screen.causes.length === 0) return []
+        if (item.type !== 'message' || isInBracket || !diagram.sketch.isHistory) return []
         const { length } = diagram.drawn.filter((each) => each.group === group)
         if (count <= COUNTABLE && length !== count) return `“${text}” has ${length} arrows.`
         const isLost = ({ arrivals }: Item): boolean => arrivals.every(({ lost }) => lost)
@@ -282,15 +269,6 @@ export const DIAGRAM_RULES: readonly Rule[] = [
           ? `“${text}” counts one machine’s loss with another’s delivery.`
           : []
       }),
-    ),
-  },
-  {
-    name: 'omission-is-marked',
-    says: 'Every event that a drawn lane leaves out is marked.',
-    check: ofDiagram((diagram, { run, screen }) =>
-      unmarkedIn(diagram, run.model.unfolded.all, screen).map(
-        ({ node, label }) => `${node.name}’s ${label} is left out without a mark.`,
-      ),
     ),
   },
   {
@@ -305,27 +283,5 @@ export const DIAGRAM_RULES: readonly Rule[] = [
             `${item.node.name}’s ${item.label} is dashed, but is the first on its link.`,
         ),
     ),
-  },
-  {
-    name: 'named-machine-is-drawn',
-    says: 'The diagram is not empty, and the picture has every machine that a cause names.',
-    check: ({ screen, drawing, run }) => {
-      const { panels, diagram } = drawing()
-      if (diagram?.drawn.length === 0 && screen.verdict !== 'no effect')
-        return ['The diagram is empty.']
-      const texts = panels
-        .flatMap(({ sketch }) => [
-          ...textsOf(sketch),
-          ...sketch.targets.map(({ entity }) => entity),
-        ])
-        .join(' ')
-      // The article in “A partition” is not the machine A.
-      const words = screen.causes
-        .map(({ sentence }) => sentence.replace(/^A partition /, ''))
-        .join(' ')
-      return run.model.cards
-        .filter(({ id }) => mentions(words, id) && !mentions(texts, id) && !/\d–\w*\d/.test(texts))
-        .map(({ id }) => `${id} is not drawn.`)
-    },
   },
 ]

@@ -31,8 +31,8 @@ export interface Diagram {
   readonly isToScale: boolean
   readonly lanes: readonly { readonly nodes: readonly LessonNode[]; readonly y: number }[]
   readonly drawn: readonly Drawn[]
-  /** The signs that events of these lanes are left out. */
-  readonly breaks: readonly { readonly x: number; readonly nodes: readonly LessonNode[] }[]
+  /** The record at its left edge. */
+  readonly from: RecordIndex
 }
 
 export interface DrawnFigure {
@@ -43,7 +43,10 @@ export interface DrawnFigure {
 
 export interface Drawing {
   readonly panels: readonly Panel[]
-  readonly diagram: Diagram | undefined
+  /** The diagram at rest, and after each press of “Earlier”. */
+  readonly views: readonly Diagram[]
+  /** What the run's history consists of. */
+  readonly items: readonly Item[]
   readonly figures: readonly DrawnFigure[]
   /** Where each cause's number stands, in the coordinates of its panel. */
   readonly numbers: readonly {
@@ -51,8 +54,6 @@ export interface Drawing {
     readonly sketch: Sketch
     readonly at: Point
   }[]
-  /** Whether the run has events that another lacks, but is drawn like it. Without a diagram, a number is a difference. */
-  hidesDifferenceFrom(other: ExplainedRun): boolean
 }
 
 export interface Evidence {
@@ -75,10 +76,13 @@ export interface Rule {
   check(given: Given): readonly string[]
 }
 
-export const NS_PER_UNIT = { ns: 1, µs: 1e3, ms: 1e6, s: 1e9, min: 6e10 }
-
-export const textsOf = ({ shapes }: Sketch): string[] =>
-  shapes.flatMap((shape) => (shape.type === 'text' ? shape.full : []))
+export const NS_PER_UNIT: Readonly<Record<string, number>> = {
+  ns: 1,
+  µs: 1e3,
+  ms: 1e6,
+  s: 1e9,
+  min: 6e10,
+}
 
 /** The lines that the picture's marks open. */
 export const footnotesOf = ({ targets }: Sketch): string[] =>

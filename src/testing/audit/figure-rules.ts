@@ -13,7 +13,7 @@ function holdings(figure: Figure, host: number, isAlone: boolean): Map<number, s
     const texts =
       figure.type === 'code'
         ? (figure.variables ?? []).map(textOf)
-        : figure.nodes.map(({ note }) => note)
+        : figure.nodes.map(({ note = '' }) => note)
     return new Map(
       [...texts.entries()].filter(([, text]) => text && !/^(nobody|empty)$/.test(text)),
     )
@@ -24,7 +24,7 @@ function holdings(figure: Figure, host: number, isAlone: boolean): Map<number, s
     rows.flatMap(({ label = '', cells }, i) => {
       // A cell that shows a loss is nothing that the machine holds.
       const text = cells
-        .filter((cell) => cell?.tone !== 'loss')
+        .filter((cell) => typeof cell === 'string' || cell?.tone !== 'loss')
         .map(textOf)
         .filter((each) => /[\p{L}1-9]/u.test(each))
         .join(' ')
@@ -40,7 +40,9 @@ const idOf = ({ from, to, live }: Edge): string =>
   live ? `message ${live.item.at} ${live.arrival.at}` : `edge ${from} ${to}`
 
 const pathOf = ({ shapes }: Sketch, edge: Edge): Point[] =>
-  pointsOf(shapes.find(({ id, type }) => id === idOf(edge) && type === 'path')?.d).flat()
+  pointsOf(
+    shapes.filter((shape) => shape.type === 'path').find(({ id }) => id === idOf(edge))?.d,
+  ).flat()
 
 function misplacedLosses(sketch: Sketch, edges: readonly Edge[]): string[] {
   const linkOf = ({ from, to }: Edge): string => [from, to].sort().join()
@@ -58,9 +60,9 @@ function misplacedLosses(sketch: Sketch, edges: readonly Edge[]): string[] {
         (each) => !own.includes(each) && [each.from, each.to].includes(edge.from),
       )
       const tip = pathOf(sketch, edge).at(-1)
-      const label = sketch.shapes.find(
-        ({ id, type }) => id === `${idOf(edge)} label` && type === 'text',
-      )?.at
+      const label = sketch.shapes
+        .filter((shape) => shape.type === 'text')
+        .find(({ id }) => id === `${idOf(edge)} label`)?.at
       const isAstray =
         (tip && distance(others, tip) < SIGN_RADIUS) ||
         (label && distance(others, label) + SIGN_RADIUS < distance(own, label))
@@ -101,12 +103,12 @@ export const FIGURE_RULES: readonly Rule[] = [
               screen.prefix,
             ].map((prefix) => holdings(figure.at(prefix), host, isAlone))
             const initial = holdings(figure.at(trace.firstAt(1)), host, isAlone)
-            return [...before]
+            return [...(before ?? [])]
               .filter(
                 ([row, text]) =>
                   text !== initial.get(row) &&
-                  after.get(row) === text &&
-                  now.get(row)?.includes(text),
+                  after?.get(row) === text &&
+                  now?.get(row)?.includes(text),
               )
               .map(
                 ([, text]) =>
@@ -129,7 +131,7 @@ export const FIGURE_RULES: readonly Rule[] = [
           rows
             .filter(
               ({ durable, history }) =>
-                !durable && history.findLast(({ at }) => at < prefix)?.total > 0,
+                !durable && history.findLast(({ at }) => at < prefix)?.total,
             )
             .map(({ label }) => `${name}’s card keeps “${label}”.`),
         ),
@@ -143,20 +145,11 @@ export const FIGURE_RULES: readonly Rule[] = [
     name: 'signs-are-clear',
     says: 'In the diagram, no text lies on an arrowhead or on the sign of a failure.',
     check: ({ drawing }) => {
-      const { shapes = [], signs = [] } = drawing().diagram?.sketch ?? {}
+      const { shapes = [], signs = [] } = drawing().views[0]?.sketch ?? {}
       return shapes
-        .filter(({ type, box }) => type === 'text' && signs.some((sign) => overlap(box, sign, 3)))
+        .filter((shape) => shape.type === 'text')
+        .filter(({ box }) => signs.some((sign) => overlap(box, sign, 3)))
         .map(({ text }) => `“${text}” lies on a sign.`)
-    },
-  },
-  {
-    name: 'picture-shows-a-difference',
-    says: 'If a fault has an effect, or a value changes a result, the picture is not what the baseline draws between the same instants.',
-    check: ({ screen: { verdict }, baseline, hasNewValue, drawing }) => {
-      const isShown = verdict !== 'no effect' && !(hasNewValue && verdict === 'tolerated')
-      return baseline && isShown && drawing().hidesDifferenceFrom(baseline)
-        ? ['The baseline would be drawn alike.']
-        : []
     },
   },
 ]

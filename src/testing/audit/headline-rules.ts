@@ -1,191 +1,124 @@
-/** The rules of the verdict, the headline and its subject. */
-import { fateOf, hasSameFate, isGood, nameOf, type Pair } from './comparison.ts'
-import { type Given, mentions, type Rule } from './evidence.ts'
-import { machinesAt, reachOf } from './influence.ts'
-import type { ScreenRow } from './screen.ts'
+/** The rules of the verdict, the headline and the figures under it. */
+import type { Verdict } from '../../experiment/explanation.ts'
+import { hasSameFate, isGood, type Timed } from './comparison.ts'
+import { type Given, NS_PER_UNIT, type Rule } from './evidence.ts'
 
-export const subjectOf = ({ screen, pairs }: Given): Pair | undefined =>
-  pairs.find(({ after }) => after?.index === screen.subject)
+/** Three significant digits differ from the true value by at most this share. */
+const ROUNDING = 0.0051
 
-export const isAuthored = ({ document, screen }: Given): boolean =>
-  !!document.outcomes?.some(({ title }) => screen.headline === title)
+const durationOf = ({ startNs, endNs }: Timed): number => endNs - startNs
 
-/** Work that went well in the baseline, and now does not. The end of a run that stops at a fixed time harms nothing. */
-function harmed({ pairs, run, hasNewValue }: Given): Pair[] {
-  return pairs.filter(({ before, after }) => {
-    if (!before || !isGood(before)) return false
-    if (after) return !isGood(after) && !after.isCutShort
-    return !hasNewValue && run.model.outages.some(({ host }) => host === before.host)
-  })
+/** A metric may move too little to be shown, and so a value that moves nothing else has two possible verdicts. */
+function verdictsOf(given: Given): Verdict[] {
+  const { newViolations, changed, pairs, newDecisions, hasNewValue, run, baseline } = given
+  if (newViolations.length > 0) return ['violation']
+  if (changed.length > 0) return ['changed']
+  const isTimed = pairs.some(
+    ({ before, after }) =>
+      before && after && after.state !== 'waiting' && durationOf(before) !== durationOf(after),
+  )
+  if (isTimed || newDecisions.length > 0) return ['tolerated']
+  const [own, usual] = [run, baseline].map((each) => JSON.stringify(each?.summary.metrics))
+  return hasNewValue && own !== usual ? ['tolerated', 'no effect'] : ['no effect']
 }
 
-const isMetric = ({ hasNewValue, screen }: Given): boolean =>
-  hasNewValue && /^[^:]+: .+ → .+$/.test(screen.headline)
+const subjectOf = ({ operations, screen }: Given): Timed | undefined =>
+  operations[screen.subject ?? -1]
 
-function isQuoted(given: Given): boolean {
-  const { screen, run, pairs, newViolations } = given
-  const { headline, verdict } = screen
-  const includes = (text: string): boolean => headline.toLowerCase().includes(text.toLowerCase())
-  const { after } = subjectOf(given) ?? {}
-  if (isAuthored(given) || headline === after?.sentence) return true
-  if (verdict === 'no effect')
-    return /^(This|These|The) [\w ]+ changes? (nothing|no result)$/.test(headline)
-  const failures = [...run.summary.violations, ...(run.summary.limits ?? [])]
-  const checks = run.model.setup.checks.filter(({ id }) =>
-    failures.some(({ check }) => check === id),
-  )
-  if (checks.some(({ label }) => includes(label))) return true
-  // A check's sentence is quoted with the names that the picture uses.
-  const names = [...run.model.cards, ...run.model.lanes].map(({ name }) => name).join(' ')
-  const isSaidBy = ({ says }): boolean =>
-    headline
-      .split(/\W+/)
-      .every((word) => !word || mentions(`${says.replaceAll('*', '')} ${names}`, word))
-  if (newViolations.length > 0 && failures.some(isSaidBy)) return true
-  if (isMetric(given)) return true
-  if (after) return !after.sentence && includes(after.label) && headline.endsWith(after.result)
-  return !!run.summary.error || pairs.some((each) => !each.after && includes(each.before.label))
+/** Whether the headline is the subject's, and neither a written outcome nor a metric. */
+const isSubjects = ({ document, screen, hasNewValue }: Given): boolean =>
+  !document.outcomes?.some(({ title }) => title === screen.headline) &&
+  !(hasNewValue && screen.headline.includes(' → '))
+
+function showsDuration(cell: string, operation: Timed | undefined): boolean {
+  const [amount = '', unit = ''] = cell.replaceAll(',', '').split(/\s/)
+  const shown = Number(amount) * (NS_PER_UNIT[unit] ?? 0)
+  return !!operation && Math.abs(shown - durationOf(operation)) <= ROUNDING * shown
 }
 
 export const HEADLINE_RULES: readonly Rule[] = [
   {
-    name: 'headline-is-quoted',
-    says: 'The headline is one sentence that a system or an author wrote, unchanged.',
-    check: (given) => (isQuoted(given) ? [] : [`No system wrote “${given.screen.headline}”.`]),
-  },
-  {
-    name: 'violation-is-new',
-    says: 'The verdict is `violation` exactly if a violation is absent from the baseline.',
-    check: ({ screen: { verdict }, newViolations }) =>
-      (verdict === 'violation') === newViolations.length > 0
-        ? []
-        : [
-            `The verdict is “${verdict}”, and the new violations are: ${newViolations[0] ?? 'none'}.`,
-          ],
-  },
-  {
-    name: 'no-effect-is-true',
-    says: 'With `no effect`, every operation has the state and result that it has in the baseline.',
-    check: ({ screen, pairs, baseline }) =>
-      (screen.verdict === 'no effect' && baseline ? pairs : [])
-        .filter((pair) => !hasSameFate(pair))
-        .map((pair) => `${nameOf(pair)} was ${fateOf(pair.before)}, and is ${fateOf(pair.after)}.`),
-  },
-  {
-    name: 'no-effect-has-a-true-reason',
-    says: 'With `no effect`, a run that is called the same has the same records, work that is called ended is so, and a fault delays none.',
-    check: ({ screen: { verdict, text }, run, baseline, pairs, changeNs, hasNewValue }) => {
-      if (verdict !== 'no effect' || !baseline) return []
-      const [trace, usual] = [run.model.trace, baseline.model.trace]
-      if (text.includes('exactly the same'))
-        return Array.from({ length: Math.max(trace.length, usual.length) }).some(
-          (_, at) => trace.time(at) !== usual.time(at) || trace.kind(at) !== usual.kind(at),
-        )
-          ? ['The runs differ.']
-          : []
-      const isLate = ({ before, after }: Pair): boolean =>
-        (text.includes('No operation needs') && !isGood(after)) ||
-        (text.includes('have ended') && after.endNs > Math.max(changeNs, before.endNs)) ||
-        (!hasNewValue &&
-          isGood(before) &&
-          isGood(after) &&
-          after.endNs - after.startNs > 1.15 * (before.endNs - before.startNs))
-      return pairs
-        .filter((pair) => pair.before && pair.after && isLate(pair))
-        .map((pair) => `${nameOf(pair)} ends later, or not at all.`)
-    },
-  },
-  {
-    name: 'verdict-fits-subject',
-    says: 'With `changed`, the subject or a row has another state or result. With `tolerated`, the subject has the same.',
-    check: (given) => {
-      const { verdict, rows } = given.screen
-      const pair = subjectOf(given)
-      const isChanged = (row: ScreenRow): boolean =>
-        !row.metric &&
-        !hasSameFate({ before: given.usual[row.usual], after: given.operations[row.operation] })
-      // A new value's table may show metrics in place of the operations that differ.
-      const isShown = rows.some(isChanged) || (given.hasNewValue && !given.pairs.every(hasSameFate))
-      if (verdict === 'changed' && isShown) return []
-      if (!pair?.before || pair.before.isCutShort || pair.after.isCutShort) return []
-      return verdict === (hasSameFate(pair) ? 'changed' : 'tolerated')
-        ? [
-            `The verdict is “${verdict}”, but ${nameOf(pair)} was ${fateOf(pair.before)}, and is ${fateOf(pair.after)}.`,
-          ]
-        : []
-    },
-  },
-  {
-    name: 'harm-is-told',
-    says: 'If work that went well no longer does, the verdict is not `tolerated`.',
+    name: 'verdict-is-true',
+    says: 'The verdict follows from the violations, the fates, the durations and the decisions of the two runs.',
     check: (given) =>
-      (given.screen.verdict === 'tolerated' ? harmed(given) : []).map(
-        (pair) => `${nameOf(pair)} was ${fateOf(pair.before)}, and is ${fateOf(pair.after)}.`,
-      ),
+      verdictsOf(given).some((each) => each === given.screen.verdict)
+        ? []
+        : [`It is “${given.screen.verdict}”, and should be “${verdictsOf(given)[0]}”.`],
   },
   {
-    name: 'harm-is-new',
-    says: 'A harm that the baseline has too is not the headline, unless the table or the lesson’s line shows that.',
+    name: 'headline-is-quoted',
+    says: 'The headline about an operation is its system’s sentence, unchanged, or else has its label and result.',
     check: (given) => {
-      const { screen } = given
-      const { before, after } = subjectOf(given) ?? {}
-      const isOld = before && !isGood(after) && !after.isRefused && hasSameFate({ before, after })
-      const isShown =
-        screen.context.length > 0 || screen.rows.some(({ usual }) => usual === before?.index)
-      return isOld && !isShown && !isMetric(given) && !isAuthored(given)
-        ? [`${after.name} is ${fateOf(after)} in the baseline too.`]
+      const [subject, { headline }] = [subjectOf(given), given.screen]
+      if (!subject || !isSubjects(given)) return []
+      const { sentence, label, result } = subject
+      const isQuoted = sentence
+        ? headline === sentence
+        : headline.includes(label) && headline.includes(result)
+      return isQuoted ? [] : [`“${headline}” is not the fate of ${subject.name}.`]
+    },
+  },
+  {
+    name: 'changed-fate-is-told',
+    says: 'If a fault changes the fate of an operation and violates nothing, the subject is such an operation.',
+    check: ({ changed, screen, entries, newViolations, baseline }) => {
+      const isFault = baseline && entries[0] && entries.every(({ action }) => action !== 'call')
+      const own = changed.flatMap(({ after }) => after ?? [])
+      return isFault &&
+        !newViolations[0] &&
+        own[0] &&
+        !own.some(({ index }) => index === screen.subject)
+        ? [`The fate of ${own[0].name} is not told.`]
         : []
     },
   },
   {
-    name: 'subject-is-touched',
-    says: 'The change can reach the subject before it ends.',
+    name: 'harm-follows-fault',
+    says: 'A harm that comes before the fault is never the headline.',
     check: (given) => {
-      const { run, baseline, entries, hasNewValue, changeNs, screen } = given
-      const { after, before } = subjectOf(given) ?? {}
-      if (!after || !baseline || hasNewValue || screen.verdict === 'no effect') return []
-      if (after.endNs < changeNs) return [`${after.name} ends before the change.`]
-      const grounds = [after.end, ...(after.restsOn ?? [])].filter(
-        (at) => at < run.model.trace.length,
-      )
-      const reach = reachOf(run, baseline, entries)
-      const isReached =
-        after.isShared ||
-        isAuthored(given) ||
-        !hasSameFate({ before, after }) ||
-        [after.machine, ...grounds.flatMap((at) => machinesAt(run, at))].some((name) =>
-          reach.has(name),
-        )
-      return isReached ? [] : [`The change does not reach ${after.name}.`]
+      const subject = subjectOf(given)
+      return subject && !isGood(subject) && subject.endNs < given.changeNs
+        ? [`${subject.name} has ended before the fault.`]
+        : []
     },
   },
   {
-    name: 'fault-is-no-speed-up',
-    says: 'A fault makes work faster only by chance or by removing other work, and so no row shows a shorter duration.',
-    check: ({ screen, baseline, hasNewValue, operations, usual }) =>
-      (baseline && !hasNewValue ? screen.rows : []).flatMap((row) => {
-        const [before, after] = [usual[row.usual], operations[row.operation]]
-        const isTimed =
-          before && after && hasSameFate({ before, after }) && row.before !== row.after
-        const isFaster = isTimed && after.endNs - after.startNs < before.endNs - before.startNs
-        return isFaster ? `“${row.label}: ${row.before} → ${row.after}” shows a speed-up.` : []
+    name: 'picture-reaches-result',
+    says: 'The picture goes on to the end of the operation that the headline is about.',
+    check: (given) => {
+      const subject = subjectOf(given)
+      return subject &&
+        isSubjects(given) &&
+        subject.state !== 'waiting' &&
+        subject.end >= given.screen.prefix
+        ? [`${subject.name} has not ended yet.`]
+        : []
+    },
+  },
+  {
+    name: 'cells-are-true',
+    says: 'A delay has the two durations of an operation whose fate stays, and a call has its result.',
+    check: ({ screen, pairs }) =>
+      screen.rows.flatMap(({ metric, operation, label, before, after }) => {
+        const pair = pairs.find((each) => each.after?.index === operation)
+        const isTrue =
+          pair?.after &&
+          (before === ''
+            ? after.includes(pair.after.result)
+            : hasSameFate(pair) &&
+              showsDuration(before, pair.before) &&
+              showsDuration(after, pair.after))
+        return metric || isTrue ? [] : `“${label}: ${before}, ${after}” is false.`
       }),
   },
   {
-    name: 'subject-was-asked-last',
-    says: 'By hand, the subject is the operation that was asked for last, or one that goes wrong.',
-    check: (given) => {
-      const { baseline, entries, operations, screen } = given
-      const last = entries.at(-1)
-      if (baseline || last?.action !== 'call' || screen.verdict === 'violation') return []
-      const isAsked = ({ machine, startNs }): boolean =>
-        machine === last.target && startNs >= last.time
-      const { after } = subjectOf(given) ?? {}
-      return !operations.some(isAsked) || (after && (isAsked(after) || !isGood(after)))
-        ? []
-        : [
-            `The last call is ${last.target}’s “${last.text}”, but the subject is ${after?.name ?? 'nothing'}.`,
-          ]
+    name: 'call-has-a-row',
+    says: 'Every operation that the user has asked for is listed with its result.',
+    check: ({ screen, entries, run: { summary } }) => {
+      const calls =
+        entries.filter(({ action }) => action === 'call').length -
+        (summary.refusedCalls?.length ?? 0)
+      return screen.rows.length < calls ? [`${calls} calls have ${screen.rows.length} rows.`] : []
     },
   },
 ]

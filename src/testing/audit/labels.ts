@@ -16,7 +16,7 @@ export const pointsOf = (path = ''): Point[][] =>
 
 /** Whether an arrow runs through the middle line of a box. */
 const runsThrough = (path: string | undefined, { x, y, width, height }: Box): boolean =>
-  pointsOf(path).some(([[x0, y0], [x1, y1]]) => {
+  pointsOf(path).some(([[x0, y0] = [0, 0], [x1, y1] = [0, 0]]) => {
     const part = (y + height / 2 - y0) / (y1 - y0)
     return part > 0 && part < 1 && Math.abs(x0 + part * (x1 - x0) - x - width / 2) < width / 2
   })

@@ -40,8 +40,8 @@ function answerBefore(
 ): Item | undefined {
   const { all } = model.unfolded
   const end = countWhile(all, (item) => item.at < at)
-  const [, amount, unit] = /within ([\d.]+)\s(µs|ms|s)\b/.exec(text) ?? []
-  const since = amount ? model.trace.time(at) - Number(amount) * NS_PER_UNIT[unit] : 0
+  const [, amount, unit = ''] = /within ([\d.]+)\s(µs|ms|s)\b/.exec(text) ?? []
+  const since = amount ? model.trace.time(at) - Number(amount) * (NS_PER_UNIT[unit] ?? 0) : 0
   const recent = all
     .slice(Math.max(0, end - SEARCHED), end)
     .filter((item) => item.type === 'message' && item.at >= from)
@@ -61,7 +61,7 @@ function answerBefore(
   )
   // A claim about a named machine says nothing of the others, and a request to a group does not tell who should have answered.
   const isNamed = model.cards.some(
-    (card) => card.host !== host && mentions(text.split('because').at(-1), card.name),
+    (card) => card.host !== host && mentions(text.split('because').at(-1) ?? '', card.name),
   )
   const isToGroup = sent.some(({ tone, arrivals }) => tone === 'group' || arrivals.length > 1)
   if (named.length === 0 && (isNamed || isToGroup)) return undefined
@@ -86,7 +86,7 @@ function answerBefore(
 function sendsAfter({ model }: ExplainedRun, { at, host }: Decision): boolean {
   const { trace, unfolded } = model
   const first = countWhile(unfolded.all, (item) => trace.time(item.at) < trace.time(at))
-  const kinds = [
+  const kinds: readonly number[] = [
     Kind.packetOut,
     Kind.frameQueued,
     Kind.messageSent,
@@ -154,10 +154,12 @@ export const WORK_RULES: readonly Rule[] = [
         const late = after?.restsOn?.find(
           (at) => !after.isWrong && at !== NONE && model.trace.time(at) > after.endNs,
         )
-        if (late !== undefined)
+        if (after && late !== undefined)
           return `${after.name} ends at ${after.endNs} ns, but rests on an event at ${model.trace.time(late)} ns.`
-        const isPast = [before, after].some((each) => each?.endNs < changeNs)
-        return isPast && before && !(hasSameFate({ before, after }) && before.endNs === after.endNs)
+        const isPast = [before, after].some((each) => each && each.endNs < changeNs)
+        return isPast &&
+          before &&
+          !(hasSameFate({ before, after }) && before.endNs === after?.endNs)
           ? `${before.name} ends before the change, but was ${fateOf(before)} at ${before.endNs} ns, and is ${fateOf(after)} at ${after?.endNs} ns.`
           : []
       }),
@@ -166,10 +168,12 @@ export const WORK_RULES: readonly Rule[] = [
     name: 'operation-keeps-its-label',
     says: 'A fault does not rename an operation: unpaired ones with equal times and states are the same.',
     check: ({ pairs, hasNewValue }) => {
-      const missing = pairs.flatMap(({ before, after }) => (after || hasNewValue ? [] : before))
+      const missing = pairs.flatMap(({ before, after }) =>
+        after || hasNewValue ? [] : (before ?? []),
+      )
       return pairs.flatMap(({ before, after }) => {
-        const twin = before ? undefined : missing.find((each) => isSameWork(each, after))
-        return twin ? `${twin.name} has become ${after.name}.` : []
+        const twin = before || !after ? undefined : missing.find((each) => isSameWork(each, after))
+        return twin ? `${twin.name} has become ${after?.name}.` : []
       })
     },
   },

@@ -1,6 +1,6 @@
 /** Draws an experiment's picture as the page does, and lists what is where, for the audit. */
+
 import { nowAt } from '../../analysis/lesson/figure.ts'
-import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { ExplainedRun, ExplanationStep } from '../../experiment/explanation.ts'
@@ -9,6 +9,7 @@ import { type Moment, momentOf, type PictureRun } from '../../ui/lesson/moment.t
 import { type Panel, scaleFor, sceneOf } from '../../ui/lesson/scene.ts'
 import { withFixedRows } from '../../ui/lesson/sequence/fixed-rows.ts'
 import { textOf } from '../../ui/lesson/sequence/grid.ts'
+import { PAN_PER_ITEM } from '../../ui/lesson/sequence/history-controls.ts'
 import { layoutOf } from '../../ui/lesson/sequence/layout.ts'
 import type { Point, Sketch } from '../../ui/lesson/sketch.ts'
 import type { Diagram, Drawing } from '../audit/evidence.ts'
@@ -18,11 +19,13 @@ import { SLIDE_SIZES } from '../library/slides.ts'
 
 /** The picture's size in a window of 1366 × 768. */
 const [SIZE] = SLIDE_SIZES
+/** A longer history is audited for this many presses of “Earlier”. */
+const MOST_PRESSES = 6
 const DIAGRAM = 'Sequence diagram'
 
-function diagramOf(whole: Moment, sketch: Sketch): Diagram {
-  const [moment, back] = withFixedRows(whole, sketch, 0)
-  const { grid, slots, breaks = [], axis } = layoutOf(moment, sketch, back)
+function diagramOf(whole: Moment, sketch: Sketch, panned = 0): Diagram {
+  const [moment, back] = withFixedRows(whole, sketch, panned)
+  const { grid, slots, scroll, axis } = layoutOf(moment, sketch, back)
   const drawn = slots
     .filter(({ item }) => item.at < Math.max(1, moment.prefix))
     .map((slot, i) => ({
@@ -36,27 +39,27 @@ function diagramOf(whole: Moment, sketch: Sketch): Diagram {
       isInBracket: slot.source.cycle !== undefined,
     }))
   const lanes = grid.all.map((nodes, i) => ({ nodes, y: grid.y(2 * i) }))
-  return { sketch, drawn, lanes, breaks, isToScale: axis !== undefined }
+  return {
+    sketch,
+    drawn,
+    lanes,
+    from: scroll?.from ?? moment.range?.first ?? 0,
+    isToScale: axis !== undefined,
+  }
 }
 
 const contains = ({ x, y, scale, sketch }: Panel, [px, py]: Point): boolean =>
   px >= x && py >= y && px <= x + sketch.width * scale && py <= y + sketch.height * scale
 
-function panelsOf(run: PictureRun): Panel[] {
+function panelsOf(run: PictureRun, pan = 0): Panel[] {
   const scale = scaleFor(SIZE)
-  return sceneOf([run], undefined, { width: SIZE.width / scale, height: SIZE.height / scale })
+  return sceneOf(
+    [run],
+    undefined,
+    { width: SIZE.width / scale, height: SIZE.height / scale },
+    { zoom: 1, pan },
+  )
 }
-
-const shapesOf = (panels: readonly Panel[]): string =>
-  JSON.stringify(panels.map(({ name, sketch }) => name !== DIAGRAM && sketch.shapes))
-
-const keyOf = ({ trace }: LessonModel, { at, node, label, arrivals }: Item): string =>
-  [
-    trace.time(at),
-    node.id,
-    label,
-    ...arrivals.map((each) => each.lost ?? trace.time(each.at)),
-  ].join()
 
 export function drawingOf(
   document: ScenarioDocument,
@@ -85,21 +88,33 @@ export function drawingOf(
       return sketch ? { sketch, at } : []
     },
   )
-  const numbers = placeCauses(panels, causes, model).map(({ cause, at }) => {
+  const numbers = placeCauses(
+    panels,
+    causes.filter(({ at }) => at < end),
+    model,
+  ).map(({ cause, at }) => {
     const { x, y, scale, sketch } = panels.findLast((panel) => contains(panel, at)) ?? panels[0]
     return { number: cause.number, sketch, at: [(at[0] - x) / scale, (at[1] - y) / scale] as const }
   })
-  const diagram = sequence && diagramOf(momentOf({ ...run, model: shown }, picture), sequence)
-  // The diagram's choice of events is by record, and so only its events can be compared.
-  const hidesDifferenceFrom = ({ model: other }: ExplainedRun): boolean => {
-    const { additions = [], rounds: _rounds, ...show } = picture.show ?? {}
-    const usual = new Set(other.unfolded.all.map((each) => keyOf(other, each)))
-    const news = model.unfolded.all.filter((each) => !usual.has(keyOf(model, each)))
-    const own = new Set(diagram?.drawn.flatMap(({ standsFor }) => standsFor.map(({ at }) => at)))
-    const isShown = diagram ? [...additions, ...news].some(({ at }) => own.has(at)) : numbers[0]
-    const shapesIn = (each: LessonModel): string =>
-      shapesOf(panelsOf({ ...run, model: each, step: { ...picture, show } }))
-    return news.length > 0 && !isShown && shapesIn(model) === shapesIn(other)
+  const moment = momentOf({ ...run, model: shown }, picture)
+  const views = sequence ? [diagramOf(moment, sequence)] : []
+  for (let press = 0; press < MOST_PRESSES; press++) {
+    const button = views.at(-1)?.sketch.targets.find(({ label }) => label === '‹ Earlier')
+    if (!button) break
+    const { sketch } = panelsOf(run, button.pan).find(({ name }) => name === DIAGRAM)
+    views.push(diagramOf(moment, sketch, button.pan / PAN_PER_ITEM))
   }
-  return { panels, diagram, figures, numbers, hidesDifferenceFrom }
+  // Only an author's outcome or step may leave machines or messages out.
+  const isChosen = [
+    ...(document.outcomes ?? []),
+    ...document.story,
+    ...document.predictions.map(({ reveal }) => reveal),
+    document.takeaway?.picture,
+  ].some((each) =>
+    ['machines', 'lanes', 'messages', 'topic'].some(
+      (key) => each?.show?.[key]?.[0] && each.show[key][0] === picture.show?.[key]?.[0],
+    ),
+  )
+  const items = (isChosen ? shown : summarised(model, picture.show)).unfolded.all
+  return { panels, views, items, figures, numbers }
 }

@@ -55,15 +55,13 @@ export async function auditedByHand(
 
 /** The screen as a reader of the sweep's output needs it. */
 export function screenText({ screen, link }: Examined): string {
-  const { verdict, headline, text, causes, context, rows, more } = screen
+  const { verdict, headline, text, lines, rows } = screen
   return [
     link,
     `[${verdict}] ${headline}`,
     ...text.split(/\n+/).filter(Boolean),
-    ...causes.map(({ number, sentence }) => `${number}. ${sentence}`),
-    ...context.map(({ sentence }) => `Also: ${sentence}`),
+    ...lines.map(({ number, sentence }) => `${number}. ${sentence}`),
     ...rows.map(({ label, before, after }) => `| ${label} | ${before} | ${after} |`),
-    ...(more > 0 ? [`and ${more} more`] : []),
   ]
     .map((line) => `  ${line}`)
     .join('\n')

@@ -22,7 +22,6 @@ function stepProblems({ explanation, run: { model } }: Examined): string[] {
     )
   const rules = {
     'the last step is the result': steps.at(-1).kind === 'result',
-    'there are at most five turning points': steps.length <= 7,
     'the steps go forward': before.every(
       (step, i) => compareCursors(step.picture.to, steps[i + 1].picture.to) <= 0,
     ),

@@ -5,7 +5,7 @@ import { RULE_GROUPS } from '../audit/audit.ts'
 import { sweepSize } from '../sweep-size.ts'
 import { callProblems } from './random-calls.ts'
 
-const STATED = ['work', 'headline', 'table'].flatMap((group) => RULE_GROUPS[group])
+const STATED = ['work', 'headline', 'list'].flatMap((group) => RULE_GROUPS[group])
 
 export function testCalls(document: ScenarioDocument): void {
   if (!document.switches.some(({ key }) => key === 'byHand')) return

@@ -1,14 +1,25 @@
 /** What a click on a machine, a message or an event of the picture does. */
+
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { sentAt } from '../dialogs/shown-messages.ts'
 import type { Picked } from '../lesson/targets.tsx'
 import type { Store } from '../store/app-state.ts'
 import { isByHandHere, openMenu, presentOf } from '../store/by-hand.ts'
+import { showEvent } from '../store/experiment-actions.ts'
+
+function pan(store: StoreApi<Store>, distance: number): void {
+  const zoom = store.getState().diagramZoom?.zoom ?? 1
+  const diagramZoom = distance === 0 && zoom === 1 ? null : { zoom, pan: distance }
+  store.setState({ diagramZoom, menu: null, playing: false, approach: null })
+}
 
 export function pick(store: StoreApi<Store>, model: LessonModel, picked: Picked): void {
   const state = store.getState()
   const { type, entity, record, comparedRun, wantsMenu, bar, anchor, isOnLane } = picked
+  if (type === 'fold') return store.setState({ unfolded: [...state.unfolded, entity], menu: null })
+  if (type === 'scroll')
+    return record === undefined ? pan(store, picked.pan ?? 0) : showEvent(store, record)
   if (type === 'partition' && comparedRun === 1)
     return state.intervene({ time: state.cursor.time, action: 'heal', target: entity })
   // Of the Timeline's bars, only transactions and groups open.

@@ -80,7 +80,7 @@ class Gestures {
 
   private laneUnder(event: MouseEvent): Lane | undefined {
     const isTaken = (event.target as Element).closest(
-      '[data-type="message"], [data-type="choice"], .lane-add',
+      '[data-type="message"], [data-type="choice"], [data-type="fold"], [data-type="scroll"], .lane-add',
     )
     return isTaken ? undefined : this.surface().pointing.laneAt(pointIn(this.svg, event))
   }

@@ -11,6 +11,9 @@ import { momentOf } from '../lesson/moment.ts'
 import type { Caption } from '../store/app-state.ts'
 import { tryToExplain } from './try-to-explain.ts'
 
+/** A caption has room only for the events just before its own. */
+const CAPTION_SENTENCES = 3
+
 /** A number, in digits or in words. The digits of a name such as `P2` or “Phase 1” are none. */
 const QUANTITY =
   /(?<![\p{L}\d]|(?:phase|step) )\d|\b(two|three|four|five|six|seven|eight|nine|ten|twelve|twice|both|half|hundred|thousand)\b/iu
@@ -61,7 +64,10 @@ export function captionOf(
     subject === NONE
       ? undefined
       : tryToExplain({ document, run, baseline: run, picture: now.picture, subject })?.steps.at(-1)
-  const sentences = [...(answer?.causes ?? []).map(({ sentence }) => sentence), answer?.text ?? '']
+  const sentences = [
+    ...(answer?.causes ?? []).slice(-CAPTION_SENTENCES).map(({ sentence }) => sentence),
+    answer?.text ?? '',
+  ]
   return {
     title: keepsTitle ? undefined : (answer?.title ?? 'The run with your values'),
     text: keepsText ? undefined : sentences.join(' ').trim(),

@@ -90,7 +90,6 @@ export function ExperimentPane(): ReactElement {
     <>
       <div
         className="step-text experiment-text"
-        key={progress}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen
         tabIndex={0}
         data-experiment-step={count && index + 1}

@@ -1,59 +1,28 @@
 /** A step of an explanation in words. A result appears only when the picture has reached it. */
 
 import type { ReactElement, ReactNode } from 'react'
-import { count } from '../../analysis/numbers.ts'
-import type { Cause, Explanation, ExplanationStep } from '../../experiment/explanation.ts'
-import { Bold } from '../controls/bold.tsx'
+import { moment } from '../../analysis/numbers.ts'
+import type { ComparisonRow, Explanation } from '../../experiment/explanation.ts'
 import type { AppState } from '../store/app-state.ts'
-import { useApp } from '../store/context.ts'
+import { useApp, useAppStore } from '../store/context.ts'
 import {
   experimentIndex,
   experimentStep,
   explanationHere,
-  isAtResult,
+  isRevealed,
 } from '../store/experiment.ts'
+import { showEvent } from '../store/experiment-actions.ts'
 import { sceneHere } from '../store/session-experiments.ts'
 import { Prose } from '../story/prose.tsx'
 import { LessonLink } from '../story/takeaway.tsx'
-import { causesHere } from './focus.ts'
+import { EventList } from './event-list.tsx'
+import { countHappened, listHere } from './focus.ts'
 import './experiment.css'
 
 export function experimentProgress(state: AppState): string {
   const count = explanationHere(state)?.steps.length ?? 0
   const name = sceneHere(state)?.label ?? 'Your experiment'
   return count < 2 ? name : `${name} · ${experimentIndex(state) + 1} of ${count}`
-}
-
-export function Causes({ causes }: { readonly causes: readonly Cause[] }): ReactElement | null {
-  if (causes.length === 0) return null
-  return (
-    <ol className="causes" aria-label="Causes">
-      {causes.map(({ number, sentence, isFault }) => (
-        <li key={number} value={number} data-fault={isFault}>
-          <i aria-hidden="true">{number}</i>
-          <span>
-            <Bold text={sentence} />
-          </span>
-        </li>
-      ))}
-    </ol>
-  )
-}
-
-export function FoldedCauses({ step }: { readonly step: ExplanationStep }): ReactElement | null {
-  if (!step.folded?.length) return null
-  return (
-    <details className="folded-causes">
-      <summary>{count(step.folded.length, 'further decision')}</summary>
-      <ul>
-        {step.folded.map((sentence) => (
-          <li key={sentence}>
-            <Bold text={sentence} />
-          </li>
-        ))}
-      </ul>
-    </details>
-  )
 }
 
 /** Keeps each time on one line with its unit. */
@@ -74,23 +43,15 @@ interface Props {
   readonly explanation: Explanation
 }
 
-const isTolerated = ({ verdict, subject, steps }: Explanation): boolean =>
-  verdict === 'tolerated' &&
-  subject !== null &&
-  !!steps.at(-1)?.causes.some(({ isFault }) => isFault) &&
-  !steps.at(-1)?.text
-
-function Context({ explanation: { context } }: Props): ReactElement | null {
-  if (context.length === 0) return null
-  return (
-    <p className="lesson-faults">
-      Also in this lesson: <Bold text={context.map(({ sentence }) => sentence).join(' ')} />
-    </p>
-  )
-}
-
-function Comparison({ explanation: { comparison: rows, more } }: Props): ReactElement | null {
+function Comparison({ explanation: { comparison: rows } }: Props): ReactElement | null {
   if (rows.length === 0) return null
+  const [{ label, before, after, metric }] = rows as [ComparisonRow]
+  if (before !== '' && !metric)
+    return (
+      <p className="told delay">
+        {label} takes <b>{unbroken(after)}</b> instead of {unbroken(before)}.
+      </p>
+    )
   const compares = rows.some(({ before }) => before !== '')
   return (
     <table className="measures run-results comparison">
@@ -110,52 +71,49 @@ function Comparison({ explanation: { comparison: rows, more } }: Props): ReactEl
           </tr>
         ))}
       </tbody>
-      {more > 0 ? (
-        <tfoot>
-          <tr>
-            <td colSpan={compares ? 3 : 2}>and {more} more</td>
-          </tr>
-        </tfoot>
-      ) : null}
     </table>
   )
 }
 
 export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolean }): ReactElement {
+  const store = useAppStore()
   const explanation = useApp(explanationHere)
-  const step = useApp(experimentStep)
-  const isDecided = useApp(isAtResult)
-  const causes = useApp(causesHere)
+  const here = useApp(experimentStep)
+  const isDecided = useApp(isRevealed)
+  const lines = useApp(listHere)
+  const happened = useApp(countHappened)
   const refused = useApp((s) => s.refused)
-  const isPredicting = useApp((s) => s.presenting && !s.playing && step?.kind === 'change')
+  const isPredicting = useApp((s) => s.presenting && !s.playing && here?.kind === 'change')
+  const step = isDecided ? explanation?.steps.at(-1) : here
   if (!explanation || !step) return <h2>{refused ?? 'Simulating…'}</h2>
-  if (step.kind === 'result' && !isDecided)
-    return (
-      <>
-        <h2>How does it end?</h2>
-        <Causes causes={causes} />
-      </>
-    )
-  const isSaid = ({ sentence }: Cause): boolean => step.kind !== 'result' && sentence === step.text
+  const isAhead = step.kind === 'result' && !isDecided
+  const { label, verdict, unsettledNs, lesson } = isDecided
+    ? explanation
+    : ({} as Partial<Explanation>)
   return (
     <>
-      <h2>{unbroken(step.title)}</h2>
-      {isDecided && isTolerated(explanation) ? (
-        <p className="lesson-faults">The system tolerates this fault.</p>
-      ) : null}
-      {step.causes.some(isSaid) && causes === step.causes ? null : <Prose text={step.text} />}
-      <Causes causes={causes} />
-      {step.ground ? <Prose text={step.ground} /> : null}
-      {step.others ? (
-        <p className="lesson-faults">
-          You also injected: <Bold text={step.others} />
+      {label ? (
+        <p className="verdict-label" data-verdict={verdict}>
+          {label}
         </p>
       ) : null}
-      {isDecided ? <Context explanation={explanation} /> : null}
-      <FoldedCauses step={step} />
-      {isPredicting ? <p className="told prediction-prompt">What will happen?</p> : null}
+      <h2>{isAhead ? 'How does it end?' : unbroken(step.title)}</h2>
+      {isAhead ? null : <Prose text={[step.ground, step.text].filter(Boolean).join('\n\n')} />}
+      {unsettledNs ? (
+        <p className="run-end">This is still so when the run ends, at {moment(unsettledNs)}.</p>
+      ) : null}
       {isDecided && hasTable ? <Comparison explanation={explanation} /> : null}
-      {isDecided ? <LessonLink lead="Explained in" id={explanation.lesson} /> : null}
+      <EventList
+        label="Events"
+        lines={isDecided ? lines : lines.slice(0, happened)}
+        happened={happened}
+        hasCounts={isDecided}
+        onChoose={(record) => showEvent(store, record)}
+      />
+      {isPredicting && !isDecided ? (
+        <p className="told prediction-prompt">What will happen?</p>
+      ) : null}
+      <LessonLink lead="Explained in" id={lesson} />
     </>
   )
 }

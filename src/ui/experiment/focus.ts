@@ -1,16 +1,23 @@
 /** What the picture shows of an explanation: the experiment's step, or the answer of the "Why" pane. */
+
 import type { StoreApi } from 'zustand/vanilla'
 import { compareCursors } from '../../analysis/steps.ts'
 import type { Cause, ExplanationStep } from '../../experiment/explanation.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { RecordIndex } from '../../trace/record.ts'
-import { lessonModelOf } from '../lesson/load-model.ts'
+import { countWhile } from '../../trace/search.ts'
 import type { PictureRun, PictureStep } from '../lesson/moment.ts'
 import type { AppState, Store } from '../store/app-state.ts'
-import { isByHandHere } from '../store/by-hand.ts'
-import { experimentIndex, experimentStep, explanationHere } from '../store/experiment.ts'
+import { experimentStep, explanationHere } from '../store/experiment.ts'
 import { jump } from '../store/lesson-playback.ts'
 import { hasTyped } from '../store/predictions.ts'
+
+function withOpenFolds(picture: PictureStep, { unfolded: opened }: AppState): PictureStep {
+  const history = picture.show?.history
+  return history && opened.length > 0
+    ? { ...picture, show: { ...picture.show, history: { ...history, opened } } }
+    : picture
+}
 
 /** Outside the step's range the picture follows the cursor. */
 export function experimentFocus(state: AppState): PictureStep | null {
@@ -21,28 +28,24 @@ export function experimentFocus(state: AppState): PictureStep | null {
   const { first, to, until = to, figures, show } = picture
   const isInRange =
     compareCursors(cursor, until) <= 0 && (!first || compareCursors(first, cursor) <= 0)
-  // By hand the cursor stays where it is, which may be a little after the result.
-  const model = isByHandHere(state) ? lessonModelOf(state.run) : null
-  if (model && compareCursors(cursor, until) > 0) {
-    const [from, to] = [model.trace.prefix(until), model.trace.prefix(cursor)]
-    if (!model.unfolded.all.some(({ at }) => at >= from && at < to))
-      return { ...picture, to: cursor, until: cursor }
+  // A counterexample draws only its own range, so the rest of the run needs the ordinary diagram.
+  const outside = {
+    to: cursor,
+    figures,
+    show: show?.rounds ? ({ labels: 'names' } as const) : show,
   }
-  return isInRange
-    ? picture
-    : { to: cursor, figures, show: show?.additions ? { labels: 'names' } : show }
+  return withOpenFolds(isInRange ? picture : outside, state)
 }
 
 const NO_CAUSES: readonly Cause[] = []
 
-/** On the way to a step, its own causes have not happened yet. */
-export function causesHere(state: AppState): readonly Cause[] {
-  const steps = explanationHere(state)?.steps ?? []
-  const index = experimentIndex(state)
-  const step = steps[index]
-  if (!step) return NO_CAUSES
-  const hasArrived = compareCursors(state.cursor, step.picture.to) >= 0
-  return hasArrived ? step.causes : (steps[index - 1]?.causes ?? NO_CAUSES)
+export const listHere = (state: AppState): readonly Cause[] =>
+  explanationHere(state)?.steps.at(-1)?.causes ?? NO_CAUSES
+
+/** How many lines of the list have happened at the cursor. */
+export function countHappened(state: AppState): number {
+  const prefix = state.run?.trace.prefix(state.cursor) ?? 0
+  return countWhile(listHere(state), ({ at }) => at < prefix)
 }
 
 export const whyStep = ({ pane, whyAnswer }: AppState): ExplanationStep | undefined =>
@@ -57,11 +60,14 @@ export function withCauses(state: AppState, runs: readonly PictureRun[]): readon
   const [first, ...others] = runs
   if (!first || first.model.trace !== state.run?.trace) return runs
   if (!why) {
-    const causes = causesHere(state)
+    const causes = listHere(state)
+      .slice(0, countHappened(state))
+      .map(({ repeats: _repeats, ...mark }) => mark)
     return causes.length === 0 ? runs : [{ ...first, causes }, ...others]
   }
   const { causes, picture } = why
-  if (!state.other) return [{ model: first.model, cursor: picture.to, step: picture, causes }]
+  if (!state.other)
+    return [{ model: first.model, cursor: picture.to, step: withOpenFolds(picture, state), causes }]
   const explained = state.selection?.comparedRun === 2 ? 1 : 0
   return runs.map((run, i) => (i === explained ? { ...run, causes } : run))
 }

@@ -1,4 +1,4 @@
-/** Finds a place for the number of each cause: on its arrow, beside its label, or else at its machine. */
+/** Finds a place for the number of each cause: on its arrow, beside its label, or for a fault at its machine. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import type { CauseMark } from './moment.ts'
 import type { Panel } from './scene.ts'
@@ -60,10 +60,14 @@ function anchorOf(
     ...cause.records.map((record) => (sketch: Sketch) => boxOf(sketch, record, cause)),
     (sketch: Sketch) => instantOf(sketch, cause, model),
     ({ targets }: Sketch) =>
-      targets.find(({ type, entity }) => type === 'machine' && entity === cause.machine)?.box,
+      targets.find(
+        ({ type, entity }) => cause.isFault && type === 'machine' && entity === cause.machine,
+      )?.box,
   ]
+  // Beside a history, a number whose event has scrolled out of view goes with it.
+  const timed = panels.filter(({ sketch }) => sketch.isHistory)
   for (const search of searches)
-    for (const panel of panels.toReversed()) {
+    for (const panel of timed[0] ? timed : panels.toReversed()) {
       const box = search(panel.sketch)
       if (box) return [panel, box]
     }

@@ -2,7 +2,7 @@
 import type { Figure } from '../../analysis/lesson/figure.ts'
 import { fitFigure } from './figures/figure.ts'
 import type { Moment } from './moment.ts'
-import { isCrowded, isSpacious } from './sequence/layout.ts'
+import { isSpacious } from './sequence/layout.ts'
 import type { Box } from './sketch.ts'
 
 /** Null stands for the sequence diagram. */
@@ -24,7 +24,7 @@ const STACKED_DIAGRAM_WEIGHT = 1.3
 const FIGURE_WEIGHTS = [1, 1.2, 1 / 1.2, 1.45, 1 / 1.45]
 /** A figure at this scale takes no width from its neighbour. */
 const LARGE_ENOUGH = 1.5
-const LEGIBLE = 0.85
+const LEGIBLE = 0.8
 
 function sideBySide(box: Box, weights: readonly number[]): Box[] {
   const unit = box.width / weights.reduce((sum, weight) => sum + weight, 0)
@@ -47,16 +47,27 @@ function legibility(parts: readonly Box[], runs: readonly Shown[], isUsual: bool
   return Math.min(...scales)
 }
 
-/** An explanation's diagram has its causes, so a figure beside it stays only if both are whole and legible. */
-export function isDiagramAlone(box: Box, shown: Shown): boolean {
-  const [figure, diagram] = shown.finalFigures
-  const { rounds } = shown.moment.show
-  if (!rounds || rounds.isFallback || !figure || diagram !== null) return false
-  const [left = box, right = box] = divide(box, shown, undefined)
-  // A chart shrinks without saying so.
-  if ('from' in figure && left.width < NARROW) return true
-  const { sketch, scale } = fitFigure(shown.moment, figure, left, 1)
-  return scale < LEGIBLE || sketch.isPartial || sketch.isTruncated || isCrowded(shown.moment, right)
+/**
+ * In an experiment, a figure is the stage above or beside the history, wherever it is larger. Undefined if it would be
+ * cut short in both places; the machines are then the stage.
+ */
+export function figureAsStage(
+  box: Box,
+  { moment, finalFigures: [figure] }: Shown,
+): Box[] | undefined {
+  if (!figure) return undefined
+  const height = box.height / 2
+  const stacked = [
+    { ...box, height },
+    { ...box, y: box.y + height, height },
+  ]
+  const choices = [stacked, ...(box.width < NARROW ? [] : [sideBySide(box, [1, 1.2])])]
+  const scales = choices.map(([part = box]) => {
+    const { sketch, scale } = fitFigure(moment, figure, part, LEGIBLE, 1.1)
+    return sketch.isPartial || sketch.isTruncated || sketch.problems.length > 0 ? 0 : scale
+  })
+  const largest = Math.max(...scales)
+  return largest >= LEGIBLE ? choices[scales.indexOf(largest)] : undefined
 }
 
 /** Compared runs with the same kinds of figures are divided alike. */

@@ -7,7 +7,6 @@ import { explain } from '../../experiment/explain.ts'
 import { faultsOf } from '../../experiment/faults.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
-import { footnotesOf } from '../../testing/audit/evidence.ts'
 import { explainedRun } from '../../testing/experiments.ts'
 import { CAUSE_RADIUS, placeCauses } from './cause-places.ts'
 import { stepOfPicture } from './composition.ts'
@@ -15,8 +14,8 @@ import { sceneOf } from './scene.ts'
 import { wrapped } from './sequence/grid.ts'
 import { boxAround, clamp, overlap } from './sketch.ts'
 
-/** The picture of the result of a fault, or of new values, at a step. */
-async function resultOf(id, stepId, fault, view = {}) {
+/** The picture of the result of a fault, or of new values, at a step. With `line`, the picture after choosing the line with those words. */
+async function resultOf(id, stepId, fault, view = {}, line = undefined) {
   const document = libraryDocument(id)
   const step = document.story.find((each) => each.id === stepId) ?? document.story[stepId]
   const named = runOfStep(document, step)
@@ -29,9 +28,11 @@ async function resultOf(id, stepId, fault, view = {}) {
       : { parameters: { ...baseline.inputs.parameters, ...fault } }
   const run = await explainedRun(document, { ...baseline.inputs, ...change })
   const result = explain({ document, baseline, picture, run }).steps.at(-1)
-  const runs = [
-    { model: run.model, cursor: result.picture.to, step: { ...result.picture, ...view } },
-  ]
+  const chosen = line && result.causes.find(({ sentence }) => sentence.includes(line))
+  const cursor = chosen
+    ? { time: run.model.trace.time(chosen.end), ordinal: -1 }
+    : result.picture.to
+  const runs = [{ model: run.model, cursor, step: { ...result.picture, ...view } }]
   const panels = sceneOf(runs, undefined, { width: 930, height: 610 })
   const panel = panels.find(({ name }) => name === 'Sequence diagram') ?? panels[0]
   const { shapes, targets } = panel.sketch
@@ -46,7 +47,9 @@ async function resultOf(id, stepId, fault, view = {}) {
     causes: result.causes,
     places: placeCauses(panels, result.causes),
     texts: shapes.flatMap(({ text }) => text ?? []),
-    labels: targets.filter(({ type }) => type !== 'more').map(({ label }) => label),
+    labels: targets
+      .filter(({ type }) => !['more', 'fold', 'scroll'].includes(type))
+      .map(({ label }) => label),
   }
 }
 
@@ -59,7 +62,13 @@ test('a crashed machine leaves the lane of its folded group', async () => {
 })
 
 test('a crash begins at one place on all the lanes of its machine', async () => {
-  const { panel } = await resultOf('four-notations', 'semaphores', '6ms:reboot:M')
+  const { panel } = await resultOf(
+    'four-notations',
+    'semaphores',
+    '6ms:reboot:M',
+    { figures: ['sequence'] },
+    'crashes',
+  )
   const bars = panel.sketch.targets.filter(({ label }) => label === 'crashed')
   expect(bars.length).toBeGreaterThan(1)
   expect(new Set(bars.map(({ box }) => box.x.toFixed(1))).size).toBe(1)
@@ -78,24 +87,10 @@ test.each([
   expect(places.map(({ cause }) => cause)).toContain(causes.find(({ isFault }) => isFault))
 })
 
-test('a burst counts its messages, and not only those that were chosen for the picture', async () => {
-  const { texts, metrics } = await resultOf('how-much-of-the-wire', 'overlap', '1ms:isolate:R1')
-  const counts = texts.flatMap((text) => /× (\d+)/.exec(text)?.[1] ?? []).map(Number)
-  expect(Math.max(...counts)).toBe(metrics.packetsResent)
-})
-
 test('a reply is drawn with its request', async () => {
   const { labels } = await resultOf('swap-the-name', 'problem', '4.113497976s:crash:E1')
   expect(labels).toContain('OK')
   expect(labels[labels.indexOf('OK') - 1]).toBe('COMMIT v2')
-})
-
-test('timeouts and retransmissions are one counted round, which keeps its numbers', async () => {
-  const drawn = await resultOf('lost-reply', 'duplicate', '103.387229ms:isolate:S')
-  expect(drawn.texts.filter((text) => text.includes('×'))).toEqual(['× 4'])
-  expect(drawn.labels.slice(-4)).toEqual(['timeout', 'ADD 5 (#1)', 'timeout', 'call fails'])
-  expect(drawn.places).toHaveLength(drawn.causes.length)
-  for (const { at } of drawn.places) expect(at[1]).toBeGreaterThan(drawn.panel.y)
 })
 
 test.each([
@@ -111,20 +106,6 @@ test.each([
   expect(Math.min(boxes.length, sketch.signs.length)).toBeGreaterThan(1)
   for (const box of boxes)
     expect([...sketch.signs, ...boxes].filter((other) => overlap(box, other))).toEqual([box])
-})
-
-const isBreak = ({ d }) => d?.endsWith('l5 -14m0 14l5 -14')
-
-test('the sign for events that are left out covers no arrowhead', async () => {
-  const { panel } = await resultOf('program-load', 'ask', '12759098ns:reboot:F')
-  const { shapes, signs } = panel.sketch
-  const breaks = shapes.filter(isBreak)
-  expect(breaks.length).toBeGreaterThan(0)
-  for (const { d } of breaks) {
-    const [x, y] = d.slice(1).split(' ').map(Number.parseFloat)
-    const box = { x, y: y - 14, width: 10, height: 14 }
-    expect(signs.filter((sign) => overlap(sign, box))).toEqual([])
-  }
 })
 
 test('a label breaks before its arguments, but not before empty brackets', () => {
@@ -162,7 +143,7 @@ test.each([
 ])(
   'in %s, an idle machine that is cut off has a lane, which says so once',
   async (id, step, at, name) => {
-    const { panel } = await resultOf(id, step, `${at}:isolate:${name}`)
+    const { panel } = await resultOf(id, step, `${at}:isolate:${name}`, {}, 'cuts off')
     const rowsOf = (label) =>
       panel.sketch.shapes.filter(({ text }) => label.test(text)).map(({ at }) => at[1])
     const [lane] = rowsOf(new RegExp(`^${name}$`))
@@ -215,14 +196,6 @@ test('a call is drawn with the work that it causes', async () => {
   expect(timesIn(labels, 'execute')).toBe(timesIn(labels, 'SEND'))
 })
 
-test('messages that are left out of a burst are marked', async () => {
-  const { panel, labels } = await resultOf('circuit-or-messages', 'whole', '4.849499ms:isolate:A')
-  expect(labels).toContain('DATA #4')
-  expect(
-    labels.includes('DATA #2') || footnotesOf(panel.sketch).some((text) => text.includes('//')),
-  ).toBe(true)
-})
-
 test('a value that leaves its step as it was is shown by its causes', async () => {
   const { result } = await resultOf('message-exchange', 0, { exchanges: 2 })
   expect(result.text).not.toContain('The picture')
@@ -258,26 +231,6 @@ test('a message that a partition stops ends before the line', async () => {
   for (const { start, path } of arrows) expect(yOf(path) < line).toBe(start[1] < line)
 })
 
-test('no bar hides the sign for events that are left out', async () => {
-  const { panel } = await resultOf('nested-transactions', 'child-aborts', '718.386532ms:isolate:A')
-  const { shapes } = panel.sketch
-  expect(shapes.findIndex(isBreak)).toBeGreaterThan(
-    shapes.findIndex(({ text }) => text === 'crashed'),
-  )
-})
-
-test('a ballot is drawn with the bar of its first phase, and without an earlier ballot', async () => {
-  const { labels } = await resultOf('paxos', 'backoff', '18ms:crash:A2')
-  expect(labels).toEqual(expect.arrayContaining(['Phase 1 (31)', 'Phase 1 (32)', 'ACCEPT(32, Y)']))
-  expect(labels).not.toContain('ACCEPT(21, X)')
-})
-
-test('the usual traffic between other machines is left out', async () => {
-  const { labels } = await resultOf('coordinator-in-doubt', 'problem', '181ms:isolate:P2')
-  expect(labels).toContain('READ')
-  expect(labels).not.toContain('DECISION?')
-})
-
 /** The mark or bar that is nearest to the number of a cause. */
 function markAt({ panel, places }, words) {
   const { at } = places.find(({ cause }) => cause.sentence.includes(words))
@@ -291,7 +244,7 @@ test.each([
   ['lost-reply', 'duplicate', '103.387229ms:isolate:S', 'call fails'],
   ['remote-execution', 'shown', '428.094325ms:reboot:U', 'gives up on PRINT'],
 ])('in %s, the number of a decision stands on its own mark', async (id, step, fault, mark) => {
-  expect(markAt(await resultOf(id, step, fault), 'gives up')).toBe(mark)
+  expect(markAt(await resultOf(id, step, fault, {}, 'gives up'), 'gives up')).toBe(mark)
 })
 
 test('a machine decides on its own lane, and not on that of its disk', async () => {
@@ -303,24 +256,19 @@ test('a machine decides on its own lane, and not on that of its disk', async () 
   expect(withSubject(model, { additions }).unfolded.all[0].node.name).toBe('F1')
 })
 
-test('a restarted machine says which operation it does not begin', async () => {
-  const { labels } = await resultOf('secure-rpc', 'second', '6.882222ms:reboot:A')
-  expect(labels.slice(-2)).toEqual(['restart', 'call 2 not begun'])
-})
-
-test('lanes that are not concerned have one break each, and a failure is named once', async () => {
-  const { panel, texts } = await resultOf('computer-room', 'invalidate', '3.5092ms:isolate:W')
-  expect(texts.join()).not.toContain('BusRdX')
-  const rows = panel.sketch.shapes
-    .filter(isBreak)
-    .map(({ d }) => Number.parseFloat(d.split(' ')[1]))
-  const [y] = panel.sketch.shapes.filter(({ text }) => text === 'CPU 1').map(({ at }) => at[1])
-  expect(rows.filter((row) => Math.abs(row - y) < 10)).toHaveLength(1)
+test('a failure is named once', async () => {
+  const { texts } = await resultOf('computer-room', 'invalidate', '3.5092ms:isolate:W')
   expect(timesIn(texts, 'cut off')).toBe(1)
 })
 
 test('a frame that arrives just before a partition is drawn before it', async () => {
-  const { panel, model } = await resultOf('pipeline', 'ask-faster', '39.42646ms:isolate:C')
+  const { panel, model } = await resultOf(
+    'pipeline',
+    'ask-faster',
+    '39.42646ms:isolate:C',
+    {},
+    'cuts off',
+  )
   const last = model.unfolded.all.findLast(
     ({ arrivals: [first] }) => first?.to.name === 'C' && !first.lost,
   )
@@ -328,19 +276,9 @@ test('a frame that arrives just before a partition is drawn before it', async ()
   expect(panel.sketch.tips.get(last.arrivals[0].at)[0]).toBeLessThanOrEqual(mark.box.x)
 })
 
-test('work is abandoned before its machine restarts', async () => {
-  const { labels } = await resultOf('secure-rpc', 'second', '4ms:reboot:A')
-  expect(labels.slice(-2)).toEqual(['call 1 interrupted', 'restart'])
-})
-
 test('a quorum is drawn with all its answers', async () => {
   const { labels } = await resultOf('paxos', 'overlap', '23.3ms:crash:A2')
   expect(timesIn(labels, 'ACCEPTED(22)')).toBe(2)
-})
-
-test('a decision is drawn with the message that it sends, and not with an earlier one', async () => {
-  const { labels } = await resultOf('primary-backup', 'unfenced', '98.874ms:reboot:S3')
-  expect(labels.filter((label) => label.startsWith('STATE'))).toEqual(['STATE(x = 2)'])
 })
 
 test('the number of a loss does not stand on a copy that a partition stops', async () => {

@@ -4,15 +4,16 @@ import { type Figure, type FigureSource, nowAt } from '../../analysis/lesson/fig
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { positionAt } from '../../analysis/lesson/position.ts'
 import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
-import { divide, type Figures, isDiagramAlone, type Shown } from './division.ts'
+import { divide, type Figures, figureAsStage, type Shown } from './division.ts'
 import { withChosenEvent } from './figures/chosen-event.ts'
 import { fitFigure } from './figures/figure.ts'
 import { onSharedAxes } from './figures/shared-axes.ts'
 import { heightOf, type Section, sectionsOf } from './machines/sections.ts'
 import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'
+import { remembered } from './remembered.ts'
 import { drawSequence } from './sequence/diagram.ts'
+import { PAN_PER_ITEM } from './sequence/history-controls.ts'
 import { LANE_PITCH } from './sequence/lanes.ts'
-import { remembered } from './sequence/layout.ts'
 import { magnification } from './sequence/magnify.ts'
 import { type Box, clamp, Sketch } from './sketch.ts'
 import { type StageRoom, stageRoom } from './stage/room.ts'
@@ -44,8 +45,6 @@ export interface Panel {
 const TITLE = 26
 /** The largest scale of a figure beside a stage, whose type it must not outshout. */
 const BESIDE_STAGE = 1.5
-const LANES_BELOW_CHART = 4
-const PAN_PER_ITEM = 50
 /** What a diagram needs besides its lanes. */
 const DIAGRAM_CHROME = 60
 /** The lanes of an explanation have numbers and signs between them. */
@@ -55,11 +54,6 @@ export const PHONE_WIDTH = 480
 const MACHINES_OVER_STACK = 130
 /** A session keeps room for a row of tiles, because they show what runs where. */
 const SESSION_MACHINES = 150
-/** From this width on, a figure can stand beside the cards, with one of these shares of the width and the height. */
-const SHARED_WIDTH = 720
-const BESIDE_CARDS = [0.34, 0.44].flatMap((height) =>
-  [0.36, 0.48].map((width) => [width, height] as const),
-)
 
 /** Text grows with the picture and shrinks only a little. */
 export function scaleFor({ width, height }: Size): number {
@@ -172,7 +166,7 @@ function machinesOf(
   { width, height }: Size,
 ): Section[] {
   if (show.cards === false) return []
-  const pitch = show.rounds ? EXPLAINED_PITCH : LANE_PITCH
+  const pitch = show.rounds || show.history ? EXPLAINED_PITCH : LANE_PITCH
   const forLanes = DIAGRAM_CHROME + pitch * clamp(model.lanes.length, 3, 8)
   const least = Math.max(height * 0.36, model.sections.length > 0 ? SESSION_MACHINES : 0)
   const share = figures.length === 0 ? height : clamp(height - forLanes, least, height * 0.56)
@@ -180,38 +174,6 @@ function machinesOf(
     width < PHONE_WIDTH && figures.length > 1 ? Math.min(share, MACHINES_OVER_STACK) : share
   const space = { width, height: most, fills: figures.length === 0 }
   return sectionsOf(model, space, show.network, width < PHONE_WIDTH ? undefined : placed)
-}
-
-/** A table or a chart of the machines that has no room beside an explanation's diagram takes the place of their cards. */
-function boxAbove(final: Shown, box: Box): Box | undefined {
-  const [figure] = final.finalFigures
-  if (final.moment.show.cards || !figure?.machines?.size || !isDiagramAlone(box, final))
-    return undefined
-  const isTable = figure.type === 'slots' || figure.type === 'table' || figure.type === 'sets'
-  const isChart = figure.type === 'gantt' || figure.type === 'space-time'
-  if (!isTable && !(isChart && final.moment.model.lanes.length <= LANES_BELOW_CHART))
-    return undefined
-  const rows = 'rows' in figure ? figure.rows.length : 4
-  const above = { ...box, height: box.height * Math.min(0.52, isChart ? 1 : 0.18 + 0.06 * rows) }
-  const { sketch } = fitFigure(final.moment, figure, above, 0.8)
-  return sketch.problems.length > 0 || sketch.isTruncated ? undefined : above
-}
-
-/** Where the cards must stay, a figure that has no room beside the diagram stands beside them, in the smallest box that holds it. */
-function boxBesideCards(final: Content, box: Box): Box | undefined {
-  const [figure] = final.finalFigures
-  if (!figure || box.width < SHARED_WIDTH) return undefined
-  const cards = heightOf(machinesOf(final, box))
-  if (!isDiagramAlone({ ...box, height: box.height - cards }, final)) return undefined
-  const boxes = BESIDE_CARDS.map(([width, height]) => ({
-    ...box,
-    width: box.width * width,
-    height: Math.max(cards, box.height * height),
-  }))
-  return boxes.find((each) => {
-    const { sketch } = fitFigure(final.moment, figure, each, 0.8)
-    return sketch.problems.length === 0 && !sketch.isTruncated && !sketch.isPartial
-  })
 }
 
 function scaleOfPart(moment: Moment, part: Box, view: View, isDiagram: boolean): number {
@@ -251,35 +213,6 @@ function addCards(content: Content, box: Box, add: AddPanel): Box {
   return { ...box, y, height: Math.max(40, spare) }
 }
 
-/** Returns false if the figure has no place above the diagram, or needs none. */
-function drawAboveDiagram(
-  { moment, figures: [figure], key }: Content,
-  final: Content,
-  box: Box,
-  add: AddPanel,
-  addDiagram: (part: Box, scale: number) => void,
-): boolean {
-  const beside =
-    final.moment.show.cards &&
-    remembered(final.moment, box, [key, box], () => boxBesideCards(final, box))
-  const above = beside || boxAbove(final, box)
-  if (!above || !figure) return false
-  const { scale, sketch } = fitFigure(moment, figure, above, 0.8)
-  underline(add(figure.title, above, scale, sketch))
-  const rest = { ...above, x: above.x + above.width, width: box.width - above.width }
-  const room = { width: rest.width, height: rest.height, fills: false }
-  for (const section of beside ? sectionsOf(moment.model, room, moment.show.network) : []) {
-    const cards = add(section.name, rest, section.scale)
-    cards.isStage = true
-    section.draw(cards, moment)
-    underline(cards)
-    rest.y += section.height
-    rest.height -= section.height
-  }
-  addDiagram({ ...box, y: box.y + above.height, height: box.height - above.height }, 1)
-  return true
-}
-
 function panelsOf(
   content: Content,
   other: Content | undefined,
@@ -314,18 +247,27 @@ function panelsOf(
     moment: { ...content.end, duration: moment.duration, peer: moment.peer },
   }
   const rest = { ...box, y, height }
+  const hasFigureStage = moment.show.history && figures.length === 2 && figures[0] && !figures[1]
+  const parts =
+    hasFigureStage &&
+    remembered(final.moment, rest, [content.key, rest], () => figureAsStage(rest, final))
+  if (hasFigureStage && !parts)
+    return panelsOf(
+      { ...content, figures: [null], finalFigures: [null] },
+      other,
+      box,
+      comparedRun,
+      view,
+    )
   const room = stageRoom(final, rest)
-  if (!room && drawAboveDiagram(content, final, rest, add, addDiagram)) return panels
-  const below = room ? addStage(content, room, add) : addCards(content, rest, add)
-  const isAlone = isDiagramAlone(below, final)
-  for (const [i, part] of (isAlone
-    ? [below]
-    : divide(below, final, other && { ...other, moment: other.end })
-  ).entries()) {
-    const figure = isAlone ? null : figures[i]
+  const addMachines = (): Box =>
+    room ? addStage(content, room, add) : addCards(content, rest, add)
+  const boxes = parts || divide(addMachines(), final, other && { ...other, moment: other.end })
+  for (const [i, part] of boxes.entries()) {
+    const figure = figures[i]
     const scale = scaleOfPart(moment, part, view, !figure)
     if (figure) {
-      const least = Math.min(1, scale)
+      const least = Math.min(parts ? 0.8 : 1, scale)
       const most = Math.min(room ? BESIDE_STAGE : 2, scaleLimit(content, other, i, part, least))
       const fitted = fitFigure(moment, figure, part, least, most)
       add(figure.title, part, fitted.scale, fitted.sketch)

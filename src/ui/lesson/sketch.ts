@@ -59,8 +59,12 @@ export interface Target {
     | 'event'
     | 'choice'
     | 'more'
+    | 'fold'
+    | 'scroll'
   readonly entity: string
   readonly record?: number
+  /** For a scroll button: how far into the past it pans, in px. With a `record`, it moves the cursor there instead. */
+  readonly pan?: number
   /** For one copy of a multicast: the record at which it ends. */
   readonly arrival?: number
   readonly label: string
@@ -145,6 +149,8 @@ export class Sketch {
   isPartial = false
   /** Whether it draws the machines in their present state. */
   isStage = false
+  /** Whether it draws a part of a complete history. */
+  isHistory = false
 
   constructor(width: number, height: number) {
     this.width = width

@@ -19,7 +19,8 @@ export interface PictureSelection {
   readonly comparedRun?: 1 | 2 | undefined
 }
 
-export interface Picked extends Pick<Target, 'type' | 'entity' | 'record' | 'label' | 'bar'> {
+export interface Picked
+  extends Pick<Target, 'type' | 'entity' | 'record' | 'label' | 'bar' | 'pan'> {
   readonly comparedRun: 1 | 2
   readonly anchor: DOMRect
   /** It was picked with the secondary button or the menu key. */
@@ -48,7 +49,7 @@ function areaOf({ type, box }: Target): Box {
 
 function isSelected({ type, entity, record }: Target, { panel, selection }: Props): boolean {
   if (!selection || (selection.comparedRun ?? 1) !== panel.comparedRun) return false
-  if (type === 'more' || type === 'partition') return false
+  if (['more', 'partition', 'fold', 'scroll'].includes(type)) return false
   if (type === 'chip')
     return selection.entity === entity || selection.entity.startsWith(`${entity}/block`)
   if (type === 'event') return selection.record === record

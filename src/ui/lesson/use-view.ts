@@ -1,4 +1,4 @@
-/** Pan by dragging or Shift+arrows; zoom by pinching, Ctrl+wheel, + and −. */
+/** Pan by dragging, scrolling sideways or Shift+arrows; zoom by pinching, Ctrl+wheel, + and −. */
 import { select } from 'd3-selection'
 import { type D3ZoomEvent, zoom, zoomIdentity, zoomTransform } from 'd3-zoom'
 import { type RefObject, useEffect, useRef } from 'react'
@@ -56,11 +56,20 @@ export function useGestures(
       event.preventDefault()
       event.stopPropagation()
     })
+    area.on(
+      'wheel.zoom-pan',
+      (event: WheelEvent) => {
+        if (event.ctrlKey || Math.abs(event.deltaX) <= Math.abs(event.deltaY)) return
+        event.preventDefault()
+        behaviour.translateBy(area, -event.deltaX, 0)
+      },
+      { passive: false },
+    )
     show.current = ({ zoom, pan }) => {
       const { k, x } = zoomTransform(element)
       if (!isShown(k, x)) behaviour.transform(area, zoomIdentity.translate(pan, 0).scale(zoom))
     }
-    return () => void area.on('.zoom', null)
+    return () => void area.on('.zoom .zoom-pan', null)
   }, [ref, isEnabled])
   useEffect(() => {
     latest.current = { view, onChange }

@@ -116,8 +116,9 @@ function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): Pictu
   if (!second) return [first]
   if (!run || !other) return withSecondRun(document, pictureHere(state) as Picture, first, second)
   const title = (a: RunView, b: RunView): string => comparedRunTitle(a, b, document)
-  // The step's range was located in the first run only.
-  const step = { ...first.step, first: undefined }
+  // The step's range, history and marks were located in the first run only.
+  const { history: _history, additions: _additions, ...show } = first.step.show ?? {}
+  const step = { ...first.step, first: undefined, show }
   return [
     { model, cursor, step, title: `Run 1: ${title(run, other)}` },
     { model: second, cursor, step, title: `Run 2: ${title(other, run)}` },

@@ -79,6 +79,8 @@ export interface Experiment {
   readonly omissions: readonly RunInputs[]
   /** A link waits for those runs, because it names a step of the final explanation. */
   readonly isLinked?: boolean
+  /** The user has gone from the result to a line of its list. */
+  readonly isRevealed?: boolean
   /** Where a typed session was when its faults were explained. */
   readonly left?: Cursor
 }
@@ -232,7 +234,7 @@ export interface AppState {
     readonly at: RecordIndex
     readonly end: RecordIndex
   } | null
-  /** The machines whose rows are unfolded in the Timeline. `*` stands for the rows that the step leaves out. */
+  /** The machines whose rows are unfolded in the Timeline. `*` stands for the rows that the step leaves out. In an experiment, also the folds that are open in the Diagram. */
   readonly unfolded: readonly string[]
   readonly selection: Mark | null
   /** An open question hides everything after this instant (ns). */

@@ -7,10 +7,11 @@ import { readyNs } from '../../document/by-hand.ts'
 import { isComposed, TAKEAWAY } from '../../document/pictures.ts'
 import { isByHand } from '../../trace/calls.ts'
 import type { Cursor } from '../../trace/cursor.ts'
+import type { RecordIndex } from '../../trace/record.ts'
 import { lessonModelOf } from '../lesson/load-model.ts'
 import type { Store } from './app-state.ts'
 import { differingValues, isSameRun, withoutKeys, withValues } from './changes.ts'
-import { experimentIndex, explanationHere } from './experiment.ts'
+import { experimentIndex, explanationHere, isRevealed } from './experiment.ts'
 import {
   finishApproach,
   jump,
@@ -36,7 +37,11 @@ export function showExperimentStep(store: StoreApi<Store>, index: number, motion
   if (playsOn && prefersNoAnimation()) return showExperimentStep(store, steps.length - 1, 'jump')
   const { to, first } = step.picture
   const from = first && compareCursors(cursor, first) < 0 ? first : cursor
-  store.setState({ experiment: { ...experiment, step: index }, figure: null, topic: null })
+  store.setState({
+    experiment: { ...experiment, step: index, isRevealed: false },
+    figure: null,
+    topic: null,
+  })
   if (motion === 'jump') return jump(store, to)
   if (!playsOn) return playTo(store, to, null, from)
   const next = {
@@ -59,6 +64,15 @@ export function playExperiment(store: StoreApi<Store>, from: Cursor | null): voi
   if (!picture) return returnToPage(store, experiment?.page)
   store.setState({ cursor: from ?? picture.first ?? picture.to })
   showExperimentStep(store, index < 0 ? steps.length - 1 : index, presenting ? 'play' : 'play on')
+}
+
+/** Goes to an event of the experiment. A result that the user has seen stays, so that the list does not shrink under the pointer. */
+export function showEvent(store: StoreApi<Store>, record: RecordIndex): void {
+  const state = store.getState()
+  const { experiment, run } = state
+  if (!experiment || !run) return
+  store.setState({ experiment: { ...experiment, isRevealed: isRevealed(state) }, menu: null })
+  jump(store, { time: run.trace.time(record), ordinal: -1 })
 }
 
 /** The step to which Next or Back leads. A cursor beside its step first goes to that step. */

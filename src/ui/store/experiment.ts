@@ -103,8 +103,16 @@ export const experimentStep = (state: AppState): ExplanationStep | undefined =>
 /** Whether the picture has reached the witness, so that the verdict may be shown. */
 export function isAtResult(state: AppState): boolean {
   const step = experimentStep(state)
-  return step?.kind === 'result' && compareCursors(state.cursor, step.picture.to) >= 0
+  if (step?.kind !== 'result') return false
+  // A link from an earlier release may rest at the witness, before the last event that is played now.
+  const restsAtWitness =
+    !!state.experiment?.isLinked && !state.playing && state.cursor.time >= (step.atNs ?? Infinity)
+  return restsAtWitness || compareCursors(state.cursor, step.picture.to) >= 0
 }
+
+/** Whether the panel shows the headline and the whole list. */
+export const isRevealed = (state: AppState): boolean =>
+  isAtResult(state) || !!state.experiment?.isRevealed
 
 export const awaitsExplanation = ({ experiment }: AppState): boolean =>
   experiment !== null && experiment.explanation === undefined

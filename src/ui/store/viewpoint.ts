@@ -22,7 +22,8 @@ export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
     ...(topic !== null && { topic }),
     ...(tab === 'diagram'
       ? diagramZoom && { diagramZoom }
-      : { tab, ...(timeRange && { timeRange }), ...(unfolded.length > 0 && { unfolded }) }),
+      : { tab, ...(timeRange && { timeRange }) }),
+    ...(unfolded.length > 0 && (tab !== 'diagram' || state.experiment) && { unfolded }),
   }
 }
 

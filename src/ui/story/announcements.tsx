@@ -60,17 +60,21 @@ function verdict(question: Prediction, answer: Answer | undefined, result: RunAn
   return `Your estimate is ${guessIsClose(guess, result.value) ? 'close' : 'not close'}. ${value}`
 }
 
+/** An announcement cannot be skimmed, so the rest of a long list is left to be read in the panel. */
+const LINES_READ = 6
+
 /** Each step of an experiment, and its result only when the picture has reached it. */
 function experimentSentence(state: AppState): string {
   const step = experimentStep(state)
   if (!step || (step.kind === 'result' && !isAtResult(state))) return ''
-  const causes = step.kind === 'result' ? step.causes.map((cause) => cause.sentence) : []
+  const causes =
+    step.kind === 'result' ? step.causes.slice(0, LINES_READ).map((cause) => cause.sentence) : []
   return [
     `${experimentProgress(state).replace(' ·', ',')}:`,
     sentence(step.title),
     step.text,
     ...causes,
-    ...[step.ground, step.others].flatMap((each) => each || []),
+    ...(step.ground ? [step.ground] : []),
   ].join(' ')
 }
 

@@ -42,11 +42,7 @@ const needsWords = (status: InvariantStatus | null): boolean =>
   ['pending', 'met so far', 'not violated so far', 'not judged'].includes(status?.state ?? '')
 
 const stateWords = (status: InvariantStatus | null): string =>
-  status?.limit === NOT_EVALUABLE
-    ? 'cannot be evaluated'
-    : status?.state === 'assumption failed'
-      ? 'not promised in this case'
-      : (status?.state ?? 'not checked')
+  status?.limit === NOT_EVALUABLE ? 'cannot be evaluated' : (status?.state ?? 'not checked')
 
 type ComposedRun = LessonModel & { readonly prefix: number; readonly title: string }
 
@@ -112,20 +108,32 @@ function Invariant({
   const states = composed
     ? composedWords(composed, statuses, status ?? null)
     : statuses.map((each, i) => `${stateWords(each)}${other ? ` in run ${i + 1}` : ''}`).join(', ')
+  // Alone, the name of a guarantee would read as a claim that it holds.
+  const happened =
+    status?.state === 'assumption failed' && status.limit !== NOT_EVALUABLE && !composed && !other
+      ? status.sentence
+      : undefined
   return (
     <details data-state={status?.state}>
       <summary>
         <i aria-hidden="true">{(status && SIGNS[status.state]) ?? '○'}</i>
-        <span>
-          {capital(label)}
-          <span className={statuses.some(needsWords) ? '' : 'aside'}>
-            : {states}
-            {!other && !composed && hasFailed(status ?? null) && failsAnyway ? ', as before' : ''}
+        {happened ? (
+          <span>{happened}</span>
+        ) : (
+          <span>
+            {capital(label)}
+            <span className={statuses.some(needsWords) ? '' : 'aside'}>
+              : {states}
+              {!other && !composed && hasFailed(status ?? null) && failsAnyway ? ', as before' : ''}
+            </span>
           </span>
-        </span>
+        )}
       </summary>
       <p>
-        {says} {status?.sentence ?? `${capital(states)}.`}
+        {says}{' '}
+        {happened
+          ? `An assumption of “${capital(label)}” has failed.`
+          : (status?.sentence ?? `${capital(states)}.`)}
       </p>
       {typeof failure === 'number' ? (
         <p>

@@ -1,6 +1,6 @@
 /** The causes of the selection, of the failed invariant, or of the step's event. */
 import type { ReactElement } from 'react'
-import { Causes, FoldedCauses } from '../experiment/experiment-text.tsx'
+import { EventList } from '../experiment/event-list.tsx'
 import { whyStep } from '../experiment/focus.ts'
 import { useApp } from '../store/context.ts'
 import { Prose } from './prose.tsx'
@@ -16,8 +16,7 @@ export function WhyPane(): ReactElement {
   return (
     <div aria-live="polite">
       {isListed ? null : <h3>{step.title}</h3>}
-      <Causes causes={step.causes} />
-      <FoldedCauses step={step} />
+      <EventList label="Causes" lines={step.causes} hasCounts />
       <Prose text={step.text} />
     </div>
   )

@@ -198,7 +198,6 @@ function addFailures(context: ReasonContext): void {
       rule: `${act}: ${result}`,
       restsOn: grounds,
       isShared: true,
-      isTimeout: result === 'noAnswer' || result === 'noSuchProcess',
     })
   }
   for (const { index, entity, result, span } of lesson.records('moveClose')) {

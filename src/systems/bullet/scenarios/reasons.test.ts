@@ -62,8 +62,8 @@ testReasons('swap-the-name', [
   [
     ['4119ms:reboot:R1'],
     { editors: 1, servers: 1 },
-    /R1 never begins its next read/,
-    /R1 crashes.*the restart does not resume it/,
+    /^R1 crashes and restarts$/,
+    /R1’s next read.* not take place/,
   ],
   [
     ['4119ms:isolate:D1'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, testReasons, told } from '../../../testing/told.ts'
+import { stated, stays, testReasons, told } from '../../../testing/told.ts'
 
 testReasons('ethernet-collision', [
   [['8us:isolate:S1'], {}, /sent, but never received/, /without acknowledgements/],
@@ -17,7 +17,7 @@ testReasons('ethernet-collision', [
   [
     ['24.85us:isolate:S1'],
     { backoff: 'off' },
-    /This fault changes nothing/,
+    stays(/S1’s frame is dropped after 16 attempts/),
     stated(/can still collide.*blocks only reception/),
   ],
   [

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
 import { explainedRun } from '../../../testing/experiments.ts'
-import { stated, testReasons, told } from '../../../testing/told.ts'
+import { stated, stays, testReasons, told } from '../../../testing/told.ts'
 
 const PRIVATE = { processors: 'private' }
 const NAMED = { place: 'named' }
@@ -10,8 +10,8 @@ const NAMED = { place: 'named' }
 testReasons(
   'processor-pool',
   [
-    [['55s:reboot:W4'], PRIVATE, /job/, /the restart does not resume it/],
-    [['55s:crash:P4'], PRIVATE, /jobs fail|is lost/, /jobs exist only in memory/],
+    [['55s:reboot:W4'], PRIVATE, /job/, /submits no more jobs/],
+    [['55s:crash:P4'], PRIVATE, /W4’s job 5 is rejected/, /jobs exist only in memory/],
     [
       ['27688705848ns:lose:W7.user/send1/REPLY.1'],
       PRIVATE,
@@ -42,7 +42,7 @@ testReasons(
     [
       { pollSeconds: 10 },
       { policy: 'polled', placements: 'ignored' },
-      /This value changes no result/,
+      stays(/U1’s program finishes on H2/),
       stated(/ignoring the programs/),
     ],
     [
@@ -84,7 +84,7 @@ test('a processor that restarts while idle loses no job, and keeps its share of 
   const { title, operations } = await told({ ...document, outcomes: [] }, ['55s:reboot:P5'], {
     parameters: PRIVATE,
   })
-  expect(title).toMatch(/W5’s job 4 finishes/)
+  expect(title).toMatch(/W5’s job 6 finishes on P5/)
   expect(operations.join()).not.toContain('failed')
   const { summary } = await explainedRun(document, {
     parameters: PRIVATE,

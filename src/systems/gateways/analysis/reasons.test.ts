@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, testReasons, told } from '../../../testing/told.ts'
+import { stated, stays, testReasons, told } from '../../../testing/told.ts'
 
 testReasons('gateway-firewall', [
   [{ inward: 'off', stormMs: 300 }, {}, /private service 2/, /inbound filter is off/],
@@ -8,7 +8,7 @@ testReasons('gateway-firewall', [
   [
     ['0ms:lose:A.client/getpid1/GETPID-via-G1.1'],
     { outward: 'off' },
-    /This fault changes nothing/,
+    stays(/A’s call of service 1 succeeds/),
     stated(/G1 answers LOCATE itself/),
   ],
 ])

@@ -8,7 +8,7 @@ testReasons('job-as-a-group', [
   [
     ['20ms:crash:W2'],
     {},
-    /O resumes every live process of the job/,
+    /O suspends every live process of the job/,
     /a process which never answers is dead/,
     stated(/reassigns task/),
   ],
@@ -16,7 +16,7 @@ testReasons('job-as-a-group', [
   [
     ['10.5ms:reboot:O'],
     { destroyAtMs: 250, workers: 3 },
-    /never begins|finds a tour/,
+    /finds a tour/,
     stated(/O leaves the job’s other processes as they are/),
   ],
   [

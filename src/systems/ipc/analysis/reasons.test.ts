@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { explainedRun } from '../../../testing/experiments.ts'
-import { faultsIn, testReasons, told } from '../../../testing/told.ts'
+import { faultsIn, stays, testReasons, told } from '../../../testing/told.ts'
 
 testReasons('message-exchange', [
   [{ place: 'remote' }, { place: 'local' }, 'A call: done', /this remote call needs 2 packets/],
@@ -14,7 +14,7 @@ testReasons('message-exchange', [
     /gives up on REQUEST, because no reply has come from S/,
   ],
   [['709.83us:reboot:S'], { exchanges: 1 }, 'A call: done', /needs no state from before the crash/],
-  [{ localTransfer: 'registers' }, {}, /changes no result/, /still has the same result/],
+  [{ localTransfer: 'registers' }, {}, stays(/A’s call 3 completes/)],
 ])
 
 testReasons('page-read', [

@@ -1,4 +1,4 @@
-import { testReasons } from '../../../testing/told.ts'
+import { stays, testReasons } from '../../../testing/told.ts'
 
 testReasons(
   'parallel-make',
@@ -16,7 +16,7 @@ testReasons(
       /finishes/,
       /all that a worker needs is on the file server/,
     ],
-    [['34035157069ns:reboot:M'], {}, /This fault changes nothing/, /all operations have ended/],
+    [['34035157069ns:reboot:M'], {}, stays(/The build finishes/), /happens before the fault/],
   ],
   {},
   { outcomes: [] },

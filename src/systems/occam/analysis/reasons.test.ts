@@ -2,20 +2,20 @@ import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { figureOf } from '../../../testing/lesson-run.ts'
-import { faultsIn, stated, testReasons } from '../../../testing/told.ts'
+import { faultsIn, stated, stays, testReasons } from '../../../testing/told.ts'
 import { trial } from '../../../testing/trial.ts'
 
 testReasons('occam-channels', [
   [
     ['2us:lose:T4.node4/value1/DATA.1'],
     { order: 'output-first' },
-    /This fault changes nothing/,
+    stays(/The Transputers deadlock/),
     stated(/^(?!.*resends).*in a cycle/s),
   ],
   [
     ['12.404us:crash:T1'],
     { order: 'output-first' },
-    /This fault changes nothing/,
+    stays(/The Transputers deadlock/),
     stated(/^(?!.*is gone).*in a cycle/s),
   ],
   [{ order: 'output-first' }, {}, /The Transputers deadlock/, /waits for the next/],

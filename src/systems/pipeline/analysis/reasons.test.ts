@@ -1,4 +1,4 @@
-import { decides, testReasons } from '../../../testing/told.ts'
+import { decides, stays, testReasons } from '../../../testing/told.ts'
 
 testReasons(
   'pipeline',
@@ -23,7 +23,12 @@ testReasons(
       /The pipeline delivers 100 of 100 records/,
       /C resends its stored reply/,
     ],
-    [['3315798746ns:reboot:A'], {}, /This fault changes nothing/, /all operations have ended/],
+    [
+      ['3315798746ns:reboot:A'],
+      {},
+      stays(/delivers 100 of 100 records/),
+      /happens before the fault/,
+    ],
   ],
   {},
   { outcomes: [] },

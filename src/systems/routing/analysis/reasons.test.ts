@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../testing/told.ts'
+import { stated, stays, testReasons } from '../../../testing/told.ts'
 
 testReasons('reverse-path', [
   [
@@ -30,24 +30,14 @@ testReasons('store-and-forward', [
     /A gets no circuit/,
     /its request for a circuit gets no answer/,
   ],
-  [
-    ['2900ms:reboot:G2'],
-    { service: 'circuit' },
-    /never begins|is lost/,
-    /no circuit with that label/,
-  ],
+  [['2900ms:reboot:G2'], { service: 'circuit' }, /is lost/, /no circuit with that label/],
   [{ routes: 'loop' }, {}, /Message 1 is lost/, /has reached the hop limit/],
-  [
-    ['2900ms:reboot:G1'],
-    { service: 'circuit' },
-    /never begins|is lost/,
-    /loses its circuit labels/,
-  ],
+  [['2900ms:reboot:G1'], { service: 'circuit' }, /is lost/, /loses its circuit labels/],
   [['2600ms:reboot:G1'], {}, /receives message 2/, /loses its routes.*G1 learns a route via G2/s],
   [
     ['0ms:lose:G2.router/update2/ROUTES.3'],
     {},
-    /This fault changes nothing/,
+    stays(/B receives message 1/),
     stated(/whole table every second/),
   ],
 ])

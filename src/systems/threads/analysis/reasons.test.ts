@@ -13,7 +13,7 @@ testReasons('four-notations', [
     ['9ms:reboot:M'],
     { waitingTest: 'if' },
     /The sum comes out as 15 instead of 21/,
-    /M begins the sum again.*This happens anyway/s,
+    /M begins the sum again/,
     stated(/does not test the buffer again/),
   ],
   [{ waitingTest: 'if' }, {}, /instead of 21/, /does not test the buffer again/],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, testReasons, told } from '../../../testing/told.ts'
+import { stated, stays, testReasons, told } from '../../../testing/told.ts'
 
 const THREE_PHASE = { variant: 'three-phase', participants: 2, fanOut: 'parallel' }
 const PARALLEL = { fanOut: 'parallel' }
@@ -22,7 +22,7 @@ testReasons('commit-bill', [
     /commits/,
     /stays in doubt, because its log has PREPARED.*P1 asks for the decision/s,
   ],
-  [['100ms:crash:C'], {}, /never begins/, /Its program dies with the machine/],
+  [['100ms:crash:C'], {}, /^C crashes$/, /not take place/, /Its program dies with the machine/],
   [['859ms:crash:C'], THREE_PHASE, /commits/, /even without the coordinator/],
   [
     ['859ms:crash:C', '861ms:crash:P2'],
@@ -96,12 +96,7 @@ testReasons('intentions-list', [
     /The transfer completes/,
     /(COMMIT from Client to F is lost.*){2}/s,
   ],
-  [
-    ['1100ms:reboot:A'],
-    {},
-    /Client never begins its transfer/,
-    /Client crashes.*the restart does not resume it/,
-  ],
+  [['1100ms:reboot:A'], {}, /^Client crashes and restarts$/, /Client’s transfer.* not take place/],
 ])
 
 testReasons('half-done-work', [
@@ -143,7 +138,12 @@ testReasons('nested-transactions', [
     /W gives up on ABORT/,
     stated(/traveller cancels/),
   ],
-  [['91.559332ms:reboot:C'], SMOOTH, /This fault changes nothing/, stated(/W commits/)],
+  [
+    ['91.559332ms:reboot:C'],
+    SMOOTH,
+    stays(/The trip is booked in one attempt/),
+    stated(/W commits/),
+  ],
   [['70ms:crash:B'], SMOOTH, /booked in one attempt/, /its parent can try another/],
   [
     { nesting: 'off' },
@@ -158,8 +158,8 @@ testReasons('sweep-after-crash', [
   [
     ['47ms:lose:W.editor/send4/REPLY.1'],
     { cleanup: 'off' },
-    /changes nothing/,
-    /W resends LOCK.*still has the same result/s,
+    stays(/still holds 5 resources/),
+    /W resends LOCK/,
   ],
   [
     { failure: 'partition' },

@@ -13,5 +13,5 @@ testReasons('whole-file-or-pages', [
     'C edit on A: failed, leaves the old file',
     /only when the file is closed/,
   ],
-  [['59000ms:crash:C'], {}, /never begins/, /C crashes/],
+  [['59000ms:crash:C'], {}, /^C crashes$/, /not take place/],
 ])

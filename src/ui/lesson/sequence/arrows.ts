@@ -190,7 +190,8 @@ export function drawFailures(
     ...sketch.signs,
   ]
   // An explanation names each kind of failure once, and the mark of a partition does so too.
-  const named = new Set(show.rounds ? sketch.targets.map(({ label }) => label) : [])
+  const namesOnce = show.rounds ?? show.history
+  const named = new Set(namesOnce ? sketch.targets.map(({ label }) => label) : [])
   for (const { tip, fate, lost } of rays) {
     if (!fate || !lost) continue
     const [x, y] = tip
@@ -203,7 +204,7 @@ export function drawFailures(
         !rays.some((ray) => !ray.lost && crosses(ray.line, y) && touches(place, ray.line)),
     )
     const box = named.has(lost) ? undefined : sketch.firstFree(clear)
-    if (box && show.rounds) named.add(lost)
+    if (box && namesOnce) named.add(lost)
     if (box) sketch.label(box, lost, fate === 'refused' ? 'timer' : 'loss', highlights.ofLoss(lost))
     else sketch.highlight(boxAround(tip, 18, 18), highlights.ofLoss(lost))
     drawFailure(sketch, tip, fate)

@@ -11,6 +11,7 @@ import { fits, textWidth } from '../text.ts'
 import { withFixedRows } from './fixed-rows.ts'
 import { openingOf } from './gaps.ts'
 import type { Grid } from './grid.ts'
+import { drawHistoryControls } from './history-controls.ts'
 import { drawItems } from './items.ts'
 import { type Lane, laneName } from './lanes.ts'
 import { FOOTER, type Layout, layoutOf, MARGIN } from './layout.ts'
@@ -109,7 +110,7 @@ function drawBreak(sketch: Sketch, { grid }: Frame, x: number, nodes: Lane): voi
   }
 }
 
-/** How many items precede the diagram of an explanation. A step's own range is its author's choice, and counts none. */
+/** How many items precede the diagram of a counterexample. A step's own range is its author's choice, and counts none. */
 function countEarlier({ model, show }: Moment, { slots, window, axis }: Layout): number {
   if (window || axis || !show.rounds) return window?.omitted ?? 0
   const drawn = slots.map(({ item }) => item)
@@ -133,13 +134,13 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
   ]
     .filter(Boolean)
     .map((note) => `${note}.`)
-  const later = until < moment.prefix ? 'later events ›' : ''
+  const later = until < moment.prefix && !frame.scroll ? 'later events ›' : ''
   const room = sketch.width - 3 * MARGIN - FOOTNOTE_WIDTH - textWidth(later, 12)
   drawFootnote(sketch, [MARGIN + FOOTNOTE_WIDTH / 2, y], {
     entity: '/notes',
     label: 'footnotes',
     list: notes.map((text) => ({ text })),
-    printed: notes
+    printed: (frame.scroll?.earlier ? [] : notes)
       .filter((_, i) => textWidth(notes.slice(0, i + 1).join(' '), PRINTED_SIZE) <= room)
       .join(' '),
   })
@@ -182,6 +183,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   // The breaks lie over the bars.
   drawFooter(sketch, moment, frame)
   nameSides()
+  drawHistoryControls(sketch, moment, layout, back)
   sketch.isToScale = !!axis
   sketch.lanes = grid.all.flatMap(([node, ...others], i) =>
     node && !node.isTrack && others.every(({ host }) => host === node.host)
@@ -193,6 +195,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
     : layout.ticks.map(({ x, at }) => ({ x, at, time: grid.timeOf(at) }))
   sketch.pointAt = (machine, record) => {
     const lane = grid.all.findIndex((nodes) => nodes.some(({ id }) => id === machine))
-    return lane < 0 || record > frame.until ? undefined : [xOf(frame, record), grid.y(2 * lane)]
+    const isInView = record <= frame.until && record >= (frame.scroll?.from ?? 0)
+    return lane < 0 || !isInView ? undefined : [xOf(frame, record), grid.y(2 * lane)]
   }
 }

@@ -1,4 +1,5 @@
 /** Keeps a session's rows in place. Its sections share one set of rows for as long as that fits, and only then change it. */
+
 import type { Item, LessonModel, LessonNode, Status } from '../../../analysis/lesson/model.ts'
 import { Intervals, latest } from '../../../analysis/lesson/sorted.ts'
 import { among } from '../../../analysis/lesson/subject.ts'
@@ -6,9 +7,10 @@ import { NONE } from '../../../trace/record.ts'
 import { countWhile } from '../../../trace/search.ts'
 import { alikeSets } from '../alike.ts'
 import type { Moment } from '../moment.ts'
+import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
 import { type Lane, nodesOf, TRACK_PITCH } from './lanes.ts'
-import { FOOTER, remembered } from './layout.ts'
+import { FOOTER } from './layout.ts'
 import { concurrentSpans } from './window.ts'
 
 /** Consecutive sections that have the same rows. */
@@ -157,7 +159,7 @@ function modelOf({ model, show }: Moment, { at, end, nodes }: Page, height: numb
 /** The moment reduced to the page in view, and how far the user has panned back within that page. */
 export function withFixedRows(moment: Moment, size: Size, back: number): [Moment, number] {
   const { model, prefix, range, show, step, highlights } = moment
-  if (model.sections.length === 0 || show.rounds) return [moment, back]
+  if (model.sections.length === 0 || show.history) return [moment, back]
   const begun = (record: number): number => countWhile(model.items.all, ({ at }) => at < record)
   const viewed = back > 0 ? (model.items.all[begun(prefix) - back - 1]?.at ?? 0) + 1 : prefix
   const page =

@@ -100,10 +100,11 @@ function compactLanes(
   busy: readonly LessonNode[],
   top: number,
   bottom: number,
+  faultsUntil: number,
 ): Lanes {
   const fold = (isTrack: boolean, most: number): Lane[] => {
     const lanes = busy.filter((node) => (node.isTrack ?? false) === isTrack)
-    return foldLanes({ ...model, lanes }, most, () => false, 0)
+    return foldLanes({ ...model, lanes }, most, () => false, faultsUntil)
   }
   const tracks = fold(true, busy.length)
   const room = bottom - top - 4 - tracks.length * TRACK_PITCH
@@ -141,14 +142,17 @@ export function arrangeLanes(
   )
   const isNamed = ({ name }: LessonNode): boolean => highlights.ofName(name).length > 0
   const needed = items.filter(
-    ({ at, type }) => type !== 'message' && show.rounds?.needed.includes(at),
+    ({ at, type }) =>
+      show.history?.entries.includes(at) ||
+      (type !== 'message' && show.rounds?.needed.includes(at)),
   )
   for (const { node } of needed) involved.add(node)
   const isWanted = (node: LessonNode): boolean => involved.has(node) || isNamed(node)
   const used = new Set(items.flatMap(nodesOf))
   const isBusy = (node: LessonNode): boolean =>
     used.size === 0 || show.lanes !== undefined || used.has(node) || isNamed(node)
-  if (model.sections.length > 0) return compactLanes(model, model.lanes.filter(isBusy), top, bottom)
+  if (model.sections.length > 0)
+    return compactLanes(model, model.lanes.filter(isBusy), top, bottom, show.history ? NONE : 0)
   const height = bottom - top
   const pitchOf = (wide: number, thin: number, end = LANE_END): number =>
     (height - 2 * end - thin * THIN) / Math.max(1, wide - 1)
@@ -165,7 +169,7 @@ export function arrangeLanes(
   const dropped = keepsIdle ? [] : idle.flat()
   const lanes = model.lanes.filter((node) => !dropped.includes(node))
   const all = keepsIdle ? every : foldLanes({ ...model, lanes }, most, isWanted, until)
-  // An explanation gives its height to the lanes that it is about.
+  // A counterexample gives its height to the lanes that it is about.
   const isSparse = show.rounds && idle.length > 1 && every.length - idle.length > 1
   const thin = new Set(keepsIdle && (!isRoomy || isSparse) ? idle : [])
   const wide = all.length - thin.size

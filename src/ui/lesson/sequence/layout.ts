@@ -1,12 +1,14 @@
 /** Lays out the sequence diagram. A layout does not depend on the cursor, so it is kept from frame to frame. */
+
 import { withExchanges } from '../../../analysis/lesson/exchanges.ts'
-import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
 import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { count } from '../../../analysis/numbers.ts'
 import { NONE } from '../../../trace/record.ts'
 import { countWhile } from '../../../trace/search.ts'
 import type { Moment, Range } from '../moment.ts'
+import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
 import { widest } from '../text.ts'
 import { endOf } from './arrows.ts'
@@ -23,6 +25,7 @@ import {
 } from './fit.ts'
 import type { Grid, Spacing } from './grid.ts'
 import type { Selection } from './groups.ts'
+import { historyLayout, type Scroll } from './history.ts'
 import { arrangeLanes, laneName } from './lanes.ts'
 import { type Fit, fitRounds } from './rounds.ts'
 import { AXIS_HEIGHT, spaceByTime, type TimeAxis } from './time-axis.ts'
@@ -37,6 +40,8 @@ export interface Layout extends Spacing {
   /** In a range: how many marks are left out. */
   readonly omitted?: number | undefined
   readonly skips?: boolean
+  /** For a complete history: what lies beyond its edges. */
+  readonly scroll?: Scroll
   readonly axis?: TimeAxis
   readonly problem?: string | undefined
 }
@@ -52,20 +57,6 @@ const PAGES = [8, 4, 2]
 const SHORT_STEP = 48
 const MOST_ITEMS = 160
 const MOST_TO_SCALE = 400
-const LAYOUTS_KEPT = 32
-
-const kept = new WeakMap<LessonModel, Map<string, unknown>>()
-
-export function remembered<T>(moment: Moment, size: Size, what: unknown, compute: () => T): T {
-  const { model, highlights, show } = moment
-  const known = kept.get(model) ?? new Map<string, unknown>()
-  const key = JSON.stringify([what, size.width, size.height, highlights.patterns, show])
-  const found = known.has(key) ? (known.get(key) as T) : compute()
-  known.delete(key)
-  kept.set(model, known.set(key, found))
-  if (known.size > LAYOUTS_KEPT) known.delete(known.keys().next().value as string)
-  return found
-}
 
 /** Without `items`, every lane counts as busy. */
 function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeAxis): Grid {
@@ -169,9 +160,7 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
   return remembered(moment, size, ['fit', range], () => {
     const whole = selectionOf(moment, range)
     const { rounds } = moment.show
-    const byRounds = (): Fit | undefined =>
-      rounds && fitRounds(moment, rounds, whole, (items) => gridOf(moment, size, items))
-    if (rounds && !rounds.isFallback) return byRounds()
+    if (rounds) return fitRounds(moment, rounds, whole, (items) => gridOf(moment, size, items))
     const grid = gridOf(moment, size, whole.items)
     const keyOf = (item: Item): string => whole.matchesOf(item).join()
     const fitted = (items: readonly Item[]): Fit | undefined => {
@@ -189,7 +178,7 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
     }
     const isNeeded = (item: Item): boolean =>
       item.type !== 'mark' || item.tone === 'loss' || keyOf(item) !== ''
-    return fitted(whole.items) ?? byRounds() ?? fitted(whole.items.filter(isNeeded))
+    return fitted(whole.items) ?? fitted(whole.items.filter(isNeeded))
   })
 }
 
@@ -205,7 +194,7 @@ export function isSpacious(moment: Moment, size: Size): boolean {
   })
 }
 
-/** Whether an explanation's diagram lacks the room for its causes and their rounds. */
+/** Whether a counterexample's diagram lacks the room for its causes and their rounds. */
 export const isCrowded = (moment: Moment, size: Size): boolean =>
   (moment.range && fitOf(moment, size, moment.range)?.isCrowded) ?? false
 
@@ -247,6 +236,10 @@ function rangeByTime(moment: Moment, size: Size, range: Range): Layout | undefin
 /** `back` is how many items the user has panned into the past. */
 export function layoutOf(moment: Moment, size: Size, back: number): Layout {
   const { range, show, model } = moment
+  if (show.history && show.axis !== 'time')
+    return historyLayout(moment, show.history, size, back, (items) =>
+      gridOf({ ...moment, range: undefined }, size, items),
+    )
   if (!range || back > 0) return windowOf(moment, size, back)
   const layout = (show.axis === 'time' ? rangeByTime : rangeByOrder)(moment, size, range)
   if (layout && !layout.omitted) return layout

@@ -1,7 +1,9 @@
 /** A step's sequence diagram is enlarged while it has room to spare, so that the back rows can read it. */
+
 import { forLayout, type Moment } from '../moment.ts'
+import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
-import { isSpacious, type Layout, layoutOf, NARROW_DIAGRAM, remembered } from './layout.ts'
+import { isSpacious, type Layout, layoutOf, NARROW_DIAGRAM } from './layout.ts'
 
 const SCALES = [1.45, 1.3, 1.15]
 /** The compact rows of a session have little room to spare. */
@@ -33,7 +35,7 @@ function keepsEverything(moment: Moment, size: Size, scale: number): boolean {
 export function magnification(moment: Moment, size: Size): number {
   const { peer, duration } = moment
   const moments = peer ? [moment, { ...peer, duration, peer: moment }] : [moment]
-  if (moments.some(({ range }) => !range)) return 1
+  if (moment.show.history || moments.some(({ range }) => !range)) return 1
   const fits = (scale: number): boolean =>
     moments.every((each) => keepsEverything(forLayout(each), size, scale))
   const key = ['scale', moment.range, peer?.range, duration]

@@ -1,4 +1,4 @@
-/** Fills the diagram of an explanation: what it needs, and then whole rounds for as long as they stay legible. */
+/** Fills the diagram of a counterexample: what it needs, and then whole rounds for as long as they stay legible. */
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { foldRepeats, withWholeBurst } from '../../../analysis/lesson/repeats.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
@@ -22,8 +22,6 @@ export interface Fit {
 
 const LEGIBLE = COMPRESSED.slice(0, 3)
 const MOST_ITEMS = 400
-/** The most items that series of retransmissions add to a diagram, once they are folded. */
-const MOST_ADDED = 6
 
 function itemsAmong(all: readonly Item[], records: readonly number[]): Item[] {
   const at = (record: number): Item[] =>
@@ -55,7 +53,7 @@ const isApart = (all: readonly Item[], first: Item, second: Item): boolean =>
 
 export function fitRounds(
   { model }: Moment,
-  { needed, series = [], wanted, optional: offered }: Rounds,
+  { needed, wanted, optional }: Rounds,
   whole: Omit<Selection, 'items'>,
   gridOf: (items: readonly Item[]) => Grid,
 ): Fit {
@@ -65,8 +63,8 @@ export function fitRounds(
       all,
       records.filter((at) => at < whole.until),
     )
-  let kept = new Set(needed)
-  // A needed item folds only within its series, so that its number marks nothing else.
+  const kept = new Set(needed)
+  // A needed item never folds, so that its number marks nothing else.
   const keyOf = ({ at }: Item): string => (kept.has(at) ? `${at}` : '')
   const wholeBurst = burstsAmong(all)
   const fitOf = (records: readonly number[], densities: readonly Density[]): Fit | undefined => {
@@ -84,25 +82,8 @@ export function fitRounds(
     return density && { selection, grid, density }
   }
   let records = needed
-  let optional = offered
-  const sizeWith = (more: readonly number[]): number =>
-    fitOf([...records, ...more], COMPRESSED.slice(-1))?.selection.items.length ?? MOST_ITEMS
-  // Series that run side by side fold only together.
-  for (const each of series.length > 1 ? [series.flat(), ...series] : series) {
-    const [before, limit] = [kept, Math.min(MOST_ITEMS, sizeWith([]) + MOST_ADDED + 1)]
-    kept = new Set([...kept].filter((at) => !each.includes(at)))
-    if (sizeWith(each) >= limit) {
-      kept = before
-      continue
-    }
-    records = [...records, ...each]
-    // Other traffic between the rounds would keep them from folding.
-    const [first, last] = [Math.min(...each), Math.max(...each)]
-    const isOutside = (at: number): boolean => at < first || at > last || each.includes(at)
-    if (sizeWith([]) < itemsAt(records).length)
-      optional = optional.filter((round) => round.every(isOutside))
-  }
-  for (const round of wanted) if (sizeWith(round) < MOST_ITEMS) records = [...records, ...round]
+  for (const round of wanted)
+    if (fitOf([...records, ...round], COMPRESSED.slice(-1))) records = [...records, ...round]
   const withFirst = (count: number): number[] => [...records, ...optional.slice(0, count).flat()]
   const count = countWhile(
     [...optional.keys()],

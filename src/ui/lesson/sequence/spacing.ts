@@ -119,6 +119,8 @@ class Bands {
     if (entry.item.type !== 'span')
       for (const by of reach) this.take(Math.max(0, band + by), x + width)
     else {
+      for (const by of this.isStrict ? reach : [])
+        if (by !== 0 && band + by >= 0) this.take(band + by, x + width)
       this.spanLabels.set(band, x + width)
       this.bars.set(band, entry.item)
     }

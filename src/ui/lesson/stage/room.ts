@@ -20,6 +20,9 @@ const LEAST_SCALE = 0.55
 /** A stage beside its history narrows to this part of the width before it gives way to cards. */
 const LEAST_SHARE = 0.36
 
+/** In an experiment, a stage beside its history has at most this part, so that a whole round is in view. */
+const EXPERIMENT_SHARE = 0.42
+
 export const shareOf = ({ share = 0.5 }: StagePlan): number => share
 
 export interface StageRoom {
@@ -54,7 +57,7 @@ function roomFor(
   const room =
     box.width < NARROW && !moment.peer ? { width: box.width, height: 2 * box.width } : stage
   if (stageLayout(moment, plan, room).scale < LEAST_SCALE) return undefined
-  const hasRange = finalFigures[0] === null && moment.range !== undefined
+  const hasRange = finalFigures[0] === null && moment.range !== undefined && !show.history
   if (
     hasRange &&
     (show.rounds
@@ -76,7 +79,7 @@ function lacksNetwork({ layout, links = [] }: StagePlan, { moment }: Shown): boo
 }
 
 /**
- * Undefined if the cards are drawn instead, which need less room. A teacher's stored step or an experiment may ask for
+ * Undefined if the cards are drawn instead, which need less room. A teacher's stored step may ask for
  * several figures or a long range, and these must stay whole.
  */
 export function stageRoom(shown: Shown, box: Box): StageRoom | undefined {
@@ -86,7 +89,9 @@ export function stageRoom(shown: Shown, box: Box): StageRoom | undefined {
     return undefined
   if (lacksNetwork(plan, shown)) return undefined
   const mayNarrow = plan.history === 'right' && box.width >= NARROW
+  const narrowed = { ...plan, share: Math.min(shareOf(plan), EXPERIMENT_SHARE) }
   return (
+    (mayNarrow && show.history ? roomFor(narrowed, shown, box) : undefined) ??
     roomFor(plan, shown, box) ??
     (mayNarrow ? roomFor({ ...plan, share: LEAST_SHARE }, shown, box) : undefined)
   )

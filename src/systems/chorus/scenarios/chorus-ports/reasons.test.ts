@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../../testing/told.ts'
+import { stated, stays, testReasons } from '../../../../testing/told.ts'
 
 testReasons('chorus-ports', [
   [
@@ -7,7 +7,7 @@ testReasons('chorus-ports', [
     /handled by S1(?!.*handled)/,
     /has answered its search for the port/,
   ],
-  [['38.002381ms:reboot:C'], { members: 2 }, /m5/, /the restart does not resume it/],
+  [['38.002381ms:reboot:C'], { members: 2 }, /^C crashes and restarts$/, /m5.* not take place/],
   [
     ['38.002381ms:reboot:S2'],
     { members: 2 },
@@ -25,7 +25,7 @@ testReasons('chorus-ports', [
   [
     ['30.5ms:crash:S3'],
     { addressing: 'associative', removeAtMs: 30 },
-    /This fault changes nothing/,
+    stays(/Message m1 is handled by S1/),
     stated(/S1 stops answering for group G.*associative mode/s),
   ],
 ])

@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../../testing/told.ts'
+import { stated, stays, testReasons } from '../../../../testing/told.ts'
 
 testReasons('hundred-workstations', [
   [{ workstations: 80 }, { seconds: 9 }, /Requests per second:/, /80 workstations queue/],
@@ -17,7 +17,7 @@ testReasons('hundred-workstations', [
   [
     ['14s:crash:W1'],
     { seconds: 9, serverSpeedup: 2, workstations: 40 },
-    /This fault changes nothing/,
+    stays(/^W1 crashes$/),
     stated(/makes no more requests/),
   ],
   [

@@ -6,8 +6,8 @@ import { told } from '../../../../testing/told.ts'
 import { parallelMake as document } from './document.ts'
 
 test.each([
-  ['34036ms:isolate:P2', 'This fault changes nothing', 34_036],
-  ['31s:isolate:P3', 'This fault changes nothing', 34_036],
+  ['34036ms:isolate:P2', 'The build finishes', 34_036],
+  ['31s:isolate:P3', 'The build finishes', 34_036],
 ])('%s is explained as “%s”, by %i ms', async (fault, title, latestMs) => {
   const parameters = {}
   const baseline = await explainedRun(document, { parameters })

@@ -5,7 +5,7 @@ import { explainedRun } from '../../../../testing/experiments.ts'
 import { pipeline as document } from './document.ts'
 
 test.each([
-  ['400ms:reboot:C', 'This fault changes nothing', 400],
+  ['400ms:reboot:C', 'The pipeline delivers 10 of 10 records', 400],
   // The headline is true only once the stream has ended, at 362 ms.
   ['70ms:reboot:C', 'The pipeline delivers 10 of 10 records', 363],
 ])('%s is explained as “%s”, by %i ms', async (fault, title, latestMs) => {

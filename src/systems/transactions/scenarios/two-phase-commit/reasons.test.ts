@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../../testing/told.ts'
+import { stated, stays, testReasons } from '../../../../testing/told.ts'
 
 testReasons(
   'two-phase-commit',
@@ -57,7 +57,7 @@ testReasons(
       /The transaction commits, but P2 stays in doubt/,
       /every participant has voted YES/,
     ],
-    [['200ms:crash:P2'], {}, /This fault changes nothing/, /all operations have ended/],
+    [['200ms:crash:P2'], {}, stays(/^The transaction commits$/), /happens before the fault/],
     [{ forceMs: 30 }, {}, /Time from PREPARE to the commit point:/, /force 7 records/],
   ],
   { fanOut: 'parallel' },

@@ -1,0 +1,8 @@
+import { Kind } from '../../trace/kinds.ts'
+import type { Trace } from '../../trace/trace.ts'
+import type { Item } from './model.ts'
+
+/** Whether an item draws a crash, a restart or a pause. */
+export const isOutage = (trace: Trace, { at, type }: Item): boolean =>
+  type !== 'message' &&
+  [Kind.crash, Kind.reboot, Kind.nodePaused].some((kind) => kind === trace.kind(at))

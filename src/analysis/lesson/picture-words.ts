@@ -1,0 +1,34 @@
+/** Rewrites a check's sentence in the names that the picture uses. */
+import { EntityType } from '../../trace/entities.ts'
+import { NONE } from '../../trace/record.ts'
+import { entityTitle } from '../names.ts'
+import { numbered } from '../transaction-names.ts'
+import type { LessonModel } from './model.ts'
+
+/** Replaces internal paths such as `A.client/send1` with what the picture calls them. */
+export function inPictureWords(
+  { trace, unfolded, cards, lanes }: LessonModel,
+  text: string,
+): string {
+  return text.replace(/\b[A-Za-z]\w*(?:[./][\w#-]*\w)+/g, (path) => {
+    const entity = trace.find(path)
+    if (entity === NONE) return path
+    const type = trace.typeOf(entity)
+    const item =
+      (type === EntityType.exchange || type === EntityType.frame) &&
+      unfolded.all.find(
+        (each) =>
+          each.type === 'message' &&
+          each.entity !== NONE &&
+          trace.within(each.entity, type) === entity,
+      )
+    if (item) return item.label
+    const nodes = [...lanes, ...cards]
+    const node =
+      nodes.find(({ id }) => id === path) ??
+      (type === EntityType.process || type === EntityType.branch
+        ? nodes.find(({ id }) => id === trace.nameOf(trace.within(entity, EntityType.host)))
+        : undefined)
+    return node?.name ?? numbered(trace, entityTitle(trace, entity))
+  })
+}

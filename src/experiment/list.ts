@@ -1,0 +1,49 @@
+/**
+ * The list beside the picture, in time order. For a crash of P2 before its vote, it has the crash, the PREPARE that does not
+ * reach P2, C's retransmissions with their count, C's decision to abort, and the abort of each other participant.
+ */
+import { decisionSentence } from '../analysis/lesson/work.ts'
+import { groupBy } from '../trace/group-by.ts'
+import type { Decision } from '../trace/work.ts'
+import type { Context } from './context.ts'
+import type { PictureEvent } from './events.ts'
+import type { Fault } from './faults.ts'
+import { decisionPoint, faultPoint, lossPoint, type Point } from './points.ts'
+
+/** The messages that a crash, a partition or a failed link keeps from their receivers. */
+export const stoppedBy = ({ graph }: Context, fault: Fault): PictureEvent[] =>
+  graph.losses.filter((event) => event.item !== fault.item && graph.faultsOn(event).includes(fault))
+
+function firstLoss(context: Context, fault: Fault): Point[] {
+  const losses = stoppedBy(context, fault)
+  const copies = losses.filter(({ item }) => item === losses[0]?.item)
+  return copies.length > 0 ? [lossPoint(context, copies)] : []
+}
+
+/** A lesson's delays and fixed backoffs only arrange an order of events, and its calls are its workload. */
+const isSetUp = ({ isChange, intervention }: Fault): boolean =>
+  !isChange && ['delay', 'pin', 'call'].includes(intervention.action)
+
+/** Decisions with the same key share the point of the first. */
+export function decisionPoints(
+  context: Context,
+  decisions: readonly Decision[],
+  keyOf: (decision: Decision) => string,
+): Point[] {
+  return [...groupBy(decisions, keyOf).values()].map(([first, ...others]) => ({
+    ...decisionPoint(context, first as Decision),
+    repeats: others.map((each) => ({
+      at: each.at,
+      sentence: decisionSentence(context.run.model, each),
+    })),
+  }))
+}
+
+export function listOf(context: Context, keyOf: (decision: Decision) => string): Point[] {
+  const { faults, entries, decisions } = context
+  return [
+    ...faults.filter((each) => !isSetUp(each)).map((each) => faultPoint(context, each)),
+    ...entries.flatMap((each) => firstLoss(context, each)),
+    ...decisionPoints(context, decisions, keyOf),
+  ].sort((a, b) => a.at - b.at)
+}

@@ -1,0 +1,85 @@
+/** Finds the operation whose sentence is the headline. Each function tries a few rules in a fixed order. */
+import { originOf } from '../analysis/lesson/slice.ts'
+import { actsOn } from '../trace/actions.ts'
+import { isCall } from '../trace/calls.ts'
+import type { Context } from './context.ts'
+import type { Fault } from './faults.ts'
+import { stoppedBy } from './list.ts'
+import {
+  differs,
+  eitherOf,
+  isAmount,
+  isGood,
+  isSlower,
+  type Pair,
+  takesOtherTime,
+} from './operations.ts'
+
+/** The operations whose message a fault stops, or which are open on the machine that it strikes. */
+function struckBy(context: Context, fault: Fault): Pair[] {
+  const { model } = context.run
+  const messages = [fault, ...stoppedBy(context, fault)].flatMap(({ item }) =>
+    item?.type === 'message' ? item.at : [],
+  )
+  const origins = new Set(messages.map((at) => originOf(model, at)))
+  const machine = actsOn(fault.intervention.action, 'message') ? undefined : fault.node?.host
+  return context.pairs.filter(
+    ({ after }) =>
+      after &&
+      after.end >= fault.record &&
+      (origins.has(after.start) || (after.host === machine && after.start <= fault.at)),
+  )
+}
+
+/** The first whose fate differs. One that succeeds must not hide one that fails, nor either of them a wrong result. */
+function firstChanged(pairs: readonly Pair[]): Pair | undefined {
+  const changed = pairs.filter(differs)
+  return (
+    changed.find(({ change }) => change === 'wrong') ??
+    changed.find((each) => !isGood(eitherOf(each))) ??
+    changed[0]
+  )
+}
+
+/** An operation that went wrong before the fault is never the subject, because the fault would seem to be its cause. */
+export function subjectOfFaults(context: Context): Pair | undefined {
+  const { entries, pairs } = context
+  const since = entries[0]?.intervention.time ?? 0
+  const struck = entries.flatMap((fault) => struckBy(context, fault))
+  const later = pairs.filter(({ after }) => after && after.endNs >= since)
+  const isComparable = ({ change }: Pair): boolean => change !== 'cut short'
+  // If the fault only keeps work from beginning, an operation that it has not struck would hide that.
+  if (pairs.some(differs)) return firstChanged([...struck, ...later]) ?? struck.find(isSlower)
+  return (
+    struck.find(isComparable) ??
+    later.find(isSlower) ??
+    later.find(isComparable) ??
+    struck[0] ??
+    pairs.slice(-1).find(({ after }) => after && isGood(after))
+  )
+}
+
+/** A new value applies from the start, and so may alter any operation. */
+export function subjectOfValues({ pairs }: Context): Pair | undefined {
+  const own = pairs.filter(({ after, change }) => after && change !== 'cut short')
+  return (
+    firstChanged(own.filter((each) => !isAmount(each))) ??
+    own.find(differs) ??
+    own.find(takesOtherTime) ??
+    own.at(-1)
+  )
+}
+
+/** What the latest entry asks for, or strikes, or else the first operation that ends after it. */
+export function subjectByHand(context: Context): Pair | undefined {
+  const { entries, asked, pairs } = context
+  const [entry, last] = [entries.at(-1), [...asked.values()].at(-1) ?? pairs.at(-1)]
+  if (!entry || isCall(entry.intervention)) return last
+  const endsLater = (pair: Pair): boolean => eitherOf(pair).end >= entry.record
+  return (
+    [...asked.values()].findLast(endsLater) ??
+    struckBy(context, entry)[0] ??
+    pairs.find(endsLater) ??
+    last
+  )
+}

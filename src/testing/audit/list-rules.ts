@@ -1,0 +1,128 @@
+/** The rules of the list: it has every entry and every new decision, nothing else, and in the trace's order. */
+import { Kind } from '../../trace/kinds.ts'
+import { written } from '../../trace/run-inputs.ts'
+import type { Given, Rule } from './evidence.ts'
+
+const INTERNAL =
+  /\b\w+\.\w+\/\w|\bundefined\b|\bNaN\b|\bInfinity\b|\w = (\[?'|\{)|\{(metric|switch):/
+
+/** Each decision that the list tells or counts, as its record and sentence. */
+const listedIn = ({ screen }: Given): string[] =>
+  screen.lines
+    .flatMap((line) => (line.kind === 'decision' ? [line, ...(line.repeats ?? [])] : []))
+    .map(({ at, sentence }) => `${at}: ${sentence}`)
+
+const expectedIn = ({ run: { model }, newDecisions }: Given): string[] =>
+  newDecisions.map(({ at, host, act, reason }) => {
+    const id = model.trace.nameOf(host)
+    return `${at}: ${model.cards.find((card) => card.id === id)?.name ?? id} ${act}, because ${reason}.`
+  })
+
+/** The texts that `others` lacks, or has less often. */
+function surplusOf(texts: readonly string[], others: readonly string[]): string[] {
+  const counts = new Map<string, number>()
+  for (const text of others) counts.set(text, (counts.get(text) ?? 0) + 1)
+  return texts.filter((text) => {
+    const left = counts.get(text) ?? 0
+    counts.set(text, left - 1)
+    return left <= 0
+  })
+}
+
+/** A value changes only amounts if it alters no fate, and brings in no rule and no violation. */
+function changesOnlyAmounts({
+  entries,
+  changed,
+  newDecisions,
+  newViolations,
+  baseline,
+}: Given): boolean {
+  const rules = new Set(baseline?.model.work().decisions.map(({ rule }) => rule))
+  return (
+    entries.length + newViolations.length === 0 &&
+    changed.every(({ before, after }) => !before || !after) &&
+    newDecisions.every(({ rule }) => rules.has(rule))
+  )
+}
+
+export const LIST_RULES: readonly Rule[] = [
+  {
+    name: 'new-decision-is-listed',
+    says: 'The list tells or counts every decision that the baseline lacks. A value that changes only amounts may have no list.',
+    check: (given) =>
+      given.screen.lines.length === 0 && changesOnlyAmounts(given)
+        ? []
+        : surplusOf(expectedIn(given), listedIn(given)).map(
+            (each) => `The list lacks record ${each}`,
+          ),
+  },
+  {
+    name: 'listed-decision-is-new',
+    says: 'Each decision of the list is new, and is told once, at its own record and in its own words.',
+    check: (given) =>
+      surplusOf(listedIn(given), expectedIn(given)).map(
+        (each) => `No new decision is record ${each}`,
+      ),
+  },
+  {
+    name: 'entry-is-listed',
+    says: 'Each of the user’s entries that takes effect has one line. Only a new value can bring further ones.',
+    check: ({ entries, run, screen, hasNewValue }) => {
+      const applied = surplusOf(entries.map(written), run.summary.didNotApply).length
+      const { length } = screen.lines.filter(({ isFault }) => isFault)
+      return length === applied || (hasNewValue && length > applied)
+        ? []
+        : [`${applied} entries have ${length} lines.`]
+    },
+  },
+  {
+    name: 'crash-is-listed',
+    says: 'A list has every crash that is injected, also the lesson’s own.',
+    check: ({
+      run: {
+        model: { outages, trace },
+      },
+      screen: { lines },
+    }) =>
+      outages
+        .filter(({ at }) => lines[0] && trace.kind(trace.cause(at)) === Kind.intervention)
+        .filter(({ at }) => !lines.some(({ records }) => records.includes(at)))
+        .map(({ host }) => `The list lacks the crash of ${trace.nameOf(host)}.`),
+  },
+  {
+    name: 'stopped-message-is-lost',
+    says: 'A message that is said not to arrive is lost at that record, on its way to that machine.',
+    check: ({ run: { model }, screen }) =>
+      screen.lines
+        .filter(({ kind }) => kind === 'effect')
+        .filter(
+          (line) =>
+            !model.unfolded.all.some(({ arrivals }) =>
+              arrivals.some(
+                ({ at, lost, to }) =>
+                  at === line.at && lost && model.trace.nameOf(to.host) === line.machine,
+              ),
+            ),
+        )
+        .map(({ sentence }) => `No loss fits “${sentence}”`),
+  },
+  {
+    name: 'list-is-in-order',
+    says: 'The lines are numbered in the order in which they happen.',
+    check: ({ screen: { lines } }) =>
+      lines.flatMap(({ number, at }, i) =>
+        number === i + 1 && at >= (lines[i - 1]?.at ?? 0) ? [] : `Line ${number} is out of order.`,
+      ),
+  },
+  {
+    name: 'no-internal-names',
+    says: 'No internal name or unfilled placeholder reaches the panel.',
+    check: ({ screen: { headline, text, lines, rows } }) =>
+      [
+        headline,
+        text,
+        ...rows.flatMap((row) => [row.label, row.before, row.after]),
+        ...lines.map(({ sentence }) => sentence),
+      ].filter((each) => INTERNAL.test(each)),
+  },
+]

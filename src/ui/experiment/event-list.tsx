@@ -1,0 +1,87 @@
+/** Numbered events in time order. The list follows the cursor, and choosing a line shows its event. */
+import { type ReactElement, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import type { Cause } from '../../experiment/explanation.ts'
+import type { RecordIndex } from '../../trace/record.ts'
+import { Bold } from '../controls/bold.tsx'
+import './experiment.css'
+
+interface Props {
+  readonly label: string
+  readonly lines: readonly Cause[]
+  /** How many lines have happened at the cursor. */
+  readonly happened?: number
+  /** Counts are about the whole run, and so would give its result away. */
+  readonly hasCounts: boolean
+  readonly onChoose?: ((record: RecordIndex) => void) | undefined
+}
+
+function Line({
+  line,
+  hasCounts,
+  onChoose,
+}: Pick<Props, 'hasCounts' | 'onChoose'> & { readonly line: Cause }): ReactElement {
+  const [isOpen, setOpen] = useState(false)
+  const repeats = (hasCounts && line.repeats) || []
+  const isExact = repeats.every(({ sentence }) => sentence === line.sentence)
+  const count = isExact && repeats.length > 0 ? ` (${repeats.length + 1}\u00a0times)` : ''
+  const said = (at: RecordIndex, text: string): ReactNode =>
+    onChoose ? (
+      <button type="button" onClick={() => onChoose(at)}>
+        <Bold text={text} />
+      </button>
+    ) : (
+      <Bold text={text} />
+    )
+  return (
+    <div>
+      {said(
+        line.end ?? line.at,
+        `${line.isGiven ? 'In the lesson: ' : ''}${line.sentence}${count}`,
+      )}
+      {isExact ? null : (
+        <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+          <summary>{repeats.length} more like this</summary>
+          {isOpen &&
+            repeats.map(({ at, sentence }) => (
+              <p key={`${at} ${sentence}`}>{said(at, sentence)}</p>
+            ))}
+        </details>
+      )}
+    </div>
+  )
+}
+
+export function EventList({ label, lines, happened, ...props }: Props): ReactElement | null {
+  const list = useRef<HTMLOListElement>(null)
+  useLayoutEffect(() => {
+    const box = list.current
+    const current = box?.children[Math.min(happened ?? 0, lines.length) - 1]
+    if (!box || !(current instanceof HTMLElement)) return
+    // scrollIntoView would also scroll the page, and so move the picture on a phone.
+    const above = current.previousElementSibling
+    const top = above instanceof HTMLElement ? above.offsetTop : 0
+    box.scrollTop =
+      current.dataset.pinned === 'true'
+        ? top
+        : current.offsetTop + current.offsetHeight - box.clientHeight
+  }, [happened, lines])
+  if (lines.length === 0) return null
+  const pinned = lines.findLast(({ isFault }) => isFault)
+  return (
+    <ol className="causes event-list" aria-label={label} ref={list}>
+      {lines.map((line, i) => (
+        <li
+          key={line.number}
+          data-fault={line.isFault}
+          data-pinned={line === pinned}
+          data-quiet={line.isQuiet}
+          data-later={i >= (happened ?? lines.length)}
+          aria-current={i + 1 === happened ? 'step' : undefined}
+        >
+          <i aria-hidden="true">{line.number}</i>
+          <Line line={line} {...props} />
+        </li>
+      ))}
+    </ol>
+  )
+}

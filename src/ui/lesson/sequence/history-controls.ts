@@ -1,0 +1,69 @@
+/** The buttons of a complete history: one on each fold, and one at each edge beyond which it goes on. */
+import { countWhile } from '../../../trace/search.ts'
+import { FOOTNOTE_WIDTH } from '../footnote.ts'
+import type { Moment } from '../moment.ts'
+import { boxAround, type Sketch, type Target } from '../sketch.ts'
+import { foldName } from './history.ts'
+import { FOOTER, type Layout, MARGIN } from './layout.ts'
+
+/** The distance in px that the user drags to scroll by one item. */
+export const PAN_PER_ITEM = 50
+const BUTTON_WIDTH = 70
+
+/** A fold opens from its count: that of a bracket, or the label of a burst. */
+function addFolds(sketch: Sketch, { prefix }: Moment, { slots }: Layout): void {
+  const folds = new Map<string, Target>()
+  for (const { source, box: label } of slots) {
+    const { cycle, repeats } = source
+    const last = repeats?.findLast(({ at }) => at < prefix)
+    const box = cycle ? sketch.laterRounds.get(last?.at ?? -1) : label
+    if (!box || !last || last.at === source.at) continue
+    const entity = foldName(source)
+    folds.set(entity, {
+      type: 'fold',
+      entity,
+      label: source.label,
+      box,
+      description: `Show each repeat of ${source.label}`,
+    })
+  }
+  sketch.targets.push(...folds.values())
+}
+
+export function drawHistoryControls(
+  sketch: Sketch,
+  moment: Moment,
+  layout: Layout,
+  back: number,
+): void {
+  if (!layout.scroll) return
+  const { items, earlier, end } = layout.scroll
+  sketch.isHistory = true
+  addFolds(sketch, moment, layout)
+  const button = (x: number, label: string, description: string, to: Partial<Target>): void => {
+    const box = boxAround([x, sketch.height - FOOTER / 2 - 2], BUTTON_WIDTH, FOOTER + 2)
+    sketch.chip(box, label, 'plain')
+    sketch.targets.push({ type: 'scroll', entity: label, label, description, box, ...to })
+  }
+  const begun = countWhile(items, ({ at }) => at < moment.prefix)
+  // A third of the view stays, so that the eye finds its place again.
+  const stride = Math.max(1, Math.floor((2 * (end - earlier)) / 3))
+  const panTo = (last: number): Partial<Target> => ({
+    pan: Math.max(0, begun - last) * PAN_PER_ITEM,
+  })
+  if (earlier > 0)
+    button(
+      2 * MARGIN + FOOTNOTE_WIDTH + BUTTON_WIDTH / 2,
+      '‹ Earlier',
+      'Show earlier events',
+      panTo(Math.min(begun - 1, end - stride)),
+    )
+  const right = sketch.width - MARGIN - BUTTON_WIDTH / 2
+  const next = items.slice(begun, begun + stride).at(-1)
+  if (back > 0 && end < begun) button(right, 'Later ›', 'Show later events', panTo(end + stride))
+  else if (next && moment.show.history?.goesOn && moment.prefix >= moment.show.history.end) {
+    const { type, at, end: arrival } = next.repeats?.at(-1) ?? next
+    const record = type === 'message' && arrival < moment.model.trace.length ? arrival : at
+    button(right, 'Later ›', 'Show later events', { record })
+  }
+}

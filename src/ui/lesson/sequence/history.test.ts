@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest'
+import { explain } from '../../../experiment/explain.ts'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { explainedRun } from '../../../testing/experiments.ts'
+import { stage } from '../../../testing/staged.ts'
+import { faultsIn } from '../../../testing/told.ts'
+import { sceneOf } from '../scene.ts'
+
+/** Returns a function that gives the targets of the history at the result. */
+async function historyOf(id, faults, parameters = {}, width = 930) {
+  const document = { ...libraryDocument(id), outcomes: [] }
+  const baseline = await explainedRun(document, { parameters })
+  const run = await explainedRun(document, { parameters, interventions: faultsIn(faults) })
+  const { picture } = explain({ document, run, baseline }).steps.at(-1)
+  return ({ pan = 0, opened = [] } = {}) => {
+    const show = { ...picture.show, history: { ...picture.show.history, opened } }
+    const runs = [{ model: run.model, cursor: picture.to, step: { ...picture, show } }]
+    return sceneOf(runs, undefined, { width, height: 610 }, { zoom: 1, pan }).at(-1).sketch.targets
+  }
+}
+
+const ofType = (targets, type) => targets.filter((each) => each.type === type)
+const button = (targets, word) =>
+  ofType(targets, 'scroll').find(({ label }) => label.includes(word))
+
+test('a fold opens into every retransmission', async () => {
+  const view = await historyOf('message-exchange', '0ms:crash:S', { exchanges: 1 }, 1800)
+  const folds = ofType(view(), 'fold')
+  expect(folds).toHaveLength(1)
+  expect(ofType(view(), 'message').length).toBeLessThan(4)
+  const opened = view({ opened: [folds[0].entity] })
+  expect(ofType(opened, 'fold')).toEqual([])
+  expect(ofType(opened, 'message')).toHaveLength(6)
+})
+
+test('Earlier leads to the first message, and Later back to the result', async () => {
+  const view = await historyOf('two-phase-commit', '79ms:crash:P2 900ms:reboot:P2', {}, 600)
+  const pressAll = (from, word) => {
+    const pan = button(from, word)?.pan
+    return pan === undefined ? from : pressAll(view({ pan }), word)
+  }
+  const labelsOf = (targets) => ofType(targets, 'message').map(({ label }) => label)
+  const start = pressAll(view(), 'Earlier')
+  expect(labelsOf(view())).not.toContain('UPDATE')
+  expect(labelsOf(start)[0]).toBe('UPDATE')
+  expect(labelsOf(pressAll(start, 'Later'))).toEqual(labelsOf(view()))
+})
+
+test('every participant’s vote is drawn, also after a crash and a restart', async () => {
+  const steps =
+    'C:write T a 1, C:write T b 1, C:write T c 1, C:commit T, +105:crash:C, +1900:reboot:C'
+  const { views } = (await stage('two-phase-commit', 20, steps)).drawing()
+  const votes = views.flatMap(({ drawn }) => drawn).filter(({ item }) => item.label === 'YES')
+  expect(new Set(votes.map(({ item }) => item.node.name))).toEqual(new Set(['P1', 'P2', 'P3']))
+})

@@ -1,0 +1,140 @@
+/**
+ * Lays out the part of a complete history that is in view. The part is a run of consecutive items, so nothing is missing
+ * between its edges. Only exact repeats are folded. The work does not grow with the run, apart from folding it once.
+ */
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
+import { byRecord, Intervals } from '../../../analysis/lesson/sorted.ts'
+import type { History } from '../../../analysis/lesson/subject.ts'
+import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import { countWhile } from '../../../trace/search.ts'
+import type { Moment } from '../moment.ts'
+import { remembered } from '../remembered.ts'
+import type { Size } from '../scene.ts'
+import { type Density, FLOOR, fitsIn, settled, stretched } from './fit.ts'
+import type { Grid } from './grid.ts'
+import type { Selection } from './groups.ts'
+import type { Layout } from './layout.ts'
+import { openSpans } from './window.ts'
+
+export interface Scroll {
+  /** The whole history, with its folds. */
+  readonly items: readonly Item[]
+  /** How many of these lie beyond the left edge. */
+  readonly earlier: number
+  /** The index of the first that lies beyond the right edge. */
+  readonly end: number
+  /** The record at the left edge. */
+  readonly from: RecordIndex
+}
+
+const LEGIBLE: Density = { size: 14, slant: 14, wraps: true }
+/** The first of these is used at which everything since the user's first entry fits. Otherwise the history scrolls. */
+const DENSITIES: readonly Density[] = [
+  { size: 16, slant: 22 },
+  LEGIBLE,
+  { size: 13, slant: 11, wraps: true },
+]
+const MOST_IN_VIEW = 64
+const MOST_IN_FLIGHT = 8
+/** The history scrolls by the first of these numbers of items that leaves as many in view behind the cursor. */
+const STRIDES = [8, 4, 2]
+
+export const foldName = ({ cycle, at }: Item): string => `fold-${cycle?.rounds[0] ?? at}`
+
+function itemsOf({ model }: Moment, { entries, end, opened = [] }: History): Intervals<Item> {
+  const records = [...entries.flatMap((at) => [at, at + 1]), end]
+  const barriers = [...model.phases, ...records.map((at) => ({ at }))].sort(byRecord)
+  const folded = foldRepeats(model.unfolded.all, { barriers, spans: true, fewest: 3 })
+  return new Intervals(
+    folded.flatMap((item) => (opened.includes(foldName(item)) && item.repeats) || item),
+  )
+}
+
+function layOut(
+  moment: Moment,
+  items: Intervals<Item>,
+  gridOf: (items: readonly Item[]) => Grid,
+  end: number,
+  limit: RecordIndex,
+): Layout & { scroll: Scroll } {
+  const { all } = items
+  const until = Math.min(limit, Math.max(all[end]?.at ?? NONE, (all[end - 1]?.at ?? 0) + 1))
+  // The bars that are open at the left edge are drawn from there, and so are the messages in flight if there is room.
+  const since = (first: number, inFlight = MOST_IN_FLIGHT): Selection => {
+    const edge = all[first]?.at ?? 0
+    const flying = items
+      .overlapping(edge, edge, MOST_IN_VIEW)
+      .filter(({ type }) => type === 'message')
+    const own = all.slice(first, end)
+    const bars = openSpans(items, edge + 1).filter(
+      (each) => each.at < edge || all.lastIndexOf(each, first) >= 0,
+    )
+    const carried = [...bars, ...(flying.length <= inFlight ? flying : [])].sort(byRecord)
+    return {
+      items: [...new Set([...carried, ...own])],
+      until,
+      gaps: [],
+      matchesOf: (item) => moment.highlights.ofItem(item, until),
+    }
+  }
+  const fits = (first: number, density: Density): boolean => {
+    const selection = since(first)
+    return fitsIn(selection, gridOf(selection.items), density)
+  }
+  const starts = Array.from({ length: Math.min(end, MOST_IN_VIEW) }, (_, i) => end - 1 - i)
+  const entry = countWhile(all, ({ at }) => at < (moment.range?.first ?? 0))
+  const whole = starts.includes(entry) ? DENSITIES.find((each) => fits(entry, each)) : undefined
+  const fitting = countWhile(
+    starts,
+    (first) => (whole && first >= entry) || fits(first, whole ?? LEGIBLE),
+  )
+  const earlier = starts[Math.max(0, fitting - 1)] ?? 0
+  const [selection, density] =
+    fitting > 0 ? [since(earlier), whole ?? LEGIBLE] : [since(earlier, 0), FLOOR]
+  const grid = gridOf(selection.items)
+  const scroll = { items: all, earlier, end, from: earlier > 0 ? (all[earlier]?.at ?? 0) : 0 }
+  return { ...settled(selection, grid, stretched(selection, grid, density)), grid, until, scroll }
+}
+
+/** `back` is how many items the user has scrolled into the past. */
+export function historyLayout(
+  moment: Moment,
+  history: History,
+  size: Size,
+  back: number,
+  gridOf: (items: readonly Item[]) => Grid,
+): Layout {
+  const items = remembered(moment, { width: 0, height: 0 }, 'history', () =>
+    itemsOf(moment, history),
+  )
+  // The lanes are those of the whole history, so that they keep their places while it scrolls. A session has too many for that.
+  const grid = remembered(moment, size, 'lanes', () => gridOf(items.all))
+  const lanesOf = moment.model.sections.length > 0 ? gridOf : (): Grid => grid
+  const begunBy = (record: RecordIndex): number =>
+    countWhile(items.all, ({ at }) => at < Math.max(1, record))
+  const limit = moment.prefix <= history.end ? history.end : NONE
+  const [begun, last] = [begunBy(moment.prefix), begunBy(limit)]
+  const endingAt = (end: number): ReturnType<typeof layOut> =>
+    remembered(moment, size, ['history', end, limit, moment.range?.first], () =>
+      layOut(moment, items, lanesOf, end, limit),
+    )
+  if (back > 0) {
+    let end = Math.min(begun, Math.max(1, begun - back))
+    // At the beginning of the run, the view stays full.
+    while (
+      end < begun &&
+      endingAt(end).scroll.earlier === 0 &&
+      endingAt(end + 1).scroll.earlier === 0
+    )
+      end++
+    return endingAt(end)
+  }
+  if (last - begun < MOST_IN_VIEW && endingAt(last).scroll.earlier < Math.max(1, begun))
+    return endingAt(last)
+  for (const stride of STRIDES) {
+    const layout = endingAt(Math.min(last, Math.ceil(begun / stride) * stride))
+    if (layout.scroll.earlier <= Math.max(0, layout.scroll.end - 2 * stride)) return layout
+  }
+  return endingAt(begun)
+}
