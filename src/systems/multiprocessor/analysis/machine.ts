@@ -161,6 +161,16 @@ function statesOf(access: Access | undefined, cpus: readonly number[]): Figure {
   }
 }
 
+/** A crash empties the caches and the memory. */
+const since = (recent: readonly Access[], [outage]: readonly LessonRecord[]): Access[] =>
+  recent.filter(({ index }) => index > (outage?.index ?? -1))
+
+const addressesOf = (accesses: readonly Access[]): number[] =>
+  [...new Set(accesses.map(({ address }) => address))].sort((a, b) => a - b).slice(0, 8)
+
+const describeAccess = ({ isWrite, value, isStale }: Access, variable: string): string =>
+  `${isWrite ? 'wrote' : 'read'} ${variable}=${value}${isStale ? ', stale' : ''}`
+
 /** Returns the name of the variable at an address. */
 export function describeMachine(
   lesson: Lesson,
@@ -170,9 +180,7 @@ export function describeMachine(
 ): (address: number) => string {
   const cpus = Array.from({ length: processors }, (_, i) => i + 1)
   const accesses = accessesOf(lesson, host)
-  const addresses = [...new Set(accesses.map(({ address }) => address))]
-    .sort((a, b) => a - b)
-    .slice(0, 8)
+  const addresses = addressesOf(accesses)
   const nameOf = (address: number): string =>
     addresses.length === 1 ? 'x' : ('abcdefgh'[addresses.indexOf(address)] ?? `[${address}]`)
   const lineOf = (address: number): number => Math.floor(address / lineBytes)
@@ -187,9 +195,6 @@ export function describeMachine(
       .map((text) => (addresses.length > 1 ? `[${text}]` : text))
       .join(' ')
   const outages = lesson.records('crash', 'reboot').filter((record) => record.host === host)
-  // A crash empties the caches and the memory.
-  const since = (recent: readonly Access[], [outage]: readonly LessonRecord[]): Access[] =>
-    recent.filter(({ index }) => index > (outage?.index ?? -1))
   lesson.figure('states', (now) =>
     statesOf(since(now.past(accesses, 1), now.past(outages, 1))[0], cpus),
   )
@@ -207,9 +212,7 @@ export function describeMachine(
         access?.isWrite &&
         copy?.line === lineOf(access.address) &&
         copy.words.get(access.address) !== access.value
-      const note = own
-        ? `${own.isWrite ? 'wrote' : 'read'} ${nameOf(own.address)}=${own.value}${own.isStale ? ', stale' : ''}`
-        : '–'
+      const note = own ? describeAccess(own, nameOf(own.address)) : '–'
       return [
         { label: `CPU ${cpu}`, note, tone: own?.isStale ? 'loss' : 'plain' },
         {

@@ -84,6 +84,15 @@ function threadsOf(lesson: Lesson, spans: readonly ActivitySpan[]): (now: Now) =
       .sort((a, b) => a.index - b.index)
 }
 
+/** A signalled thread reacquires the lock inside Wait. */
+function activityInCode(
+  { thread, index, label }: ActivitySpan,
+  recent: readonly ActivitySpan[],
+): string {
+  const before = recent.findLast((each) => each.thread === thread && each.index < index)
+  return label === 'needs lock' && before?.label.startsWith('Wait') ? before.label : label
+}
+
 export function describeBuffer(
   lesson: Lesson,
   spans: readonly ActivitySpan[],
@@ -110,13 +119,8 @@ export function describeBuffer(
     )
   const codeAt = (now: Now): Figure & Code => {
     const markers = openAt(now).flatMap((span): NonNullable<Code['markers']> => {
-      const { name, thread, index } = span
-      // A signalled thread reacquires the lock inside Wait.
-      const before = now
-        .past(spans, 100)
-        .findLast((each) => each.thread === thread && each.index < index)
-      const label =
-        span.label === 'needs lock' && before?.label.startsWith('Wait') ? before.label : span.label
+      const { name } = span
+      const label = activityInCode(span, now.past(spans, 100))
       const line = lines.findIndex(
         ([, ...at]) => at.includes(label) || at.includes(`${name.split(' ')[0]} ${label}`),
       )

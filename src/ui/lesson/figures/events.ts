@@ -172,21 +172,37 @@ function describeLane({ events }: Events, lane: string): string {
   return `${lane}: ${own.map(nameOf).join(', ')}. `
 }
 
-/** Draws the events and the messages. Returns whether every label found a place. */
-function drawRun(
-  canvas: Canvas,
-  figure: Events,
-  { x, y, left, right }: Frame,
-  borders: readonly Point[][],
-): boolean {
-  const { sketch } = canvas
-  const { lanes } = figure
-  const events = figure.events.flatMap((event) => {
+type PlacedEvent = Placed & { readonly event: Event; readonly lane: number }
+
+function placeEvents({ events, lanes }: Events, { x, y }: Frame): PlacedEvent[] {
+  return events.flatMap((event) => {
     const lane = lanes.indexOf(event.lane)
     const height = event.text ? CIRCLE : DOT
     const box = boxAround([x(event.at), y(lane)], widthOf(event), height)
     return lane < 0 ? [] : [{ event, lane, box, radius: height / 2, name: event.lane }]
   })
+}
+
+function drawEvent(canvas: Canvas, figure: Events, { event, box, radius }: PlacedEvent): void {
+  const { id, text = '', tone = text ? 'plain' : 'strong' } = event
+  const matches = matchesFor(canvas, { text }, event.lane)
+  drawBox(canvas, `event ${id}`, box, { text, tone }, matches, radius)
+  const description = `Event ${nameOf(event)} of ${event.lane}: show the concurrent events`
+  if (figure.selectable)
+    canvas.sketch.targets.push({ type: 'choice', entity: id, label: text, description, box })
+}
+
+/** Draws the events and the messages. Returns whether every label found a place. */
+function drawRun(
+  canvas: Canvas,
+  figure: Events,
+  frame: Frame,
+  borders: readonly Point[][],
+): boolean {
+  const { x, y, left, right } = frame
+  const { sketch } = canvas
+  const { lanes } = figure
+  const events = placeEvents(figure, frame)
   const nodes = new Map<string, Placed>(events.map((each) => [each.event.id, each]))
   const latest = Math.max(0, ...events.map(({ box }) => box.x + box.width))
   const edges = figure.messages.map((message, i) => {
@@ -204,14 +220,7 @@ function drawRun(
   })
   const routes = routesOf(canvas, nodes, edges)
   drawRoutes(canvas, routes)
-  for (const { event, box, radius } of events) {
-    const { id, text = '', tone = text ? 'plain' : 'strong' } = event
-    const matches = matchesFor(canvas, { text }, event.lane)
-    drawBox(canvas, `event ${id}`, box, { text, tone }, matches, radius)
-    const description = `Event ${nameOf(event)} of ${event.lane}: show the concurrent events`
-    if (figure.selectable)
-      sketch.targets.push({ type: 'choice', entity: id, label: text, description, box })
-  }
+  for (const each of events) drawEvent(canvas, figure, each)
   const boxes = events.map(({ box }) => box)
   const arrows = routes.map(({ points }) => points)
   // From the right, because arrows leave an event to the right and crowd its label to the left.
