@@ -48,14 +48,15 @@ export function drawRowLabel(
   y: number,
   width: number,
   pitch: number,
+  /** A label that several machines share is highlighted for each of them. */
+  members: readonly string[] = [],
 ): void {
   const height = Math.min(24, pitch)
   // The halo reaches 4.5 beyond its box, and the margin of an enlarged figure is narrow.
   const x = Math.max(5, box.x - 4)
-  sketch.highlight(
-    { x, y: y - height / 2, width: box.x + width - 8 - x, height },
-    highlights.ofName(label),
-  )
+  sketch.highlight({ x, y: y - height / 2, width: box.x + width - 8 - x, height }, [
+    ...new Set([label, ...members].flatMap((name) => highlights.ofName(name))),
+  ])
   const [size, room] = [Math.min(14, pitch - 2), width - 12]
   const ink = live.isDown(label) ? 'loss-ink' : 'ink'
   sketch.text([box.x, y], label, { size, bold: true, room, ink })

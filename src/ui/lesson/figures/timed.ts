@@ -176,14 +176,18 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
 function clustersOf(
   stations: SpaceTime['stations'],
   y: (metre: number) => number,
-): SpaceTime['stations'] {
+): { metre: number; label: string; names: string[] }[] {
   const clusters: { metre: number; members: { name: string }[] }[] = []
   for (const { label, metre } of stations) {
     const near = clusters.find((cluster) => Math.abs(y(cluster.metre) - y(metre)) < 18)
     if (near) near.members.push({ name: label })
     else clusters.push({ metre, members: [{ name: label }] })
   }
-  return clusters.map(({ metre, members }) => ({ metre, label: rangeName(members) }))
+  return clusters.map(({ metre, members }) => ({
+    metre,
+    label: rangeName(members),
+    names: members.map(({ name }) => name),
+  }))
 }
 
 export function drawSpaceTime(
@@ -225,7 +229,8 @@ export function drawSpaceTime(
       stroke: 'edge',
       weight: 1,
     })
-  for (const { label, metre } of clusters) drawRowLabel(canvas, label, y(metre), left, 20)
+  for (const { label, metre, names } of clusters)
+    drawRowLabel(canvas, label, y(metre), left, 20, names)
   const visible = marks.filter(({ time }) => time >= from && time <= now).reverse()
   for (const { time, metre, tone } of visible)
     sketch.rect(boxAround([x(time), y(metre)], 9, 9), {
