@@ -27,7 +27,7 @@ export const nestedTransactions = scenarioDocument({
   asks: 'Can a part of a transaction fail without taking the whole with it?',
   from: 'S2 Fault tolerance ¶8: transactions within transactions; Moss 1981.',
   switches: parameters,
-  byHand: { readyMs: 60, unused: ['failure', 'end', 'depth', 'children', 'trips', 'clients'] },
+  byHand: { readyMs: 60, unused: ['failure', 'end', 'depth', 'children', 'trips'] },
   network: { preset: 'eth10', metres: 500 },
   pair: 'nesting',
   kernel: { dialect: 'v', options: { aliens: 128 } },

@@ -43,7 +43,7 @@ export const twoPhaseCommit = scenarioDocument({
   asks: 'How do several machines make one decision?',
   from: 'S2 Fault tolerance ¶5–6, ¶9: atomic transactions as a distributed service. S1: votes collected from a group.',
   switches: parameters,
-  byHand: { readyMs: 60, unused: ['readOnly', 'happens'] },
+  byHand: { readyMs: 60, unused: ['readOnly'] },
   constraints: [
     {
       left: { sum: [parameter('noVotes'), parameter('readOnly')] },
