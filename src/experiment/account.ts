@@ -53,7 +53,12 @@ function withViolation(context: Context, account: Account): Account {
   if (!failure) return account
   const harm = failure.kind === 'liveness' ? 'unfinished' : 'wrong'
   const harmed = context.pairs.filter(({ change }) => change === harm).map(eitherOf)
-  const operation = harmed.find(({ index }) => index === account.operation?.index) ?? harmed[0]
+  // An operation that fails in the baseline is harmed too, if it now never ends.
+  const stuck = context.pairs.find(
+    (each) => failure.kind === 'liveness' && differs(each) && each.after?.state === 'waiting',
+  )
+  const operation =
+    harmed.find(({ index }) => index === account.operation?.index) ?? harmed[0] ?? stuck?.after
   const record = failureOf(context, [failure])
   const end = operation?.end ?? record
   return {

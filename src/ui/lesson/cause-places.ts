@@ -130,7 +130,7 @@ const distanceTo = (box: Box, [x, y]: Point): number =>
   Math.hypot(x - clamp(x, box.x, box.x + box.width), y - clamp(y, box.y, box.y + box.height))
 
 /** Where machines stand close together, a number beside one would seem to belong to its neighbor. */
-function candidatesAt({ targets }: Sketch, box: Box, radius: number): Point[] {
+function candidatesAt({ targets, isHistory }: Sketch, box: Box, radius: number): Point[] {
   const around = candidatesAround(box, radius)
   // The number of an instant stays on its row if it can.
   if (box.width === 0)
@@ -142,7 +142,12 @@ function candidatesAt({ targets }: Sketch, box: Box, radius: number): Point[] {
   const own = machines.find((each) => each.box === box)
   const covers = (point: Point): boolean =>
     machines.some((other) => distanceTo(other.box, point) < radius)
-  if (!own) return [...around.filter((point) => !covers(point)), ...around.filter(covers)]
+  // The number of a mark must not seem to belong to a message's label.
+  const isMark = isHistory && targets.some((each) => each.type === 'event' && each.box === box)
+  const labels = isMark ? targets.filter(({ type }) => type === 'message') : []
+  const misleads = (point: Point): boolean =>
+    covers(point) || labels.some((label) => distanceTo(label.box, point) < radius + 3)
+  if (!own) return [...around.filter((point) => !misleads(point)), ...around.filter(misleads)]
   const isClear = (point: Point): boolean =>
     machines.every(
       (other) =>

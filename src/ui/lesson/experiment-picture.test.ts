@@ -152,7 +152,9 @@ test.each([
 )
 
 test('the map cuts only the link of an isolated machine', async () => {
-  const { panels } = await resultOf('gateway-firewall', 'denied', '301.299956ms:isolate:N')
+  const { panels } = await resultOf('gateway-firewall', 'denied', '301.299956ms:isolate:N', {
+    figures: ['sequence'],
+  })
   const cut = panels[0].sketch.shapes.filter(
     ({ d, stroke, dashed }) => d && dashed && stroke === 'loss',
   )
@@ -179,9 +181,14 @@ test.each([
 ])(
   'in %s, the chart stands alone, because a diagram would have no frames',
   async (...experiment) => {
-    const { panels, places, causes } = await resultOf(...experiment)
+    const { panels, causes } = await resultOf(...experiment)
     expect(panels.at(-1).name).toMatch(/^Signals on a cable/)
-    expect(places).toHaveLength(causes.length)
+    // The chart follows the cursor, so each number is sought where its line leads.
+    expect(causes).not.toEqual([])
+    for (const { sentence } of causes) {
+      const { places } = await resultOf(...experiment, {}, sentence)
+      expect(places.map(({ cause }) => cause.sentence)).toContain(sentence)
+    }
   },
 )
 

@@ -7,13 +7,14 @@ testReasons('token-site', [
   [
     ['25ms:reboot:R4'],
     { sites: 4, lossPercent: 0 },
-    /Every survivor delivers A1 in order/,
+    /^R4 crashes and restarts$/,
+    /R4’s multicast D1.* not take place/,
     /for good.*forms a new ring of 3/s,
   ],
   [
     ['25ms:crash:R2'],
     { lossPercent: 0 },
-    /Every survivor delivers A1 in order/,
+    /Every member delivers B1 in order/,
     /ring of 4.*majority/,
   ],
   [

@@ -3,7 +3,13 @@ import { decides, testReasons } from '../../../testing/told.ts'
 testReasons(
   'computer-room',
   [
-    [['3.6011ms:crash:M1'], { processors: 2 }, /no reply/, decides('W', 'calls again')],
+    [
+      ['3.6011ms:crash:M1'],
+      { processors: 2 },
+      /^M1’s computation is cut short by a crash$/,
+      decides('W', 'calls again'),
+      /W gives up the call/,
+    ],
     [
       ['3.5102ms:reboot:M1'],
       { processors: 2 },

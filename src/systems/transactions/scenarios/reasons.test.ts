@@ -189,7 +189,7 @@ testReasons('sweep-after-crash', [
   ],
   [['512ms:crash:W'], SMOOTH, /still holds 2 resources/, /after voting YES it may not abort/],
   [['250ms:reboot:A'], SMOOTH, /aborts/, /no vote to commit has come from A/],
-  [{ servers: 3 }, SMOOTH, /Forced writes:/, /votes VOLATILE.*nothing to log/],
+  [{ servers: 3 }, SMOOTH, /Forced writes:/, stated(/votes VOLATILE.*nothing to log/)],
 ])
 
 test('a fault is not explained by the usual costs', async () => {

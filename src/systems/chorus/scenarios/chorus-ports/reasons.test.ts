@@ -11,7 +11,7 @@ testReasons('chorus-ports', [
   [
     ['38.002381ms:reboot:S2'],
     { members: 2 },
-    /Message m5 is never handled/,
+    /Message m2 is never handled/,
     /loses its port and queue/,
   ],
   [{ addressing: 'broadcast' }, { members: 2 }, /handled by S1 and S2/, /next in its port’s queue/],
@@ -21,7 +21,7 @@ testReasons('chorus-ports', [
     /never handled|fail/,
     /only in memory/,
   ],
-  [{ serviceMs: 60 }, { members: 2 }, /Message m5 is handled by S2/, /one message at a time/],
+  [{ serviceMs: 60 }, { members: 2 }, /Message m1 is handled by S1/, /one message at a time/],
   [
     ['30.5ms:crash:S3'],
     { addressing: 'associative', removeAtMs: 30 },

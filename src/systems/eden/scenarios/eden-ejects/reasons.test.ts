@@ -1,11 +1,12 @@
-import { testReasons } from '../../../../testing/told.ts'
+import { stated, testReasons } from '../../../../testing/told.ts'
 
 testReasons('eden-ejects', [
   [
     { k: 1 },
     { failure: 'none' },
     /Checkpoints:/,
-    /the checksite has written the mailbox to its disk/,
+    /the checksite must record a checkpoint before the node may reply/,
+    stated(/the checksite has written the mailbox to its disk/),
   ],
   [
     ['461ms:reboot:H1'],

@@ -1,7 +1,4 @@
 import { expect, test } from 'vitest'
-import { explain } from '../../../../experiment/explain.ts'
-import { parseFault } from '../../../../search/mutants.ts'
-import { explainedRun } from '../../../../testing/experiments.ts'
 import { stated, testReasons, told } from '../../../../testing/told.ts'
 import { staleCache } from './document.ts'
 
@@ -123,14 +120,13 @@ test('a workstation decides to fetch before the data is sent', async () => {
   expect(decisions()).toMatch(/W2 fetches the file.*W2 resends FETCH/s)
 })
 
-test.each(['1.30740508s:isolate:F', '3.15790456s:crash:F'])(
-  'after %s, the table lists failures, and no mean that omits them',
-  async (fault) => {
-    const parameters = { opens: 0, fanOut: 'parallel' }
-    const baseline = await explainedRun(staleCache, { parameters })
-    const run = await explainedRun(staleCache, { parameters, interventions: [parseFault(fault)] })
-    const table = JSON.stringify(explain({ document: staleCache, run, baseline })?.comparison)
-    expect(table).toContain('fails')
-    expect(table).not.toMatch(/mean/i)
-  },
-)
+test.each([
+  ['1.30740508s:isolate:F', 'W1 cannot open the file'],
+  ['3.15790456s:crash:F', 'W3 cannot open the file'],
+])('after %s, the headline is the failure, and no mean omits it', async (fault, headline) => {
+  const { title, rows } = await told(staleCache, [fault], {
+    parameters: { opens: 0, fanOut: 'parallel' },
+  })
+  expect(title).toBe(headline)
+  expect(rows).toEqual([])
+})

@@ -14,7 +14,7 @@ test.each([
   const run = await explainedRun(document, { parameters, interventions: [parseFault(fault)] })
   const result = explain({ document, run, baseline }).steps.at(-1)
   expect(result.title).toBe(title)
-  expect(result.picture.to.time / 1e6).toBeLessThanOrEqual(latestMs)
+  expect(result.atNs / 1e6).toBeLessThanOrEqual(latestMs)
 })
 
 test.each([

@@ -19,5 +19,10 @@ testReasons('name-lookup', [
     /cannot open n0/,
     /only the name server knows/,
   ],
-  [['100ms:crash:F1'], {}, /opens fail|cannot open/, /no server answers its multicast for n\d+/],
+  [
+    ['100ms:crash:F1'],
+    {},
+    /^F1’s names do not move$/,
+    /cannot open n0, because no server answers its multicast for n0/,
+  ],
 ])

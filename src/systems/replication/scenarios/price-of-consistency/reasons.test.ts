@@ -5,7 +5,7 @@ import { priceOfConsistency } from './document.ts'
 testReasons(
   'price-of-consistency',
   [
-    [['300ms:crash:S3'], {}, /B’s write commits/, /A skips S3/, /S1, S2 and S4 have confirmed v/],
+    [['300ms:crash:S3'], {}, stays(/^A reads v1$/), /A skips S3/, /S1, S2 and S4 have confirmed v/],
     [['281ms:reboot:S5'], { r: 1, w: 1 }, stays(/A reads v1/), /S5 crashes and restarts/],
     [
       ['320ms:crash:A'],

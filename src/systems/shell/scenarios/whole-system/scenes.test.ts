@@ -137,7 +137,10 @@ test.each([
       height: 440,
     },
   )
-  const xs = placeCauses(panels, causes, run.model).map(({ at }) => at[0])
-  expect(new Set(xs).size).toBe(causes.length)
+  const points = placeCauses(panels, causes, run.model).map(({ at }) => at)
+  const xs = points.map(([x]) => x)
+  expect(new Set(points.map(String)).size).toBe(causes.length)
+  // Only the numbers of one instant may stand above each other.
+  for (const [i, x] of xs.entries()) expect(causes[xs.indexOf(x)].atNs).toBe(causes[i].atNs)
   expect(xs).toEqual(xs.toSorted((a, b) => a - b))
 })

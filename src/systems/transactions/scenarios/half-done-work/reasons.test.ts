@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
 import { explainedRun } from '../../../../testing/experiments.ts'
-import { faultsIn, testReasons } from '../../../../testing/told.ts'
+import { faultsIn, stated, testReasons } from '../../../../testing/told.ts'
 
 testReasons(
   'half-done-work',
@@ -10,7 +10,7 @@ testReasons(
       ['170ms:crash:F'],
       { atomic: 'off' },
       'C transfer: done, stores 1 of 3 writes',
-      /each write goes to the disk on its own/,
+      stated(/each write goes to the disk on its own/),
     ],
     [['170ms:crash:F'], {}, 'C transfer: waiting, a redo', /gives up the audit/],
     [['170ms:reboot:F'], {}, 'C transfer: done, stores all 3 writes', /F redoes 3 writes/],

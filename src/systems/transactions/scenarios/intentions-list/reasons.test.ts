@@ -37,7 +37,7 @@ testReasons(
       ['1410ms:reboot:F'],
       { reply: 'before' },
       /The client is told of a commit, but no money moves/,
-      /reports a commit too early/,
+      stated(/reports a commit too early/),
     ],
     [
       ['1350ms:reboot:F'],
