@@ -45,7 +45,7 @@ async function resultOf(id, stepId, fault, view = {}, line = undefined) {
     model: run.model,
     metrics: run.summary.metrics,
     causes: result.causes,
-    places: placeCauses(panels, result.causes),
+    places: placeCauses(panels, result.causes, run.model),
     texts: shapes.flatMap(({ text }) => text ?? []),
     labels: targets
       .filter(({ type }) => !['more', 'fold', 'scroll'].includes(type))
@@ -299,4 +299,9 @@ test('the number of a loss does not stand on a copy that a partition stops', asy
     .flatMap(({ arrivals }) => arrivals)
     .filter(({ at }) => records.includes(at))
   expect(copies.map(({ to }) => to.name).sort()).toEqual(['S1', 'S3', 'S5'])
+})
+
+test('the chart of one collision has all its numbers at the result', async () => {
+  const { places, causes } = await resultOf('ethernet-collision', 'first', '8us:reboot:S2')
+  expect(places).toHaveLength(causes.length)
 })
