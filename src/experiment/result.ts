@@ -132,11 +132,15 @@ export function explainResult(context: Context, plain: Account): Explanation {
     causes: numbered(context, points),
     ground: authored ? undefined : groundOf(context, account),
   }
+  // Where no operation can tell the result, the headline is the entry itself, which needs no stop of its own.
+  const stops = stopsBefore(context, points, picture, shown).filter(
+    ({ title }) => title !== result.title,
+  )
   const isOver =
     verdict === 'tolerated' && !!operation && operation.end < (context.entries[0]?.record ?? 0)
   const isOpen = operation?.state === 'waiting' && summary.endReason !== 'quiescent'
   return {
-    ...fromSteps([...stopsBefore(context, points, picture, shown), result], shown, verdict),
+    ...fromSteps([...stops, result], shown, verdict),
     label: authored && verdict !== 'violation' ? undefined : labelOf(context, account),
     comparison: account.comparison,
     subject: operation?.index ?? null,
