@@ -49,7 +49,7 @@ test('a fault plays to its result, whose verdict waits for the picture, and the 
       window.seen.push({
         step: panel.querySelector('[data-experiment-step]')?.dataset.experimentStep,
         title: panel.querySelector('h2')?.textContent,
-        hasTable: panel.querySelector('table') !== null,
+        hasVerdict: panel.querySelector('.verdict-label') !== null,
         time: document.querySelector('[role="timer"]').textContent,
       }),
     ).observe(panel, { subtree: true, childList: true, characterData: true })
@@ -58,10 +58,11 @@ test('a fault plays to its result, whose verdict waits for the picture, and the 
   await expect(button(app, 'Resume the story')).toBeVisible({ timeout: 60_000 })
   const seen = (await page.evaluate('window.seen')).filter(({ step }) => step)
   const result = seen.at(-1)
+  expect(result.hasVerdict).toBe(true)
   expect(new Set(seen.map(({ step }) => step)).size).toBe(Number(result.step))
-  for (const { title, hasTable, time } of seen) {
+  for (const { title, hasVerdict, time } of seen) {
     expect(title).toBeTruthy()
-    if (hasTable || title === result.title) expect(time).toBe(result.time)
+    if (hasVerdict || title === result.title) expect(time).toBe(result.time)
   }
   const causes = app.story.getByRole('list', { name: 'Events' }).getByRole('listitem')
   await expect(page.locator('.cause-marks text').last()).toHaveText(`${await causes.count()}`)
@@ -106,7 +107,7 @@ for (const [mode, width, height] of [
     expect(await app.findings()).toEqual([])
     await press(app, 'PageUp')
     await expect(app.story).toContainText(`${count - 1} of ${count}`)
-    await expect(app.story.getByRole('table')).toHaveCount(0)
+    await expect(app.story.locator('.verdict-label')).toHaveCount(0)
     await press(app, 'PageDown')
     await press(app, 'PageDown')
     await expect(app.story).toContainText(`${count} of ${count}`)
@@ -137,6 +138,37 @@ test('a message of the picture is dropped by keyboard, and the link shows the sa
   expect(await screen()).toEqual(before)
 })
 
+test('Earlier scrolls, a line of the list moves the cursor under the same headline, and a fold opens', async ({
+  app,
+  page,
+}) => {
+  await openDecision(app)
+  await crash(app, 'P2')
+  await expect(button(app, 'Resume the story')).toBeVisible()
+  await app.settled()
+  const clock = page.getByRole('timer')
+  const [headline, end] = [await heading(app).textContent(), await clock.textContent()]
+  const messages = (hasText: string) => app.picture.locator('[data-type="message"]', { hasText })
+  await expect(messages('UPDATE')).toHaveCount(0)
+  await app.picture.getByRole('button', { name: 'Show earlier events' }).click()
+  await expect(messages('UPDATE').first()).toBeVisible()
+  await expect(clock).toHaveText(end)
+
+  await button(app, /^P2 crashes/).click()
+  await expect(clock).not.toHaveText(end)
+  await expect(app.story.locator('.event-list > [aria-current]')).toContainText('P2 crashes')
+  await expect(heading(app)).toHaveText(headline)
+
+  await app.openLesson('message-exchange')
+  await press(app, 'PageDown')
+  await press(app, 'PageDown')
+  await crash(app, 'S')
+  const fold = app.picture.getByRole('button', { name: 'Show each repeat of REQUEST' })
+  await fold.click()
+  await expect(fold).toBeHidden()
+  await expect(messages('REQUEST')).toHaveCount(6)
+})
+
 test('a parameter stays through the steps, or the page says why not', async ({ app, page }) => {
   await openDecision(app)
   const caption = await app.story.locator('.told').first().textContent()
@@ -164,8 +196,8 @@ test('a long result is not clipped by the buttons below it', async ({ app, page 
   })
   await expect(button(app, 'Undo')).toBeVisible()
   await app.settled()
-  while (await button(app, 'Next').isVisible()) await press(app, 'PageDown')
-  await expect(app.story.getByRole('table')).toBeInViewport({ ratio: 1 })
+  while (await button(app, /^Next$/).isVisible()) await press(app, 'PageDown')
+  await expect(app.story.getByRole('list', { name: 'Events' })).toBeInViewport({ ratio: 1 })
   await expect(button(app, 'Resume the story')).toBeInViewport({ ratio: 1 })
 })
 

@@ -138,7 +138,7 @@ test('typed faults answer, are marked and explained, and move no control', async
   await type(app, 'echo hi > a')
   await expect(output(page)).toContainText('No quorum')
   await page.getByRole('button', { name: 'Explain the fault' }).click()
-  await expect(app.story.getByRole('list', { name: 'Causes' })).toContainText(
+  await expect(app.story.getByRole('list', { name: 'Events' })).toContainText(
     /F1 crashes.*F2 crashes/,
   )
   await page.getByRole('button', { name: 'Continue typing' }).click()
