@@ -98,7 +98,10 @@ export function drawingOf(
   })
   const moment = momentOf({ ...run, model: shown }, picture)
   const views = sequence ? [diagramOf(moment, sequence)] : []
-  for (let press = 0; press < MOST_PRESSES; press++) {
+  // A view that begins inside a folded round has only a part of its repeats, so the audit reads on to the round's start.
+  const cutsRound = (view?: Diagram): boolean =>
+    !!view?.drawn.some(({ item, isInBracket }) => isInBracket && item.at === view.from)
+  for (let press = 0; press < MOST_PRESSES || cutsRound(views.at(-1)); press++) {
     const button = views.at(-1)?.sketch.targets.find(({ label }) => label === '‹ Earlier')
     if (!button) break
     const { sketch } = panelsOf(run, button.pan).find(({ name }) => name === DIAGRAM)
