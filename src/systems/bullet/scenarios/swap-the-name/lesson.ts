@@ -6,6 +6,7 @@ const BOTH_EDITED = { kind: 'basedOn', nth: 3 }
 const BOTH_ANSWERED = { kind: 'saveEnded', nth: 3 }
 const EDITED = { kind: 'basedOn', nth: 2 }
 const SAVED = { kind: 'saveEnded', nth: 2 }
+const END = { kind: 'runEnd' }
 const SWAPS = { figures: ['edits'] }
 const BLOCKS = { show: { lanes: ['D1', 'E1'], messages: ['SWAP *', '* block', 'restart', 'redo'] } }
 const REFUSED = { kind: 'swapRefused' }
@@ -34,7 +35,7 @@ export const lesson: Lesson = {
       ...SWAPS,
       text: 'Files are immutable, and a **directory server** says which one a name refers to. E1 stores its edit of v1 as a new file, v2. Its SWAP then points the name at v2. The update is **atomic**: a reader gets all of v1 or all of v2.',
       ties: [
-        { sentence: 'E1 stores', at: EDITED, highlight: ['F1: v2'] },
+        { sentence: 'E1 stores', at: EDITED, highlight: ['v2'] },
         { sentence: 'Its SWAP', at: { ms: 4118 }, highlight: ['Memory'] },
       ],
       keywords: { SWAP: 'SWAP *' },
@@ -96,7 +97,7 @@ export const lesson: Lesson = {
       from: BOTH_ANSWERED,
       at: { ms: 5600 },
       ...SWAPS,
-      text: 'E1 discards v3. It repeats its edit on v2, which gives v4. This time the swap succeeds, and both edits count. Nobody held a lock: this is **optimistic concurrency control**.',
+      text: 'E1 discards v3. It repeats its edit on v2, which gives v4. This time the swap succeeds, and both edits count. Nobody held a lock, so this concurrency control is **optimistic**.',
       ties: [
         { sentence: 'It repeats', at: { kind: 'basedOn', nth: 4 } },
         { sentence: 'This time', at: { kind: 'saveEnded', nth: 4 } },
@@ -125,7 +126,7 @@ export const lesson: Lesson = {
         answer('Neither of the edits', '>', 1),
       ],
       because:
-        'Both editors get OK. But v3 was made from v1, so it lacks E2’s edit: a **lost update**.',
+        'Both get OK, and E1 is last. Its v3 was made from v1, so it lacks E2’s edit: a **lost update**.',
     },
     {
       id: 'after-crash',
@@ -178,7 +179,13 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'Write a new version, then compare-and-swap',
-    picture: 'retried',
+    picture: {
+      run: 'unconditional',
+      at: END,
+      figures: ['versions'],
+      show: { cards: false },
+      compare: { run: 'compared', at: END, place: 'right' },
+    },
     text: 'Write the new version first, then switch the name with one atomic compare-and-swap. Readers see the old or the new version, and a concurrent editor must retry.',
     sources:
       'The directory follows Amoeba’s directory server, SOAP, and the files follow its Bullet server. The steps use one directory server. By default the model has two, and each stores an update before the other commits it. Their timeout of 30 s comes from the Amoeba 5 sources.',

@@ -49,6 +49,7 @@ export const stage: StagePlan = {
     },
     {
       names: ['F*'],
+      background: true,
       shape: 'server',
       width: 160,
       at: [
