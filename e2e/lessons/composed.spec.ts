@@ -46,7 +46,11 @@ test('an answer waits for the picture', async ({ app, page }) => {
   const wasEarly = page.evaluate(async () => {
     while (document.querySelector('.playback .play').textContent !== 'Pause')
       await new Promise(requestAnimationFrame)
-    return document.querySelector('.choice.right') !== null
+    // The answer keeps its space while its explanation plays.
+    return (
+      document.querySelector('.choice.right')?.checkVisibility({ visibilityProperty: true }) ===
+      true
+    )
   })
   await page.keyboard.press('PageDown')
   expect(await wasEarly).toBe(false)
