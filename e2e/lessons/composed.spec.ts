@@ -68,7 +68,9 @@ test('Try it is reachable when presenting, ends on before and after, and can be 
   await app.settled()
   const count = await page.locator('.step-text').getAttribute('data-experiment-steps')
   for (let step = 1; step < Number(count); step++) await press(app, 'PageDown')
-  await expect(app.story.getByRole('columnheader')).toHaveText(['At the end', 'Before', 'After'])
+  await expect(app.story.locator('.delay')).toHaveText(
+    'W’s program load takes 135 ms instead of 34 ms.',
+  )
   await app.story.getByRole('button', { name: 'Undo' }).click()
   await expect(heading(app)).toHaveText(steps[0].title)
   await page.keyboard.press('Escape')
