@@ -122,7 +122,9 @@ test('quick clicks give the run of slow ones, and a read stays after its write',
   })
   await expect.poll(times).toEqual(slow)
   await app.settled()
-  await expect(app.picture.locator('.entry-handle')).toHaveCount(2)
+  await expect(app.story.getByRole('rowheader')).toHaveText(['1. A: write a', '2. B: read'])
+  // The start of the write has scrolled out of view.
+  await expect(app.picture.locator('.entry-handle')).toHaveCount(1)
   await button(app.story, 'Parameters').click()
   await app.story.getByRole('slider', { name: /Write quorum/ }).fill('5')
   await expect.poll(times).not.toEqual(slow)

@@ -1,5 +1,6 @@
 /** Turns an account into the steps of an explanation. A written outcome that is true of the run replaces the headline. */
 import { decisionSentence, decisionsAt } from '../analysis/lesson/work.ts'
+import { isCall } from '../trace/calls.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import { type Context, cursorAfter } from './context.ts'
 import {
@@ -60,10 +61,13 @@ function witnessOf({ entries }: Context, { witness, points, operation }: Account
 
 /** Playback goes on through the points that follow the witness, until the workload begins its next operation. */
 function restOf(
-  { run, baseline }: Context,
+  { run, baseline, entries }: Context,
   { points, settled = 0 }: Account,
   witness: RecordIndex,
 ): RecordIndex {
+  // The user's next call is made where playback rests, so a later timeout must not have ended an open transaction by then.
+  const entry = entries.at(-1)
+  if (!baseline && entry && isCall(entry.intervention)) return latestOf([witness, settled])
   const next = run.model
     .work()
     .operations.find(({ start, isShared }) => !isShared && start > witness)
