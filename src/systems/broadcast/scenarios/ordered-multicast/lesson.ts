@@ -193,7 +193,7 @@ export const lesson: Lesson = {
         answer('Every message except C1', '=', 1),
       ],
       because:
-        'No survivor has C1, so R3 gives #3 to B2. The survivors agree with each other, but not with R1. So delivery is not **atomic**: at all members or at none.',
+        'No survivor has C1, so R3 gives #3 to B2. The survivors end up alike, but different from R1. So delivery is not **atomic**: at all members or at none.',
       reveal: {
         historyFrom: OWN,
         from: { ms: 615 },

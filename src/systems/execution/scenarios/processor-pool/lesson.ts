@@ -135,7 +135,7 @@ export const lesson: Lesson = {
       from: { ms: 59_000 },
       at: { ms: 59_900 },
       ...STAGE,
-      text: 'Each processor has its own queue again, and R places the jobs. After a minute, R crashes and stays down.',
+      text: 'Each processor has its own queue again, and R places the jobs. Suppose that R then crashes and stays down.',
       highlight: ['R'],
       ask: 'server-down',
       suggestions: [

@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       from: SEAT,
       at: CHILD_COMMITS,
       ...TREE,
-      text: 'T1.1 commits, but only **provisionally**: A’s log stays empty. The lock passes from T1.1 to its parent, T1. Other children, such as T1.2, may now see the seat; other transactions may not.',
+      text: 'A child such as T1.1 commits only **provisionally**: A’s log stays empty. The lock passes from T1.1 to its parent, T1. Other children, such as T1.2, may now see the seat; other transactions may not.',
       ties: [
         { sentence: 'The lock', at: INHERITED, highlight: ['A: Lock', 'T1 trip'] },
         { sentence: 'Other children', at: CHILD_COMMITS, highlight: ['A: Lock', 'T1 trip'] },
