@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 import { library, libraryDocument } from '../registry/catalogue.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import { exchange, trial } from '../testing/trial.ts'
-import { Action, isProtocolAction } from '../trace/kinds.ts'
+import { ACTION_TABLE } from '../trace/actions.ts'
+import { Action } from '../trace/kinds.ts'
 import { parseFault } from './mutants.ts'
 import { drawEpisodes } from './random/draw-wide.ts'
 import { drawWideParameters } from './random/parameters.ts'
@@ -46,7 +47,7 @@ test('every action is drawn, singly and in pairs, in a form that the command lin
   expect(new Set(faults.map(({ action }) => action))).toEqual(
     new Set(
       Object.keys(Action).filter(
-        (action) => action !== 'type' && action !== 'call' && !isProtocolAction(action),
+        (action) => action !== 'type' && action !== 'call' && !ACTION_TABLE[action].needsProtocol,
       ),
     ),
   )
