@@ -1,10 +1,13 @@
 // The rules of docs/pictures.md hold in every lesson, also after random faults. A run is shared by all rules.
 import { expect, test } from 'vitest'
+import { scaleFor, sceneOf } from '../../ui/lesson/scene.ts'
 import { drawFailure } from '../../ui/lesson/sequence/arrows.ts'
 import { Sketch } from '../../ui/lesson/sketch.ts'
+import { diagramsOf } from './drawn-diagram.ts'
 import { sampledRuns } from './sampled-runs.ts'
 import {
   causesGoLast,
+  diagramOf,
   exchangesAreWhole,
   failureSigns,
   highlightsKeepColour,
@@ -12,6 +15,8 @@ import {
   rangeIsDrawn,
   repeatsFold,
 } from './sequence-rules.ts'
+import { SLIDE_SIZES, slidesOf } from './slides.ts'
+import { TIMING_RULES } from './timing-rules.ts'
 
 /** Filled in advance, because one system's lessons may not show every fate. */
 const fatesBySign = new Map(
@@ -33,6 +38,11 @@ function failuresDiffer(picture) {
   })
 }
 
+const untruthsOf = (diagram) =>
+  Object.entries(TIMING_RULES).flatMap(([name, rule]) =>
+    rule(diagram).map((wrong) => `${name}: ${wrong}`),
+  )
+
 /** Each takes a sampled picture, and lists what is wrong with it. */
 const RULES = {
   orderIsTrue,
@@ -42,9 +52,22 @@ const RULES = {
   failuresDiffer,
   highlightsKeepColour,
   rangeIsDrawn,
+  timing: (picture) => untruthsOf(diagramOf(picture)),
 }
 
 export function testRenderer(document) {
+  test('no slide misstates who sent a message, or when', async () => {
+    const violations = (await slidesOf(document)).flatMap(({ name, runs }) =>
+      SLIDE_SIZES.flatMap((size) => {
+        const [width, height] = [size.width / scaleFor(size), size.height / scaleFor(size)]
+        return diagramsOf(runs, sceneOf(runs, undefined, { width, height }))
+          .flatMap(untruthsOf)
+          .map((wrong) => `${wrong} (${name} at ${size.width} px)`)
+      }),
+    )
+    expect(violations).toEqual([])
+  })
+
   test('the renderer keeps its rules', async () => {
     const pictures = (await sampledRuns(document)).flatMap((run) => run.pictures)
     const violations = pictures.flatMap((picture) =>

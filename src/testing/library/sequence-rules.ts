@@ -7,71 +7,19 @@ import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.
 import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { pushTo } from '../../analysis/lesson/sorted.ts'
-import { summarised } from '../../analysis/lesson/subject.ts'
 import { perTrace } from '../../analysis/per-trace.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
-import { momentOf } from '../../ui/lesson/moment.ts'
 import { sceneOf } from '../../ui/lesson/scene.ts'
-import { withFixedRows } from '../../ui/lesson/sequence/fixed-rows.ts'
-import type { Slot } from '../../ui/lesson/sequence/grid.ts'
-import { type Layout, layoutOf } from '../../ui/lesson/sequence/layout.ts'
-import type { Point, Sketch, Target } from '../../ui/lesson/sketch.ts'
+import type { Point } from '../../ui/lesson/sketch.ts'
 import { TONES } from '../../ui/lesson/tones.ts'
+import { type Diagram, type Drawn, diagramsOf } from './drawn-diagram.ts'
 import { PICTURE_SIZE, type SampledPicture } from './sampled-runs.ts'
-
-interface Drawn extends Slot {
-  readonly target: Target
-  /** The points of each arrow. */
-  readonly rays: readonly (readonly Point[])[]
-}
-
-interface Diagram {
-  readonly model: LessonModel
-  readonly prefix: number
-  readonly sketch: Sketch
-  readonly layout: Layout
-  readonly drawn: readonly Drawn[]
-  /** With those that a folded item stands for. */
-  readonly records: ReadonlySet<number>
-  readonly texts: string
-}
-
-const pointsOf = (path: string): Point[] =>
-  path.split('L').map((point) => point.split(' ').map(Number) as [number, number])
-
-function readDiagram({ model: whole, cursor, step, panels }: SampledPicture): Diagram {
-  const sketch = panels.find(({ name }) => name === 'Sequence diagram')?.sketch as Sketch
-  const summary = momentOf({ model: summarised(whole, step.show), cursor }, step)
-  const [moment] = withFixedRows(summary, sketch, 0)
-  const { model } = moment
-  const layout = layoutOf(moment, sketch, 0)
-  const drawn = sketch.targets
-    .filter(({ type }) => type !== 'more')
-    .map((target, i) => ({
-      ...(layout.slots[i] as Slot),
-      target,
-      rays: (target.path ?? '').split('M').slice(1).map(pointsOf),
-    }))
-  const records = new Set(
-    drawn.flatMap(({ source }) => source.repeats ?? [source]).map(({ at }) => at),
-  )
-  const texts = sketch.shapes.flatMap((shape) => (shape.type === 'text' ? [shape.full] : []))
-  return {
-    model,
-    prefix: moment.prefix,
-    sketch,
-    layout,
-    drawn,
-    records,
-    texts: `${texts.join(' ')} `,
-  }
-}
 
 const diagrams = new WeakMap<SampledPicture, Diagram>()
 
-function diagramOf(picture: SampledPicture): Diagram {
-  const diagram = diagrams.get(picture) ?? readDiagram(picture)
+export function diagramOf(picture: SampledPicture): Diagram {
+  const diagram = diagrams.get(picture) ?? (diagramsOf([picture], picture.panels)[0] as Diagram)
   diagrams.set(picture, diagram)
   return diagram
 }

@@ -88,6 +88,8 @@ export function bandedGrid(
     reserved,
     left: laneLeft + indent,
     width: laneWidth - indent - MARGIN,
+    phases: [],
+    sendingTakesTime: !moment.model.setup.protocol,
     timeOf: (record) => trace.time(record),
     endOf: (...arrow) => {
       const end = endOf(moment, lanes, ...arrow)

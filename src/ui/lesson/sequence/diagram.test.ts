@@ -37,11 +37,13 @@ const textsOf = ({ shapes }) => shapes.flatMap(({ text }) => text ?? [])
 const eventsOf = ({ targets }) => targets.filter(({ type }) => type !== 'more')
 const startsOf = (sketch) => eventsOf(sketch).map(({ path }) => Number.parseFloat(path.slice(1)))
 
-test('requests to all are a fan, and their equal replies share a label', () => {
+test('requests to all are a fan, and each reply has its own label', () => {
   const [sketch] = diagramsOf([votingOf()])
   expect(textsOf(sketch).filter((text) => /^(PREPARE|YES)/.test(text))).toEqual([
     'PREPARE',
-    'YES × 3',
+    'YES',
+    'YES',
+    'YES',
   ])
   const targets = sketch.targets.filter(({ label }) => label === 'PREPARE')
   expect(targets).toHaveLength(3)

@@ -16,6 +16,7 @@ import { drawItems } from './items.ts'
 import { type Lane, laneName } from './lanes.ts'
 import { FOOTER, type Layout, layoutOf, MARGIN } from './layout.ts'
 import { drawPartitions } from './partitions.ts'
+import { drawPhases, xAmong } from './phases.ts'
 import { playheadOf } from './playhead.ts'
 import { drawTimeAxis, timeText, xAtTime } from './time-axis.ts'
 
@@ -63,31 +64,7 @@ export function drawLanes(
 /** Where a record falls among the events in view. */
 function xOf({ ticks, grid, axis, playhead }: Frame, record: number): number {
   if (axis) return xAtTime(axis, grid, grid.timeOf(record))
-  const passed = countWhile(ticks, ({ at }) => at < record)
-  const next = ticks[passed]
-  return passed === 0 ? grid.left : Math.min(playhead, next ? next.x - 4 : playhead)
-}
-
-function drawPhases(sketch: Sketch, { model, prefix, highlights }: Moment, frame: Frame): void {
-  const begun = countWhile(
-    model.phases,
-    ({ at }) => at < Math.min(Math.max(1, prefix), frame.until),
-  )
-  let right = frame.axis ? frame.playhead : sketch.width - MARGIN
-  for (const [i, { at, text }] of model.phases
-    .slice(Math.max(0, begun - 24), begun)
-    .reverse()
-    .entries()) {
-    const matches = highlights.of(text)
-    // The current phase is always named, even if it has only just begun.
-    const least = text && (i === 0 || matches.length > 0) ? textWidth(text, 12) + 10 : 0
-    const x = Math.max(MARGIN, Math.min(xOf(frame, at), right - least))
-    const label = [text, text.split(':')[0] ?? ''].find((each) => fits(each, right - x - 8)) ?? ''
-    if (label) sketch.chip({ x, y: 8, width: right - x, height: 24 }, label, 'muted', matches)
-    if (i === 0) sketch.description = text
-    right = x - 4
-    if (right < frame.grid.left + (frame.axis ? 8 : 0)) return
-  }
+  return Math.min(playhead, xAmong(ticks, grid, record) ?? playhead)
 }
 
 /** `3 more machines are not shown`. */
@@ -170,7 +147,13 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   const { playhead } = frame
   if (problem) sketch.problems.push(problem)
   drawLanes(sketch, moment, grid)
-  drawPhases(sketch, moment, frame)
+  const begun = moment.model.phases.filter(
+    ({ at }) => at < Math.min(Math.max(1, moment.prefix), frame.until),
+  )
+  drawPhases(sketch, moment, begun, (record) => xOf(frame, record), [
+    grid.left + (axis ? 8 : 0),
+    axis ? playhead : sketch.width - MARGIN,
+  ])
   const nameSides = drawPartitions(sketch, moment, layout, (record) => xOf(frame, record))
   if (frame.until >= moment.prefix)
     sketch.line([playhead, grid.top + (axis ? -12 : 6)], [playhead, grid.bottom - 6], {

@@ -1,5 +1,5 @@
 /** The geometry that both axes produce: where every arrow, mark, bar and label is. */
-import type { Cycle, Item, LessonNode } from '../../../analysis/lesson/model.ts'
+import type { Cycle, Item, LessonNode, Status } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { NONE } from '../../../trace/record.ts'
 import { along, type Box, type Point } from '../sketch.ts'
@@ -14,6 +14,9 @@ export interface Grid extends Lanes {
   readonly isUpright?: boolean
   /** Places that no label may take. */
   readonly reserved?: readonly Box[]
+  readonly phases: readonly Status[]
+  /** A kernel needs time for each message that it sends, whereas a protocol's node needs none. */
+  readonly sendingTakesTime: boolean
   timeOf(record: number): number
   /** The height at which an arrow ends. */
   endOf(item: Item, arrival: Item['arrivals'][number]): number

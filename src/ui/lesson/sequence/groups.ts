@@ -1,4 +1,4 @@
-/** Decides which arrows share a label: a fan, the equal replies to it, and the sheaf of a burst. */
+/** Decides which arrows share a label: a fan, and the sheaf of a burst. Arrows from different lanes never do. */
 import { isReply } from '../../../analysis/lesson/exchanges.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
 import { countedLabel } from '../../../analysis/lesson/repeats.ts'
@@ -7,6 +7,7 @@ import { NONE } from '../../../trace/record.ts'
 import { countWhile } from '../../../trace/search.ts'
 
 export interface Group {
+  /** `replies` come from the machines of one shared lane. Arrows that are only `alike` stand apart, and have no count. */
   type: 'single' | 'fan' | 'replies' | 'sheaf' | 'alike'
   /** What the label counts. */
   readonly members: Item[]
@@ -37,8 +38,6 @@ export interface Selection {
   readonly gaps?: readonly Gap[]
   /** Whether items are left out between an earlier request and the range. */
   readonly skips?: boolean
-  /** Only messages from one lane share a count. On one participant's arrow, “YES × 3” would seem to be three votes of its own. */
-  readonly countsByLane?: boolean
   matchesOf(item: Item): readonly string[]
   /** Whether a message between two items is left out or repeats the first, so that they share no count. */
   isApart?(first: Item, second: Item): boolean
@@ -50,15 +49,24 @@ export type Sharing = 'neighbours' | 'callers' | 'labels' | 'trains'
 interface Lanes {
   readonly all: readonly unknown[]
   readonly isCompact?: boolean
+  readonly sendingTakesTime: boolean
   laneOf(node: LessonNode): number
+  timeOf(record: number): number
 }
 
 const SHEAF = 7
 /** A reader counts this many arrows, and so an explanation draws them all. */
 const COUNTABLE = 12
 
-export const labelOf = ({ type, members }: Group, prefix: number): string =>
-  countedLabel(members, type === 'fan' ? 0 : prefix)
+/** A kernel's consecutive sends are at most this many transit times apart. */
+const FAN_TRANSITS = 2
+
+export function labelOf({ type, members }: Group, prefix: number): string {
+  const [first] = members
+  if (type === 'sheaf' || type === 'replies') return countedLabel(members, prefix)
+  const varies = type === 'alike' && members.some(({ label }) => label !== first?.label)
+  return (varies ? first?.train : first?.label) ?? ''
+}
 
 /** A few real messages, from the first to the last, stand for a burst. */
 function samplesOf(members: readonly Item[], isExplanation: boolean): Item[] {
@@ -120,12 +128,11 @@ function joining(
   return may('sheaf') && receiverOf(first) === to && !sends(to) ? 'sheaf' : undefined
 }
 
-/** Two lone arrows that reach a lane from above and from below are too far apart to share a label. */
-function isOpposite({ members: [first] }: Group, item: Item, grid: Lanes): boolean {
-  const to = item.arrivals[0]?.to
-  if (!first || !to || grid.all.length > 3) return false
-  const side = ({ node }: Item): number => grid.laneOf(node) - grid.laneOf(to)
-  return side(first) * side(item) < 0
+/** Each reply has a request of its own, so replies are sent together only if they leave at one instant. */
+function areSentTogether(first: Item, second: Item, { timeOf, sendingTakesTime }: Lanes): boolean {
+  const transit = Math.min(...[first, second].map(({ at, end }) => timeOf(end) - timeOf(at)))
+  const most = sendingTakesTime && !isReply(second) ? FAN_TRANSITS * transit : 0
+  return timeOf(second.at) - timeOf(first.at) <= most
 }
 
 /** In an explanation, no count spans an omission or joins a loss to another machine's delivery, and retransmissions share a start only if nothing is drawn between them. */
@@ -162,31 +169,27 @@ export function entriesOf(selection: Selection, sharing: Sharing, grid: Lanes): 
     const name = (sharing === 'trains' && source.train) || source.label
     const key = [name, source.dashed, source.cycle?.rounds[0], ...matches].join()
     const last = source.type === 'message' ? open.get(source.tone) : undefined
+    const previous = last?.group.members.at(-1)
+    // On one participant's arrow, “YES × 3” would seem to be three votes of its own.
+    const isEqual =
+      last?.key === key &&
+      previous !== undefined &&
+      grid.laneOf(previous.node) === grid.laneOf(source.node) &&
+      members.length === 1 &&
+      !source.via?.length
+    const joined = isEqual
+      ? joining(last.group, source, items.slice(Math.max(0, i - 96), i), items.slice(i, i + 8))
+      : undefined
+    const isScattered = joined === 'fan' && !areSentTogether(previous as Item, source, grid)
     const type =
-      last?.key === key && members.length === 1 && !source.via?.length
-        ? (joining(
-            last.group,
-            source,
-            items.slice(Math.max(0, i - 96), i),
-            items.slice(i, i + 8),
-          ) ?? (mayShare(last.group, source, sharing) ? 'alike' : undefined))
-        : undefined
+      (isScattered ? undefined : joined) ??
+      (isEqual && mayShare(last.group, source, sharing) ? 'alike' : undefined)
     // In a session, a fan that follows its receiver's reaction would look like a multicast.
     const isSerial =
       grid.isCompact &&
       type === 'fan' &&
       last?.group.members.some((each) => receiverOf(each) === items[i - 1]?.node)
-    const isOtherLane =
-      selection.countsByLane &&
-      last?.group.members.some(({ node }) => grid.laneOf(node) !== grid.laneOf(source.node))
-    const isBroken =
-      isSerial || isOtherLane || staysApart(selection, type, last?.group.members ?? [], i)
-    if (
-      last &&
-      type &&
-      !isBroken &&
-      !(sharing === 'neighbours' && isOpposite(last.group, source, grid))
-    ) {
+    if (last && type && !isSerial && !staysApart(selection, type, last.group.members, i)) {
       last.group.type = type
       last.group.members.push(source)
       entries.push({ item: source, source, group: last.group })

@@ -77,7 +77,6 @@ export function layOut(
       items: [...new Set([...carried, ...own])],
       until,
       gaps: [],
-      countsByLane: true,
       matchesOf: (item) => moment.highlights.ofItem(item, until),
     }
   }

@@ -83,6 +83,8 @@ function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeA
     left,
     width,
     isUpright,
+    phases: model.phases,
+    sendingTakesTime: !model.setup.protocol,
     timeOf,
     endOf: (...arrow) => endOf(moment, lanes, ...arrow),
   }

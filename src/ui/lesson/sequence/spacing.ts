@@ -22,6 +22,7 @@ import {
   type Tick,
 } from './grid.ts'
 import type { Entry, Gap, Group, Selection } from './groups.ts'
+import { reachOfPhases } from './phases.ts'
 
 export interface Style {
   readonly size: number
@@ -372,7 +373,7 @@ export function spaceByOrder(
     ticks,
     brackets,
     breaks,
-    width: right - grid.left,
+    width: Math.max(right, reachOfPhases(ticks, grid, until, right)) - grid.left,
     textSize: style.size,
   }
 }

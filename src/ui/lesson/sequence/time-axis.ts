@@ -105,7 +105,9 @@ function attempt(
     }
     slot.box = placesOf(slot, slots, grid, textSize).find((box) => isFree(box, slot, placed, grid))
     const isLike = ({ item }: Slot): boolean =>
-      sharing !== 'neighbours' && item.label === slot.item.label
+      sharing !== 'neighbours' &&
+      item.label === slot.item.label &&
+      (item.type !== 'message' || grid.laneOf(item.node) === grid.laneOf(slot.item.node))
     if (slot.box && slot.group.type === 'single') named.push(slot)
     if (slot.box) placed.push(slot)
     else if (!placed.some(isLike)) unlabelled.push(slot)

@@ -1,0 +1,60 @@
+/** The bands that name the phases. Their edges state when a phase begins, so a label gives way and an edge never does. */
+import type { Status } from '../../../analysis/lesson/model.ts'
+import { countWhile } from '../../../trace/search.ts'
+import type { Moment } from '../moment.ts'
+import type { Sketch } from '../sketch.ts'
+import { fits, textWidth } from '../text.ts'
+import type { Grid, Tick } from './grid.ts'
+
+const MOST_PHASES = 24
+const GAP = 4
+const PADDING = 8
+
+/** `Phase 2` for `Phase 2: decision`. */
+const shortName = (text: string): string => text.split(':')[0] ?? ''
+
+/** Where a record falls: just before the next event, but after the last one. It is undefined if no event follows. */
+export function xAmong(ticks: readonly Tick[], grid: Grid, record: number): number | undefined {
+  const passed = countWhile(ticks, ({ at }) => at < record)
+  const [last, next] = [ticks[passed - 1], ticks[passed]]
+  return last ? next && Math.max(last.x, next.x - GAP) : grid.left
+}
+
+/** How far right the band of the last phase must reach for its short name. The events end at `right`. */
+export function reachOfPhases(
+  ticks: readonly Tick[],
+  grid: Grid,
+  until: number,
+  right: number,
+): number {
+  const phase = grid.phases[countWhile(grid.phases, ({ at }) => at < until) - 1]
+  if (!phase?.text) return 0
+  return (xAmong(ticks, grid, phase.at) ?? right + GAP) + textWidth(shortName(phase.text), 12)
+}
+
+/** `end` is where the current phase's band ends. */
+export function drawPhases(
+  sketch: Sketch,
+  { highlights }: Moment,
+  begun: readonly Status[],
+  xOf: (record: number) => number,
+  [start, end]: readonly [number, number],
+): void {
+  let right = end
+  for (const [i, { at, text }] of begun.slice(-MOST_PHASES).reverse().entries()) {
+    const matches = highlights.of(text)
+    const x = xOf(at)
+    const names = [text, shortName(text)]
+    const label = names.find((each) => fits(each, right - x - PADDING)) ?? ''
+    const isWanted = text !== '' && (i === 0 || matches.length > 0)
+    if (label || isWanted)
+      sketch.chip({ x, y: 8, width: Math.max(2, right - x), height: 24 }, label, 'muted', matches)
+    // On a time axis, a phase that has only just begun is named after its band.
+    const after = names.find((each) => textWidth(each, 13) <= sketch.width - right - 2 * PADDING)
+    if (i === 0 && !label && after)
+      sketch.text([right + PADDING, 20], after, { size: 13, bold: true, ink: 'ink-2' })
+    if (i === 0) sketch.description = text
+    right = x - GAP
+    if (right < start) return
+  }
+}
