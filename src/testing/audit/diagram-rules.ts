@@ -116,6 +116,26 @@ export const DIAGRAM_RULES: readonly Rule[] = [
     },
   },
   {
+    name: 'page-has-no-gap',
+    says: 'A page of the history has every message that is sent between its first arrow and its last.',
+    check: ofDiagram(({ drawn, sketch }, { drawing }) => {
+      const arrows = drawn.filter(({ item }) => item.type === 'message')
+      const shown = new Set(arrows.flatMap(({ standsFor }) => standsFor).map(identityOf))
+      const sends = arrows.map(({ item }) => item.at)
+      const [first, last] = [Math.min(...sends), Math.max(...sends)]
+      // The edge of a page may cut a bracket, whose other members are then on the neighbouring page.
+      const bracketed = new Set(
+        drawing()
+          .views.flatMap((view) => view.drawn.filter(({ isInBracket }) => isInBracket))
+          .flatMap(({ standsFor }) => standsFor.slice(1).map(identityOf)),
+      )
+      return (sketch.isHistory ? drawing().items : [])
+        .filter(({ type, at }) => type === 'message' && first < at && at < last)
+        .filter((item) => !shown.has(identityOf(item)) && !bracketed.has(identityOf(item)))
+        .map(({ node, label }) => `${node.name}’s ${label} is missing from the middle of a page.`)
+    }),
+  },
+  {
     name: 'listed-send-is-drawn',
     says: 'If a listed decision puts a packet on the network, as a resend does, the history has its arrow.',
     check: ({ screen, drawing, run: { model } }) => {

@@ -35,9 +35,10 @@ const DENSITIES: readonly Density[] = [
   LEGIBLE,
   { size: 13, slant: 11, wraps: true },
 ]
+const TIGHTEST: Density = { size: 12, slant: 10, wraps: true }
 export const MOST_IN_VIEW = 64
 const MOST_IN_FLIGHT = 8
-/** The history scrolls by the first of these numbers of items that leaves as many in view behind the cursor. */
+/** The history scrolls several items at a time, so that it does not move at every event. A narrow view takes a smaller stride. */
 const STRIDES = [8, 4, 2]
 
 export const foldName = ({ cycle, at }: Item): string => `fold-${cycle?.rounds[0] ?? at}`
@@ -62,12 +63,23 @@ export function layOut(
 ): Layout & { scroll: Scroll } {
   const { all } = items
   const until = Math.min(limit, Math.max(all[end]?.at ?? NONE, (all[end - 1]?.at ?? 0) + 1))
+  const isMessage = ({ type }: Item): boolean => type === 'message'
+  const flyingAt = (first: number): Item[] => {
+    const edge = all[first]?.at ?? 0
+    return items.overlapping(edge, edge, MOST_IN_VIEW).filter(isMessage)
+  }
+  /** The messages in flight at an edge that were sent after all those which have arrived. Drawing any other would leave a gap behind it. */
+  const latestFlyingAt = (first: number): Item[] => {
+    const [edge, flying] = [all[first]?.at ?? 0, flyingAt(first)]
+    const arrived = all
+      .slice(flying[0] ? all.lastIndexOf(flying[0], first) : first, first)
+      .findLast((each) => isMessage(each) && each.at < edge && !flying.includes(each))
+    return flying.filter(({ at }) => at > (arrived?.at ?? -1))
+  }
   // The bars that are open at the left edge are drawn from there, and so are the messages in flight if there is room.
   const since = (first: number, inFlight = MOST_IN_FLIGHT): Selection => {
     const edge = all[first]?.at ?? 0
-    const flying = items
-      .overlapping(edge, edge, MOST_IN_VIEW)
-      .filter(({ type }) => type === 'message')
+    const flying = latestFlyingAt(first)
     const own = all.slice(first, end)
     const bars = openSpans(items, edge + 1).filter(
       (each) => each.at < edge || all.lastIndexOf(each, first) >= 0,
@@ -94,9 +106,16 @@ export function layOut(
     starts,
     (first) => (whole && first >= entry) || fits(first, whole ?? LEGIBLE),
   )
-  const earlier = starts[Math.max(0, fitting - 1)] ?? 0
+  const widest = starts[Math.max(0, fitting - 1)] ?? 0
+  // A message that another has overtaken arrives on this page, so the page reaches back to its sending if that fits.
+  const [overtaken] = flyingAt(widest).filter((each) => !latestFlyingAt(widest).includes(each))
+  const sent = overtaken ? all.lastIndexOf(overtaken, widest) : -1
+  const denser = starts.includes(sent)
+    ? [...densities, TIGHTEST].find((each) => fits(sent, each))
+    : undefined
+  const earlier = denser ? sent : widest
   const [selection, density] =
-    fitting > 0 ? [since(earlier), whole ?? LEGIBLE] : [since(earlier, 0), FLOOR]
+    fitting > 0 ? [since(earlier), denser ?? whole ?? LEGIBLE] : [since(earlier, 0), FLOOR]
   const grid = gridOf(selection.items)
   const scroll = { items: all, earlier, end, from: earlier > 0 ? (all[earlier]?.at ?? 0) : 0 }
   return { ...settled(selection, grid, stretched(selection, grid, density)), grid, until, scroll }
