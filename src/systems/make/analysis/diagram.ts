@@ -283,6 +283,7 @@ export function describeLesson(lesson: Lesson): void {
       return value ? `DONE ${name(value)}` : 'GET JOB'
     if (request === 'request job' && type === 'REPLY')
       return code === 'ok' ? `BUILD ${name(value)}` : 'NO MORE JOBS'
+    if (request === 'job failed' && type === 'SEND') return `FAILED ${name(value)}`
     if (request === 'run job' && type === 'SEND') return `BUILD ${name(value)}`
     if (request === 'run job' && type === 'REPLY') return code === 'ok' ? 'DONE' : undefined
     return null

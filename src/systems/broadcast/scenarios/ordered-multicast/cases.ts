@@ -50,7 +50,7 @@ export const whatIf: WhatIf = {
       situation: 'R1, after it delivers, before it sends the DATA',
       label: 'numbered again',
       effect: 'succeeds',
-      title: 'The message survives only at its sender',
+      title: 'A new sequencer numbers the message again',
       text: 'With **resilience degree** 0, R1 delivers a message before anyone else knows its number. That number is lost, and here R1 cannot rejoin. The sender keeps resending, so a new sequencer numbers the message again, and every survivor delivers it.',
       domains: [
         erasureOf('R1', { after: DELIVERS_FIRST, before: SENDS_FIRST }),

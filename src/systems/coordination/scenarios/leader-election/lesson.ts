@@ -191,7 +191,6 @@ export const lesson: Lesson = {
     outcome('The higher process takes over again', {
       when: [is('algorithm', 'bully'), metricIs('winner', '=', 'P5')],
       witness: { kind: 'violation', entity: 'unique', after: { kind: 'reboot', entity: 'P5' } },
-      ...STAGE,
       text: 'P5 has no higher process to ask, so it wins. This gives the bully algorithm its name. Until its COORDINATOR arrives, the old leader still acts as one.',
     }),
     outcome('The ring election is stuck', {

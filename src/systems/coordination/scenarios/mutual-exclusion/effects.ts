@@ -48,7 +48,7 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'n',
     [follows('entered'), is('algorithm', 'ring')],
-    'The token visits each process in turn, so every further process lengthens its round.',
+    'The token visits each process in turn, and each enters equally often, so every further process adds its own entries.',
   ),
   whenChanged(
     'entries',

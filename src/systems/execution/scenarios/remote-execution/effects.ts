@@ -4,6 +4,7 @@ import {
   type Effect,
   falls,
   rises,
+  stays,
   whenSet,
 } from '../../../../document/effect-parts.ts'
 import { is } from '../../../../document/shorthand.ts'
@@ -56,6 +57,12 @@ export const effects: readonly Effect[] = [
     ['here', 'named'],
     [falls('selectionMs')],
     'The machine is known in advance, so U needs no query to find one.',
+  ),
+  whenSet(
+    'place',
+    'here',
+    [stays('outcomeState'), stays('foreignLookups'), is('leftBehind', 'nothing')],
+    'The program has the same terminal, names and files on U as on another host, so only the place where it runs changes.',
   ),
   whenSet(
     'happens',

@@ -94,7 +94,7 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'windowPackets',
     [stays('loadMs'), is('protocol', 'window'), metricIs('packetsResent', '=', 0)],
-    'Two packets in flight already let both machines copy at the same time, so a larger window gains nothing here.',
+    'Two packets in flight already let both machines copy at the same time, so a larger window gains little here.',
   ),
   whenSet(
     'onError',

@@ -148,9 +148,10 @@ function* recoverFromLog(coordinator: Coordinator): Step {
 const stillWaiting = (sites: Sites, votes: Answers): Sites =>
   except(sites, votes.refused, votes.of(Request.readOnly))
 
+/** The log does not tell whether any COMMIT went out before the crash, so the act does not say “again”. */
 export const RESENDS_COMMIT = [
-  'sends COMMIT again',
-  'its log does not show that every participant has acknowledged',
+  'sends COMMIT',
+  'its log has the COMMIT record, but does not show that every participant has acknowledged',
 ] as const
 
 /** Names only the first, because sequential calls do not ask the others. */

@@ -214,7 +214,7 @@ const OF_THE_CLIENT: WrittenCase[] = [
     title: 'W finishes the commit from its log',
     text: 'The top level’s COMMIT record commits the whole tree at once. W finds it after the restart, and sends COMMIT to every server that has a booking.',
     domains: [restartOf('W', { after: FIRST_FORCED })],
-    when: [BOOKED, decides('W sends COMMIT again*')],
+    when: [BOOKED, decides('W sends COMMIT, because its log*')],
   },
 ]
 

@@ -101,7 +101,7 @@ export const whatIf: WhatIf = {
       title: 'C finishes the commit from its log',
       text: 'The forced COMMIT record is the **commit point**. C finds it after the restart, and sends COMMIT to every participant, because it does not know who has acknowledged.',
       domains: [restartOf('C', { after: FIRST_FORCED })],
-      when: [COMMITS, decides('C sends COMMIT again*')],
+      when: [COMMITS, decides('C sends COMMIT, because its log*')],
       highlight: ['C: Log'],
     },
     {

@@ -3,6 +3,7 @@ import {
   differs,
   type Effect,
   falls,
+  follows,
   opposes,
   rises,
   whenChanged,
@@ -60,6 +61,11 @@ export const effects: readonly Effect[] = [
     'readOnly',
     [opposes('forcedWrites')],
     'A participant that has only read has nothing to commit or undo. It logs nothing, and drops out after its vote.',
+  ),
+  whenChanged(
+    'forceMs',
+    [follows('commitMs')],
+    'A participant forces PREPARED to its log before it votes YES, and C then forces COMMIT. The commit point waits for these writes.',
   ),
   whenSet(
     'fanOut',
