@@ -49,7 +49,7 @@ test('a fault plays to its result, whose verdict waits for the picture, and the 
       window.seen.push({
         step: panel.querySelector('[data-experiment-step]')?.dataset.experimentStep,
         title: panel.querySelector('h2')?.textContent,
-        hasVerdict: panel.querySelector('.verdict-label') !== null,
+        hasVerdict: panel.querySelector('.plain-fold') !== null,
         time: document.querySelector('[role="timer"]').textContent,
       }),
     ).observe(panel, { subtree: true, childList: true, characterData: true })
@@ -109,7 +109,7 @@ for (const [mode, width, height] of [
     expect(await app.findings()).toEqual([])
     await press(app, 'PageUp')
     await expect(app.story).toContainText(`${count - 1} of ${count}`)
-    await expect(app.story.locator('.verdict-label')).toHaveCount(0)
+    await expect(app.story.locator('.plain-fold')).toHaveCount(0)
     await press(app, 'PageDown')
     await press(app, 'PageDown')
     await expect(app.story).toContainText(`${count} of ${count}`)

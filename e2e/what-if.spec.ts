@@ -211,7 +211,7 @@ test('a student’s protocol has a map beside its code, which follows an edit', 
   await replace(page, 'self.set_timer("retry", 10)', 'pass')
   await lines(page).filter({ hasText: 'violation' }).first().click()
   await button(page, 'Watch it').click()
-  await expect(panel(page)).toContainText(/Violated: .*answered/i)
+  await expect(panel(page)).toContainText(/Goal not met: .*answered/i)
   await button(page, 'Back to the map').click()
   await expect(chosen(page)).toContainText('violation')
 })

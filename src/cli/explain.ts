@@ -40,8 +40,8 @@ interface PrintedOperation extends Pick<TimedOperation, 'machine' | 'label' | 's
   readonly endMs: number | null
 }
 
-function printedResult({ title, text, ground = '' }: ExplanationStep): string {
-  const sentences = [ground, `${literal(title)}.`, ...text.split(/\n\s*\n/)]
+function printedResult({ title, text, ground = '', timing = '' }: ExplanationStep): string {
+  const sentences = [ground, `${literal(title)}.`, timing, ...text.split(/\n\s*\n/)]
   return sentences.map(withoutMarks).filter(Boolean).join(' ')
 }
 

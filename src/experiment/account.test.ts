@@ -32,8 +32,8 @@ test.each([
   const baseline = await explainedRun(document, {})
   const explained = async (what) =>
     explain({ document, baseline, run: await explainedRun(document, { interventions: [what] }) })
-  const { label, next } = await explained(parseFault(fault))
-  expect(label).toBe('Same result')
+  const { verdict, next } = await explained(parseFault(fault))
+  expect(['no effect', 'tolerated']).toContain(verdict)
   expect((await explained(next[0].intervention)).verdict).not.toBe('no effect')
 })
 
@@ -45,8 +45,10 @@ test('a loss does not touch the later calls of the same program, or another clie
 })
 
 test('an intended refusal is not the subject of a fault', async () => {
-  const { title } = await tell('gateway-firewall', ['1ms:isolate:N'])
-  expect(title).toMatch(/^A’s call of service 9/)
+  const { title, operations, harms } = await tell('gateway-firewall', ['1ms:isolate:N'])
+  expect(title).toMatch(/^A’s call of service 9 fails/)
+  expect(operations).toContain('A call of service 9: failed, finds no server')
+  expect(harms.join()).not.toMatch(/denied|refused/)
 })
 
 test('the subject is the first operation that the fault harms, and not one that failed before', async () => {
@@ -82,8 +84,9 @@ test('a partition names a machine that has no card', async () => {
 
 test('a crash just after a failure abandons nothing', async () => {
   const values = { addressing: 'associative', removeAtMs: 30 }
-  const { causes } = await tell('chorus-ports', ['1.237900692s:crash:C'], values)
-  expect(causes).toMatch(/^C crashes\.\nBefore your change: Message m4 is never handled/)
+  const { causes, harms } = await tell('chorus-ports', ['1.237900692s:crash:C'], values)
+  expect(causes).toBe('C crashes.')
+  expect(harms).toContainEqual(expect.stringMatching(/^earlier: Message m4 is never handled/))
 })
 
 test('work that was wrong before is not the subject of a fault that strikes another', async () => {
@@ -147,7 +150,7 @@ test('a harm from before the fault is named under the headline, as the result th
   const { inputs } = await explainedRun(document, namedInputs(document, 'forgotten'))
   expect(await told(document, ['200ms:isolate:S2'], inputs)).toMatchObject({
     title: 'A partition cuts off S2',
-    text: 'Before your change: S2 and S4 both lead term 1.',
+    harms: [expect.stringMatching(/^earlier: S2 and S4 both lead/)],
   })
 })
 
@@ -175,7 +178,7 @@ test.each([
 test('a fault that has nothing to act on does not get an earlier harm as its headline', async () => {
   expect(await tell('sweep-after-crash', ['2.858s:crash:W'])).toMatchObject({
     title: 'The fault has nothing to act on',
-    text: expect.stringMatching(/^Before your change: The transaction aborts/),
+    harms: [expect.stringMatching(/^earlier: The transaction aborts/)],
   })
 })
 
@@ -259,10 +262,9 @@ test('the transport’s resends bring no list under a metric', async () => {
 })
 
 test('a value that moves no metric gives two durations', async () => {
-  const { label, comparison } = await linked(
+  const { comparison } = await linked(
     '#s=1p.computer-room@1~lineBytes=128~processors=2!t=3656000!step=false-sharing!experiment=2.v5er2f',
   )
-  expect(label).toBe('Same result, later')
   expect(comparison).toMatchObject([{ label: 'M1’s computation' }])
 })
 

@@ -12,7 +12,7 @@ import { byEntryAndWords, byMachineAndRule, isStatedIn } from './decisions.ts'
 import type { ComparisonRow, Verdict } from './explanation.ts'
 import { failureOf, newFailures } from './failures.ts'
 import { aboutValues, metricHeadline, violationWords } from './headline.ts'
-import { type LineKey, listOf } from './list.ts'
+import { type LineKey, listOf, stoppedBy } from './list.ts'
 import {
   delayOf,
   differs,
@@ -26,8 +26,8 @@ import {
   type TimedOperation,
   takesOtherTime,
 } from './operations.ts'
-import { type Account, labelOf } from './result.ts'
-import { asTitle, type Words } from './sentences.ts'
+import type { Account } from './result.ts'
+import { asTitle, paragraphs, type Words } from './sentences.ts'
 import { subjectByHand, subjectOfFaults, subjectOfValues } from './subject.ts'
 import { delayRow, metricChanges, resultRows } from './table.ts'
 
@@ -77,20 +77,25 @@ function withViolation(context: Context, account: Account): Account {
     harmed.find(({ index }) => index === account.operation?.index) ?? harmed[0] ?? stuck?.after
   const record = failureOf(context, [failure])
   const end = operation?.end ?? record
+  const witness = record === NONE ? end : Math.max(record, end)
+  const words = operation
+    ? { title: fateSentence(operation), text: '' }
+    : violationWords(context, failure)
+  // The picture goes on to the user's last entry, and may then no longer show the violation.
+  const isPast = failure.kind !== 'liveness' && witness < (context.entries.at(-1)?.record ?? 0)
+  const when = isPast ? 'This comes before your last change.' : ''
   return {
     ...account,
     verdict: 'violation',
     operation,
-    words: operation
-      ? { title: fateSentence(operation), text: '' }
-      : violationWords(context, failure),
+    words: { ...words, text: paragraphs(words.text, when) },
     // By hand, each call already has its own lines.
     points:
       operation?.isWrong && context.baseline && context.asked.size === 0
         ? listOf(context, splitAt(context, operation))
         : account.points,
     comparison: account.comparison.filter(({ before }) => before === ''),
-    witness: record === NONE ? end : Math.max(record, end),
+    witness,
   }
 }
 
@@ -110,18 +115,12 @@ function missingWork({ pairs }: Context): string {
     : `${name} and ${others} do not take place.`
 }
 
-/** A harm from before the fault is never the headline, but “Same result” must say which result stays. */
-function earlierHarm({ pairs, changeNs }: Context): string {
-  const harm = pairs.findLast(({ after }) => after && after.endNs < changeNs && !isGood(after))
-  return harm ? literal(`Before your change: ${fateSentence(eitherOf(harm))}.`) : ''
-}
-
 /** Without a subject, the headline names the work that the fault prevents, or else the fault itself. */
 function wordsWithoutSubject(context: Context): Words {
   const missing = missingWork(context)
   if (missing) return { title: asTitle(missing), text: '' }
   const title = asTitle(context.entries[0]?.label ?? 'The fault has nothing to act on')
-  return { title, text: earlierHarm(context) }
+  return { title, text: '' }
 }
 
 /** What the subject's own sentence cannot say, because it knows only one run. */
@@ -130,13 +129,21 @@ function comparedWithBaseline(context: Context, subject: Pair): string {
   const { before, change } = subject
   const after = eitherOf(subject)
   if (!entry) return 'From this instant on, the fault has nothing to act on.'
-  if (change === 'none')
-    return after.end < entry.record ? 'This comes before your change.' : missingWork(context)
-  if (!before || change !== 'result' || !isGood(after)) return ''
-  return fateSentence(before) === fateSentence(after)
-    ? literal(`Its result is “${after.result}” instead of “${before.result}”.`)
-    : literal(`Without your change: ${fateSentence(before)}.`)
+  if (change === 'none') {
+    if (after.end < entry.record) return 'This comes before your change.'
+    const anyway = isGood(after) ? '' : 'This also happens without your change.'
+    return [anyway, missingWork(context)].join(' ').trim()
+  }
+  const hidesResult =
+    before && change === 'result' && isGood(after) && fateSentence(before) === fateSentence(after)
+  return hidesResult ? literal(`Its result is “${after.result}”.`) : ''
 }
+
+/** Whether a fault strikes, or stops a message, while an operation is open. Otherwise its delay may be mere chance. */
+const meetsFault = (context: Context, { start, end }: Operation): boolean =>
+  context.entries
+    .flatMap((fault) => [fault, ...stoppedBy(context, fault)])
+    .some(({ at }) => start <= at && at <= end)
 
 /** An operation that a crash interrupts is only half the story if its machine then does it again. */
 function withSecondAttempt({ pairs }: Context, account: Account): Account {
@@ -154,13 +161,13 @@ function withSecondAttempt({ pairs }: Context, account: Account): Account {
 export function faultAccount(context: Context): Account {
   const subject = subjectOfFaults(context)
   const account = accountOf(context, subject)
-  const isLater = subject?.change === 'none' && isSlower(subject)
+  const isLater =
+    subject?.change === 'none' && isSlower(subject) && meetsFault(context, eitherOf(subject))
   const told = withViolation(context, {
     ...account,
     words: subject
       ? { ...account.words, text: comparedWithBaseline(context, subject) }
       : wordsWithoutSubject(context),
-    label: labelOf(context, account.verdict, isLater),
     comparison: isLater ? [delayRow(subject)] : [],
   })
   return withSecondAttempt(context, told)
@@ -188,18 +195,21 @@ function measuredBy(
   return (own.find(takesOtherTime) ?? own[0])?.after
 }
 
-/** Under a metric that moves, a rule explains nothing if both its words and its operation's duration are as in the baseline. */
-function whyThisValue(
-  context: Context,
-  operation: Operation | undefined,
-  isMeasured = false,
-): string {
+/**
+ * Gives an account the text under its headline: a rule that its system has tied to the headline's metric, or else the parameter's
+ * description. Any other rule may measure something else, and is kept for the command line. Under a metric that moves,
+ * a rule explains nothing if both its words and its operation's duration are as in the baseline.
+ */
+function withReason(context: Context, account: Account, metric?: string): Account {
   const { run, baseline, pairs } = context
+  const { operation, words } = account
   const rule = operation && timingOf(context, operation)
-  if (!rule) return aboutValues(context)
   const hasMoved = pairs.some((each) => each.after === operation && takesOtherTime(each))
-  const isUnrelated = isMeasured && !hasMoved && isStatedIn(baseline?.model, rule)
-  return isUnrelated ? aboutValues(context) : decisionSentence(run.model, rule)
+  const isRelated = rule && (!metric || hasMoved || !isStatedIn(baseline?.model, rule))
+  const timing = isRelated ? decisionSentence(run.model, rule) : undefined
+  return timing && metric && rule?.metric === metric
+    ? { ...account, words: { ...words, text: timing } }
+    : { ...account, words: { ...words, text: aboutValues(context) }, timing }
 }
 
 /** Whether the new decisions only repeat the baseline's rules. Under a metric, a busier transport is an amount too. */
@@ -220,23 +230,19 @@ export function valueAccount(context: Context): Account {
     const isFigure = ({ before, after }: Pair): boolean =>
       [before, after].every((each) => each?.isShared && isGood(each))
     const isQuantitative = metric && otherFates.every(isFigure) && hasNoNewRule(context, true)
-    const text = decisions[0] && !isQuantitative ? '' : whyThisValue(context, account.operation)
     return {
-      ...account,
-      words: { ...account.words, text },
+      ...(decisions[0] && !isQuantitative ? account : withReason(context, account)),
       points: isQuantitative ? [] : account.points,
       comparison: metric ? [metric] : [],
-      label: labelOf(context, account.verdict),
     }
   }
   const points = hasNoNewRule(context, metric !== undefined) ? [] : account.points
   if (metric) {
     const operation = measuredBy(context, metric, account.operation)
+    const words = { title: metricHeadline(metric), text: '' }
     return {
-      ...account,
-      operation,
+      ...withReason(context, { ...account, operation, words }, metric.metric),
       verdict: account.verdict === 'no effect' ? 'tolerated' : account.verdict,
-      words: { title: metricHeadline(metric), text: whyThisValue(context, operation, true) },
       points,
       comparison: others,
       isMeasured: true,
@@ -244,11 +250,9 @@ export function valueAccount(context: Context): Account {
   }
   const isTimed = subject?.change === 'none' && takesOtherTime(subject)
   return {
-    ...account,
-    words: { ...account.words, text: whyThisValue(context, account.operation) },
+    ...withReason(context, account),
     points,
     comparison: isTimed ? [delayRow(subject)] : [],
-    label: labelOf(context, account.verdict, isTimed && isSlower(subject)),
   }
 }
 

@@ -115,5 +115,5 @@ export function withEffect({ document, run, baseline }: Context, account: Accoun
   const reason = effect && filled(effect.text, figuresOf(document, run))
   if (!reason) return account
   const text = account.verdict === 'violation' ? paragraphs(reason, account.words.text) : reason
-  return { ...account, words: { ...account.words, text } }
+  return { ...account, words: { ...account.words, text }, timing: undefined }
 }

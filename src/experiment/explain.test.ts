@@ -283,7 +283,7 @@ test('requests that wait for each other are not told as one fan', async () => {
   const parameters = { members: 4, transport: 'unicast' }
   const { causes, steps } = await experiment(document, { parameters, set: { members: 8 } })
   expect(causes.join(' ')).not.toMatch(/sends QUERY to (\d machines|M\d–)/)
-  expect(steps.at(-1).text).toMatch(/each of its 8 Sends waits for a reply/)
+  expect(steps.at(-1).timing).toMatch(/each of its 8 Sends waits for a reply/)
 })
 
 test('retransmissions are folded, and lead to giving up', async () => {
@@ -306,8 +306,8 @@ test('a loss that both values have is the lesson’s, and no cause', async () =>
 })
 
 test('a value that the run never uses is not given the credit for its result', async () => {
-  const { title, label } = await experiment('lost-reply', { set: { retriesMax: 10 } })
-  expect([label, title]).toEqual(['Same result', 'ADD 5 is executed once and returns 105'])
+  const { title, verdict } = await experiment('lost-reply', { set: { retriesMax: 10 } })
+  expect([verdict, title]).toEqual(['no effect', 'ADD 5 is executed once and returns 105'])
 })
 
 test('a value that changes only times has the main metric as its headline', async () => {

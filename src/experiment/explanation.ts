@@ -102,8 +102,10 @@ export interface ExplanationStep {
   readonly atNs?: number | undefined
   /** Those that have happened by the end of this step, in order. The result has all, even later ones. */
   readonly causes: readonly Cause[]
-  /** A decision that settles the result, but that the change has not brought about. */
+  /** A decision that settles the result. No author has chosen it, so only the command line prints it. */
   readonly ground?: string | undefined
+  /** The rule that sets the subject's duration, if no author has tied it to the headline. Only the command line prints it. */
+  readonly timing?: string | undefined
   /** In a counterexample, which has a step for each cause: the lines of code that the step is about. */
   readonly lines?: readonly number[] | undefined
   /** The lines of the tests that let those lines run. */
@@ -123,6 +125,17 @@ export interface ComparisonRow {
   readonly metric?: string
 }
 
+/** What else has gone wrong in the run, besides what the headline tells. */
+export interface Harm {
+  /** A violation that the baseline has too, or the fate of an operation. */
+  readonly kind: 'violation' | 'operation'
+  readonly sentence: string
+  /** How many operations have this fate. */
+  readonly count: number
+  /** Set if it precedes the user's change, or follows the instant at which the picture rests. */
+  readonly when?: 'earlier' | 'later' | undefined
+}
+
 export interface NextMove {
   readonly label: string
   readonly intervention: Intervention
@@ -137,21 +150,22 @@ export interface Explanation {
   readonly verdict: Verdict | null
   /** An index into the run's operations. */
   readonly subject: number | null
-  /** The verdict in a few words, such as “Same result”. */
-  readonly label?: string | undefined
+  /** Names a new failure of an invariant. */
+  readonly label?: 'Violation' | 'Goal not met' | undefined
   readonly steps: readonly ExplanationStep[]
   /** The record that makes the headline true. */
   readonly witness: RecordIndex
   /** The ids of the invariants that the result reports as failed, even if only the end of the run decides them. */
   readonly failed: readonly string[]
   readonly comparison: readonly ComparisonRow[]
+  readonly harms: readonly Harm[]
   /** The end of the run, if that comes while the subject is still waiting. */
   readonly unsettledNs?: number | undefined
   readonly next: readonly NextMove[]
   /** The case that is true of the run. */
   readonly case?: WrittenCase | undefined
   /** The plain account's words, if the case's have taken their place. */
-  readonly plain?: Pick<ExplanationStep, 'title' | 'text' | 'ground'> | undefined
+  readonly plain?: Pick<ExplanationStep, 'title' | 'text'> | undefined
   /** The id of a scenario that explains more. */
   readonly lesson?: string | undefined
 }
@@ -163,6 +177,6 @@ export function fromSteps(
   verdict: Verdict | null,
 ): Explanation {
   const { title } = steps.at(-1) as ExplanationStep
-  const lists = { failed: [], comparison: [], next: [] }
+  const lists = { failed: [], comparison: [], harms: [], next: [] }
   return { title, verdict, subject: null, steps, witness, ...lists }
 }

@@ -14,6 +14,7 @@ import { EntityType } from '../trace/entities.ts'
 import { Kind } from '../trace/kinds.ts'
 import type { RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
+import type { Operation } from '../trace/work.ts'
 import { isMadeByHand, showByHand } from './by-hand.ts'
 import type { Context } from './context.ts'
 import type { ExplanationPicture } from './explanation.ts'
@@ -52,7 +53,14 @@ function drawsEntries({ run, entries }: Context, figure: Figure): boolean {
   })
 }
 
-function figuresFor(context: Context, to: Cursor): readonly string[] {
+/** A figure of events may have lanes for only some machines. Without the subject's, it would seem to contradict the headline. */
+const lacksSubject = (model: LessonModel, figure: Figure, subject?: Operation): boolean =>
+  figure.type === 'events' &&
+  !!subject &&
+  !subject.isShared &&
+  !machinesInFigure(model, figure).has(subject.host)
+
+function figuresFor(context: Context, to: Cursor, subject?: Operation): readonly string[] {
   const { run, baseline, picture, document } = context
   const { model } = run
   const declared = isMadeByHand(context) ? document.view?.figuresByHand : undefined
@@ -68,6 +76,7 @@ function figuresFor(context: Context, to: Cursor): readonly string[] {
   if (!name || !figure) return ['sequence']
   if (!hasMessages) return [name]
   if (declared) return drawsEntries(context, figure) ? declared : [name, 'sequence']
+  if (lacksSubject(model, figure, subject)) return ['sequence']
   const isHistory =
     !own.includes('sequence') &&
     'from' in figure &&
@@ -102,11 +111,12 @@ export function pictureFor(
   points: readonly Point[],
   to: Cursor,
   outcome?: Composition,
+  subject?: Operation,
 ): ExplanationPicture {
   const { run, picture, entries } = context
   const { model } = run
   const until = model.trace.prefix(to)
-  const figures = outcome?.figures ?? figuresFor(context, to)
+  const figures = outcome?.figures ?? figuresFor(context, to, subject)
   const struck = entries.map(({ item, at }) => item?.at ?? at)
   const opening = points.find(({ isGiven }) => !isGiven)?.at
   const first = Math.max(

@@ -17,7 +17,7 @@ import { eventsAt, nameOf, type PictureEvent, triggerBehind, triggerOfEvent } fr
 import { failureOf, failuresIn, isErrorFirst, newFailures } from './failures.ts'
 import { listOf } from './list.ts'
 import { eventPoint, type Point } from './points.ts'
-import { type Account, labelOf } from './result.ts'
+import type { Account } from './result.ts'
 import { asTitle, eventSentence, messageName, type Words } from './sentences.ts'
 import { metricChanges } from './table.ts'
 
@@ -154,7 +154,6 @@ export function plainAccount(context: Context): Account {
   return {
     verdict: failures[0]?.state === 'violated' ? 'violation' : failed ? 'changed' : verdict,
     words: failed ?? different,
-    label: labelOf(context, failed ? 'changed' : verdict),
     operation: undefined,
     points: failed ? withEventsBehind(context, points, violation) : points,
     comparison: failed ? [] : metricChanges(context),

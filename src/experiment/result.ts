@@ -14,13 +14,15 @@ import {
   fromSteps,
   type Verdict,
 } from './explanation.ts'
-import { isErrorFirst, newFailures } from './failures.ts'
+import { failureOf, isErrorFirst, newFailures } from './failures.ts'
+import { harmsOf } from './harms.ts'
 import { outcomeWords } from './headline.ts'
 import { movedFault, nextMovesOf } from './next-moves.ts'
 import { delayOf, differs, type TimedOperation, takesOtherTime } from './operations.ts'
 import { type Authored, authoredResult } from './outcomes.ts'
 import { pictureFor, promptAfter } from './picture.ts'
 import { numbered, type Point } from './points.ts'
+import { latestOf, restOf, witnessOf } from './rest.ts'
 import { sameStepOf } from './same-step.ts'
 import type { Words } from './sentences.ts'
 import { stopsBefore } from './steps.ts'
@@ -37,14 +39,11 @@ export interface Account {
   readonly settled?: RecordIndex
   /** Playback rests at the result, because the user is about to make another call. */
   readonly awaitsUser?: boolean
-  /** The verdict in a few words. A call's result and a metric speak for themselves, and have none. */
-  readonly label?: string | undefined
+  /** The rule that sets the subject's duration, if the screen does not show it. */
+  readonly timing?: string | undefined
   /** The headline compares a metric in the two runs. */
   readonly isMeasured?: boolean
 }
-
-const latestOf = (records: readonly RecordIndex[]): RecordIndex =>
-  records.reduce((last, each) => (each === NONE ? last : Math.max(last, each)), 0)
 
 /** Gives an account an outcome's words. If the outcome names no event, playback goes on until the last operation that differs has ended. */
 function asAuthored(context: Context, account: Account, authored: Authored): Account {
@@ -57,42 +56,8 @@ function asAuthored(context: Context, account: Account, authored: Authored): Acc
     : { ...account, words, witness: authored.witness }
 }
 
-/** A result is never shown before the user's last entry. An operation that waits for ever is shown at the last point. */
-function witnessOf({ entries }: Context, { witness, points, operation }: Account): RecordIndex {
-  const waits = [
-    operation?.start ?? 0,
-    ...(operation?.restsOn ?? []),
-    ...points.map(({ end }) => end),
-  ]
-  return latestOf([...(witness === NONE ? waits : [witness]), ...entries.map(({ at }) => at)])
-}
-
-/** Playback goes on through the points that follow the witness, until the workload begins its next operation. */
-function restOf(
-  { run, baseline }: Context,
-  { points, settled = 0, awaitsUser }: Account,
-  witness: RecordIndex,
-): RecordIndex {
-  if (awaitsUser) return latestOf([witness, settled])
-  const next = run.model
-    .work()
-    .operations.find(({ start, isShared }) => !isShared && start > witness)
-  const following = points.filter(({ at, isGiven }) => !isGiven && at < (next?.start ?? NONE))
-  const last = latestOf([witness, settled, ...following.map(({ end }) => end)])
-  if (!baseline) return last
-  // The messages that are then in flight arrive too, so that the picture does not rest on half an arrow.
-  const { trace, unfolded } = run.model
-  const flying = unfolded.overlapping(
-    last,
-    trace.firstAt(trace.time(last) + 1),
-    unfolded.all.length,
-  )
-  const arrivals = flying.flatMap((item) => item.arrivals.map(({ at }) => at))
-  return latestOf([last, ...arrivals.filter((at) => at < (next?.start ?? NONE))])
-}
-
 /**
- * The last decision that a system names as a ground of the subject's fate. It is quoted if the list does not have it.
+ * The last decision that a system names as a ground of the subject's fate. The command line quotes it if the list does not have it.
  * Beside a delay or a metric it would pass for their cause, and so it is left out there if the baseline states it too.
  */
 function groundOf(
@@ -122,19 +87,8 @@ const showsDelay = (
   operation.endNs <= to.time ||
   !pairs.some((each) => each.after === operation && takesOtherTime(each))
 
-/** The label of a verdict that compares two runs. */
-export function labelOf(
-  { baseline }: Context,
-  verdict: Verdict,
-  isLater = false,
-): string | undefined {
-  if (!baseline) return undefined
-  if (verdict === 'changed') return 'Different result'
-  return isLater ? 'Same result, later' : 'Same result'
-}
-
 /** A liveness goal is only unmet when the run ends, which breaks no rule. */
-const failureLabel = (context: Context): string =>
+const failureLabel = (context: Context): Explanation['label'] =>
   newFailures(context)[0]?.kind === 'liveness' ? 'Goal not met' : 'Violation'
 
 function explainAccount(context: Context, plain: Account, authored?: Authored): Explanation {
@@ -149,9 +103,10 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
     !hasWitness &&
     (plain.isMeasured || (authored && points.length === 0 && verdict !== 'violation'))
   const step = isAboutAmounts ? sameStepOf(context) : null
+  const to = cursorAfter(context, promptAfter(trace, rest))
   const picture =
     (step && (authored || showsDelay(context, step, operation)) && step) ||
-    pictureFor(context, points, cursorAfter(context, promptAfter(trace, rest)), authored?.outcome)
+    pictureFor(context, points, to, authored?.outcome, operation)
   const shown = Math.min(witness, Math.max(0, trace.prefix(picture.to) - 1))
   const result: ExplanationStep = {
     kind: 'result',
@@ -159,10 +114,12 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
     picture,
     atNs: trace.time(shown),
     causes: numbered(context, points),
-    ground: authored ? undefined : groundOf(context, account),
+    ...(!authored && { ground: groundOf(context, account), timing: account.timing }),
   }
+  // A stop after the violation would show it before the result names it.
+  const violation = verdict === 'violation' ? failureOf(context, newFailures(context)) : NONE
   // Where no operation can tell the result, the headline is the entry itself, which needs no stop of its own.
-  const stops = stopsBefore(context, points, picture, shown).filter(
+  const stops = stopsBefore(context, points, picture, Math.min(shown, violation)).filter(
     ({ title }) => title !== result.title,
   )
   const isOver =
@@ -170,8 +127,9 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
   const isOpen = operation?.state === 'waiting' && summary.endReason !== 'quiescent'
   return {
     ...fromSteps([...stops, result], shown, verdict),
-    label: verdict === 'violation' ? failureLabel(context) : authored ? undefined : account.label,
+    label: verdict === 'violation' ? failureLabel(context) : undefined,
     comparison: account.comparison,
+    harms: harmsOf(context, account, trace.prefix(picture.to)),
     subject: operation?.index ?? null,
     unsettledNs: isOpen && !authored ? summary.simulatedNs : undefined,
     failed: newFailures(context).map(({ id }) => id),
@@ -187,11 +145,17 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
 function explainCase(context: Context, plain: Account, written: WrittenCase): Explanation {
   const settled = written.until ? findRecord(context.run.model.trace, written.until) : 0
   const explanation = explainAccount(context, { ...plain, settled })
-  const { title, text, ground, ...result } = explanation.steps.at(-1) as ExplanationStep
+  const {
+    title,
+    text,
+    ground: _ground,
+    timing: _timing,
+    ...result
+  } = explanation.steps.at(-1) as ExplanationStep
   const picture = { ...result.picture, highlight: written.highlight ?? [] }
   const last = { ...result, title: written.title, text: written.text, picture }
   const steps = explanation.steps.with(-1, last)
-  return { ...explanation, title: last.title, steps, case: written, plain: { title, text, ground } }
+  return { ...explanation, title: last.title, steps, case: written, plain: { title, text } }
 }
 
 export function explainResult(context: Context, plain: Account): Explanation {

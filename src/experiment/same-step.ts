@@ -59,7 +59,7 @@ export function sameStepOf(context: Context): ExplanationPicture | null {
   const again = { first, to, figures, show }
   const [content, usual] = [contentOf(run, again), contentOf(baseline, { ...picture, figures })]
   if (content === usual) return null
-  if (!first || show?.axis === 'time') return again
+  if (show?.axis === 'time') return again
   return { ...again, show: { ...show, history: { entries: [], end: run.model.trace.prefix(to) } } }
 }
 

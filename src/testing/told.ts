@@ -15,10 +15,12 @@ interface Told {
   readonly title: string
   readonly text: string
   readonly verdict: Explanation['verdict']
-  /** The sentences of the list, and then the text under the headline. */
+  /** The sentences of the list, the reasons that only the command line prints, and the text under the headline. */
   readonly causes: string
   /** Each is `label: before → after`. */
   readonly rows: readonly string[]
+  /** The other harms that the screen names, each as `when: sentence`. */
+  readonly harms: readonly string[]
   /** Each is `machine label: state, result`. */
   readonly operations: readonly string[]
   /** One line for each decision of the run, whether or not the screen shows it. */
@@ -51,18 +53,20 @@ export async function told(
       ...(each.repeats ?? []).filter(({ sentence }) => sentence !== each.sentence),
     ]),
     { sentence: result.ground ?? '' },
+    { sentence: result.timing ?? '' },
     { sentence: result.text },
   ]
     .flatMap(({ sentence }) => sentence.replaceAll('**', '') || [])
     .join('\n')
   return {
     title: result.title,
-    text: result.ground ?? result.text,
+    text: result.ground ?? result.timing ?? result.text,
     verdict: explanation.verdict,
     causes,
     rows: explanation.comparison.map(
       ({ label, before, after }) => `${label}: ${before} → ${after}`,
     ),
+    harms: explanation.harms.map(({ when = 'now', sentence }) => `${when}: ${sentence}`),
     operations: operationsOf(run).map(
       ({ machine, label, state, result }) => `${machine} ${label}: ${state}, ${result}`,
     ),

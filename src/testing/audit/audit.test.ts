@@ -4,6 +4,7 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { NONE } from '../../trace/record.ts'
 import { examine } from '../experiment-sweep/examine.ts'
 import { explainedRun } from '../experiments.ts'
+import { faultsIn } from '../told.ts'
 import { audit, RULES } from './audit.ts'
 import type { Evidence } from './evidence.ts'
 import { labelProblems } from './labels.ts'
@@ -27,6 +28,13 @@ beforeAll(async () => {
   truth = await examine({ ...document, outcomes: [] }, plan)
   loss = truth.screen.lines.find(({ kind }) => kind === 'effect').at
 })
+
+async function examined(id, faults) {
+  const plain = { ...libraryDocument(id), outcomes: [], whatIf: undefined }
+  const baseline = await explainedRun(plain, {})
+  const inputs = { ...baseline.inputs, interventions: faultsIn(faults) }
+  return examine(plain, { baseline, picture: { to: { time: 0, ordinal: 0 } }, inputs })
+}
 
 const screen = (change, given = truth) => ({ ...given, screen: { ...given.screen, ...change } })
 const line = (i, change) =>
@@ -94,6 +102,24 @@ const FLAWS = {
   'changed-fate-is-told': () => screen({ subject: null }),
   'harm-follows-fault': () => operation({ end: crash().at - 50 }),
   'picture-reaches-result': () => screen({ prefix: loss }),
+  'picture-rests-on-violation': async () => {
+    const given = await examined('leader-election', '1ms:isolate:P1')
+    return screen({ prefix: given.run.model.trace.length }, given)
+  },
+  'machines-catch-up': () => {
+    const early = { ...subject(), label: 'other', end: subject().start + 1 }
+    const late = { ...early, end: truth.screen.prefix + 1 }
+    const adding = (each, given, side) =>
+      work({ operations: [...given[side].model.work().operations, each] }, given, side)
+    return adding(late, adding(early, truth, 'baseline'), 'run')
+  },
+  'violation-is-told': () => screen({ label: 'Violation' }),
+  'failure-is-told': () => screen({ subject: null, headline: 'P2 crashes' }),
+  'page-has-no-gap': () => {
+    const { drawn } = viewOfLoss()
+    const [, second] = drawn.filter(({ item }) => item.type === 'message')
+    return diagram({ drawn: drawn.filter((each) => each !== second) })
+  },
   'cells-are-true': () =>
     screen({ rows: [{ before: '', after: 'committed', operation: truth.screen.subject }] }),
   'call-has-a-row': () => {

@@ -1,5 +1,8 @@
 /** The rules of the verdict, the headline and the figures under it. */
-import type { Verdict } from '../../experiment/explanation.ts'
+import { withoutMarks } from '../../analysis/marks.ts'
+import type { ExplainedRun, Verdict } from '../../experiment/explanation.ts'
+import { Kind } from '../../trace/kinds.ts'
+import { NONE } from '../../trace/record.ts'
 import { hasSameFate, isGood, type Timed } from './comparison.ts'
 import { type Given, NS_PER_UNIT, type Rule } from './evidence.ts'
 
@@ -21,6 +24,15 @@ function verdictsOf(given: Given): Verdict[] {
   const [own, usual] = [run, baseline].map((each) => JSON.stringify(each?.summary.metrics))
   return hasNewValue && own !== usual ? ['tolerated', 'no effect'] : ['no effect']
 }
+
+/** Each safety check that the run violates, with the instant of its first report. */
+const safetyViolationsOf = ({ model: { setup, trace } }: ExplainedRun) =>
+  setup.checks.flatMap(({ id, kind }) => {
+    const entity = kind === 'liveness' ? NONE : trace.find(id)
+    const records = entity === NONE ? [] : [...trace.recordsOf(entity)]
+    const first = records.find((at) => trace.kind(at) === Kind.violation)
+    return first === undefined ? [] : { id, ns: trace.time(first) }
+  })
 
 const subjectOf = ({ operations, screen }: Given): Timed | undefined =>
   operations[screen.subject ?? -1]
@@ -93,6 +105,71 @@ export const HEADLINE_RULES: readonly Rule[] = [
         subject.end >= given.screen.prefix
         ? [`${subject.name} has not ended yet.`]
         : []
+    },
+  },
+  {
+    name: 'picture-rests-on-violation',
+    says: 'A new safety violation is shown at its instant, or where the operation that it harms ends, unless the user has added something later.',
+    check: (given) => {
+      const { run, baseline, screen, entries, newViolations } = given
+      const { trace } = run.model
+      const violations = safetyViolationsOf(run).filter(({ id }) => newViolations.includes(id))
+      if (!baseline || !violations[0] || screen.isCase || !isSubjects(given)) return []
+      const shownNs = Math.max(...violations.map(({ ns }) => ns), subjectOf(given)?.endNs ?? 0)
+      const lastEntry = screen.lines.findLast(({ isFault }) => isFault)?.at ?? 0
+      const isAsked = entries.some(({ action }) => action === 'call' || action === 'type')
+      const isPast = trace.time(lastEntry) >= Math.min(...violations.map(({ ns }) => ns))
+      const endsInPrompt = trace.kind(subjectOf(given)?.end ?? 0) === Kind.textShown
+      return isAsked || isPast || endsInPrompt || trace.time(screen.prefix - 1) <= shownNs
+        ? []
+        : [`The picture has passed the violation of ${violations[0].id}.`]
+    },
+  },
+  {
+    name: 'machines-catch-up',
+    says: 'Without a violation, the picture does not rest inside an operation that a fault has held up, unless the workload begins another one first.',
+    check: (given) => {
+      const { pairs, operations, screen, entries, newViolations } = given
+      const subject = subjectOf(given)
+      if (!subject || !entries[0] || newViolations[0] || !isSubjects(given)) return []
+      if (subject.state === 'waiting' || entries.some(({ action }) => action === 'call')) return []
+      const next = operations.find(({ start, isShared }) => !isShared && start > subject.end)
+      return pairs.flatMap(({ before, after }) =>
+        before &&
+        after &&
+        durationOf(after) > 2 * durationOf(before) &&
+        after.start <= subject.end &&
+        after.end >= screen.prefix &&
+        after.end < (next?.start ?? NONE)
+          ? `${after.name} is still under way.`
+          : [],
+      )
+    },
+  },
+  {
+    name: 'violation-is-told',
+    says: 'Each safety violation that the baseline has too is named under the headline, and only a safety violation is labelled as one.',
+    check: ({ run, screen, newViolations }) => {
+      const all = safetyViolationsOf(run)
+      const inherited = all.filter(({ id }) => !newViolations.includes(id))
+      const { length } = screen.harms.filter(({ kind }) => kind === 'violation')
+      if (screen.label === 'Violation' && all.length === inherited.length)
+        return ['The label is “Violation”, but nothing new is forbidden.']
+      return length === inherited.length ? [] : [`${length} of ${inherited.length} are named.`]
+    },
+  },
+  {
+    name: 'failure-is-told',
+    says: 'Under a fault’s headline, each operation that the fault makes fail or wait is named or counted.',
+    check: ({ changed, screen, entries }) => {
+      const isFault = entries[0] && entries.every(({ action }) => action !== 'call')
+      const told = [screen.headline, ...screen.harms.map(({ sentence }) => withoutMarks(sentence))]
+      return (isFault ? changed : [])
+        .flatMap(({ after }) => after ?? [])
+        .filter(({ state, isRefused }) => state !== 'done' && !isRefused)
+        .filter(({ index }) => index !== screen.subject)
+        .filter(({ sentence, label }) => !told.some((each) => each.includes(sentence ?? label)))
+        .map(({ name }) => `The fate of ${name} is not told.`)
     },
   },
   {

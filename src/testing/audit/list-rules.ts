@@ -166,12 +166,12 @@ export const LIST_RULES: readonly Rule[] = [
   {
     name: 'no-internal-names',
     says: 'No internal name or unfilled placeholder reaches the panel.',
-    check: ({ screen: { headline, text, lines, rows } }) =>
+    check: ({ screen: { headline, text, harms, lines, rows } }) =>
       [
         headline,
         text,
         ...rows.flatMap((row) => [row.label, row.before, row.after]),
-        ...lines.map(({ sentence }) => sentence),
+        ...[...harms, ...lines].map(({ sentence }) => sentence),
       ].filter((each) => INTERNAL.test(each)),
   },
 ]

@@ -7,7 +7,9 @@ import type {
   ExplanationStep,
 } from '../../experiment/explanation.ts'
 
-export interface Screen extends Pick<Explanation, 'verdict' | 'subject'> {
+export interface Screen extends Pick<Explanation, 'verdict' | 'subject' | 'label' | 'harms'> {
+  /** Whether a written case stands above the headline, and may have chosen where the picture rests. */
+  readonly isCase: boolean
   readonly headline: string
   readonly text: string
   /** The list, without markup. */
@@ -25,16 +27,19 @@ const withoutMarkup = <T extends { sentence: string }>(each: T): T => ({
 })
 
 export function screenOf(explanation: Explanation, { model }: ExplainedRun): Screen {
-  const { verdict, subject, steps, comparison } = explanation
+  const { verdict, subject, label, harms, steps, comparison } = explanation
   const result = steps.at(-1) as ExplanationStep
   const { causes, picture } = result
   // A case is judged by its own sweep. The plain account, which unfolds beneath it, is judged here.
-  const { title, ground = '', text } = explanation.plain ?? result
+  const { title, text } = explanation.plain ?? result
   return {
     verdict,
     subject,
+    label,
+    harms,
+    isCase: !!explanation.plain,
     headline: title,
-    text: plain(`${ground} ${text}`.trim()),
+    text: plain(text),
     rows: comparison,
     lines: causes.map((each) => ({
       ...withoutMarkup(each),

@@ -55,11 +55,12 @@ export async function auditedByHand(
 
 /** The screen as a reader of the sweep's output needs it. */
 export function screenText({ screen, link }: Examined): string {
-  const { verdict, headline, text, lines, rows } = screen
+  const { verdict, headline, text, harms, lines, rows } = screen
   return [
     link,
     `[${verdict}] ${headline}`,
     ...text.split(/\n+/).filter(Boolean),
+    ...harms.map(({ kind, sentence, when = 'now' }) => `${kind}, ${when}: ${sentence}`),
     ...lines.map(({ number, sentence }) => `${number}. ${sentence}`),
     ...rows.map(({ label, before, after }) => `| ${label} | ${before} | ${after} |`),
   ]

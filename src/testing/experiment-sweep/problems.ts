@@ -33,6 +33,11 @@ function stepProblems({ explanation, run: { model } }: Examined): string[] {
   return Object.keys(rules).filter((rule) => !rules[rule])
 }
 
+export const problemsOf = (examined: Examined): string[] => [
+  ...audit(examined).map(({ rule, says }) => `${rule}: ${says}`),
+  ...stepProblems(examined),
+]
+
 /** Each problem ends with the link that reproduces it. */
 export async function experimentProblems(document: ScenarioDocument): Promise<string[]> {
   const plans = sweepCases(await suggestedPlans(document))
@@ -48,10 +53,7 @@ export async function experimentProblems(document: ScenarioDocument): Promise<st
     if (examined === null) problems.push(`There is no explanation at the step ${plan.page}.`)
     if (!examined) continue
     examinedCount++
-    const found = audit(examined).map(({ rule, says }) => `${rule}: ${says}`)
-    problems.push(
-      ...[...found, ...stepProblems(examined)].map((each) => `${each} ${examined.link}`),
-    )
+    problems.push(...problemsOf(examined).map((each) => `${each} ${examined.link}`))
   }
   return examinedCount > 0 ? problems : ['No experiment could be made.']
 }

@@ -17,6 +17,7 @@ import { Prose } from '../story/prose.tsx'
 import { LessonLink } from '../story/takeaway.tsx'
 import { EventList } from './event-list.tsx'
 import { countHappened, listHere } from './focus.ts'
+import { Harms } from './harms.tsx'
 import { PlainFold } from './plain-fold.tsx'
 import './experiment.css'
 
@@ -88,23 +89,21 @@ export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolea
   const step = isDecided ? explanation?.steps.at(-1) : here
   if (!explanation || !step) return <h2>{refused ?? 'Simulating…'}</h2>
   const isAhead = step.kind === 'result' && !isDecided
-  const { label, verdict, unsettledNs, lesson } = isDecided
+  const { label, harms, unsettledNs, lesson } = isDecided
     ? explanation
     : ({} as Partial<Explanation>)
   return (
     <>
-      {label ? (
-        <p className="verdict-label" data-verdict={verdict}>
-          {label}
-        </p>
-      ) : null}
+      {label ? <p className="verdict-label">{label}</p> : null}
       <h2>{isAhead ? 'How does it end?' : unbroken(step.title)}</h2>
-      {isAhead ? null : <Prose text={[step.ground, step.text].filter(Boolean).join('\n\n')} />}
+      {isAhead ? null : <Prose text={step.text} />}
+      <Harms harms={harms} kind="violation" />
       <PlainFold plain={isDecided ? explanation.plain : undefined}>
         {unsettledNs ? (
           <p className="run-end">This is still so when the run ends, at {moment(unsettledNs)}.</p>
         ) : null}
         {isDecided && hasTable ? <Comparison explanation={explanation} /> : null}
+        <Harms harms={harms} kind="operation" />
         <EventList
           label="Events"
           lines={isDecided ? lines : lines.slice(0, happened)}

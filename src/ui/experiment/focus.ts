@@ -3,6 +3,8 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { compareCursors } from '../../analysis/steps.ts'
 import type { Cause, ExplanationStep } from '../../experiment/explanation.ts'
+import { withRetriesFolded } from '../../experiment/retries.ts'
+import { isByHand } from '../../trace/calls.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import { countWhile } from '../../trace/search.ts'
@@ -46,8 +48,17 @@ export const PLAIN_ACCOUNT = 'plain-account'
 export const isListFolded = (state: AppState): boolean =>
   !!explanationHere(state)?.plain && isRevealed(state) && !state.unfolded.includes(PLAIN_ACCOUNT)
 
-export const listHere = (state: AppState): readonly Cause[] =>
-  explanationHere(state)?.steps.at(-1)?.causes ?? NO_CAUSES
+/** A selector must return the same list each time. */
+const lists = new WeakMap<readonly Cause[], readonly Cause[]>()
+
+/** By hand no line is folded into another, because the user asks about each decision. */
+export function listHere(state: AppState): readonly Cause[] {
+  const causes = explanationHere(state)?.steps.at(-1)?.causes ?? NO_CAUSES
+  if (isByHand(state.inputs?.parameters ?? {})) return causes
+  const list = lists.get(causes) ?? withRetriesFolded(causes)
+  lists.set(causes, list)
+  return list
+}
 
 /** How many lines of the list have happened at the cursor. */
 export function countHappened(state: AppState): number {

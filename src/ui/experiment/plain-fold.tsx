@@ -28,7 +28,7 @@ export function PlainFold({
       {isFolded ? null : (
         <>
           <h3 className="plain-title">{plain.title}</h3>
-          <Prose text={[plain.ground, plain.text].filter(Boolean).join('\n\n')} />
+          <Prose text={plain.text} />
           {children}
         </>
       )}

@@ -6,10 +6,11 @@ import { valueWords } from '../../analysis/numbers.ts'
 import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/predictions.ts'
 import type { Prediction } from '../../document/document.ts'
 import { experimentProgress } from '../experiment/experiment-text.tsx'
-import { isListFolded } from '../experiment/focus.ts'
+import { isListFolded, listHere } from '../experiment/focus.ts'
+import { harmSentence } from '../experiment/harms.tsx'
 import type { Answer, AppState } from '../store/app-state.ts'
 import { useApp, useSettledCursor } from '../store/context.ts'
-import { experimentStep, isAtResult } from '../store/experiment.ts'
+import { experimentStep, explanationHere, isAtResult } from '../store/experiment.ts'
 import { runsOnScreen } from '../store/on-screen.ts'
 import { isAnswerShown, questionHere, runAnswer, sideOfStep } from '../store/predictions.ts'
 import { type Failure, failuresOf } from './failures.ts'
@@ -68,16 +69,18 @@ const LINES_READ = 6
 function experimentSentence(state: AppState): string {
   const step = experimentStep(state)
   if (!step || (step.kind === 'result' && !isAtResult(state))) return ''
-  const causes =
-    step.kind === 'result' && !isListFolded(state)
-      ? step.causes.slice(0, LINES_READ).map((cause) => cause.sentence)
-      : []
+  const isResult = step.kind === 'result'
+  const isListed = isResult && !isListFolded(state)
+  const harms = (isResult && explanationHere(state)?.harms) || []
+  const lines = [
+    ...harms.filter(({ kind }) => isListed || kind === 'violation').map(harmSentence),
+    ...(isListed ? listHere(state).map((cause) => cause.sentence) : []),
+  ]
   return [
     `${experimentProgress(state).replace(' ·', ',')}:`,
     sentence(step.title),
     step.text,
-    ...causes,
-    ...(step.ground ? [step.ground] : []),
+    ...lines.slice(0, LINES_READ),
   ].join(' ')
 }
 

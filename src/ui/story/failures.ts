@@ -6,15 +6,19 @@ export interface Failure {
   readonly reason: string
 }
 
+function verdictOf({ state, kind }: InvariantStatus): string {
+  if (state !== 'violated') return 'Assumption failed for'
+  return kind === 'liveness' ? 'Goal not met:' : 'Violated:'
+}
+
 /** The verdict comes first, because a label alone reads as a claim. A shared reason is given once. */
 export function failuresOf(failed: readonly InvariantStatus[]): Failure[] {
   return failed.flatMap((status) => {
     const alike = failed.filter(
-      ({ state, sentence }) => state === status.state && sentence === status.sentence,
+      (each) => verdictOf(each) === verdictOf(status) && each.sentence === status.sentence,
     )
     if (alike[0] !== status) return []
-    const verdict = status.state === 'violated' ? 'Violated:' : 'Assumption failed for'
     const labels = alike.map(({ label }) => `“${label}”`).join(', ')
-    return [{ heading: `${verdict} ${labels}.`, reason: status.sentence ?? '' }]
+    return [{ heading: `${verdictOf(status)} ${labels}.`, reason: status.sentence ?? '' }]
   })
 }

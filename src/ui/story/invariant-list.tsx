@@ -43,8 +43,12 @@ const needsWords = (status: InvariantStatus | null): boolean =>
   hasFailed(status) ||
   ['pending', 'met so far', 'not violated so far', 'not judged'].includes(status?.state ?? '')
 
-const stateWords = (status: InvariantStatus | null): string =>
-  status?.limit === NOT_EVALUABLE ? 'cannot be evaluated' : (status?.state ?? 'not checked')
+/** Waiting breaks no rule, so a liveness goal is never called violated. */
+function stateWords(status: InvariantStatus | null): string {
+  if (status?.limit === NOT_EVALUABLE) return 'cannot be evaluated'
+  if (status?.state === 'violated' && status.kind === 'liveness') return 'not met'
+  return status?.state ?? 'not checked'
+}
 
 type ComposedRun = LessonModel & { readonly prefix: number; readonly title: string }
 

@@ -1,0 +1,67 @@
+/** Lists what goes wrong in a run besides its headline: the violations that the baseline has too, and the other operations' bad fates. */
+import { inPictureWords } from '../analysis/lesson/picture-words.ts'
+import { literal } from '../analysis/marks.ts'
+import { capital } from '../analysis/names.ts'
+import { groupBy } from '../trace/group-by.ts'
+import { NONE, type RecordIndex } from '../trace/record.ts'
+import type { Context } from './context.ts'
+import type { Harm } from './explanation.ts'
+import { failuresIn, newFailures } from './failures.ts'
+import { eitherOf, fateSentence, isGood, type TimedOperation } from './operations.ts'
+import type { Account } from './result.ts'
+
+/** A goal that is not met is no violation. The operations that wait tell of it. */
+const violationsIn = ({ run }: Context): ReturnType<typeof failuresIn> =>
+  failuresIn(run).filter(({ state, kind }) => state === 'violated' && kind !== 'liveness')
+
+function whenOf(
+  { run, changeNs }: Context,
+  records: readonly RecordIndex[],
+  prefix: number,
+): Harm['when'] {
+  if (records.every((at) => at !== NONE && run.model.trace.time(at) < changeNs)) return 'earlier'
+  return records.every((at) => at >= prefix) ? 'later' : undefined
+}
+
+/** A wait lasts from its start to the end of the run. */
+const recordsOf = ({ start, end }: TimedOperation): RecordIndex[] =>
+  end === NONE ? [start, end] : [end]
+
+/** A new violation is the headline's business, and so it is not repeated here. */
+function inheritedViolations(context: Context, prefix: number): Harm[] {
+  const reported = new Set(newFailures(context).map(({ id }) => id))
+  return violationsIn(context)
+    .filter(({ id }) => !reported.has(id))
+    .map(({ label, sentence, record }) => ({
+      kind: 'violation',
+      sentence: sentence ? inPictureWords(context.run.model, sentence) : `${capital(label)}.`,
+      count: 1,
+      when: whenOf(context, [record ?? 0], prefix),
+    }))
+}
+
+/** An intended refusal is no harm, the table has the user's own calls, and a violation tells of the wrong results. */
+function harmedOperations(context: Context, subject: TimedOperation | undefined): TimedOperation[] {
+  const told = [subject, ...[...context.asked.values()].map(eitherOf)].map((each) => each?.index)
+  const isViolated = violationsIn(context).length > 0
+  return context.pairs
+    .flatMap(({ after, change }) => (after && change !== 'cut short' ? after : []))
+    .filter((each) => !isGood(each) && !each.isRefused && !told.includes(each.index))
+    .filter(({ state }) => state !== 'done' || !isViolated)
+}
+
+/** `prefix` is the number of records that have happened when the picture rests. A value that changes only amounts has its metric instead of operations. */
+export function harmsOf(context: Context, account: Account, prefix: number): Harm[] {
+  const harmed = account.isMeasured ? [] : harmedOperations(context, account.operation)
+  const fates = [...groupBy(harmed, fateSentence)]
+    .filter(([sentence]) => sentence !== account.words.title)
+    .map(
+      ([sentence, alike]): Harm => ({
+        kind: 'operation',
+        sentence: literal(`${sentence}.`),
+        count: alike.length,
+        when: whenOf(context, alike.flatMap(recordsOf), prefix),
+      }),
+    )
+  return [...inheritedViolations(context, prefix), ...fates]
+}

@@ -1,0 +1,73 @@
+/** Finds where the picture of a result comes to rest: on a violation, or after the machines have caught up. */
+import { NONE, type RecordIndex } from '../trace/record.ts'
+import type { Operation } from '../trace/work.ts'
+import type { Context } from './context.ts'
+import { newFailures } from './failures.ts'
+import { differs, takesOtherTime } from './operations.ts'
+import type { Account } from './result.ts'
+
+export const latestOf = (records: readonly RecordIndex[]): RecordIndex =>
+  records.reduce((last, each) => (each === NONE ? last : Math.max(last, each)), 0)
+
+/** A result is never shown before the user's last entry. An operation that waits for ever is shown at the last point. */
+export function witnessOf(
+  { entries }: Context,
+  { witness, points, operation }: Account,
+): RecordIndex {
+  const waits = [
+    operation?.start ?? 0,
+    ...(operation?.restsOn ?? []),
+    ...points.map(({ end }) => end),
+  ]
+  return latestOf([...(witness === NONE ? waits : [witness]), ...entries.map(({ at }) => at)])
+}
+
+/** The arrivals of the messages that are in flight after a record's instant. */
+function arrivalsAfter({ run }: Context, record: RecordIndex): RecordIndex[] {
+  const { trace, unfolded } = run.model
+  return unfolded
+    .overlapping(record, trace.firstAt(trace.time(record) + 1), unfolded.all.length)
+    .flatMap((item) => item.arrivals.map(({ at }) => at))
+}
+
+/** An operation may end while other machines still wait for its outcome, as participants in doubt do. These are the ends of their bars. */
+function waitsAt(
+  { run }: Context,
+  subject: Operation | undefined,
+  record: RecordIndex,
+): RecordIndex[] {
+  const { unfolded } = run.model
+  return unfolded
+    .overlapping(record, record + 1, unfolded.all.length)
+    .filter(
+      ({ type, tone, at }) => type === 'span' && tone === 'timer' && at > (subject?.start ?? NONE),
+    )
+    .map(({ end }) => end)
+}
+
+/**
+ * The record at which playback stops. A forbidden state may last only an instant, so playback stops on it, unless the user
+ * has added something later. Otherwise it goes on through what the change has set off, until the workload begins its next
+ * operation: the points of the list, the operations that the change has held up, the machines' waits, and the messages that are then in flight.
+ */
+export function restOf(context: Context, account: Account, witness: RecordIndex): RecordIndex {
+  const { run, baseline, pairs } = context
+  const { points, verdict, settled = 0, awaitsUser } = account
+  const isUnmet = verdict === 'violation' && newFailures(context)[0]?.kind === 'liveness'
+  const isOnViolation = verdict === 'violation' && !isUnmet && account.witness === witness
+  if (awaitsUser || (baseline && isOnViolation)) return latestOf([witness, settled])
+  const next =
+    run.model.work().operations.find(({ start, isShared }) => !isShared && start > witness)
+      ?.start ?? NONE
+  // Only the end of the run decides that a goal is not met, so the whole list comes first.
+  const limit = baseline && isUnmet ? NONE : next
+  const following = points.filter(({ at, isGiven }) => !isGiven && at < limit)
+  const listed = latestOf([witness, settled, ...following.map(({ end }) => end)])
+  if (!baseline) return listed
+  const heldUp = pairs
+    .filter((each) => differs(each) || takesOtherTime(each))
+    .flatMap(({ after }) => (after && after.start <= witness && after.end < next ? after.end : []))
+  const waits = waitsAt(context, account.operation, listed).filter((end) => end < next)
+  const last = latestOf([listed, ...heldUp, ...waits])
+  return latestOf([last, ...arrivalsAfter(context, last).filter((at) => at < next)])
+}
