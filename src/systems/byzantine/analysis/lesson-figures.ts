@@ -1,11 +1,15 @@
 /** The paper's figures: who told one lieutenant what, and the tree of relayed messages. */
-import { type Edge, type Figure, hostName, type Lesson, type Place } from '../../../analysis/api.ts'
+import {
+  type Edge,
+  type Figure,
+  type FigureSource,
+  hostName,
+  type Lesson,
+  type Place,
+} from '../../../analysis/api.ts'
 import { ORDERS } from '../records.ts'
 
 export const TONES = { attack: 'request', retreat: 'timer' } as const
-
-/** The lieutenant whose view is drawn. */
-const OBSERVER = 2
 
 /** The commander is at the apex, and the lieutenants are on an arch, so that no arrow passes through one. */
 function placeOf(general: number, count: number): Place {
@@ -14,8 +18,11 @@ function placeOf(general: number, count: number): Place {
   return [x, 0.62 + 0.38 * x * x]
 }
 
-/** The commander's orders, and the first relays to the observer, that are lost on their way. */
-function missingOrders(lesson: Lesson, observer: string): { index: number; edge: Edge }[] {
+/** The commander's orders, and the first relays to the observers, that are lost on their way. */
+function missingOrders(
+  lesson: Lesson,
+  observers: readonly string[],
+): { index: number; edge: Edge }[] {
   const lost = new Map<string, { index: number; edge: Edge }>()
   for (const packet of lesson.packets.filter(({ type }) => type === 'COMMAND'))
     for (const arrival of packet.arrivals.filter((each) => each.lost)) {
@@ -30,21 +37,42 @@ function missingOrders(lesson: Lesson, observer: string): { index: number; edge:
         tone: TONES[order],
         message: packet.sent,
       }
-      if ((from === 'G1' || to === observer) && !lost.has(`${from} ${to}`))
+      if ((from === 'G1' || observers.includes(to)) && !lost.has(`${from} ${to}`))
         lost.set(`${from} ${to}`, { index: packet.sent, edge })
     }
   return [...lost.values()]
 }
 
-/** The commander's orders, and what the other lieutenants relay to one of them. */
+/** The view of the first loyal lieutenant, that of the last, and both together. */
 export function drawOrders(lesson: Lesson, isSigned: boolean, rounds: number): void {
+  const lieutenants = lesson
+    .records('generalStarted')
+    .filter(({ general }) => general > 1)
+    .toSorted((a, b) => a.general - b.general)
+  const loyal = lieutenants.filter(({ loyalty }) => loyalty === 'loyal')
+  const hosts = (loyal.length > 0 ? loyal : lieutenants).map(({ host }) => host)
+  const [first, last] = [hosts.slice(0, 1), hosts.slice(-1)]
+  lesson.figure('orders', ordersTo(lesson, first, isSigned, rounds))
+  lesson.figure('last-lieutenant', ordersTo(lesson, last, isSigned, rounds))
+  lesson.figure(
+    'two-lieutenants',
+    ordersTo(lesson, [...new Set([...first, ...last])], isSigned, rounds),
+  )
+}
+
+/** The commander's orders, and what the other lieutenants relay to the observers. */
+function ordersTo(
+  lesson: Lesson,
+  observers: readonly string[],
+  isSigned: boolean,
+  rounds: number,
+): FigureSource {
   const generals = lesson.records('generalStarted').toSorted((a, b) => a.general - b.general)
   const hostOf = (general: number): string => generals[general - 1]?.host ?? ''
-  const observer = hostOf(OBSERVER)
   const arrows = lesson.records('orderAccepted', 'orderRejected').flatMap((record) => {
     const { index, host: to } = record
     if (record.type === 'orderRejected') {
-      if (to !== observer) return []
+      if (!observers.includes(to)) return []
       const packet = lesson.packets.findLast(({ arrivals }) =>
         arrivals.some((each) => each.at <= index && hostName(lesson.trace, each.to) === to),
       )
@@ -53,34 +81,34 @@ export function drawOrders(lesson: Lesson, isSigned: boolean, rounds: number): v
       return [{ index, edge, vote: [] }]
     }
     const path = record.path.split(',').map(Number)
-    if (path.length > (to === observer ? 2 : 1)) return []
+    if (path.length > (observers.includes(to) ? 2 : 1)) return []
     const order = record.order.toUpperCase()
     const label = isSigned ? `${order}, signed ${path.map(hostOf).join(', ')}` : order
     const edge: Edge = { from: hostOf(path.at(-1) ?? 1), to, label, tone: TONES[record.order] }
-    return [{ index, edge, vote: to === observer ? [order] : [] }]
+    return [{ index, edge, vote: [order] }]
   })
   const decisions = lesson.records('generalDecided')
-  const missing = missingOrders(lesson, observer)
-  lesson.figure('orders', (now) => {
+  const missing = missingOrders(lesson, observers)
+  return (now) => {
     const drawn = now.past(arrows)
-    const votes = drawn.flatMap(({ vote }) => vote)
     const edges = drawn.map(({ edge }) => edge)
     const isDrawn = (from: string, to: string): boolean =>
       edges.some((edge) => edge.from === from && edge.to === to)
     for (const { edge } of now.past(missing)) if (!isDrawn(edge.from, edge.to)) edges.push(edge)
-    // In OM, an order that has not come by the end counts as RETREAT.
-    if (!isSigned && rounds > 1 && now.past(decisions).some(({ host }) => host === observer)) {
-      while (votes.length < generals.length - 1) votes.push('RETREAT')
-      for (const { host: from } of generals)
-        if (from !== observer && !isDrawn(from, observer))
-          edges.push({ from, to: observer, label: 'nothing', tone: 'pending', undirected: true })
-    }
+    const tallies = observers.map((observer) => {
+      const votes = drawn.flatMap(({ edge, vote }) => (edge.to === observer ? vote : []))
+      // In OM, an order that has not come by the end counts as RETREAT.
+      if (!isSigned && rounds > 1 && now.past(decisions).some(({ host }) => host === observer)) {
+        while (votes.length < generals.length - 1) votes.push('RETREAT')
+        for (const { host: from } of generals)
+          if (from !== observer && !isDrawn(from, observer))
+            edges.push({ from, to: observer, label: 'nothing', tone: 'pending', undirected: true })
+      }
+      return `Votes at ${observer}: ${votes.join(', ') || 'none yet'}`
+    })
     return {
       type: 'graph',
-      title:
-        rounds > 1
-          ? `Votes at ${observer}: ${votes.join(', ') || 'none yet'}`
-          : 'The commander’s orders',
+      title: rounds > 1 ? tallies.join('. ') : 'The commander’s orders',
       nodes: generals.map(({ general, host: id, loyalty }) => {
         const at = placeOf(general, generals.length)
         const label = general === 1 ? `Commander ${id}` : id
@@ -92,7 +120,7 @@ export function drawOrders(lesson: Lesson, isSigned: boolean, rounds: number): v
       }),
       edges,
     }
-  })
+  }
 }
 
 /** One branch of each round is opened, and the others are counted. */

@@ -20,7 +20,10 @@ export interface Algorithm {
   reason(): string
 }
 
-export function oralMessages(others: readonly number[], m: number): Algorithm {
+/** What a lieutenant decides when its votes are equal. `commander` is the order that it received directly. */
+export type TieRule = OrderValue | 'commander'
+
+export function oralMessages(others: readonly number[], m: number, tie: TieRule): Algorithm {
   const received = new Map<string, OrderValue>()
   const valueAt = (path: readonly number[]): OrderValue => received.get(path.join()) ?? 'retreat'
   const children = (path: readonly number[]): number[][] =>
@@ -31,9 +34,9 @@ export function oralMessages(others: readonly number[], m: number): Algorithm {
   const resolve = (path: readonly number[]): OrderValue => {
     if (path.length > m) return valueAt(path)
     const votes = [valueAt(path), ...children(path).map(resolve)]
-    return 2 * votes.filter((vote) => vote === 'attack').length > votes.length
-      ? 'attack'
-      : 'retreat'
+    const lead = 2 * votes.filter((vote) => vote === 'attack').length - votes.length
+    if (lead === 0) return tie === 'commander' ? valueAt(path) : tie
+    return lead > 0 ? 'attack' : 'retreat'
   }
   return {
     accept: ({ path, value }) => received.set(path.join(), value),
@@ -44,9 +47,13 @@ export function oralMessages(others: readonly number[], m: number): Algorithm {
       const relayed = m > 0 ? children([COMMANDER]) : []
       const votes = [valueAt([COMMANDER]), ...relayed.map(resolve)]
       const attacks = votes.filter((vote) => vote === 'attack').length
+      const verdict =
+        2 * attacks === votes.length && tie !== 'retreat'
+          ? `and a tie means ${tie === 'attack' ? 'ATTACK' : 'obeying the commander'}`
+          : `which is ${2 * attacks > votes.length ? 'a' : 'not a'} majority`
       const rule =
         m > 0
-          ? `${attacks} of ${votes.length} orders ${attacks === 1 ? 'says' : 'say'} ATTACK, which is ${2 * attacks > votes.length ? 'a' : 'not a'} majority`
+          ? `${attacks} of ${votes.length} orders ${attacks === 1 ? 'says' : 'say'} ATTACK, ${verdict}`
           : 'with m = 0 it relies on the commander alone'
       const isComplete = [[COMMANDER], ...relayed].every((path) => received.has(path.join()))
       return isComplete ? rule : `${rule} (a missing order counts as RETREAT)`

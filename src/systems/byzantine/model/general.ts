@@ -28,7 +28,13 @@ export const GENERAL_ARGS = {
   m: arg.number('traitors to tolerate'),
   order: arg.oneOf(['attack', 'retreat'], 'the commander’s order'),
   commander: arg.oneOf(['loyal', 'traitor'], 'the commander’s loyalty', 'loyal'),
-  traitors: arg.number('how many of the last lieutenants are traitors', 0),
+  traitors: arg.number('how many lieutenants are traitors', 0),
+  traitorsAt: arg.oneOf(['last', 'first'], 'which lieutenants are the traitors', 'last'),
+  tie: arg.oneOf(
+    ['retreat', 'attack', 'commander'],
+    'what equal votes mean with oral messages',
+    'retreat',
+  ),
   strategy: arg.oneOf(
     ['split', 'silent', 'random', 'conspiring', 'late'],
     'what traitors send',
@@ -62,7 +68,7 @@ export class General {
     this.others = this.generals.map((_, i) => i + 1).filter((each) => each !== this.number)
     this.isSigned = args.algorithm === 'sm'
 
-    this.algorithm = this.isSigned ? signedMessages() : oralMessages(this.others, args.m)
+    this.algorithm = this.isSigned ? signedMessages() : oralMessages(this.others, args.m, args.tie)
   }
 
   *run(): Program {
@@ -103,10 +109,15 @@ export class General {
       yield* Because(`decides ${order.toUpperCase()}`, () => this.algorithm.reason())
   }
 
+  /** The strategies number the lieutenants so that the traitors come last. */
+  private rankOf(lieutenant: number): number {
+    return this.args.traitorsAt === 'last' ? lieutenant : this.generals.length + 2 - lieutenant
+  }
+
   private isTraitor(general: number): boolean {
     return general === COMMANDER
       ? this.args.commander === 'traitor'
-      : general > this.generals.length - this.args.traitors
+      : this.rankOf(general) > this.generals.length - this.args.traitors
   }
 
   private *relay(orders: readonly Order[], start: number): Program {
@@ -150,7 +161,8 @@ export class General {
    */
   private passSecretly(value: OrderValue, path: readonly number[], to: number): OrderValue | null {
     const staysSecret = path.length <= Math.min(this.args.m, this.args.traitors)
-    const isNext = to === (staysSecret ? this.generals.length + 1 - path.length : COMMANDER + 1)
+    const isNext =
+      this.rankOf(to) === (staysSecret ? this.generals.length + 1 - path.length : COMMANDER + 1)
     if (this.number === COMMANDER) return isNext ? 'retreat' : 'attack'
     return isNext && value === 'retreat' ? value : null
   }
@@ -162,7 +174,7 @@ export class General {
     if (strategy === 'random') return (yield* Random(2)) ? 'attack' : 'retreat'
     if (strategy === 'conspiring' && !this.isTraitor(COMMANDER)) return opposite
     const deceivedParity = this.number === COMMANDER || strategy === 'conspiring' ? 1 : 0
-    return to % 2 === deceivedParity ? opposite : order
+    return this.rankOf(to) % 2 === deceivedParity ? opposite : order
   }
 
   private *receiveUntil(time: number): Program {

@@ -54,6 +54,7 @@ export const document = scenarioDocument({
       args: {
         generals: { processes: 'general' },
         ...bound('algorithm', 'm', 'commander', 'traitors', 'strategy', 'order'),
+        ...bound('traitorsAt', 'tie'),
       },
     }),
   ],

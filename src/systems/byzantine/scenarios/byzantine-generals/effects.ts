@@ -4,6 +4,7 @@ import {
   type Effect,
   follows,
   repairs,
+  stays,
   whenChanged,
   whenLowered,
   whenRaised,
@@ -90,5 +91,25 @@ export const effects: readonly Effect[] = [
     'traitors',
     [repairs('interactive-consistency')],
     'Fewer lieutenants are traitors, so in this run they can no longer steer a loyal lieutenant to the wrong decision.',
+  ),
+  whenChanged(
+    'tie',
+    [repairs('interactive-consistency'), is('n', 3)],
+    'This rule gives the right decision in this run. But with three generals and oral messages, every rule fails in some other run.',
+  ),
+  whenChanged(
+    'tie',
+    [breaks('interactive-consistency')],
+    'A loyal lieutenant has as many votes for ATTACK as for RETREAT, so the rule for ties decides. In this run it decides wrongly.',
+  ),
+  whenChanged(
+    'order',
+    [differs('violatedConditionState'), is('algorithm', 'om'), is('n', 3)],
+    'The lie causes a tie, whatever the order is. A rule that always breaks ties the same way is right for only one of the two orders.',
+  ),
+  whenChanged(
+    'traitorsAt',
+    [stays('violatedConditionState')],
+    'All lieutenants follow the same rules, so they have only exchanged their parts.',
   ),
 ]

@@ -13,14 +13,19 @@ const START = { ms: 2 }
 const SECOND_ROUND = { ms: 9 }
 const heardByG2 = (nth: number) => ({ kind: 'orderAccepted', entity: 'G2*', nth })
 const FALSE_COMMANDER = { commander: 'traitor', traitors: 0 }
-const TWINS = {
-  run: 'three',
-  from: SECOND_ROUND,
-  at: RELAYED,
-  ...ORDERS,
-  highlight: ['G2'],
-  compare: { run: 'twin', from: SECOND_ROUND, at: RELAYED, highlight: ['G2'], place: 'right' },
-} as const
+/** The runs of the proof use the one rule for ties that obeys a loyal commander. */
+const OBEDIENT = { n: 3, tie: 'commander' }
+/** A run with a loyal commander, beside the run that this lieutenant cannot tell from it. */
+function twins(loyalRun: string, lieutenant: string, figure: string) {
+  const view = { from: SECOND_ROUND, at: DECIDED, figures: [figure], highlight: [lieutenant] }
+  return {
+    run: loyalRun,
+    ...view,
+    show: { cards: false },
+    compare: { run: 'split', ...view, place: 'right' as const },
+    invariants: [],
+  }
+}
 
 export const lesson: Lesson = {
   runs: [
@@ -28,7 +33,13 @@ export const lesson: Lesson = {
     run('commander', 'The commander is the traitor', { overrides: FALSE_COMMANDER }),
     run('lieutenant', 'G4 is the traitor'),
     run('three', 'G3 is the traitor', { overrides: { n: 3 } }),
+    // No step shows this run, but teachers' stored steps may name it.
     run('twin', 'G1 is the traitor', { overrides: { ...FALSE_COMMANDER, n: 3 } }),
+    run('attack', 'Run 1: G3 is the traitor', { overrides: OBEDIENT }),
+    run('split', 'Run 2: G1 is the traitor', { overrides: { ...OBEDIENT, ...FALSE_COMMANDER } }),
+    run('retreat', 'Run 3: G2 is the traitor', {
+      overrides: { ...OBEDIENT, order: 'retreat', traitorsAt: 'first' },
+    }),
     run('signed', 'Signed messages', { overrides: { n: 3, algorithm: 'sm' } }),
     run('seven', 'Seven generals', { overrides: { n: 7, m: 2, traitors: 2 } }),
   ],
@@ -103,18 +114,36 @@ export const lesson: Lesson = {
       ask: 'three',
     }),
     step('twin', 'G2 cannot tell who is lying', {
-      ...TWINS,
-      text: 'Would another rule for ties help? G2 hears the same in both runs, so it must act the same. On the left, validity makes it obey G1. But if lieutenants obey G1, then on the right G2 attacks while G3 retreats.\n\nNo rule works in both runs.',
-      ties: [{ sentence: 'G2 hears', at: RELAYED }],
-      keywords: { attacks: 'ATTACK', retreats: 'RETREAT' },
+      ...twins('attack', 'G2', 'orders'),
+      text: 'Would another rule for ties help? In run 1, validity requires G2 to attack, so we let a tie mean “obey G1”.\n\nIn run 2, G1 is the traitor, but G2 receives the same two messages. Any rule that makes it attack in run 1 also makes it attack in run 2.',
+      ties: [{ sentence: 'In run 2', at: DECIDED }],
+      keywords: { attack: 'ATTACK' },
       suggestions: [{ label: 'Add a fourth general', set: { n: 4 } }],
+    }),
+    step.withoutButtons('third-run', 'G3 cannot tell either', {
+      ...twins('retreat', 'G3', 'last-lieutenant'),
+      text: 'Now follow G3. In run 3, a loyal G1 orders RETREAT, and G2 lies. Validity requires G3 to retreat.\n\nIn run 2, G3 receives the same two messages. Any rule that makes it retreat in run 3 also makes it retreat in run 2.',
+      ties: [{ sentence: 'In run 2', at: DECIDED }],
+      keywords: { retreat: 'RETREAT' },
+    }),
+    step('no-rule', 'No rule works in all three runs', {
+      run: 'split',
+      from: SECOND_ROUND,
+      at: DECIDED,
+      ...ORDERS,
+      figures: ['two-lieutenants'],
+      text: 'Here is run 2 again. Validity in run 1 forces G2 to attack, and validity in run 3 forces G3 to retreat.\n\nBoth are loyal, so agreement is violated. Every rule fails in at least one of the three runs.',
+      ties: [{ sentence: 'Both are', at: DECIDED, highlight: ['G2', 'G3'] }],
+      keywords: { attack: 'ATTACK', retreat: 'RETREAT' },
+      suggestions: [{ label: 'Let a tie mean ATTACK', set: { tie: 'attack' } }],
+      invariants: ['interactive-consistency'],
     }),
     step('signatures', 'Add signatures', {
       aliases: ['signed'],
       from: START,
       at: ORDERED,
       ...ORDERS,
-      text: 'With **signed messages**, a relayed order must carry the commander’s signature.',
+      text: 'With **signed messages**, an order that lacks G1’s signature is ignored. If the remaining orders differ, a lieutenant retreats.',
       suggestions: [],
       ask: 'signatures',
     }),
@@ -159,7 +188,7 @@ export const lesson: Lesson = {
       metric: 'violatedConditionState',
       choices: [
         answer('It attacks, as G1 ordered', '=', 'neither'),
-        answer('It retreats, because of the tie', '=', 'validity'),
+        answer('It retreats, as the orders differ', '=', 'validity'),
         answer('It cannot reach a decision', '=', 'none'),
       ],
       reveal: {
@@ -226,14 +255,14 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    title: 'Three generals cannot tolerate one traitor',
-    picture: 'twin',
+    title: 'Without signatures, three generals are too few',
+    picture: 'no-rule',
     text: 'With oral messages, tolerating m traitors takes m + 1 rounds and **3m + 1** generals. Signatures reduce that to m + 2 generals. Both algorithms need messages to arrive on time.',
     today: 'Flight control computers, PBFT and proof-of-stake blockchains.',
     omits:
       'The signatures are not real cryptography. Clocks do not drift, and rounds are synchronous.',
     sources:
-      'The algorithms OM(m) and SM(m) and the two runs with three generals follow Lamport, Shostak and Pease, “The Byzantine Generals Problem” (1982). The two runs illustrate the lower bound; they do not prove it.',
+      'The algorithms OM(m) and SM(m) and the argument for three generals follow Lamport, Shostak and Pease, “The Byzantine Generals Problem” (1982). The three runs rule out every way of deciding after these two rounds. That further rounds do not help is not shown here.',
     next: 'two-phase-commit',
   },
 }
