@@ -94,6 +94,8 @@ export interface GanttBar {
   readonly to: number
   readonly label: string
   readonly tone?: Tone
+  /** Two bars that overlap in time share their row: a `strip` runs along the top without its label, `under` it the other. */
+  readonly part?: 'strip' | 'under'
 }
 
 /** Horizontal bars, stacked if a row has several parts. */

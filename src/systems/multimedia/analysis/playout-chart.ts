@@ -66,21 +66,39 @@ function barsOf({ trace }: Lesson, frame: Frame, now: Now, stopped: number): Gan
   const isLost = (frame.lost ?? Infinity) < now.prefix
   const bars: GanttBar[] = []
   let from = frame.captured
-  const until = (end: number, label: string, tone: Tone, least = 0): void => {
-    const to = Math.min(end, timeOf('videoDue'), stopped)
+  const deadline = timeOf('videoDue')
+  const until = (end: number, label: string, tone: Tone, least = 0, goesOn = false): void => {
+    const to = Math.min(end, deadline, stopped)
     if (!(to - from > least)) return
+    // A stage that outlasts the deadline goes on as a strip, so that its length is true.
+    if (goesOn && end > deadline)
+      bars.push({ from, to: Math.min(end, stopped), label, tone, part: 'strip' })
     bars.push({ from, to, label, tone })
     from = to
   }
-  until(arrived, isLost ? 'lost' : 'in transit', isLost ? 'timer' : 'request')
-  until(timeOf('videoDelivered'), 'held back', 'group', SHORT_NS)
-  until(timeOf('videoDecoding'), 'waits for processor', 'pending', SHORT_NS)
+  const occurs = (stage: Stage): boolean => frame.records.some(({ type }) => type === stage)
+  until(
+    arrived,
+    isLost ? 'lost' : 'in transit',
+    isLost ? 'timer' : 'request',
+    0,
+    complete < Infinity,
+  )
+  until(timeOf('videoDelivered'), 'held back', 'group', SHORT_NS, occurs('videoDelivered'))
+  until(
+    timeOf('videoDecoding'),
+    'waits for processor',
+    'pending',
+    SHORT_NS,
+    occurs('videoDecoding'),
+  )
   if (due?.outcome === 'missed') until(Infinity, 'decoding', 'pending')
   else until(Infinity, 'buffered', 'reply')
   if (due) {
     const tone = due.outcome === 'played' ? 'strong' : 'loss'
     const to = Math.min(due.time + VIDEO_FRAME_NS, stopped)
-    bars.push({ from: due.time, to, label: due.outcome, tone })
+    const isOverrun = bars.some(({ part }) => part === 'strip')
+    bars.push({ from: due.time, to, label: due.outcome, tone, ...(isOverrun && { part: 'under' }) })
   } else if (stopped < Infinity)
     bars.push({ from, to: Infinity, label: 'never played', tone: 'loss' })
   const resent = timeOf('videoResent')

@@ -85,6 +85,8 @@ function labelNear(
 
 const WIDEST_PITCH = 124
 const THICKEST_BAR = 40
+/** The share of a bar's thickness that a strip takes. */
+const STRIP = 0.25
 const CAPTION = 17
 /** A row repeats a caption only after this distance. */
 const REPEAT_GAP = 150
@@ -145,16 +147,17 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
         .map(({ label, from }) => `${label} from ${moment(from)}`)
         .join(', ') || 'nothing'
     }. `
-    return visible.map(({ from, to, label, tone = 'strong' }) => ({
-      label,
+    return visible.map(({ from, to, label, tone = 'strong', part }) => ({
+      label: part === 'strip' ? '' : label,
       tone,
       isNew: from === to || from === now,
       matches: highlights.of(label, row.label),
       place: {
         x: x(from),
-        y: y - thickness / 2,
+        y: y - thickness / 2 + (part === 'under' ? thickness * STRIP + 2 : 0),
         width: Math.max(3, x(Math.min(to, now)) - x(from) - 3),
-        height: thickness,
+        height:
+          part === 'strip' ? thickness * STRIP : part ? thickness * (1 - STRIP) - 2 : thickness,
       },
     }))
   })
@@ -274,6 +277,7 @@ function drawGanttBars(canvas: Canvas, bars: PlacedBar[], pitch: number): void {
   const hasCaptions = pitch - THICKEST_BAR >= 2 * CAPTION
   for (const { place, tone, matches } of bars) sketch.chip(place, '', tone, matches, 3)
   for (const { place, label, tone, matches, isNew } of bars.reverse()) {
+    if (label === '') continue
     const room = place.width - (fits(label, place.width - 8) ? 8 : 3)
     const x = place.x + (place.width - room) / 2
     const needed = { ...grown(place, -3), width: Math.min(place.width - 6, textWidth(label, 14)) }

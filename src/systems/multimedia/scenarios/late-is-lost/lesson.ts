@@ -56,7 +56,7 @@ export const lesson: Lesson = {
       from: { ms: 40 },
       at: { ms: 339 },
       show,
-      text: 'A camera sends a video frame every 40 ms. Each is buffered by the viewer, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is missed. The same happens to #5, which needs 76 ms.',
+      text: 'A camera sends a video frame every 40 ms. Each is buffered by the viewer, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is still on its way when it is due, and is missed. The same happens to #5, which needs 76 ms.',
       suggestions: [{ label: 'Wait only 30 ms before playing', set: { playoutMs: 30 } }],
       ties: [
         { sentence: 'But the', at: due(2) },
@@ -98,7 +98,7 @@ export const lesson: Lesson = {
       from: { ms: 150 },
       at: { ms: 199 },
       show,
-      text: '**Reliable delivery**, as in TCP, resends a lost packet after 200 ms and delivers frames in order.',
+      text: '**Reliable delivery** keeps frames in order, and here resends a lost packet after 200 ms. TCP’s fast retransmit is often quicker.',
       highlight: ['lost'],
       ask: 'reliable',
       suggestions: [LONGER],

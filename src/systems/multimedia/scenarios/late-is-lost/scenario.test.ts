@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
+import { recordsOf } from '../../../../analysis/lesson/records.ts'
 import { trialDoubled } from '../../../../testing/doubled.ts'
 import { failingExtremes } from '../../../../testing/extremes.ts'
+import { figureOf } from '../../../../testing/lesson-run.ts'
+import { inputsOf } from '../../../../testing/library/slides.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { lateIsLost } from './document.ts'
@@ -50,3 +53,24 @@ test('two streams are checked separately', () =>
   expect(trialDoubled(lateIsLost, {}, { offsetMs: 5 }).summary.violations).toEqual([]))
 
 test('every parameter works at its extremes', () => expect(failingExtremes(lateIsLost)).toEqual([]))
+
+async function barsIn(id) {
+  const played = trial(lateIsLost, inputsOf(lateIsLost, id))
+  const seventh = recordsOf(played.trace, ['videoDue']).find(({ frame }) => frame === 7)
+  return (await figureOf(played, 'playout'))(seventh.index).rows.map(({ bars }) => bars)
+}
+const endOf = (bars, name) =>
+  Math.max(...bars.filter(({ label }) => label === name).map(({ to }) => to))
+
+test('a time in transit is drawn whole, whatever the playout delay', async () => {
+  const timesIn = async (id) =>
+    (await barsIn(id)).map((bars) => Math.round((endOf(bars, 'in transit') - bars[0].from) / 1e6))
+  const times = await timesIn('short')
+  expect([times[1], times[4]]).toEqual([71, 76])
+  expect(times).toEqual(await timesIn('long'))
+})
+
+test('frames are drawn as held back until the lost packet has been resent', async () => {
+  const [lost, ...later] = (await barsIn('reliable')).slice(3)
+  for (const bars of later) expect(endOf(bars, 'held back')).toBeGreaterThan(endOf(lost, 'resent'))
+})
