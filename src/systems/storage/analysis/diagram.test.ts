@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { chipText } from '../../../analysis/lesson/figure.ts'
+import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { parseFault } from '../../../search/mutants.ts'
 import { figureOf } from '../../../testing/lesson-run.ts'
 import { trial } from '../../../testing/trial.ts'
@@ -30,4 +31,16 @@ test('a write that a crash prevents is shown as having no effect', async () => {
   const { rows } = (await figureOf(run, 'history'))()
   const { cells } = rows.find(({ label }) => label === 'write disk 2, crash')
   expect(cells.map(chipText)).toEqual(['70', 'still 100', '70'])
+})
+
+test.each([
+  [{}, ['torn', undefined]],
+  [{ cutAfter: 3 }, ['write', 'torn']],
+  [{ copies: 'concurrent' }, ['torn', 'torn']],
+  [{ copies: 'concurrent', cutAfter: 0.5 }, ['write', 'write']],
+])('with %j, the chart draws the two writes as %j', async (parameters, labels) => {
+  const run = trial(stableStorage, { parameters })
+  const [restart] = recordsOf(run.trace, ['reboot'])
+  const { rows } = (await figureOf(run, 'accesses'))(restart.index)
+  expect(rows.map(({ bars }) => bars[0]?.label)).toEqual(labels)
 })

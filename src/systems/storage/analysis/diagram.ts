@@ -167,7 +167,12 @@ function describeChart(
   const length = first ? ACCESSES_SHOWN * (endOf(first) - first.time) : 1
   const origin = lesson.records('stablePutOpen')[1]?.time ?? 0
   const outages = lesson.records('crash', 'reboot')
+  const tears = lesson.records('change:blockState').filter(({ after }) => after === 'torn')
   lesson.figure('accesses', ({ time, past }) => {
+    const isTorn = (open: LessonRecord): boolean =>
+      past(tears).some(
+        (tear) => trace.parentOf(tear.entity) === open.entity && tear.time === endOf(open),
+      )
     const from = time < origin ? 0 : Math.max(origin, time - length)
     const barsOf = (name: string) =>
       accesses
@@ -175,8 +180,8 @@ function describeChart(
         .map(({ open, label, tone }) => ({
           from: open.time,
           to: endOf(open),
-          label: label.replace(/ .*/, ''),
-          tone,
+          label: isTorn(open) ? 'torn' : label.replace(/ .*/, ''),
+          tone: isTorn(open) ? ('loss' as const) : tone,
         }))
     return {
       type: 'gantt',

@@ -41,7 +41,7 @@ export const lesson: Lesson = {
       from: SECOND_PUT,
       at: { ms: 345 },
       ...CHART,
-      text: 'Why two copies? Watch the same write again. This time S crashes in the middle. The block is **torn**: part new, part old, so its checksum is wrong. Disk 2 still has the old balance.',
+      text: 'Why two copies? Watch the same write again. The disk reaches the block only at the end of the access. This time S crashes when the block is half written. The block is **torn**: part new, part old, so its checksum is wrong. Disk 2 still has the old balance.',
       ties: [
         { sentence: 'This time', at: CRASH },
         { sentence: 'The block', at: { ms: 330 }, highlight: ['torn'] },
@@ -118,7 +118,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'concurrent',
-      question: 'S crashes before the writes end. What does recovery find?',
+      question: 'S crashes when each block is half written. What does recovery find?',
       run: 'at-once',
       reveal: {
         historyFrom: SECOND_PUT,

@@ -112,3 +112,11 @@ test('decay of one copy at a time is repaired', () => {
   }
   expect(decays).toBeGreaterThan(30)
 })
+
+test('concurrent writes lose the balance only if the crash finds the blocks half written', () => {
+  const states = [0.5, 1].map(
+    (cutAfter) => metrics({ copies: 'concurrent', cutAfter }).recoveredState,
+  )
+  expect(states).toEqual(['old', 'lost'])
+  expect(stableStorage.predictions[0].question).toContain('half written')
+})
