@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { textsOfSlide } from '../../testing/library/stage-texts.ts'
 import { metricsOf, testExtremes } from '../../testing/scenario-tests.ts'
 import { document } from './scenarios/eden-ejects/document.ts'
 
@@ -22,3 +23,11 @@ test('the checkpoint survives a reboot of the checksite', () => {
     metricsOf(document, {}, [{ time: 2e9, action: 'reboot', target: 'K' }]).lettersRecovered,
   ).toBe(2)
 })
+
+test.each(['answer to recovered', 'reactivated', 'durable', 'takeaway'])(
+  '%s: a reactivation is drawn with the invocation that causes it, and the state that it loads',
+  async (slide) => {
+    const texts = (await textsOfSlide('eden-ejects', slide)).split(' | ')
+    expect(texts).toEqual(expect.arrayContaining(['READ at H2', 'STATE', 'activate']))
+  },
+)

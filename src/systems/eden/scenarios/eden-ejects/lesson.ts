@@ -4,6 +4,8 @@ import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 const REACTIVATED = { kind: 'ejectActivated', nth: 2 }
 const BEFORE_CRASH = { ms: 2999 }
 const DELIVERY = { lanes: ['A', 'H1', 'H2', 'K'] }
+/** A node takes over only because a client invokes the mailbox there. */
+const REACTIVATION = ['A: READ *', 'TAKE OVER', 'activate']
 const INVOKED = { kind: 'ejectInvoked' }
 const READ = { kind: 'ejectReturned', entity: 'A*', nth: -1 }
 
@@ -87,7 +89,7 @@ export const lesson: Lesson = {
       run: 'every',
       from: BEFORE_CRASH,
       at: READ,
-      show: { ...DELIVERY, messages: ['A: READ *', 'CLAIM', 'PROBE', 'TAKE OVER', 'activate'] },
+      show: { ...DELIVERY, messages: [...REACTIVATION, 'CLAIM', 'PROBE'] },
       text: 'How did it get there? A gets no answer from H1, and tries H2. K says that the mailbox is AT H1, but H2’s PROBE goes unanswered. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
       ties: [
         { sentence: 'K says', at: { ms: 3704 } },
@@ -100,10 +102,7 @@ export const lesson: Lesson = {
       run: 'each',
       from: { kind: 'ejectInvoked', nth: 3 },
       at: READ,
-      show: {
-        ...DELIVERY,
-        messages: ['DELIVER *', 'CHECKPOINT', 'disk write', 'TAKE OVER', 'activate'],
-      },
+      show: { ...DELIVERY, messages: ['DELIVER *', 'CHECKPOINT', 'disk write', ...REACTIVATION] },
       text: 'Suppose that the mailbox checkpoints before every reply. Then OK means that m3 is on disk, but every delivery waits 100 ms. The same crash now loses nothing.',
       ties: [
         { sentence: 'Then OK', at: { kind: 'ejectReturned', nth: 3 }, highlight: ['K: m3'] },
@@ -121,7 +120,7 @@ export const lesson: Lesson = {
         historyFrom: { ...INVOKED, nth: 3 },
         from: BEFORE_CRASH,
         to: READ,
-        show: { ...DELIVERY, messages: ['DELIVER *', 'A: READ *', 'activate'] },
+        show: { ...DELIVERY, messages: ['DELIVER *', ...REACTIVATION] },
         highlight: ['COUNT *'],
         ties: [{ sentence: 'The mailbox', at: REACTIVATED, highlight: ['H2: Memory'] }],
       },
@@ -177,7 +176,7 @@ export const lesson: Lesson = {
       run: 'every',
       from: { ...INVOKED, nth: 2 },
       at: READ,
-      show: { ...DELIVERY, messages: ['DELIVER *', 'CHECKPOINT', 'TAKE OVER', 'activate'] },
+      show: { ...DELIVERY, messages: ['DELIVER *', 'CHECKPOINT', ...REACTIVATION] },
       highlight: ['A: Capability'],
     },
     text: 'An object’s name outlives any machine, but its state survives only as far as its last **checkpoint**. To make an update durable, checkpoint before replying.',
