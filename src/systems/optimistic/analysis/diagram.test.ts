@@ -20,3 +20,20 @@ test('two random pages of twenty are expected to conflict in 37 of 190 cases', a
   const { rows } = (await figureOf(run, 'validations'))()
   expect(rows[0].parts[0].value).toBeCloseTo((100 * 37) / 190)
 })
+
+test.each(['same-page', 'write-skew', 'random', undefined])(
+  'with the workload %s, each version’s tree leads to all twenty pages',
+  async (workload) => {
+    const run = trial(optimisticPages, { parameters: { rounds: 1, ...(workload && { workload }) } })
+    const { nodes, edges } = (await figureOf(run, 'trees'))()
+    const pagesUnder = (id) => {
+      const children = edges.filter(({ from }) => from === id)
+      if (children.length > 0) return children.reduce((sum, { to }) => sum + pagesUnder(to), 0)
+      const { label } = nodes.find((node) => node.id === id)
+      const [first, last = first] = label.match(/\d+/g).map(Number)
+      return label.endsWith('other pages') ? first : last - first + 1
+    }
+    const roots = nodes.filter(({ label }) => label.endsWith('’s version'))
+    expect(new Set(roots.map(({ id }) => pagesUnder(id)))).toEqual(new Set([20]))
+  },
+)

@@ -35,6 +35,17 @@ function childrenOf(range: string, pages: number): string[] {
   ).filter((child) => firstOf(child) < pages)
 }
 
+/** One range if these are adjacent, and otherwise their number of pages. */
+function nameOfAll(ranges: readonly string[], pages: number): string {
+  const endOf = (range: string): number =>
+    Math.min(pages, firstOf(range) + Number(range.split(' ')[1]))
+  const count = ranges.reduce((sum, range) => sum + endOf(range) - firstOf(range), 0)
+  const first = firstOf(ranges[0] ?? '')
+  return Math.max(...ranges.map(endOf)) - first === count
+    ? rangeName(`${first} ${count}`)
+    : `${count} other pages`
+}
+
 /** The base and its subtrees stand above. Each version has its own part of the width below, with pages in order. */
 export function treeGraph(trees: readonly TreeState[], pages: number): Graph {
   let span = FAN_OUT
@@ -55,12 +66,22 @@ export function treeGraph(trees: readonly TreeState[], pages: number): Graph {
     const visit = (from: string, range: string, left: number, room: number, y: number): void => {
       const children = childrenOf(range, pages)
       const copied = children.filter((child) => copies.has(child))
+      // A root points at the base's subtrees. What an index shares is one box beside its copies.
+      const rest =
+        from === clerk ? [] : children.filter((child) => !copies.has(child) && !merged.has(child))
+      const share = room / (copied.length + Math.min(1, rest.length))
+      if (rest.length > 0) {
+        const id = `${from} shared`
+        const at = [left + room - share / 2, y] as const
+        nodes.push({ id, label: nameOfAll(rest, pages), note: `in ${base}`, tone: 'muted', at })
+        edges.push({ from, to: id, tone: 'muted' })
+      }
       for (const child of children) {
         const [copy, source] = [copies.get(child), merged.get(child)]
         if (source) edges.push({ from, to: `${source} ${child}`, label: 'merged', tone: 'reply' })
         else if (!copy && from === clerk) edges.push({ from, to: child, tone: 'muted' })
         if (!copy || source) continue
-        const [id, share] = [`${clerk} ${child}`, room / copied.length]
+        const id = `${clerk} ${child}`
         const x = left + share * copied.indexOf(child)
         const label = isLeaf(child) ? rangeName(child) : `index of ${rangeName(child)}`
         const details = isLeaf(child)
