@@ -17,13 +17,15 @@ const SEMAPHORES: readonly Line[] = [
 ]
 
 const RENDEZVOUS: readonly Line[] = [
-  ['select'],
-  [' when not full =>'],
-  ['  accept put', 'put'],
-  ['or'],
-  [' when not empty =>'],
-  ['  accept take', 'take'],
-  ['end select'],
+  ['loop'],
+  [' select'],
+  ['  when not full =>'],
+  ['   accept put', 'put'],
+  [' or'],
+  ['  when not empty =>'],
+  ['   accept take', 'take'],
+  [' end select'],
+  ['end loop'],
 ]
 
 export function listingOf(

@@ -20,3 +20,14 @@ test.each([
     ),
   ).toEqual(places)
 })
+
+test.each([
+  ['algol68', ['holds mutex', 'buffer']],
+  ['modula', ['holds the lock', 'buffer', 'nonEmpty queue', 'nonFull queue']],
+])('in %s, only %j lie beyond the queue for the lock', async (notation, inside) => {
+  const { rows, frame } = (
+    await figureOf(trial(document, { parameters: { notation } }), 'places')
+  )()
+  expect(rows.slice(frame.from, frame.to + 1).map(({ label }) => label)).toEqual(inside)
+  expect(rows[frame.from - 1].label).toMatch(/^(mutex|entry)/)
+})

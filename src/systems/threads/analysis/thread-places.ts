@@ -92,17 +92,16 @@ export function placesFigure(places: Places): Figure {
   const contents: Chip[] = hasUnderflow
     ? [{ text: '−1', tone: 'loss' }]
     : items.map((id) => ({ id, text: 'item', tone: 'reply' }))
+  const guarded = [row('inside', 1), { label: 'buffer', cells: padded(contents, capacity) }]
+  const waiting = [row('consumers'), row('producers')]
+  // A thread waits on a counting semaphore before it asks for the mutex, but on a condition after it has entered.
+  const [outer, inner] =
+    places.notation === 'algol68' ? [waiting, guarded] : [[], [...guarded, ...waiting]]
+  const rows = [row('outside'), ...outer, row('entry'), ...inner]
   return {
     type: 'slots',
     title: hasUnderflow ? 'Underflow: there is no item to remove' : 'Where the threads are',
-    frame: { label: words.frame, from: 2, to: 5 },
-    rows: [
-      row('outside'),
-      row('entry'),
-      row('inside', 1),
-      { label: 'buffer', cells: padded(contents, capacity) },
-      row('consumers'),
-      row('producers'),
-    ],
+    frame: { label: words.frame, from: rows.length - inner.length, to: rows.length - 1 },
+    rows,
   }
 }
