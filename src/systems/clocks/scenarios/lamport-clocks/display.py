@@ -92,17 +92,12 @@ def with_cones(drawn):
         return drawn
     chosen = drawn["events"][PLACE]
 
-    def cone(relation, shade, limit, inner, outer):
-        """On each lane its border lies midway between two events, but not beyond the chosen one."""
+    def cone(relation, shade, limit, inner, margin):
+        """On each lane its border lies just beyond the event whose message links it to the chosen one."""
         edge = []
         for process in nodes(Process):
             own = [e["at"] for e, its in related if e["lane"] == process and its == relation]
-            rest = [e["at"] for e, its in related if e["lane"] == process and its != relation]
-            border = (
-                outer(chosen["at"], (inner(own) + outer(rest)) / 2 if rest else chosen["at"])
-                if own
-                else limit
-            )
+            border = inner(own) + margin if own else limit
             edge.append(chosen["at"] if process == chosen["lane"] else border)
         while edge[-1] == limit:
             edge.pop()
@@ -115,8 +110,8 @@ def with_cones(drawn):
 
     others = ", ".join(e["id"] for e, its in related if its == "concurrent")
     cuts = [
-        cone("past", "before", drawn["from"], max, min),
-        cone("future", "after", drawn["to"], min, max),
+        cone("past", "before", drawn["from"], max, 0.65),
+        cone("future", "after", drawn["to"], min, -0.65),
     ]
     events = [{**e, "tone": TONES[its]} for e, its in related]
     notes = [f"concurrent with {CHOSEN}: {others or 'none'}"]

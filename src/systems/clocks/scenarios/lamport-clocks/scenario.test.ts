@@ -43,3 +43,22 @@ test('a duplicate does not hide a lost message', () => {
   const { violations } = runVariant('lamport-clocks', { seed: 2134, faults })
   expect(violations.map(({ check }) => check)).toEqual(['all_received'])
 })
+
+test.each([...'afhjk'])(
+  'the cones of %s reach another process only along a message',
+  async (event) => {
+    const run = trial(document, { seed: 2134, parameters: { event } })
+    const { events, lanes, messages, cuts } = (await figureOf(run, 'cones'))()
+    const named = (id) => events.find((each) => each.id === id)
+    for (const { at: borders, shade, tone } of cuts)
+      for (const lane of lanes.filter((each) => each !== named(event).lane)) {
+        const inside = events.filter((each) => each.lane === lane && each.tone === tone)
+        if (inside.length === 0) continue
+        const { from, to } = messages.find((message) =>
+          shade === 'after' ? message.to === inside[0].id : message.from === inside.at(-1).id,
+        )
+        expect(borders[lanes.indexOf(lane)]).toBeGreaterThan(named(from).at)
+        expect(borders[lanes.indexOf(lane)]).toBeLessThan(named(to).at)
+      }
+  },
+)
