@@ -92,6 +92,7 @@ function callsOf(
   services: number,
   published: number,
 ) {
+  const intruders = lesson.setup.hosts.filter(({ roleLabel }) => roleLabel === 'intruder')
   const calls = lesson.records('siteCallBegan')
   const verdicts = lesson.records('siteCallFiltered')
   const executions = lesson.records('siteCallExecuted')
@@ -125,7 +126,9 @@ function callsOf(
         } as const
         return to ? [{ ...call, to, lost: Boolean(failure) && !execution }] : []
       }
-      const tone = service > published ? 'loss' : 'request'
+      // An intruder's call keeps its colour, whether or not the filter is going to admit it.
+      const isUnwanted = service > published || intruders.some(({ name }) => name === host)
+      const tone = isUnwanted ? 'loss' : 'request'
       const call = {
         from: host,
         to: near,

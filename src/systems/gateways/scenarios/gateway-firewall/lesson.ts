@@ -108,6 +108,7 @@ export const lesson: Lesson = {
         to: PROBE,
         ties: [{ sentence: 'The filter', at: FILTERED }],
         keywords: { 'which service': 'to service 2' },
+        invariants: [],
       },
     },
   ],
