@@ -78,10 +78,10 @@ export const lesson: Lesson = {
       run: 'lossy',
       from: START,
       at: TEN_DONE,
-      text: 'Now there are five replicas, and one frame in five is lost. Each loss leaves a replica’s x one too low, and nothing repairs it. A sees only the top row: ten updates, all OK. Yet no replica has x\u00a0=\u00a010.',
+      text: 'Now there are five replicas, and one frame in five is lost. Each UPDATE that a replica misses leaves its x one too low, and nothing repairs it. A sees only the top row: ten updates, all OK. Yet no replica has x\u00a0=\u00a010.',
       figure: 'updates',
       ties: [
-        { sentence: 'Each loss', at: RETURNED },
+        { sentence: 'Each UPDATE', at: RETURNED },
         { sentence: 'A sees', at: { ...RETURNED, nth: 10 } },
       ],
       keywords: { lost: 'lost' },

@@ -8,6 +8,7 @@ const PROBING = ['PROBE', 'EXISTS', 'timeout', '* joins', 'creates *']
 const FIRST_GROUP = ['A', 'B', 'C']
 const MEMBERSHIP = { messages: ['* joins', 'creates *'] }
 const FOUNDED = { kind: 'joined', where: { member: 'A.*' } }
+const HELPER_PROBES = { kind: 'sendOpen', entity: 'C.helper/query1' }
 const HELPER_JOINS = { kind: 'joined', where: { member: 'C.*' } }
 const NO_LIST = { list: 'no' }
 const TABLES = { figures: ['tables'], show: { machines: FIRST_GROUP } }
@@ -72,7 +73,7 @@ export const lesson: Lesson = {
         'unrestricted',
       ],
       run: 'usual',
-      from: { kind: 'sendOpen', entity: 'C.helper/query1' },
+      from: HELPER_PROBES,
       at: { ms: 805 },
       show: { messages: PROBING },
       text: 'Two workers on B have joined. Now a helper on C wants to, so C multicasts PROBE. Every host hears it, and those with a member answer. One answer that the group EXISTS is enough: C adds the helper to its own table. The other tables do not change.',
@@ -80,10 +81,10 @@ export const lesson: Lesson = {
       keywords: { PROBE: 'PROBE', EXISTS: 'EXISTS' },
     }),
     step('predict', 'What if a host crashes?', {
-      historyFrom: { ms: 150 },
+      historyFrom: HELPER_PROBES,
       from: { ms: 1150 },
       at: { ms: 1390 },
-      show: MEMBERSHIP,
+      show: { messages: PROBING },
       text: 'D has founded an unrelated group. Now suppose that B crashes, with two members on it.',
       highlight: ['B: Table'],
       ask: 'crash',
@@ -94,7 +95,7 @@ export const lesson: Lesson = {
       historyFrom: { ms: 150 },
       from: { ms: 1300 },
       at: END,
-      show: MEMBERSHIP,
+      show: { messages: ['JOINED', 'LEFT'] },
       text: 'Suppose that every member had reported to the founder, which keeps a full list. B crashes, and nothing reports that. The list still names both workers.\n\nKeeping a full list current takes a **failure detector**.',
       ties: [{ sentence: 'B crashes', at: { kind: 'crash' } }],
       keywords: { crashes: 'crashed', 'both workers': 'A: worker*stale' },

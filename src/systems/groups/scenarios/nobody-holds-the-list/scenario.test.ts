@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
 import { spreadSeeds } from '../../../../testing/sweep-size.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
@@ -67,4 +68,11 @@ test('loss, crashes, reboots and cuts violate no invariant', { timeout: 60_000 }
     )
     expect([seed, summary.violations]).toEqual([seed, []])
   }
+})
+
+test.each([
+  ['answer to crash', 'PROBE'],
+  ['crash', 'JOINED'],
+])('%s: the crash is silent, but a join is drawn with its %s', async (slide, message) => {
+  expect(await textsOfSlide('nobody-holds-the-list', slide)).toContain(message)
 })
