@@ -4,7 +4,7 @@ import { memberLogs } from './member-logs.ts'
 
 export const survivorsAgree: Checker = {
   id: 'survivors-agree',
-  label: 'atomic, ordered delivery',
+  label: 'uniform, ordered delivery',
   says: 'A message that any member delivers is delivered by all survivors at the same position, unless more members fail than the resilience degree allows.',
   start(context, verdict) {
     const limits = new GroupLimits(context)

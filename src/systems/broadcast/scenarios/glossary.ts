@@ -23,6 +23,11 @@ export const glossary = [
       definition:
         'A multicast that is delivered to all surviving members or to none, in the same order everywhere.',
     },
+    'Uniform delivery': {
+      aliases: ['uniform'],
+      definition:
+        'The guarantee that if any member delivers a message, even one that then crashes, all surviving members deliver it too.',
+    },
     Sequencer:
       'The member that gives each multicast message a sequence number and so fixes the order of delivery.',
     'History buffer':

@@ -194,7 +194,7 @@ export const lesson: Lesson = {
         answer('Every message except C1', '=', 1),
       ],
       because:
-        'No survivor has C1, so R3 gives #3 to B2. The survivors end up alike, but different from R1. So delivery is not **atomic**: at all members or at none.',
+        'No survivor has C1, so R3 gives #3 to B2. The survivors agree, but they lack a message that R1 delivered before it crashed. So delivery is not **uniform**.',
       reveal: {
         historyFrom: OWN,
         from: { ms: 615 },

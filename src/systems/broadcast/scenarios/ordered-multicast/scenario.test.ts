@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import { recordsOf } from '../../../../analysis/lesson/records.ts'
+import { inputsOf } from '../../../../testing/library/slides.ts'
 import { sweepSize } from '../../../../testing/sweep-size.ts'
 import { trial } from '../../../../testing/trial.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
@@ -72,4 +74,13 @@ test('loss, delay, duplication and a crash at any time violate no invariant', {
     const { violations, endReason } = run(parameters, { seed, interventions })
     expect([seed, violations, endReason]).toEqual([seed, [], 'quiescent'])
   }
+})
+
+test('without resilience, the survivors agree, but delivery is not uniform', () => {
+  const { trace } = trial(orderedMulticast, inputsOf(orderedMulticast, 'crash'))
+  const logOf = (member) =>
+    recordsOf(trace, ['logged']).flatMap(({ host, message }) => (host === member ? message : []))
+  expect(logOf('R1')).toEqual(['B1', 'A1', 'C1'])
+  for (const member of ['R2', 'R3', 'R4']) expect(logOf(member)).toEqual(['B1', 'A1', 'B2', 'A2'])
+  expect(orderedMulticast.predictions.at(-1).because).toContain('not **uniform**')
 })
