@@ -28,7 +28,7 @@ export const lesson: Lesson = {
     }),
   ],
   story: [
-    step('problem', 'Only the name can change', {
+    step('problem', 'An update points the name at a new file', {
       aliases: ['named'],
       run: 'one-editor',
       from: { ms: 4040 },

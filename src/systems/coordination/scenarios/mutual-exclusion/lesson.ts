@@ -131,7 +131,7 @@ export const lesson: Lesson = {
       from: { ms: 6.5 },
       at: { ms: 8 },
       ...HISTORY,
-      text: 'A new request takes the highest time that its process has received, plus one. This is a Lamport clock that counts only requests. P3 has received time 1, so its REQUEST has the stamp 2.3.',
+      text: 'A new request takes the highest time that its process has received, plus one. So it ranks behind every request that the process has seen. P3 has received time 1, so its REQUEST has the stamp 2.3.',
       ties: [{ sentence: 'P3 has', at: handled('P3', 'want'), highlight: ['P3: stamp'] }],
       keywords: { REQUEST: 'REQUEST*' },
     }),

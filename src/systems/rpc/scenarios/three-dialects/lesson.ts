@@ -69,16 +69,16 @@ export const lesson: Lesson = {
       ],
       keywords: { 'saved reply': 'saved', REPLY: 'REPLY' },
     }),
-    step('v', 'V: no acknowledgement', {
+    step('v', 'V: no explicit acknowledgement', {
       run: 'v',
       from: CALLED,
       at: { kind: 'rpcEnded', nth: 2 },
-      text: 'In Stanford’s V system, a call takes two packets.\n\nThe REPLY is an **implicit acknowledgement** of the SEND, but nothing acknowledges the REPLY.\n\nSo each reply stays saved until the next SEND, or until a long timeout.',
+      text: 'In Stanford’s V system, a call takes two packets.\n\nThe REPLY is an **implicit acknowledgement** of the SEND.\n\nLikewise, the next SEND acknowledges the REPLY, and frees the saved copy. If none comes, the server never asks, and keeps the copy until a long timeout.',
       show: PAIR,
       suggestions: [MOVE],
       ties: [
         { sentence: 'The REPLY', at: RETURNED, highlight: ['REPLY'] },
-        { sentence: 'So each', at: SECOND_CALL, highlight: ['V2: Saved'] },
+        { sentence: 'Likewise', at: SECOND_CALL, highlight: ['V2: Saved'] },
       ],
       keywords: { SEND: 'SEND', REPLY: 'REPLY', saved: 'saved' },
     }),
@@ -101,7 +101,7 @@ export const lesson: Lesson = {
       run: 'busy',
       from: CALLED,
       at: SECOND_CALL,
-      text: 'In Birrell and Nelson’s RPC, every RESULT must be acknowledged.\n\nThe second CALL proves that the first RESULT arrived, and frees the saved copy.\n\nSo a busy client needs only two packets per call, as in V.',
+      text: 'In Birrell and Nelson’s RPC, unlike in V, the server insists that every RESULT is acknowledged.\n\nThe second CALL proves that the first RESULT arrived, and frees the saved copy.\n\nSo a busy client needs only two packets per call, as in V.',
       show: PAIR,
       suggestions: CEDAR,
       formerlyAt: [RELEASED],
@@ -121,7 +121,7 @@ export const lesson: Lesson = {
     }),
     step('compare', 'Packets against server memory', {
       at: END,
-      text: 'An acknowledgement costs a packet. Doing without one costs memory, because the reply is saved for longer.\n\nThe last call shows the difference. V waits a whole second, Amoeba hardly at all, and Birrell–Nelson pays two more packets.',
+      text: 'An explicit acknowledgement costs a packet. Doing without one costs memory, because the reply is saved for longer.\n\nThe last call shows the difference. V waits a whole second, Amoeba hardly at all, and Birrell–Nelson pays two more packets.',
       figures: ['calls'],
       show: { cards: false },
     }),

@@ -85,7 +85,7 @@ export const lesson: Lesson = {
       from: { ms: 34.5 },
       at: { ms: 55 },
       ...STAGE,
-      highlight: ['A: CART'],
+      highlight: ['A: CART', 'B: CART'],
       text: 'The same three writes happen while C is cut off. Each is accepted at once: A adds tea, B removes the milk, and C adds eggs. A and B merge their carts, but nothing reaches C, so the two sides differ.',
       ties: [
         { sentence: 'Each is', at: handled('C', 'write') },

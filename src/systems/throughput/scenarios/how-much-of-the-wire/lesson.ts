@@ -110,12 +110,12 @@ export const lesson: Lesson = {
         answerBetween('Still about a third', 0, 40),
       ],
       because:
-        'The stages form a **pipeline**: once it is full, the wire is always busy.\n\nThe slowest stage sets the rate, and the file gets **{metric:throughputMbps}**.',
+        'The stages form a **pipeline**: once it is full, the wire is always busy.\n\nBut it must fill first, so the wire carries ten packets in the time for twelve. The file gets **{metric:throughputMbps}**.',
       reveal: {
         to: delivered(10),
         ties: [
           { sentence: 'The stages', at: delivered(2), highlight: ['wire'] },
-          { sentence: 'The slowest', at: delivered(10), highlight: ['wire'] },
+          { sentence: 'But it', at: delivered(10), highlight: ['wire'] },
         ],
       },
     },

@@ -21,3 +21,9 @@ test('the token gap includes a late token that the station could not use', () =>
 
 test('every parameter works at its extremes', () =>
   expect(failingExtremes(howMuchOfTheWire)).toEqual([]))
+
+test('filling the pipeline costs the time of two packets', () => {
+  const rateOf = (fileKB) => run({ overlap: 'on', fileKB }).throughputMbps
+  expect(Math.round(rateOf(100))).toBe(Math.round((100 * 10) / 12))
+  expect(rateOf(2000)).toBeGreaterThan(90)
+})
