@@ -106,7 +106,8 @@ export function chooseItems(moment: Moment, grid: Grid, end: number, limit: numb
   const from = Math.min(step?.from || NONE, ...firsts.map(({ at }) => at))
   const ofStep = recent.filter(({ at }) => at >= from)
   // A further match may bring a whole folded round with it, which would leave no room for the direct cause.
-  for (const first of firsts) choice.add(causesOf(first, ofStep, 1), TIGHT)
+  // A step that begins with the run includes every earlier item.
+  for (const first of firsts) choice.add(causesOf(first, step?.from ? ofStep : recent, 1), TIGHT)
   for (const item of matches.flat()) choice.add([item], TIGHT)
   for (const item of firsts.flatMap((first) => causesOf(first, recent)))
     if (!choice.add([item], item.at >= from ? TIGHT : AMPLE)) break

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { PICTURE_SIZE } from '../../../testing/library/sampled-runs.ts'
+import { causesGoLast } from '../../../testing/library/sequence-rules.ts'
+import { trial } from '../../../testing/trial.ts'
+import { loadLessonModel } from '../load-model.ts'
+import { sceneOf } from '../scene.ts'
+
+test.each([
+  ['inside, stamp 1.1', { time: 12e6, ordinal: 8 }],
+  ['REPLY', { time: 16e6, ordinal: -1 }],
+])('a step that begins with the run keeps the cause of “%s”', async (highlight, cursor) => {
+  const interventions = [
+    { time: 0, action: 'delay', target: 'P3/request.1', amount: 5000 },
+    { time: 16e6, action: 'crash', target: 'P2' },
+  ]
+  const model = await loadLessonModel(trial(libraryDocument('mutual-exclusion'), { interventions }))
+  const from = { time: 0, ordinal: 0 }
+  const step = { from, to: cursor, figures: ['sequence'], highlight: [highlight] }
+  const panels = sceneOf([{ model, cursor }], step, PICTURE_SIZE)
+  expect(causesGoLast({ name: highlight, model, cursor, step, panels })).toEqual([])
+})
