@@ -139,6 +139,12 @@ function envelopeOf(
   return { sender, to: receiver < 0 ? undefined : receiver, type }
 }
 
+/** How often a host has answered the exchange before a record. */
+const repliesBefore = (trace: Trace, exchange: EntityId, host: EntityId, at: RecordIndex): number =>
+  ofKind(trace, exchange, Kind.replied).filter(
+    (i) => i < at && hostOf(trace, trace.field(i, 'replied', 'replier')) === host,
+  ).length
+
 function framePackets(run: LessonRun): Packet[] {
   const { trace, setup } = run
   const byAddress = new Map(
@@ -185,6 +191,8 @@ function framePackets(run: LessonRun): Packet[] {
       addressee !== undefined && pid & GROUP_BIT ? addressee : pid,
       fields.number('offset'),
       type !== 'SEND' && countWhile(moves.get(exchange) ?? [], (at) => at < queued),
+      // A server that executes a request again sends a new reply.
+      type === 'REPLY' && repliesBefore(trace, exchange, sender, queued),
       fields.number('argument'),
       envelope && fields.number('sequence'),
       // A gateway sends one broadcast or update on each of its networks.
