@@ -2,6 +2,7 @@
 
 import type { ByCode, Chip, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { hostName, userNames } from '../../../analysis/api.ts'
+import { EntityType } from '../../../trace/entities.ts'
 import { describeCommitWork } from './commit-work.ts'
 import { keepAlivesOf } from './keep-alives.ts'
 import { dequeued } from './lock-waits.ts'
@@ -160,24 +161,24 @@ function describeWaiters(lesson: Lesson): void {
   const queues = new Map<string, Waiter[]>()
   // A waiting transaction has a mark instead, because several of them share their client's lane.
   const blocked = ({ since, name }: Waiter, until?: LessonRecord): void => {
-    // A client that gives up is no longer blocked, although the server still has it in its queue.
+    if (name !== hostName(trace, since.waiter)) return
+    // A client is blocked until its call returns. One that gives up is still in the server's queue.
     const end = lesson
       .records('sendClose')
       .find(
-        ({ host, index, result }) =>
-          host === name &&
-          result !== 'replied' &&
+        ({ entity, index }) =>
+          trace.within(entity, EntityType.process) === since.waiter &&
           index > since.index &&
-          index < (until?.index ?? trace.length),
+          (until?.type !== 'crash' || index < until.index),
       )
-    if (name !== hostName(trace, since.waiter)) return
-    lesson.span(since, end ?? until, since.waiter, 'blocked', { tone: 'timer' })
+    const last = until?.type === 'crash' ? (end ?? until) : end
+    lesson.span(since, last, since.waiter, 'blocked', { tone: 'timer' })
     const show = (at: LessonRecord, text: string, tone: Tone): void =>
       lesson.row(at, name, 'Read', [{ text, tone }], { stageOnly: true })
     show(since, 'blocked', 'timer')
-    if (end) show(end, 'failed', 'loss')
-    else if (until?.type === 'lockGranted') show(until, 'served', 'reply')
-    else if (until) show(until, '', 'plain')
+    if (end && end.result !== 'replied') show(end, 'failed', 'loss')
+    else if (end && until?.type === 'lockGranted') show(end, 'served', 'reply')
+    else if (last) show(last, '', 'plain')
   }
   for (const record of lesson.records(
     'lockAwaited',
