@@ -14,7 +14,7 @@ import { gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
 import { clamp, type Point } from '../sketch.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
-import { lengthOf, routeOf } from './routes.ts'
+import { forkOf, lengthOf } from './routes.ts'
 
 /** One copy of a message, on its way to one receiver. */
 export interface Flight {
@@ -61,7 +61,11 @@ function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
   const { trace } = model
   const from = layout.machines.get(item.node)
   const held = (item.underWayTo ?? []).map((to) => ({ to, at: NONE, lost: undefined }))
-  return [...item.arrivals, ...held].flatMap((arrival) => {
+  const copies = [...item.arrivals, ...held]
+  // A protocol's broadcast is a separate message to each node, and so it does not fork.
+  const forks = model.setup.protocol ? [] : copies
+  const receivers = forks.flatMap(({ to }) => layout.machines.get(to) ?? [])
+  return copies.flatMap((arrival) => {
     const { at, lost } = arrival
     const to = layout.machines.get(arrival.to)
     if (!from || !to) return []
@@ -79,7 +83,7 @@ function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
       item,
       to,
       arrival: at,
-      route: stopped || routeOf(layout, from, to),
+      route: stopped || forkOf(layout, from, to, receivers),
       part,
       fate: at < prefix ? fate : undefined,
     }

@@ -95,7 +95,7 @@ function tokensOf(
   sketch: Sketch,
   flights: readonly Flight[],
   { slots, bus }: StageLayout,
-  { highlights }: Moment,
+  { model, highlights }: Moment,
 ): Token[] {
   const obstacles = slots.map(({ body }) => grown(body, bus ? 0 : -4))
   const named = new Set<Item>()
@@ -103,9 +103,11 @@ function tokensOf(
   for (const flight of bus ? [] : flights) {
     const { item, fate, hasArrived } = flight
     const isLabelled = fate ? highlights.of(item.label, item.node.name).length > 0 : hasArrived
-    const box = isLabelled && clearLabel(sketch, flight, flights, obstacles)
+    const isNamed = hasArrived && named.has(item)
+    const box = isLabelled && !isNamed && clearLabel(sketch, flight, flights, obstacles)
     if (!box) continue
     obstacles.push(box)
+    if (hasArrived && !model.setup.protocol) named.add(item)
     resting.set(flight, { ...flight, label: { text: item.label, box } })
   }
   const written = [...resting.keys()].map(({ item }) => item.label)
@@ -126,7 +128,7 @@ function tokensOf(
         bus && item.arrivals.length === 1 ? `${item.label} → ${to.node.name}` : item.label
       const token = labelled(sketch, flight, text, obstacles)
       if (token.label) obstacles.push(token.label.box)
-      if (token.label && !token.hasArrived) named.add(item)
+      if (token.label && !(token.hasArrived && model.setup.protocol)) named.add(item)
       return token
     })
 }

@@ -77,3 +77,20 @@ export function routeOf({ bus }: StageLayout, from: PlacedMachine, to: PlacedMac
   const inLane = ([x, y]: Point): Point => [x + (a[1] - b[1]) * shift, y + (b[0] - a[0]) * shift]
   return [edgeTowards(from, inLane(a), inLane(b)), edgeTowards(to, inLane(b), inLane(a))]
 }
+
+/** A multicast is one arrow that forks, so all its routes begin where the sender faces the middle of its receivers. */
+export function forkOf(
+  layout: StageLayout,
+  from: PlacedMachine,
+  to: PlacedMachine,
+  receivers: readonly PlacedMachine[],
+): Point[] {
+  const route = routeOf(layout, from, to)
+  if (layout.bus || receivers.every((each) => each === to)) return route
+  const centre = centreOf(from.slot.body)
+  const mean = (axis: 0 | 1): number =>
+    receivers.reduce((sum, { slot }) => sum + centreOf(slot.body)[axis], 0) / receivers.length
+  const middle: Point = [mean(0), mean(1)]
+  const origin = distance(centre, middle) < 1 ? centre : edgeTowards(from, centre, middle)
+  return [origin, route.at(-1) as Point]
+}
