@@ -43,6 +43,20 @@ const untruthsOf = (diagram) =>
     rule(diagram).map((wrong) => `${name}: ${wrong}`),
   )
 
+/** On a stage, the copies of a multicast leave one point, and share one label. */
+function multicastsFork({ sketch: { isStage, shapes, targets } }) {
+  const messages = isStage ? targets.filter(({ type }) => type === 'message') : []
+  const [first] = messages
+  if (messages.length < 2 || messages.some(({ record }) => record !== first.record)) return []
+  const trails = shapes.filter(({ layer, d }) => layer === 'trails' && !d?.endsWith('Z'))
+  const origins = new Set(trails.map(({ d }) => d.split('L')[0]))
+  const labels = shapes.filter(({ full }) => full === first.label)
+  return [
+    ...(origins.size > 1 ? [`${first.label} has ${origins.size} origins`] : []),
+    ...(labels.length > 1 ? [`${first.label} has ${labels.length} labels`] : []),
+  ]
+}
+
 /** Each takes a sampled picture, and lists what is wrong with it. */
 const RULES = {
   orderIsTrue,
@@ -60,9 +74,12 @@ export function testRenderer(document) {
     const violations = (await slidesOf(document)).flatMap(({ name, runs }) =>
       SLIDE_SIZES.flatMap((size) => {
         const [width, height] = [size.width / scaleFor(size), size.height / scaleFor(size)]
-        return diagramsOf(runs, sceneOf(runs, undefined, { width, height }))
-          .flatMap(untruthsOf)
-          .map((wrong) => `${wrong} (${name} at ${size.width} px)`)
+        const panels = sceneOf(runs, undefined, { width, height })
+        // A protocol's broadcast is a separate message to each node.
+        const forks = runs[0].model.setup.protocol ? [] : panels.flatMap(multicastsFork)
+        return [...diagramsOf(runs, panels).flatMap(untruthsOf), ...forks].map(
+          (wrong) => `${wrong} (${name} at ${size.width} px)`,
+        )
       }),
     )
     expect(violations).toEqual([])

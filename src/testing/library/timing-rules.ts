@@ -1,6 +1,10 @@
 /** The rules by which a sequence diagram is true about who sent what, and when. They judge every slide too. */
 import { isReply } from '../../analysis/lesson/exchanges.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
+import { recordsOf } from '../../analysis/lesson/records.ts'
+import { shortTime } from '../../analysis/numbers.ts'
+import { EntityType } from '../../trace/entities.ts'
+import { xAtTime } from '../../ui/lesson/sequence/time-axis.ts'
 import type { Diagram, Drawn } from './drawn-diagram.ts'
 
 const arrowsOf = ({ drawn }: Diagram): Drawn[] => drawn.filter(({ rays }) => rays.length > 0)
@@ -47,7 +51,7 @@ function fansAreSentTogether(diagram: Diagram): string[] {
     const isFromHere = (other: Drawn): boolean => `${other.rays[0]?.[0]}` === `${rays[0]?.[0]}`
     const previous = arrows.slice(0, i).findLast(isFromHere)?.item
     const pause = previous ? trace.time(item.at) - trace.time(previous.at) : 0
-    const transit = trace.time(item.end) - trace.time(item.at)
+    const transit = Math.max(0, trace.time(item.end) - trace.time(item.at))
     const most = setup.protocol || isReply(item) ? 0 : 2 * transit
     return pause > most ? `${item.label} is in a fan, but was sent ${pause} ns later` : []
   })
@@ -78,10 +82,127 @@ function phasesKeepTheirEdges(diagram: Diagram): string[] {
     .map(({ item }) => `${item.label} is drawn under “${phase.text}”, which begins later`)
 }
 
+/** Consecutive replies that different machines send to one receiver within a hundredth of their transit time leave one x. */
+function simultaneousRepliesAreAligned({ model: { trace }, layout, drawn }: Diagram): string[] {
+  const isLone = ({ item, group, rays, source }: Drawn): boolean =>
+    isReply(item) && group.type === 'single' && rays.length === 1 && !source.cycle
+  return drawn.flatMap((later, i) => {
+    const earlier = drawn[i - 1]
+    if (layout.axis || !earlier || !isLone(earlier) || !isLone(later)) return []
+    const [a, b] = [earlier.item, later.item]
+    const isSimultaneous =
+      layout.grid.laneOf(a.node) !== layout.grid.laneOf(b.node) &&
+      a.arrivals[0]?.to === b.arrivals[0]?.to &&
+      100 * (trace.time(b.at) - trace.time(a.at)) < trace.time(a.end) - trace.time(a.at)
+    const isInterrupted = drawn.some(({ item }) =>
+      [{ at: item.end, to: item.node }, ...item.arrivals].some(
+        ({ at, to }) => to === a.node && a.at < at && at <= b.at,
+      ),
+    )
+    return isSimultaneous && !isInterrupted && earlier.x !== later.x
+      ? `${a.node.name} and ${b.node.name} send ${b.label} at one instant, but not in the picture`
+      : []
+  })
+}
+
+/** In a range, a pause of over 20 ms, a third of the time and twenty times any transit is labelled, unless it is a bar of work. */
+function longWaitsAreLabelled(diagram: Diagram): string[] {
+  const { model, range, layout, drawn, prefix, texts } = diagram
+  const time = (record: number): number => model.trace.time(record)
+  if (!range || layout.axis || layout.window || drawn.some(({ source }) => source.repeats))
+    return []
+  const items = drawn.map(({ item }) => item)
+  const transits = items.flatMap(({ at, arrivals }) =>
+    arrivals.map((each) => time(each.at) - time(at)),
+  )
+  const records = items
+    .flatMap(({ at, end, arrivals }) => [
+      at,
+      end,
+      ...arrivals.flatMap(({ at, taken = at }) => [at, taken]),
+    ])
+    .filter((at) => at < prefix)
+    .sort((a, b) => a - b)
+  const total = time(records.at(-1) ?? 0) - time(records[0] ?? 0)
+  return records.flatMap((end, i) => {
+    const start = records[i - 1] ?? end
+    const pause = time(end) - time(start)
+    const isLong =
+      transits.length > 0 && pause > Math.max(20e6, total / 3, 20 * Math.max(...transits))
+    const isWork = items.some((bar) => bar.tone === 'strong' && bar.at <= start && end <= bar.end)
+    return isLong && start >= range.first && !isWork && !texts.includes(shortTime(pause))
+      ? `a wait of ${shortTime(pause)} has no label`
+      : []
+  })
+}
+
+/** Bars on different lanes overlap visibly if they overlap in time. */
+function barsOverlap({ model: { trace }, layout, drawn, prefix }: Diagram): string[] {
+  const bars = drawn.filter(
+    ({ item, source, box }) => item.type === 'span' && !source.repeats && box,
+  )
+  if (layout.axis) return []
+  return bars.flatMap(({ item, endXs: [right = Number.NaN] }, i) =>
+    bars
+      .slice(i + 1)
+      .filter((later) => item.end < prefix && trace.time(later.item.at) < trace.time(item.end))
+      .filter((later) => right - later.x < 10)
+      .map((later) => `${later.item.label} begins during ${item.label}, but not in the picture`),
+  )
+}
+
+/** On a time axis, no frame's arrow begins before the frame is on the network. */
+function framesLeaveWhenTransmitted(diagram: Diagram): string[] {
+  const { trace } = diagram.model
+  const { axis, grid } = diagram.layout
+  if (!axis) return []
+  const transmissions = new Map(
+    recordsOf(trace, ['transmitOpen']).map(({ entity, index }) => [
+      trace.within(entity, EntityType.frame),
+      index,
+    ]),
+  )
+  return arrowsOf(diagram).flatMap(({ item, x }) => {
+    const at = transmissions.get(item.entity)
+    return at !== undefined && at <= item.end && x < xAtTime(axis, grid, trace.time(at)) - 0.5
+      ? `${item.label} leaves before it is transmitted`
+      : []
+  })
+}
+
+/** A reply is dashed only if its server has not answered anew since the previous copy. */
+function newRepliesAreSolid(diagram: Diagram): string[] {
+  const { trace } = diagram.model
+  const exchangeOf = ({ entity }: Item): number => trace.within(entity, EntityType.exchange)
+  const isReplyFrame = ({ type, entity }: Item): boolean =>
+    type === 'message' && entity >= 0 && /^REPLY\.\d+$/.test(trace.localName(entity))
+  return arrowsOf(diagram).flatMap(({ item }) => {
+    if (!item.dashed || !isReplyFrame(item)) return []
+    const copies = trace.childrenOf(trace.parentOf(item.entity))
+    const previous = copies.findLast(
+      (each) => each < item.entity && trace.localName(each).startsWith('REPLY.'),
+    )
+    const since = previous === undefined ? item.at : (trace.recordsOf(previous)[0] ?? item.at)
+    const isNew = recordsOf(trace, ['replied']).some(
+      ({ entity, index, replier }) =>
+        entity === exchangeOf(item) &&
+        since < index &&
+        index < item.at &&
+        trace.within(replier, EntityType.host) === item.node.host,
+    )
+    return isNew ? `${item.label} is dashed, but is a new reply` : []
+  })
+}
+
 /** Each lists what is wrong with a diagram. */
 export const TIMING_RULES: Readonly<Record<string, (diagram: Diagram) => string[]>> = {
   countsHaveOneSender,
   sendersAreLabelled,
   fansAreSentTogether,
   phasesKeepTheirEdges,
+  simultaneousRepliesAreAligned,
+  longWaitsAreLabelled,
+  barsOverlap,
+  framesLeaveWhenTransmitted,
+  newRepliesAreSolid,
 }

@@ -4,6 +4,7 @@ import type { Fate } from '../../analysis/lesson/cable.ts'
 import type { Tone } from '../../analysis/lesson/figure.ts'
 import { drawFailure } from './sequence/arrows.ts'
 import { drawBracket, drawCount } from './sequence/items.ts'
+import { shadeWait } from './sequence/waits.ts'
 import { Shapes } from './shapes.tsx'
 import { Sketch } from './sketch.ts'
 import './legend.css'
@@ -59,6 +60,10 @@ const ENTRIES: Readonly<Record<string, Draw>> = {
   'Group or pool': (sketch) => sketch.rect(BOX, { fill: 'paper', stroke: 'group' }, 8),
   'Lane shared by several machines': (sketch) =>
     sketch.path('M4 12h80M4 16h80', { stroke: 'edge' }),
+  'A long wait, with its duration': (sketch) => {
+    shadeWait(sketch, { x: 18, y: 1, width: 52, height: 26 })
+    sketch.text([44, 14], '50 ms', { ink: 'ink-2', anchor: 'middle' })
+  },
   'Events left out': (sketch) =>
     sketch.path('M4 14h80M39 21l5 -14m0 14l5 -14', { stroke: 'ink-3' }),
 }

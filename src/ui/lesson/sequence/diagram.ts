@@ -19,6 +19,7 @@ import { drawPartitions } from './partitions.ts'
 import { drawPhases, xAmong } from './phases.ts'
 import { playheadOf } from './playhead.ts'
 import { drawTimeAxis, timeText, xAtTime } from './time-axis.ts'
+import { drawWaits } from './waits.ts'
 
 interface Frame extends Layout {
   readonly playhead: number
@@ -146,6 +147,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   const frame = { ...layout, playhead: playheadOf(moment, layout) }
   const { playhead } = frame
   if (problem) sketch.problems.push(problem)
+  const nameWaits = drawWaits(sketch, moment, layout)
   drawLanes(sketch, moment, grid)
   const begun = moment.model.phases.filter(
     ({ at }) => at < Math.min(Math.max(1, moment.prefix), frame.until),
@@ -170,6 +172,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   // The breaks lie over the bars.
   drawFooter(sketch, moment, frame)
   nameSides()
+  nameWaits()
   drawHistoryControls(sketch, moment, layout, back)
   sketch.isToScale = !!axis
   sketch.lanes = grid.all.flatMap(([node, ...others], i) =>

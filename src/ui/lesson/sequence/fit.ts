@@ -1,8 +1,10 @@
 /** Compresses or stretches a selection of items until it fills the width. */
+
+import type { Style } from './bands.ts'
 import type { Grid, Spacing } from './grid.ts'
 import { entriesOf, type Selection, type Sharing } from './groups.ts'
 import { settleLabels } from './labels.ts'
-import { type Style, spaceByOrder } from './spacing.ts'
+import { spaceByOrder } from './spacing.ts'
 
 export interface Density extends Style {
   readonly sharing?: Sharing
@@ -59,6 +61,8 @@ export function stretched(selection: Selection, grid: Grid, density: Density): D
 
 export function settled(selection: Selection, grid: Grid, density: Density): Spacing {
   const spacing = space(selection, grid, density)
-  settleLabels(spacing.slots, grid)
+  const { top, bottom } = grid
+  const bands = spacing.waits?.map(({ x, width }) => ({ x, y: top, width, height: bottom - top }))
+  settleLabels(spacing.slots, { ...grid, reserved: [...(grid.reserved ?? []), ...(bands ?? [])] })
   return spacing
 }

@@ -6,6 +6,7 @@ import { along, type Box, type Point } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import { type Entry, type Gap, labelOf } from './groups.ts'
 import type { Lanes } from './lanes.ts'
+import type { Wait } from './timing.ts'
 
 export interface Grid extends Lanes {
   readonly left: number
@@ -28,6 +29,8 @@ export interface Slot extends Entry {
   readonly endXs: number[]
   /** For each arrival that waits: where it is taken. */
   readonly takenXs: number[]
+  /** It begins together with replies from other lanes. */
+  readonly isAligned?: boolean
   /** Of the label. */
   box?: Box | undefined
 }
@@ -49,7 +52,13 @@ export interface Break extends Gap {
   readonly x: number
 }
 
+export interface WaitBand extends Wait {
+  readonly x: number
+  readonly width: number
+}
+
 export interface Spacing {
+  readonly waits?: readonly WaitBand[]
   readonly breaks?: readonly Break[]
   readonly slots: readonly Slot[]
   readonly ticks: readonly Tick[]

@@ -5,6 +5,7 @@ import { countedLabel } from '../../../analysis/lesson/repeats.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { NONE } from '../../../trace/record.ts'
 import { countWhile } from '../../../trace/search.ts'
+import { transitOf, type Wait } from './timing.ts'
 
 export interface Group {
   /** `replies` come from the machines of one shared lane. Arrows that are only `alike` stand apart, and have no count. */
@@ -38,6 +39,8 @@ export interface Selection {
   readonly gaps?: readonly Gap[]
   /** Whether items are left out between an earlier request and the range. */
   readonly skips?: boolean
+  /** Only a step's range has them. */
+  readonly waits?: readonly Wait[]
   matchesOf(item: Item): readonly string[]
   /** Whether a message between two items is left out or repeats the first, so that they share no count. */
   isApart?(first: Item, second: Item): boolean
@@ -130,7 +133,7 @@ function joining(
 
 /** Each reply has a request of its own, so replies are sent together only if they leave at one instant. */
 function areSentTogether(first: Item, second: Item, { timeOf, sendingTakesTime }: Lanes): boolean {
-  const transit = Math.min(...[first, second].map(({ at, end }) => timeOf(end) - timeOf(at)))
+  const transit = Math.min(transitOf(first, timeOf), transitOf(second, timeOf))
   const most = sendingTakesTime && !isReply(second) ? FAN_TRANSITS * transit : 0
   return timeOf(second.at) - timeOf(first.at) <= most
 }

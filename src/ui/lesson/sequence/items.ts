@@ -158,13 +158,17 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
   const { slots, brackets, textSize, grid } = layout
   const marked = slots.find(({ group }) => group.matches.length > 0)
   const focus = range ? 0 : Math.max(step?.from ?? 0, marked?.item.at ?? 0)
+  // On a time axis, a frame that waits for the network has no arrow yet.
+  const isQueued = ({ x, item }: Slot): boolean =>
+    !!layout.axis && item.type === 'message' && item.end >= prefix && x > playhead + 0.5
   const shown = slots
     .filter(({ item }) => item.at < Math.max(1, prefix))
     .map((slot) => ({
       ...slot,
+      box: isQueued(slot) ? undefined : slot.box,
       lit: slot.group.matches.filter((pattern) => moment.highlights.patterns.includes(pattern)),
       item: staged(slot.item, prefix),
-      rays: raysOf(moment, layout, slot, playhead),
+      rays: isQueued(slot) ? [] : raysOf(moment, layout, slot, playhead),
       isContext:
         slot.group.matches.length === 0 && (slot.source.repeats?.at(-1) ?? slot.item).end < focus,
     }))

@@ -124,7 +124,13 @@ export function settleLabels(slots: readonly Slot[], grid: Grid): void {
     const good = offTips.filter(
       (place) => !beside.includes(place) && (place !== box || !line || touches(box, line)),
     )
-    const others = [...good.filter(isOnOwn), ...offTips.filter(isClear), ...offTips.filter(isOnOwn)]
+    const before = slot.isAligned && isClear(box) && free.includes(box) ? [box] : []
+    const others = [
+      ...before,
+      ...good.filter(isOnOwn),
+      ...offTips.filter(isClear),
+      ...offTips.filter(isOnOwn),
+    ]
     const nudged = (): Box | undefined => {
       const places = placesNear(box, lines).filter(
         (place) => isFree(place, slot, slots, grid) && isOffTips(place),

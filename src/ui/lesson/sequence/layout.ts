@@ -29,6 +29,7 @@ import { historyLayout, type Scroll } from './history.ts'
 import { arrangeLanes, laneName } from './lanes.ts'
 import { type Fit, fitRounds } from './rounds.ts'
 import { AXIS_HEIGHT, spaceByTime, type TimeAxis } from './time-axis.ts'
+import { longWaits } from './timing.ts'
 import { chooseItems, openSpans } from './window.ts'
 
 export interface Layout extends Spacing {
@@ -146,8 +147,10 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
   const before = [...open, ...down, ...earlier].sort(byRecord)
   const between = all.slice(indexOf(earlier[0]?.at ?? range.first), indexOf(range.first))
   const matches = new Map<Item, string[]>()
+  const items = [...before, ...within]
   return {
-    items: [...before, ...within],
+    items,
+    waits: show.rounds ? [] : longWaits(model.trace, items, range),
     skips: between.some((item) => !before.includes(item)),
     until: range.prefix,
     matchesOf: (item) => {
@@ -228,7 +231,7 @@ function rangeByTime(moment: Moment, size: Size, range: Range): Layout | undefin
     const selection = selectionOf(moment, range)
     if (selection.items.length > MOST_TO_SCALE) return undefined
     const grid = gridOf(moment, size, selection.items, axis)
-    const { unlabelled, ...spacing } = spaceByTime(selection, grid, axis)
+    const { unlabelled, ...spacing } = spaceByTime(moment.model.trace, selection, grid, axis)
     const labels = [...new Set(unlabelled.map(({ item }) => `"${item.label}"`))].slice(0, 4)
     const problem = labels[0] && `the time axis has no room for ${labels.join(', ')}`
     return { ...spacing, grid, axis, problem, until: range.prefix }

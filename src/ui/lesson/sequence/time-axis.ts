@@ -1,11 +1,13 @@
 /** Spaces events by simulated time. Their places are given, so the labels must find room around them. */
 import { scaleLinear } from 'd3-scale'
 import { brief } from '../../../analysis/numbers.ts'
+import type { Trace } from '../../../trace/trace.ts'
 import { type Box, boxAround, clamp, type Point, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { type Grid, labelSize, laneY, linesOf, pointAt, type Slot, type Spacing } from './grid.ts'
 import { entriesOf, type Selection, type Sharing } from './groups.ts'
 import { isFree, outerPlaces } from './labels.ts'
+import { departureOf } from './timing.ts'
 
 export interface TimeAxis {
   readonly from: number
@@ -74,6 +76,7 @@ const continuesBurst = ({ item, x, group }: Slot, other: Slot): boolean =>
   Math.abs(x - other.x) < BURST_GAP
 
 function attempt(
+  trace: Trace,
   selection: Selection,
   grid: Grid,
   axis: TimeAxis,
@@ -82,7 +85,7 @@ function attempt(
   const xOf = (record: number): number => xAtTime(axis, grid, grid.timeOf(record))
   const trains = new Set<string>()
   const slots = entriesOf(selection, sharing, grid).map((entry): Slot => {
-    const { type, at, end, arrivals } = entry.item
+    const { type, end, arrivals } = entry.item
     const ends = type === 'span' && end < selection.until ? [end] : arrivals.map(({ at }) => at)
     const takenXs = arrivals.map(({ at, taken = at }) => xOf(taken))
     // After `DATA #1`, the numbers are enough.
@@ -90,7 +93,7 @@ function attempt(
     const isNumbered = entry.group.type === 'single' && trains.has(train) && label.startsWith(train)
     const text = (isNumbered && /^ (#?\d+)$/.exec(label.slice(train.length))?.[1]) || undefined
     if (train) trains.add(train)
-    return { ...entry, text, x: xOf(at), endXs: ends.map(xOf), takenXs }
+    return { ...entry, text, x: xOf(departureOf(trace, entry.item)), endXs: ends.map(xOf), takenXs }
   })
   const rank = ({ item, group }: Slot): number =>
     (group.matches.length > 0 ? 0 : 2) + (item.type === 'message' ? 1 : 0)
@@ -116,14 +119,15 @@ function attempt(
 }
 
 export function spaceByTime(
+  trace: Trace,
   selection: Selection,
   grid: Grid,
   axis: TimeAxis,
 ): ReturnType<typeof attempt> {
-  let best = attempt(selection, grid, axis, ATTEMPTS[0] as (typeof ATTEMPTS)[number])
+  let best = attempt(trace, selection, grid, axis, ATTEMPTS[0] as (typeof ATTEMPTS)[number])
   for (const each of ATTEMPTS.slice(1)) {
     if (best.unlabelled.length === 0) break
-    const next = attempt(selection, grid, axis, each)
+    const next = attempt(trace, selection, grid, axis, each)
     if (next.unlabelled.length < best.unlabelled.length) best = next
   }
   return best

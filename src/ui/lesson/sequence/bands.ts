@@ -1,0 +1,350 @@
+/**
+ * The room that events take. Lanes and the gaps between them are horizontal bands; each event goes to
+ * the first x at which its label clears everything already in its band, so labels cannot overlap.
+ * Lane n is band 2n, and the gap below it is band 2n + 1.
+ */
+import type { Cycle } from '../../../analysis/lesson/model.ts'
+import { NONE } from '../../../trace/record.ts'
+import { boxAround } from '../sketch.ts'
+import { textWidth } from '../text.ts'
+import {
+  type Bracket,
+  type Break,
+  type Grid,
+  isStopped,
+  labelSize,
+  laneY,
+  roundsWidth,
+  type Slot,
+  type Tick,
+  type WaitBand,
+} from './grid.ts'
+import type { Entry, Gap, Group } from './groups.ts'
+import type { Wait } from './timing.ts'
+
+export interface Style {
+  readonly size: number
+  /** How far an arrow advances at least. */
+  readonly slant: number
+  readonly wraps?: boolean
+}
+
+interface Way {
+  readonly own: number
+  readonly gaps: readonly number[]
+  readonly farthest: number
+  readonly earliest: number
+  advance(gap: number): number
+}
+
+const CLEARANCE = 3
+/** Half the width of an arrowhead. */
+const HEAD = 4
+/** Half the width of the sign of a failure. */
+const SIGN = 10
+const BRACKET = 9
+/** The room for the sign that events are left out. */
+const BREAK = 20
+const WIDEST_WAIT = 120
+/** Bars that overlap in time do so by at least this much. */
+const OVERLAP = 12
+
+export class Bands {
+  readonly slots = new Map<Entry, Slot>()
+  readonly ticks: Tick[] = []
+  readonly brackets: Bracket[] = []
+  readonly breaks: Break[] = []
+  readonly waits: WaitBand[] = []
+  private readonly edges: number[]
+  private readonly grid: Grid
+  private readonly style: Style
+  private readonly step: number
+  /** Arrows may start on a span's label; arrowheads and other labels must stay clear of it. */
+  private readonly spanLabels = new Map<number, number>()
+  private readonly bars = new Map<number, Entry['item']>()
+  private readonly barStarts: { readonly time: number; readonly x: number }[] = []
+  private readonly lastOf = new Map<Group, Slot>()
+  private latest: Entry['item'] | undefined
+  private opened = 0
+  private x: number
+
+  /** Otherwise the arrows of a sheaf stand side by side, even if each arrives before the next leaves. */
+  private readonly isStrict: boolean
+
+  constructor(grid: Grid, style: Style, isStrict: boolean) {
+    this.isStrict = isStrict
+    this.grid = grid
+    this.style = style
+    this.step = style.slant / 6
+    this.x = grid.left
+    this.edges = new Array<number>(2 * grid.all.length).fill(grid.left)
+  }
+
+  get right(): number {
+    return Math.max(...this.edges, this.ticks.at(-1)?.reach ?? 0)
+  }
+
+  private free(band: number): number {
+    return (this.edges[band] ?? 0) + CLEARANCE
+  }
+  private take(band: number, x: number): void {
+    this.edges[band] = Math.max(this.edges[band] ?? 0, x)
+  }
+  private tick(at: number, x: number, reach = x): void {
+    this.x = Math.max(this.x, x)
+    this.ticks.push({ at, x: this.x, reach: Math.max(reach, this.ticks.at(-1)?.reach ?? 0) })
+  }
+  private add(entry: Entry, x: number, box?: Slot['box'], isAligned = false): void {
+    // Spreading the entry here is several times slower, and a layout makes thousands of slots.
+    const { item, source, group, text } = entry
+    const slot = { item, source, group, text, x, box, isAligned, endXs: [], takenXs: [] }
+    this.slots.set(entry, slot)
+    this.lastOf.set(entry.group, slot)
+    this.latest = item
+  }
+
+  private freeOfLabels(band: number): number {
+    return Math.max(this.free(band), (this.spanLabels.get(band) ?? 0) + CLEARANCE)
+  }
+
+  /** A crash or a restart happens at one instant on all the lanes of its machine. */
+  private earliest({ power, node, at }: Entry['item']): number {
+    if (!power) return this.x + this.step
+    if (this.latest?.power && this.latest.at === at) return this.x
+    const edges = this.grid.all.map((lane, i) =>
+      lane.some(({ host }) => host === node.host) ? this.freeOfLabels(2 * i) : 0,
+    )
+    return Math.max(this.x + this.step, ...edges)
+  }
+
+  /** A mark, the start of a span, or a message that stays within a shared lane. */
+  private place(entry: Entry, band: number): void {
+    const [width, height] = labelSize(entry, this.grid, this.style.size, this.style.wraps)
+    const x = Math.max(this.earliest(entry.item), this.freeOfLabels(band))
+    if (this.lastOf.has(entry.group)) {
+      this.add(entry, this.x)
+      return
+    }
+    this.add(entry, x, boxAround([x + width / 2, this.grid.y(band)], width, height))
+    // Between close rows, a mark reaches into the gaps where the labels are.
+    const reach = this.grid.isCompact && this.grid.pitch < 2 * height - 4 ? [-1, 0, 1] : [0]
+    if (entry.item.type !== 'span')
+      for (const by of reach) this.take(Math.max(0, band + by), x + width)
+    else {
+      for (const by of this.isStrict ? reach : [])
+        if (by !== 0 && band + by >= 0) this.take(band + by, x + width)
+      this.spanLabels.set(band, x + width)
+      this.bars.set(band, entry.item)
+      this.barStarts.push({ time: this.grid.timeOf(entry.item.at), x })
+    }
+    this.tick(entry.item.at, x, x + width)
+  }
+
+  /** The gaps that a message crosses, how far it has advanced in each, and the first x at which it can leave. */
+  private wayOf({ item }: Entry): Way {
+    const own = 2 * this.grid.laneOf(item.node)
+    const ends = item.arrivals.map(({ to }) => 2 * this.grid.laneOf(to))
+    const gaps: number[] = []
+    for (let gap = Math.min(own, ...ends) + 1; gap < Math.max(own, ...ends); gap += 2)
+      gaps.push(gap)
+    const farthest = Math.max(...ends.map((band) => Math.abs(band - own)))
+    const advance = (gap: number): number => (this.style.slant * Math.abs(gap - own)) / farthest
+    const earliest = Math.max(
+      this.x + this.step,
+      this.free(own),
+      this.endsBar(own, item.at) ? (this.spanLabels.get(own) ?? 0) : 0,
+      ...gaps.map((gap) => this.free(gap) - advance(gap) / 2),
+    )
+    return { own, gaps, farthest, advance, earliest }
+  }
+
+  private leave({ own, gaps, advance }: Way, x: number): void {
+    for (const gap of gaps) this.take(gap, x + advance(gap))
+    this.take(own, x)
+  }
+
+  /** Messages from different lanes leave at one x. Each label stands just before its arrow, where the others do not pass. */
+  startTogether(entries: readonly Entry[]): void {
+    const starts = entries.map((entry) => {
+      const way = this.wayOf(entry)
+      const band = way.gaps.find((gap) => Math.abs(gap - way.own) === 1) ?? way.own
+      const [width, height] = labelSize(entry, this.grid, this.style.size, this.style.wraps)
+      return { entry, way, band, width, height, lead: width - way.advance(band) / 2 }
+    })
+    const x = Math.max(
+      ...starts.flatMap(({ way, band, lead }) => [way.earliest, this.free(band) + lead]),
+    )
+    for (const { entry, way, band, width, height, lead } of starts) {
+      const box = boxAround([x - lead + width / 2, this.grid.y(band)], width, height)
+      this.add(entry, x, box, true)
+      this.leave(way, x)
+      if (entry.item.at >= (this.ticks.at(-1)?.at ?? 0))
+        this.tick(entry.item.at, x, x + this.style.slant / 2)
+    }
+  }
+
+  start(entry: Entry): void {
+    const { item, group } = entry
+    const { size, slant, wraps } = this.style
+    const way = this.wayOf(entry)
+    const { own, gaps, farthest, advance } = way
+    if (gaps.length === 0) {
+      this.place(entry, own)
+      return
+    }
+    const previous = this.lastOf.get(group)
+    let x = way.earliest
+    if (previous && group.type === 'fan') x = previous.x
+    const isLost = this.isStrict && item.arrivals.some(({ lost }) => lost)
+    if (previous && group.type === 'sheaf')
+      x = Math.max(
+        this.isStrict ? this.x : 0,
+        this.free(own) + (isLost ? 2 * SIGN : 2 * HEAD + this.step),
+      )
+    if (previous) this.add(entry, x)
+    else {
+      const [width, height] = labelSize(entry, this.grid, size, wraps)
+      // Between compact rows a label would hide its arrow, and on a partition's line its sign. It then stands just before.
+      const { isCompact, pitch } = this.grid
+      const before = isCompact
+        ? (slant / farthest / pitch) * height
+        : isStopped(item, this.grid)
+          ? slant / farthest / 2 + 2
+          : 0
+      const offset = before && width / 2 + before
+      const xWith = (gap: number): number =>
+        Math.max(x, this.free(gap) + width / 2 + offset - advance(gap))
+      const [band = 0] = gaps.toSorted(
+        (a, b) => Math.abs(a - own) - Math.abs(b - own) || xWith(a) - xWith(b),
+      )
+      x = xWith(band)
+      this.add(entry, x, boxAround([x + advance(band) - offset, this.grid.y(band)], width, height))
+      this.take(band, x + advance(band) + (offset ? 2 * HEAD : width / 2))
+    }
+    this.leave(way, x)
+    this.tick(item.at, x, x + slant / 2)
+  }
+
+  /** A message that is sent as a bar ends leaves from the bar's end, and not from its label. */
+  private endsBar(band: number, at: number): boolean {
+    const { timeOf } = this.grid
+    const bar = this.bars.get(band)
+    return (
+      bar !== undefined &&
+      bar.end !== NONE &&
+      bar.end > at &&
+      timeOf(bar.end) === timeOf(at) &&
+      timeOf(bar.at) < timeOf(at)
+    )
+  }
+
+  /** A span encloses the marks made during it, but not one made at the instant of its end. */
+  private enclosed(band: number, end: number): number {
+    const { timeOf, laneOf } = this.grid
+    const box = [...this.slots.values()].findLast(
+      ({ item }) =>
+        item.type === 'mark' && 2 * laneOf(item.node) === band && timeOf(item.at) < timeOf(end),
+    )?.box
+    return box ? box.x + box.width : 0
+  }
+
+  /** A bar ends visibly after the start of every bar that began before that instant. */
+  private overlapping(end: number): number {
+    const latest = this.barStarts.findLast(({ time }) => time < this.grid.timeOf(end))
+    return latest ? latest.x + OVERLAP : 0
+  }
+
+  private headOn(band: number): number {
+    const nearest = Math.max(this.free(band), this.spanLabels.get(band) ?? 0) + HEAD
+    // Spare room also separates arrowheads, so that the order of arrival can be seen.
+    return Math.max(nearest, (this.edges[band] ?? 0) + 1.5 * this.step)
+  }
+
+  /** An arrival of a message, or the end of a span. */
+  finish(entry: Entry, at: number, arrival: number): void {
+    const { item, x: start, box, endXs } = this.slots.get(entry) as Slot
+    const receiver = item.arrivals[arrival]?.to ?? item.node
+    const band = 2 * this.grid.laneOf(receiver)
+    // A multicast to a shared lane is one arrow, however many machines receive it.
+    const twin = item.arrivals.findIndex(
+      ({ to }, i) => endXs[i] !== undefined && to !== receiver && 2 * this.grid.laneOf(to) === band,
+    )
+    if (twin >= 0) {
+      endXs[arrival] = endXs[twin] as number
+      return
+    }
+    const x = Math.max(
+      this.x,
+      start + (item.type === 'span' ? (box?.width ?? 0) + this.step : this.style.slant),
+      band === 2 * this.grid.laneOf(item.node) ? this.enclosed(band, at) : this.headOn(band),
+      item.type === 'span' ? this.overlapping(at) : 0,
+    )
+    endXs[arrival] = x
+    this.take(band, x + HEAD)
+    // The next label stands before its arrow, where it would cover the end of this one.
+    const side = Math.sign(2 * this.grid.laneOf(item.node) - band)
+    if (this.grid.isCompact && side !== 0) this.take(band + side, x)
+    if (this.isStrict && side !== 0) this.takeGaps(item, arrival, start, x)
+    this.tick(at, x)
+  }
+
+  /** An arrow that ends late passes its gaps later than was reserved for it, and a lost one ends in a sign. */
+  private takeGaps(item: Entry['item'], index: number, start: number, end: number): void {
+    const { grid } = this
+    const arrival = item.arrivals[index]
+    if (!arrival) return
+    const own = 2 * grid.laneOf(item.node)
+    const [from, to] = [grid.y(own), grid.endOf(item, arrival)]
+    const direction = Math.sign(to - from)
+    for (
+      let gap = own + direction;
+      (to - grid.y(gap - direction)) * direction > 0;
+      gap += 2 * direction
+    ) {
+      const isLast = (to - grid.y(gap + direction)) * direction <= 0
+      const part = (grid.y(gap) - from) / (to - from)
+      this.take(gap, isLast && arrival.lost ? end + SIGN : start + (end - start) * part)
+      if (isLast) return
+    }
+  }
+
+  endWait(entry: Entry, at: number, arrival: number): void {
+    const { item, endXs, takenXs } = this.slots.get(entry) as Slot
+    const band = 2 * this.grid.laneOf(item.arrivals[arrival]?.to ?? item.node)
+    const x = Math.max(this.x, this.headOn(band), (endXs[arrival] ?? 0) + 3 * HEAD)
+    takenXs[arrival] = x
+    this.take(band, x + HEAD)
+    this.tick(at, x)
+  }
+
+  wait(wait: Wait): void {
+    const { size, slant } = this.style
+    const x = this.right + CLEARANCE
+    const width = Math.max(textWidth(wait.text, size - 1) + 6, Math.min(slant, WIDEST_WAIT))
+    this.waits.push({ ...wait, x, width })
+    this.x = x + width
+    this.edges.fill(this.x)
+  }
+
+  skip(gap: Gap): void {
+    this.breaks.push({ ...gap, x: this.right + BREAK / 2 })
+    this.x = this.right + BREAK
+  }
+
+  open(): void {
+    this.opened = Math.max(this.x, this.right) + BRACKET / 2
+    this.x = this.opened + BRACKET
+    this.edges.fill(this.x)
+  }
+
+  close(cycle: Cycle, round: readonly Entry[], at: number, rounds: number): void {
+    const ys = round
+      .flatMap(({ item }) => [item.node, ...item.arrivals.map(({ to }) => to)])
+      .map((node) => laneY(this.grid, node))
+    const [x, y, right] = [this.opened, Math.min(...ys) - 18, this.right + BRACKET]
+    this.brackets.push({ cycle, box: { x, y, width: right - x, height: Math.max(...ys) + 18 - y } })
+    const end = right + roundsWidth(rounds, this.style.size + 2) + CLEARANCE
+    this.edges.fill(end)
+    this.tick(at, end)
+  }
+}

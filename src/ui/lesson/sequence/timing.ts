@@ -1,0 +1,113 @@
+/** The facts about time that a diagram must not hide: long waits, simultaneous replies, and when a frame leaves. */
+import { isReply } from '../../../analysis/lesson/exchanges.ts'
+import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
+import { shortTime } from '../../../analysis/numbers.ts'
+import { EntityType } from '../../../trace/entities.ts'
+import { Kind } from '../../../trace/kinds.ts'
+import { NONE } from '../../../trace/record.ts'
+import type { Trace } from '../../../trace/trace.ts'
+import type { Range } from '../moment.ts'
+import type { Grid } from './grid.ts'
+import type { Entry } from './groups.ts'
+
+/** A time in which nothing begins or ends in the diagram. */
+export interface Wait {
+  /** The record that ends it. */
+  readonly at: number
+  /** Its duration. */
+  readonly text: string
+}
+
+/** A long wait exceeds a disk access, this many typical transit times, and this share of all the time that is drawn. */
+const LONG = { ns: 20e6, transits: 10, share: 0.25 }
+/** Replies are simultaneous if they are at most this share of a transit time apart. */
+const SIMULTANEOUS = 0.05
+
+/** It is 0 for a message that the run ends before it leaves. */
+export const transitOf = ({ at, end }: Item, timeOf: (record: number) => number): number =>
+  end === NONE ? 0 : timeOf(end) - timeOf(at)
+
+/** The records at which an item begins, arrives, is taken or ends, with the lane of each. */
+function momentsOf({ type, at, end, node, arrivals }: Item): [at: number, lane: LessonNode][] {
+  const moments: [number, LessonNode][] = [[at, node]]
+  if (type === 'span') moments.push([end, node])
+  for (const { to, at, taken } of arrivals) moments.push([at, to], [taken ?? at, to])
+  return moments
+}
+
+export function longWaits(trace: Trace, items: readonly Item[], range: Range): Wait[] {
+  const time = (record: number): number => trace.time(record)
+  const transits = items
+    .flatMap((item) => (item.type === 'message' ? transitOf(item, time) : []))
+    .sort((a, b) => a - b)
+  // A bar that is open when the range begins is only its background, but a crash that ends in it is a wait.
+  const first = items.find(
+    ({ type, at, end, power }) =>
+      type !== 'span' || at >= range.first || (power && end < range.prefix),
+  )
+  const typical = transits[transits.length >> 1]
+  if (!first || typical === undefined) return []
+  const records = items
+    .flatMap((item) => momentsOf(item).map(([at]) => at))
+    .filter((at) => first.at <= at && at < range.prefix)
+    .sort((a, b) => a - b)
+  const total = time(records.at(-1) ?? first.at) - time(first.at)
+  const least = Math.max(LONG.ns, LONG.transits * typical, LONG.share * total)
+  return records.flatMap((at, i) => {
+    const since = records[i - 1] ?? at
+    const duration = time(at) - time(since)
+    // A bar of work, such as a disk write, already shows where its own time goes.
+    const isWork = (bar: Item): boolean =>
+      bar.type === 'span' &&
+      bar.tone === 'strong' &&
+      bar.at <= since &&
+      at <= bar.end &&
+      bar.end !== NONE &&
+      time(bar.end) - time(bar.at) <= 2 * duration
+    return duration < least || items.some(isWork) ? [] : { at, text: shortTime(duration) }
+  })
+}
+
+/** Sets of replies that different lanes send to one receiver at practically the same instant. */
+export function simultaneousReplies(entries: readonly Entry[], grid: Grid): Entry[][] {
+  const { timeOf, laneOf, phases } = grid
+  const receiverOf = ({ item }: Entry): number => laneOf(item.arrivals[0]?.to ?? item.node)
+  const isReplyAlone = (entry: Entry): boolean =>
+    isReply(entry.item) &&
+    entry.group.type === 'single' &&
+    entry.item.arrivals.length === 1 &&
+    receiverOf(entry) !== laneOf(entry.item.node)
+  /** Whether `earlier` can be drawn as late as `later` without passing anything on its lane. */
+  const canJoin = (earlier: Entry, later: Entry): boolean => {
+    const { at, end, node } = earlier.item
+    const isPassed = (record: number): boolean => at < record && record <= later.item.at
+    const isInTheWay = ({ item }: Entry): boolean =>
+      item !== earlier.item &&
+      momentsOf(item).some(([record, lane]) => isPassed(record) && laneOf(lane) === laneOf(node))
+    return (
+      timeOf(later.item.at) - timeOf(at) <= SIMULTANEOUS * transitOf(earlier.item, timeOf) &&
+      receiverOf(earlier) === receiverOf(later) &&
+      earlier.source.cycle === later.source.cycle &&
+      !isPassed(end) &&
+      !phases.some((phase) => isPassed(phase.at)) &&
+      !entries.some(isInTheWay)
+    )
+  }
+  const sets: Entry[][] = []
+  for (const entry of entries.filter(isReplyAlone)) {
+    const last = sets.at(-1)
+    if (last?.every((each) => canJoin(each, entry))) last.push(entry)
+    else sets.push([entry])
+  }
+  return sets.filter((set) => set.length > 1)
+}
+
+/** A frame may wait in its interface, or collide. It leaves when its last transmission begins. */
+export function departureOf(trace: Trace, { type, at, end, entity }: Item): number {
+  const isFrame = entity >= 0 && entity !== NONE && trace.typeOf(entity) === EntityType.frame
+  if (type !== 'message' || !isFrame) return at
+  const transmissions = [entity, ...trace.childrenOf(entity)]
+    .flatMap((each) => [...trace.recordsOf(each)])
+    .filter((record) => trace.kind(record) === Kind.transmitOpen && record <= end)
+  return Math.max(at, ...transmissions)
+}
