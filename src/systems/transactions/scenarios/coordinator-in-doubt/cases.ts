@@ -196,7 +196,7 @@ const OF_A_CLIENT: WrittenCase[] = [
     text: 'P2 has released x, and its OK reaches {machine} with the value from before the aborted transaction. Nothing else depends on a client.',
     domains: [
       erasureOf(CLIENTS, { after: receives('OK') }),
-      isolationOf(CLIENTS, { after: ends('blocked') }),
+      isolationOf(CLIENTS, { after: receives('OK') }),
     ],
     when: [SAME_FATES],
   },
