@@ -35,6 +35,7 @@ export {
   chipText,
   chipTone,
   type Edge,
+  EVERYONE,
   type Field,
   type Figure,
   type FigureSource,

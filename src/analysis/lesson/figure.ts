@@ -334,11 +334,16 @@ export interface Layers {
     readonly label: string
     readonly columns?: readonly [number, number]
   }[]
+  /** An upright dashed line on the right of a column. */
+  readonly dividers?: readonly { readonly after: number; readonly label: string }[]
   /** Give an empty list too, so that the boxes stay in place. */
   readonly arrows?: readonly Edge[]
-  /** Joins the lowest boxes. An arrow between two of them runs along it. */
+  /** Joins the lowest boxes. An arrow between two of them runs along it, and one to `EVERYONE` to both of its ends. */
   readonly cable?: boolean
 }
+
+/** The receiver of an arrow that every box on a cable hears. */
+export const EVERYONE = '*'
 
 /** With `fields` it is an envelope; with `bytes`, a row of bytes in hexadecimal above its text. */
 export interface Field {

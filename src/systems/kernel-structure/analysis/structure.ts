@@ -7,8 +7,6 @@ const BUILDS: Readonly<Record<string, { title: string; kernel: string }>> = {
   microkernel: { title: 'Services above a microkernel', kernel: 'microkernel' },
   monolithic: { title: 'The file service inside the kernel', kernel: 'kernel' },
 }
-/** Only a hosted system has messages within a machine. */
-const PIPE = { label: 'pipe', message: '' }
 
 const namesOf = (lesson: Lesson, program: string): string[] => [
   ...new Set(lesson.processes(program).map((each) => lesson.trace.nameOf(each).replace(/#.*/, ''))),
@@ -26,8 +24,19 @@ const column = (
   boxes: [...boxes, ...Array<null>(rows - boxes.length).fill(null), lowest],
 })
 
-/** A message between machines passes through both kernels. */
-function arrowsOf({ trace, packets }: Lesson, now: Now, since: number): Edge[] {
+/** A pipe is named after the process that takes requests from it. */
+const pipeTo = (process: string): string => `pipe to ${process}`
+
+/**
+ * A message between machines passes through both kernels, and one within a machine through a pipe.
+ * With `isNumbered`, the first arrow of each message has its number.
+ */
+function arrowsOf(
+  { trace, packets }: Lesson,
+  now: Now,
+  since: number,
+  isNumbered: boolean,
+): Edge[] {
   const sent = packets.filter(
     ({ sent, type, isRetransmission }) =>
       sent > since &&
@@ -35,7 +44,7 @@ function arrowsOf({ trace, packets }: Lesson, now: Now, since: number): Edge[] {
       !isRetransmission &&
       ['SEND', 'REPLY', 'NACK'].includes(type),
   )
-  return sent.flatMap(({ from, type, code, arrivals: [arrival] }): Edge[] => {
+  return sent.flatMap(({ from, type, code, arrivals: [arrival] }, i): Edge[] => {
     if (!arrival) return []
     const isReply = type !== 'SEND'
     const tone = !isReply ? 'request' : type === 'REPLY' && code === 'ok' ? 'reply' : 'loss'
@@ -43,11 +52,23 @@ function arrowsOf({ trace, packets }: Lesson, now: Now, since: number): Edge[] {
     // A kernel answers by itself for a process that has crashed.
     const source = type === 'NACK' ? near : trace.nameOf(from)
     const target = trace.nameOf(arrival.to)
-    if (near === far) return [{ from: source, to: target, tone, ...(!isReply && PIPE) }]
+    const first = {
+      from: source,
+      tone,
+      ...(isNumbered && { label: `${i + 1}`, message: '' }),
+    } as const
+    if (near === far) {
+      const pipe = type === 'NACK' ? near : pipeTo(isReply ? source : target)
+      const edges: Edge[] = [
+        { ...first, to: pipe },
+        { from: pipe, to: target, tone },
+      ]
+      return edges.filter((edge) => edge.from !== edge.to)
+    }
     const hasArrived = arrival.at < now.prefix
     const label = !isReply ? 'READ' : type === 'REPLY' && code === 'ok' ? 'DATA' : 'ERROR'
     const edges: Edge[] = [
-      { from: source, to: near, tone },
+      { ...first, to: near },
       { from: near, to: far, tone, label, lost: hasArrived && Boolean(arrival.lost) },
     ]
     if (hasArrived && !arrival.lost) edges.push({ from: far, to: target, tone })
@@ -55,8 +76,77 @@ function arrowsOf({ trace, packets }: Lesson, now: Now, since: number): Edge[] {
   })
 }
 
+type Arrangement = Pick<Layers, 'columns' | 'boundaries' | 'dividers'>
+interface Machine {
+  readonly name: string
+  /** From the end of the route to the process that uses the network. */
+  readonly route: readonly (Layer | null)[]
+  readonly kernel: (span: number) => Layer
+}
+
+/** The processes stand above their kernels. */
+function aboveKernels(client: Machine, server: Machine, others: readonly Layer[]): Arrangement {
+  const rows = Math.max(client.route.length, server.route.length)
+  // The file service stands in the middle of its machine, so that its arrows are upright.
+  const [first = [], ...rest] = [
+    ...others.slice(0, 1).map((box) => [box]),
+    server.route,
+    ...others.slice(1).map((box) => [box]),
+  ]
+  return {
+    columns: [
+      column(rows, client.route, client.kernel(1)),
+      column(rows, first, server.kernel(1 + others.length)),
+      ...rest.map((boxes) => column(rows, boxes, null)),
+    ].map((each, i) =>
+      each.boxes[0] ? { ...each, label: `on ${(i ? server : client).name}`, machine: '' } : each,
+    ),
+    boundaries: [{ below: rows - 1, label: 'user / kernel' }],
+  }
+}
+
+/** Each kernel stands beside its chain of daemons, so that every message can be seen to pass through it. */
+function besideKernels(client: Machine, server: Machine, others: readonly Layer[]): Arrangement {
+  const rows = Math.max(client.route.length, server.route.length, others.length)
+  const lowered = (boxes: readonly (Layer | null)[]): (Layer | null)[] => [
+    ...Array<null>(rows - boxes.length).fill(null),
+    ...boxes,
+  ]
+  const processes = ({ name }: Machine, boxes: readonly (Layer | null)[]) => ({
+    ...column(rows, boxes, null),
+    label: `on ${name}`,
+    machine: '',
+  })
+  const kernel = ({ name, kernel }: Machine, receivers: readonly (Layer | null)[]) => {
+    const pipes = receivers.map(
+      (box): Layer => ({ id: pipeTo(box?.id ?? ''), label: 'pipe', machine: name, tone: 'strong' }),
+    )
+    return {
+      ...column(rows, lowered([...pipes, null]), { ...kernel(1), note: 'network driver' }),
+      label: `in ${name}’s kernel`,
+      machine: '',
+    }
+  }
+  return {
+    columns: [
+      processes(client, lowered(client.route)),
+      kernel(client, client.route.slice(1)),
+      kernel(server, server.route.slice(0, -1)),
+      processes(server, lowered(server.route)),
+      ...(others.length > 0 ? [processes(server, others)] : []),
+    ],
+    dividers: [
+      { after: 0, label: 'user / kernel' },
+      { after: 2, label: 'kernel / user' },
+    ],
+  }
+}
+
 /** Brief labels have about the same width for every kind of kernel, so the boxes keep their size between runs. */
-function structureOf(lesson: Lesson, isBrief = false): (now: Now) => Layers & { title: string } {
+function structureOf(
+  lesson: Lesson,
+  { isBrief = false, showsPipes = true } = {},
+): (now: Now) => Layers & { title: string } {
   const { trace, setup } = lesson
   const names = (program: string): string[] => namesOf(lesson, program)
   const [[client = ''], [service = '']] = [names('layered-client'), names('layered-service')]
@@ -99,28 +189,22 @@ function structureOf(lesson: Lesson, isBrief = false): (now: Now) => Layers & { 
       isInside ? null : box(service, 'file service'),
       ...relays(hostOf(service)).reverse(),
     ]
-    const rows = Math.max(left.length, right.length)
-    // The file service stands in the middle of its machine, so that its arrows are upright.
-    const [first, ...rest] = [
-      ...others.slice(0, 1).map((id) => [box(id)]),
-      right,
-      ...others.slice(1).map((id) => [box(id)]),
-    ]
+    const machine = (name: string, route: Machine['route']): Machine => ({
+      name,
+      route,
+      kernel: (span) => kernel(name, span),
+    })
+    const hasPipes = showsPipes && daemons.length > 0
     return {
       type: 'layers',
       title: BUILDS[build]?.title ?? '',
       cable: true,
-      columns: [
-        column(rows, left, kernel(hostOf(client), 1)),
-        column(rows, first ?? [], kernel(hostOf(service), 1 + others.length)),
-        ...rest.map((boxes) => column(rows, boxes, null)),
-      ].map((each, i) =>
-        each.boxes[0]
-          ? { ...each, label: `on ${hostOf(i ? service : client)}`, machine: '' }
-          : each,
+      ...(hasPipes ? besideKernels : aboveKernels)(
+        machine(hostOf(client), left),
+        machine(hostOf(service), right),
+        others.map((id) => box(id)),
       ),
-      boundaries: [{ below: rows - 1, label: 'user / kernel' }],
-      arrows: arrowsOf(lesson, now, since).filter(
+      arrows: arrowsOf(lesson, now, since, hasPipes).filter(
         ({ from, to }) => !isInside || ![from, to].includes(service),
       ),
     }
@@ -128,9 +212,9 @@ function structureOf(lesson: Lesson, isBrief = false): (now: Now) => Layers & { 
 }
 
 export function describeStructure(lesson: Lesson): void {
-  const structure = structureOf(lesson)
-  lesson.figure('structures', structure)
-  lesson.figure('kernels', structureOf(lesson, true))
+  const structure = structureOf(lesson, { showsPipes: false })
+  lesson.figure('structures', structureOf(lesson))
+  lesson.figure('kernels', structureOf(lesson, { isBrief: true }))
   // The server's machine alone is small enough to share the picture with another run.
   lesson.figure('server', (now) => {
     const { columns, boundaries = [] } = structure(now)

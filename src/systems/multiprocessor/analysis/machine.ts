@@ -1,5 +1,6 @@
 /** The processors and their caches on the bus, and the MSI state diagram, after each access. */
 import type { Edge, Figure, Layer, Lesson, LessonRecord, Now, Tone } from '../../../analysis/api.ts'
+import { EVERYONE } from '../../../analysis/api.ts'
 
 const STATES = { lineInvalid: 'Invalid', lineShared: 'Shared', lineModified: 'Modified' } as const
 type State = (typeof STATES)[keyof typeof STATES]
@@ -26,6 +27,8 @@ interface Access {
   readonly before: ReadonlyMap<number, Copy>
   readonly copies: ReadonlyMap<number, Copy>
   readonly memory: ReadonlyMap<number, number>
+  /** The last value that any processor has written to each address. */
+  readonly latest: ReadonlyMap<number, number>
 }
 
 function accessesOf(lesson: Lesson, host: string): Access[] {
@@ -89,6 +92,7 @@ function accessesOf(lesson: Lesson, host: string): Access[] {
         before,
         copies: new Map(copies),
         memory: new Map(memory),
+        latest: new Map(latest),
       })
       ;[bus, before] = [[], new Map(copies)]
     }
@@ -99,10 +103,10 @@ function accessesOf(lesson: Lesson, host: string): Access[] {
 const stateOf = (copies: Access['copies'] | undefined, cpu: number): State =>
   copies?.get(cpu)?.state ?? 'Invalid'
 
-/** The request goes to the caches that react to it, or else to memory. */
+/** A transaction has no addressee: every cache and the memory see it. */
 function busArrows(access: Access | undefined, cpus: readonly number[]): Edge[] {
   if (!access) return []
-  const { cpu, bus, before, copies, isWrite } = access
+  const { cpu, bus, before, isWrite } = access
   if (!cpus.includes(cpu)) return []
   const [processor, own] = [`CPU ${cpu}`, `cache ${cpu}`]
   const edges: Edge[] = [
@@ -115,12 +119,12 @@ function busArrows(access: Access | undefined, cpus: readonly number[]): Edge[] 
   ]
   const [request] = bus
   if (!request) return edges
-  const snooper = cpus.findLast(
-    (each) => each !== cpu && stateOf(before, each) !== stateOf(copies, each),
+  edges.push({ from: own, to: EVERYONE, label: request, tone: 'group' })
+  const owner = cpus.find(
+    (each) => stateOf(before, each) === 'Modified' && stateOf(access.copies, each) !== 'Modified',
   )
-  const other = snooper ? `cache ${snooper}` : 'memory'
-  edges.push({ from: own, to: other, label: request, tone: 'group' })
-  if (bus.includes('Flush')) edges.push({ from: other, to: own, label: 'Flush', tone: 'reply' })
+  if (bus.includes('Flush'))
+    edges.push({ from: `cache ${owner}`, to: EVERYONE, label: 'Flush', tone: 'reply' })
   return edges
 }
 
@@ -209,16 +213,20 @@ export function describeMachine(
       const state = stateOf(access?.copies, cpu)
       const isOld =
         state !== 'Invalid' &&
-        access?.isWrite &&
-        copy?.line === lineOf(access.address) &&
-        copy.words.get(access.address) !== access.value
+        [...(access?.latest ?? [])].some(
+          ([address, value]) =>
+            lineOf(address) === copy?.line && (copy.words.get(address) ?? 0) !== value,
+        )
       const note = own ? describeAccess(own, nameOf(own.address)) : '–'
       return [
         { label: `CPU ${cpu}`, note, tone: own?.isStale ? 'loss' : 'plain' },
         {
           id: `cache ${cpu}`,
           label: namesStates ? `cache ${cpu}: ${state.charAt(0)}` : `cache ${cpu}`,
-          note: state === 'Invalid' ? state : contents(copy?.words, copy?.line),
+          note:
+            state === 'Invalid'
+              ? state
+              : `${contents(copy?.words, copy?.line)}${isOld ? ', stale' : ''}`,
           tone: isOld ? 'loss' : TONES[state],
         },
       ]

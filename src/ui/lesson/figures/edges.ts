@@ -1,5 +1,5 @@
 /** Labelled arrows between boxes. They curve around other boxes and around each other. */
-import type { Edge } from '../../../analysis/lesson/figure.ts'
+import { type Edge, EVERYONE } from '../../../analysis/lesson/figure.ts'
 import {
   along,
   type Box,
@@ -26,6 +26,8 @@ export interface Route {
   readonly points: readonly Point[]
   /** The whole way, if the message has not covered it yet. */
   readonly whole?: readonly Point[]
+  /** A second direction of an arrow, whose first direction has the label. */
+  readonly isBranch?: boolean
 }
 
 /** Every route has this many points, so that one can turn smoothly into another. */
@@ -158,8 +160,10 @@ export function routesOf(
   })
 }
 
-const idOf = ({ edge: { from, to, live } }: Route): string =>
-  live ? `message ${live.item.at} ${live.arrival.at}` : `edge ${from} ${to}`
+const idOf = ({ edge: { from, to, live }, isBranch }: Route): string =>
+  live
+    ? `message ${live.item.at} ${live.arrival.at}`
+    : `edge ${from} ${to}${isBranch ? ' branch' : ''}`
 
 export function drawRoutes({ sketch, highlights, live }: Canvas, routes: readonly Route[]): void {
   for (const route of routes) {
@@ -221,7 +225,7 @@ export function labelRoutes(
     .toSorted((a, b) => isFailed(b) - isFailed(a))
     .map((route) => {
       const { label = '', tone = 'plain' } = route.edge
-      if (label === '') return true
+      if (label === '' || route.isBranch) return true
       const [width, height] = [Math.max(15, captionWidth(label) - 4), NOTE + 5]
       const candidates = [8, 6, 10, 4, 12].flatMap((i) => {
         const [x, y] = route.points[i] as Point
@@ -267,8 +271,9 @@ export const describeRoutes = (
   nodes: ReadonlyMap<string, Placed>,
 ): string =>
   routes
+    .filter(({ isBranch }) => !isBranch)
     .map(
       ({ owner, edge }) =>
-        `${owner} to ${nodes.get(edge.to)?.name}${edge.label ? `: ${edge.label}` : ''}${fateOf(edge)}. `,
+        `${owner} to ${edge.to === EVERYONE ? 'everyone' : nodes.get(edge.to)?.name}${edge.label ? `: ${edge.label}` : ''}${fateOf(edge)}. `,
     )
     .join('')

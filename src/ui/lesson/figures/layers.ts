@@ -1,12 +1,13 @@
 /** Columns of boxes, with boundaries between their rows and a cable below. */
-import type { Edge, Layers } from '../../../analysis/lesson/figure.ts'
-import { type Box, centreOf, clamp, type Point } from '../sketch.ts'
+import { type Edge, EVERYONE, type Layers } from '../../../analysis/lesson/figure.ts'
+import { type Box, boxAround, centreOf, clamp, type Point } from '../sketch.ts'
 import {
   captionBox,
   captionWidth,
   drawBox,
   drawCaption,
   LINE,
+  lineColour,
   matchesFor,
   sum,
   widthOf,
@@ -24,13 +25,14 @@ import {
 import type { Canvas } from './parts.ts'
 
 const CABLE = 62
+const BOUNDARY = { stroke: 'ink-2', weight: 2, dashed: true } as const
 
 export function drawLayers(canvas: Canvas, layers: Layers): void {
-  const { columns, boundaries = [], arrows = [], cable } = layers
+  const { columns, boundaries = [], dividers = [], arrows = [], cable } = layers
   const { sketch, box } = canvas
   const all = boxesOf(columns)
   const rows = Math.max(1, ...columns.map(({ boxes }) => boxes.length))
-  const header = columns.some(({ label }) => label) ? LINE + 6 : 0
+  const header = (columns.some(({ label }) => label) ? LINE + 6 : 0) + (dividers.length ? LINE : 0)
   const height = all.some(({ note }) => note) ? 46 : 36
   const gapBelow = (row: number): number =>
     (layers.arrows ? 32 : 10) + (boundaries.some(({ below }) => below === row) ? 20 : 0)
@@ -61,6 +63,12 @@ export function drawLayers(canvas: Canvas, layers: Layers): void {
   const wire = { ...box, y: y(rows - 1) + height + CABLE - 10, height: 9 }
   const routes = drawCable(canvas, nodes, lowest, arrows, wire)
   drawBoundaries(canvas, layers, x, (row) => (y(row) + height + y(row + 1)) / 2)
+  for (const [i, { after, label: text }] of dividers.entries()) {
+    const at = x(after + 0.5)
+    sketch.line([at, top - header + LINE], [at, y(rows - 1) + height], BOUNDARY)
+    const place = captionBox(canvas, [at, top - header + LINE / 2], text)
+    drawCaption(canvas, `divider ${i}`, place, { text, tone: 'muted' })
+  }
   drawRoutes(canvas, routes)
   columns.forEach(({ label: text = '' }, i) => {
     const place = captionBox(canvas, [x(i), top - 17], text)
@@ -100,11 +108,7 @@ function drawBoundaries(
     i,
     { below, label, columns: [from, to] = [0, columns.length - 1] },
   ] of boundaries.entries()) {
-    sketch.line([x(from - 0.5), y(below)], [x(to + 0.5), y(below)], {
-      stroke: 'ink-2',
-      weight: 2,
-      dashed: true,
-    })
+    sketch.line([x(from - 0.5), y(below)], [x(to + 0.5), y(below)], BOUNDARY)
     const middle =
       to > from ? x(Math.floor((from + to) / 2) + 0.5) : x(to + 0.5) - captionWidth(label) / 2
     drawCaption(canvas, `boundary ${i}`, captionBox(canvas, [middle, y(below)], label), {
@@ -133,6 +137,21 @@ const boxesOf = (columns: Layers['columns']) =>
     ),
   )
 
+/** Draws a dot at the sender, and routes the arrow from there to both ends of the cable. The longer way has the label. */
+function drawBroadcast(
+  { sketch }: Canvas,
+  edge: Edge,
+  owner: string,
+  start: Point,
+  wire: Box,
+): Route[] {
+  const [x, y] = start
+  sketch.rect(boxAround(start, 12, 12), { fill: lineColour(edge.tone ?? 'plain') }, 6)
+  return [wire.x, wire.x + wire.width]
+    .sort((a, b) => Math.abs(b - x) - Math.abs(a - x))
+    .map((end, i) => ({ edge, owner, points: straight(start, [end, y]), isBranch: i > 0 }))
+}
+
 /** Draws the cable, if any box is attached to it, and routes the arrows. */
 function drawCable(
   canvas: Canvas,
@@ -147,16 +166,17 @@ function drawCable(
     sketch.line(centreOf(each.box), [centreOf(each.box)[0], y], { stroke: 'edge', weight: 2 })
   if (attached.length > 0) sketch.rect(wire, { fill: 'sunken', stroke: 'edge' }, 3)
   const isOnCable = ({ from, to }: Edge): boolean =>
-    from !== to && [from, to].every((id) => attached.some((each) => each === nodes.get(id)))
-  const onCable = arrows.filter(isOnCable).map((edge, i, { length }) => {
+    from !== to &&
+    [from, to].every((id) => id === EVERYONE || attached.some((each) => each === nodes.get(id)))
+  const onCable = arrows.filter(isOnCable).flatMap((edge, i, { length }) => {
     const [from = 0, to = 0] = [edge.from, edge.to].map(
       (id) => centreOf(nodes.get(id)?.box ?? box)[0],
     )
-    const at = (end: number, other: number): Point => [
-      end + 6 * Math.sign(other - end),
-      y - 13 - (length - 1 - i) * (length > 2 ? 20 : 24),
-    ]
-    return routeAlong(edge, nodes.get(edge.from)?.name ?? '', straight(at(from, to), at(to, from)))
+    const level = y - 13 - (length - 1 - i) * (length > 2 ? 20 : 24)
+    const owner = nodes.get(edge.from)?.name ?? ''
+    if (edge.to === EVERYONE) return drawBroadcast(canvas, edge, owner, [from, level], wire)
+    const at = (end: number, other: number): Point => [end + 6 * Math.sign(other - end), level]
+    return routeAlong(edge, owner, straight(at(from, to), at(to, from)))
   })
   return [
     ...routesOf(

@@ -33,7 +33,7 @@ export const lesson: Lesson = {
       ...STRUCTURE,
       run: 'hosted',
       at: DONE,
-      text: 'A **hosted system** runs as ordinary processes on Unix, which knows nothing of remote calls.\n\nSix helper processes, or **daemons**, relay the client’s READ to the file service. They talk through **pipes**: buffers in the kernel.\n\nThe DATA returns the same way, after {metric:invocationMs}.',
+      text: 'A **hosted system** runs as ordinary processes on Unix, which knows nothing of remote calls.\n\nSix helper processes, or **daemons**, relay the client’s READ to the file service. They talk through **pipes**: buffers in the kernel. So each numbered message passes through a kernel.\n\nThe DATA returns the same way, after {metric:invocationMs}.',
       ties: [
         { sentence: 'Six helper', at: SERVED, highlight: ['file service'] },
         { sentence: 'The DATA', at: DONE, highlight: ['client'] },
@@ -57,7 +57,7 @@ export const lesson: Lesson = {
       ...STRUCTURE,
       run: 'mono',
       at: DONE,
-      text: 'A **monolithic kernel** contains the file service too.\n\nS answers the READ without leaving its kernel, which saves a context switch.\n\nThe read takes **{metric:invocationMs@mono}** instead of {metric:invocationMs@micro}.',
+      text: 'A **monolithic kernel** contains the file service too.\n\nS answers the READ without leaving its kernel, which saves one of the two context switches.\n\nThe read takes **{metric:invocationMs@mono}** instead of {metric:invocationMs@micro}.',
       from: BEGUN,
       ties: [
         { sentence: 'S answers', at: SERVED, highlight: ['*file service'] },
@@ -109,7 +109,7 @@ export const lesson: Lesson = {
         keywords: { READ: 'READ' },
       },
       because:
-        'The READ needs no daemons and no pipes.\n\nIt takes **{metric:invocationMs}**: only the file service and two network messages remain.',
+        'The READ needs no daemons and no pipes.\n\nIt takes **{metric:invocationMs}**: 1 ms in the file service, and the rest for two network messages. Each includes a context switch, which takes a microkernel only 0.25 ms.',
     },
     {
       id: 'monolithic',
