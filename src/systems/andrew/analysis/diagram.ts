@@ -84,9 +84,17 @@ function describeSharedFile(lesson: Lesson): void {
 function describeCalls(lesson: Lesson): void {
   const writers = new Set(lesson.records('contentsWriting').map(({ entity }) => entity))
   const seen = new Set<EntityId>()
-  for (const record of lesson.records('fileCallBegun').filter(isShared)) {
+  let caller: EntityId | undefined
+  for (const record of lesson.records('fileCallBegun', 'fileCallEnded')) {
     const { entity, host } = record
-    if (servesCalls(lesson.trace.nameOf(entity))) continue
+    if (record.type === 'fileCallEnded') {
+      if (entity !== caller) continue
+      lesson.phase(record, '')
+      caller = undefined
+      continue
+    }
+    if (!isShared(record) || servesCalls(lesson.trace.nameOf(entity))) continue
+    caller = entity
     const action = writers.has(entity)
       ? 'writes'
       : seen.has(entity)

@@ -152,6 +152,11 @@ function describeStores(lesson: Lesson, label: VersionLabel): void {
       onDisk ? [] : [{ text: label(version), tone: 'timer' }],
     )
     lesson.row(record, host, 'Only in RAM', unsaved, { stageOnly: true })
+    const saved = [...files].flatMap(([version, onDisk]) => (onDisk ? label(version) : []))
+    lesson.row(record, host, 'On disk', saved.length > 0 ? saved : ['none'], {
+      stageOnly: true,
+      durable: true,
+    })
   }
   for (const record of lesson.records('nameLinked')) {
     if (record.entry !== 1) continue

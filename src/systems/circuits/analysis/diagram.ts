@@ -115,7 +115,10 @@ export function describeLesson(lesson: Lesson): void {
       return { label: type, tone: 'timer', isReply: tone === 'reply' }
     const update = updates.get(sent)
     if (update) return { label: update, tone: 'group', dashed: false }
-    return type === 'ACK' ? { label: type, tone, dashed: false } : { label: type, tone }
+    // An ACK carries no data in either direction, so it has the colour of the other control packets.
+    if (type === 'ACK')
+      return { label: type, tone: 'timer', isReply: tone === 'reply', dashed: false }
+    return { label: type, tone }
   })
   const isCircuit = lesson.records('linkCreated')[0]?.service === 'circuit'
   for (const record of lesson.records('linkState')) {

@@ -16,13 +16,22 @@ function stateAfter(record: LessonRecord<(typeof EVENTS)[number]>): [string, Ton
   return record.outcome === 'abandoned' ? ['gave up', 'loss'] : ['idle', 'muted']
 }
 
-/** A station's backoff range returns to 0–1 when its frame is sent or abandoned. */
+/**
+ * A station's backoff range grows at the collision, although it draws only after the jam.
+ * It returns to 0–1 when the frame is sent or abandoned.
+ */
 function describeRanges(lesson: Lesson): void {
-  for (const record of lesson.records('backoffOpen', 'frameDone')) {
-    const highest = record.type === 'backoffOpen' ? record.window - 1 : 1
-    lesson.row(record, record.host, 'Range', [{ text: `0–${highest}`, tone: 'timer' }], {
-      stageOnly: true,
-    })
+  const collisions = new Map<string, number>()
+  const show = (at: number, host: string, highest: number): void =>
+    lesson.row(at, host, 'Range', [{ text: `0–${highest}`, tone: 'timer' }], { stageOnly: true })
+  for (const record of lesson.records('collision', 'backoffOpen', 'frameDone')) {
+    const { index, host } = record
+    if (record.type === 'collision') collisions.set(host, index)
+    else {
+      if (record.type === 'frameDone') show(index, host, 1)
+      else show(collisions.get(host) ?? index, host, record.window - 1)
+      collisions.delete(host)
+    }
   }
 }
 

@@ -132,6 +132,7 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages(({ program, entity, type, code }) => {
     if (!CLIENTS.includes(program)) return undefined
     if (program === 'page-client' && type === 'DATA') return { label: 'DATA', train: 'DATA' }
+    if (type === 'MOVE-FROM') return { label: type, tone: 'request' }
     if (type !== 'SEND' && type !== 'REPLY') return styles.get(entity)
     const name = code === 'ok' ? 'REPLY' : code.replace(/^(read|write|load) .*/, '$1').toUpperCase()
     return withData.has(entity) ? `${name} + ${load}` : name

@@ -35,6 +35,14 @@ function stateOf(
   }
 }
 
+/** A path passes through only one job of a node, so their times are not added up. */
+function timeOf(jobsMs: readonly number[]): string {
+  const longest = jobsMs.reduce((a, b) => Math.max(a, b))
+  const time = `${Number((longest / 1000).toPrecision(3))} s`
+  if (jobsMs.length === 1) return time
+  return jobsMs.every((ms) => ms === longest) ? `${time} each` : `up to ${time} each`
+}
+
 /** Jobs with the same neighbours share a node; a crowded column keeps only its critical job apart. */
 export function describeGraph(lesson: Lesson): void {
   const { jobs, edges } = jobGraph(lesson.trace)
@@ -56,12 +64,12 @@ export function describeGraph(lesson: Lesson): void {
   for (const job of jobs) pushTo(groups, idOf(job), job)
   const nodes = [...groups].map(([id, members]) => {
     const { name, critical } = members[0] as GraphJob
-    const ms = members.reduce((sum, { file }) => sum + (files[file]?.ms ?? 0), 0)
+    const time = timeOf(members.map(({ file }) => files[file]?.ms ?? 0))
     const label = members.length > 1 ? count(members.length, 'independent job') : baseName(name)
     return {
       id,
       label,
-      note: `${Number((ms / 1000).toPrecision(3))} s${critical ? ', critical path' : members.length > 1 ? ' in total' : ''}`,
+      note: critical ? `${time}, critical path` : time,
       tone: critical ? 'strong' : 'plain',
     } as const
   })

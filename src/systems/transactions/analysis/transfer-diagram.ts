@@ -1,6 +1,6 @@
 /** A transfer of several writes in the Lesson view: which of them have reached the disk. */
 
-import type { ByCode, EntityId, Lesson, LessonRecord, Where } from '../../../analysis/api.ts'
+import type { ByCode, Chip, EntityId, Lesson, LessonRecord, Where } from '../../../analysis/api.ts'
 import { firstCutOff, hostName } from '../../../analysis/api.ts'
 import { DISK_STATES, Field } from '../../../trace/fields.ts'
 import type { RecordName } from '../../../trace/named-record.ts'
@@ -172,6 +172,16 @@ function describeBuffer(lesson: Lesson, files: readonly number[], hold: Hold): v
     if (buffers.size > 0 && servers.has(host)) hold(index, host, 'Memory', [])
 }
 
+/** The journal is written at once, so the stage draws it as one cell. That has room for three values. */
+function asSector(values: readonly Exclude<Chip, string>[]): Chip[] {
+  const texts = values.map(({ text }) => text)
+  const text =
+    texts.length > 3
+      ? `${texts.slice(0, 2).join(', ')} and ${texts.length - 2} more`
+      : texts.join(', ')
+  return values.slice(0, 1).map((first) => ({ ...first, text }))
+}
+
 function describeStores(lesson: Lesson, files: readonly number[]): void {
   const numbers = { old: lesson.records('workBefore'), new: lesson.records('workPlanned') }
   const text: ValueText = (item, value) =>
@@ -185,7 +195,7 @@ function describeStores(lesson: Lesson, files: readonly number[]): void {
     )
     lesson.row(index, where, store, chips, { durable: store === 'Disk' || store === 'Journal' })
     if (store === 'Disk') lesson.row(index, where, 'Sum', [sumOf(values, text)], ON_DISK)
-    else if (store === 'Journal') lesson.row(index, where, store, chips, ON_DISK)
+    else if (store === 'Journal') lesson.row(index, where, store, asSector(chips), ON_DISK)
     else lesson.row(index, where, 'In memory', chips, { stageOnly: true })
   }
   for (const host of new Set(lesson.records('mounted').map(({ host }) => host))) {

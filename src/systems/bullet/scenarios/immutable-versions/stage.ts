@@ -14,19 +14,23 @@ const READER = {
 
 export const stage: StagePlan = {
   layout: 'cable',
-  share: 0.48,
+  share: 0.52,
   machines: [
     {
       names: ['F*'],
       label: 'File service',
       shape: 'server',
       width: 210,
+      // The cylinder is the disk, so it holds only what survives a crash.
       inside: [
-        { ...PARTS, state: 'Parts of v1', label: 'v1' },
+        { state: 'Name', label: 'name', large: true },
+        { state: 'On disk', label: 'files on disk:' },
+      ],
+      outside: [
         { ...PARTS, state: 'Parts of v2', label: 'v2' },
+        { ...PARTS, state: 'Parts of v1', label: 'v1' },
         { state: 'Only in RAM', label: 'only in RAM:' },
       ],
-      outside: [{ state: 'Name', label: 'name', large: true }],
     },
     {
       names: ['W'],

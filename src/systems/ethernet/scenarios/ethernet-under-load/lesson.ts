@@ -52,7 +52,7 @@ export const lesson: Lesson = {
     }),
     step('first-frame', 'Does Ethernet collapse?', {
       at: { ms: 0.41 },
-      text: 'A collision is over within 15 µs, and a long frame takes 1,200 µs. After every frame, the 24 stations contend again.',
+      text: 'A collision is over within 15 µs, and a long frame takes 1,200 µs. All 24 stations keep trying to send, and back off after every collision.',
       ...CONTENTION,
       ask: 'useful',
     }),
@@ -63,7 +63,7 @@ export const lesson: Lesson = {
     }),
     step('fair', 'Is the cable shared fairly?', {
       at: { kind: 'collision', entity: 'S2/frame2/try1' },
-      text: 'Only two stations compete. S2 wins the first contention, and its success resets its range. Then they collide again.',
+      text: 'Only two stations compete, with no pause between their frames. S2 wins the first contention, and its success resets its range. Then they collide again.',
       figures: ['channel'],
       ask: 'capture',
       from: START,
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
         answer('More than 7 Mb/s', '>', 7),
       ],
       because:
-        'Frames fill nearly all of the cable’s time, because a collision wastes only the start of one.\n\nIn the long run, the useful data rate, or **goodput**, is {metric:goodputMbps}.',
+        'Frames fill nearly all of the cable’s time, because a collision wastes only the start of one.\n\nIn the long run, backoff leaves only about three stations to contend for each frame. The useful data rate, or **goodput**, is {metric:goodputMbps}.',
     },
     {
       id: 'capture',

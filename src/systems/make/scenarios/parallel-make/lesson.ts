@@ -32,7 +32,7 @@ export const lesson: Lesson = {
     step('graph', 'A makefile is a graph of jobs', {
       aliases: ['graph-of-lua', 'stale', 'edited', 'due', 'up-to-date'],
       at: { kind: 'makeBegun' },
-      text: 'A job is **ready** once its prerequisites are built, and ready jobs can run in parallel.\n\nThe longest chain of dependent jobs is the **critical path**, drawn dark. It takes {metric:criticalPathSeconds} of the {metric:workSeconds} of work.',
+      text: 'A job is **ready** once its prerequisites are built, and ready jobs can run in parallel.\n\nThe chain of dependent jobs that takes longest is the **critical path**, drawn dark. It holds {metric:criticalPathSeconds} of the {metric:workSeconds} of work.',
       figures: ['dependencies'],
       show: { cards: false },
       suggestions: [{ label: 'Omit a dependency', set: { graph: 'missing' } }],
@@ -54,7 +54,7 @@ export const lesson: Lesson = {
     step('biggest-last', 'A straggler holds up the build', {
       run: 'as-given',
       from: TWELFTH_JOB,
-      at: { kind: 'jobClose', nth: 22 },
+      at: { ms: 30_000 },
       ...SCHEDULE,
       text: 'M hands out the jobs in the makefile’s order. The longest, big.o, comes late. The final job, which links the program, needs it, so the queue runs empty. Three workers stand idle while they wait for this **straggler**.',
       highlight: ['big.o', 'idle'],
@@ -138,7 +138,7 @@ export const lesson: Lesson = {
         answer('More than 12 s', '>', 12),
       ],
       because:
-        'The short jobs are soon done, but more workers cannot shorten the critical path: this is **Amdahl’s law**. As all workers also queue at F, the build still takes {metric:makespanSeconds}.',
+        'The short jobs are soon done, but more workers cannot shorten the critical path. It limits the speedup, as a program’s serial part does in **Amdahl’s law**. As all workers also queue at F, the build still takes {metric:makespanSeconds}.',
     },
     {
       id: 'crash',

@@ -27,7 +27,7 @@ export const stage: StagePlan = {
       inside: [
         { state: 'Sum', label: 'X + Y =', large: true },
         { state: 'Disk', as: 'cells', room: 3, label: 'Files' },
-        { state: 'Journal', as: 'cells', room: 3, label: 'Journal' },
+        { state: 'Journal', as: 'cells', label: 'Journal' },
       ],
     },
   ],
