@@ -28,7 +28,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       run: 'free',
       ...ERRORS,
-      text: 'No two quartz crystals tick at the same rate. Both clocks begin with the true time, but C1 runs fast, and C2 runs slow. This is **clock drift**. Their difference, the **clock skew**, reaches {metric:skew@free} in five minutes.',
+      text: 'No two quartz crystals tick at the same rate. Both clocks begin with the true time, but C1 runs fast, and C2 runs slow. This is **clock drift**. Their difference, the **clock skew**, reaches {metric:skew@free} in just under five minutes.',
       suggestions: [{ label: 'Set the clocks once', set: { polling: 'once' } }],
       ties: [{ sentence: 'Their difference', at: { ms: 280_000 } }],
       keywords: CLIENTS,
@@ -72,7 +72,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       run: 'ntp',
       ...ERRORS,
-      text: 'Setting a clock does not change its rate. C1 and C2 therefore poll S every minute, and their errors drop back to zero. With equal delays, the error never exceeds the drift of one minute: {metric:worst_error@ntp}. Real NTP corrects gradually, so that time never runs backwards.',
+      text: 'Setting a clock does not change its rate. C1 and C2 therefore poll S every minute, and their errors drop back to zero. With equal delays, the error never exceeds the drift of one minute: {metric:worst_error@ntp}. Real NTP corrects a small error gradually, but a large one can make it set the clock back.',
       invariants: ['synchronized'],
       ties: [
         { sentence: 'C1 and', at: { ...ANSWERED, nth: 2 } },
@@ -94,7 +94,7 @@ export const lesson: Lesson = {
       run: 'asymmetric',
       ...ERRORS,
       suggestions: [],
-      text: 'The path still takes 17 ms out and 3 ms back. Every poll sets C1 and C2 ahead by {metric:first_error@asymmetric}, and no timestamp reveals it. A client knows only that a new setting is off by at most half the round-trip delay of {metric:first_delay@asymmetric}.',
+      text: 'The path still takes 17 ms out and 3 ms back. Every poll leaves C1 and C2 ahead by {metric:first_error@asymmetric}, and no timestamp reveals it. A client knows only that a new setting is off by at most half the round-trip delay of {metric:first_delay@asymmetric}.',
       ties: [
         { sentence: 'Every poll', at: ANSWERED },
         { sentence: 'A client', at: { ...ANSWERED, nth: 3 } },

@@ -116,10 +116,10 @@ export const lesson: Lesson = {
     }),
     step('majority', 'Is a majority enough?', {
       from: { ms: 129 },
-      at: { ms: 135.5 },
+      at: { ms: 136 },
       ...TERMS,
       highlight: ['term 2'],
-      text: 'S1 returns, wins term 4, and copies its entry of term 2 to S3. Suppose that this majority commits the entry.',
+      text: 'S1 returns, wins term 4, and copies its entry of term 2 to S3. Suppose that this majority commits the entry. Only S1 has the next entry, of term 4.',
       suggestions: [],
       ask: 'majority',
     }),
@@ -185,7 +185,7 @@ export const lesson: Lesson = {
         invariants: ['leader_completeness'],
       },
       because:
-        'S1 crashes before anyone else stores its entry of term 4. S5 wins, because its log ends in term 3. It overwrites index 2 everywhere, even at the restarted S1. A committed entry is lost, so this rule is unsafe.',
+        'S5 wins, because its log ends in term 3. It overwrites index 2 everywhere, even at the restarted S1. A committed entry is lost, so this rule is unsafe.',
     },
   ],
   invariants: ['state_machine_safety', 'leader_completeness', 'linearizability', 'progress'],
@@ -225,7 +225,7 @@ export const lesson: Lesson = {
   ],
   whatIf,
   takeaway: {
-    title: 'Every leader holds all committed entries',
+    title: 'Later leaders hold every committed entry',
     picture: { run: 'protected', at: { ms: 139.2 }, ...TERMS },
     text: 'A leader commits an entry **of its own term** once a majority stores it, and earlier entries commit with it. The election restriction then keeps them in every later leader’s log, and the consistency check copies that log to the followers.',
     today: 'etcd, Consul, CockroachDB and TiKV replicate their data in this way.',

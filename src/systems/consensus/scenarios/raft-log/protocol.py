@@ -1,7 +1,7 @@
 """Raft: log replication (Ongaro and Ousterhout, 2014)
 
 The leader appends each request to its log, and commits it once a majority stores it. A server
-votes only for a log as up to date as its own, so every leader has all committed entries.
+votes only for a log as up to date as its own, so later leaders have every committed entry.
 The comments give the rules of the paper's Figure 2, with their numbers.
 """
 

@@ -147,7 +147,7 @@ export const lesson: Lesson = {
       ],
       keywords: { 'version 2': 'version 2' },
     }),
-    step.withoutButtons('cost', 'Callbacks cost nothing until a file changes', {
+    step.withoutButtons('cost', 'Callbacks need no messages until a file changes', {
       aliases: ['asked-again', 'end', 'unchanged'],
       run: 'polling',
       ...THREE_OPENS,
@@ -227,7 +227,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Poll, or be called back',
     picture: 'told',
-    text: 'Either clients poll or the server calls back. Callbacks cost nothing until a file changes, but a crash or a partition can lose them.',
+    text: 'Either clients poll or the server calls back. Callbacks need no messages until a file changes, but a crash or a partition can lose them.',
     today:
       'NFSv4 delegations and SMB leases are callbacks. HTTP caches use a time to live and validation.',
     omits: 'The model omits callback expiry, cache eviction and directories.',

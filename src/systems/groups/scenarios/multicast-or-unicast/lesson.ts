@@ -51,7 +51,7 @@ export const lesson: Lesson = {
     }),
     step('compare', 'How much time does it save?', {
       ...ONE_SCALE,
-      text: 'Unicast took four round trips in a row. With multicast, A must still take in the replies one at a time.',
+      text: 'Unicast took four round trips in a row, because A waited for each reply. With multicast, A must still take in the replies one at a time.',
       at: QUERY,
       ask: 'time',
     }),
@@ -89,7 +89,7 @@ export const lesson: Lesson = {
         answer('Four round trips, as before', '>', 7),
       ],
       because:
-        'The members work in parallel, so the round trips overlap. But four replies at once keep A’s CPU busy, which delays even the first.',
+        'The round trips overlap, as they would if A sent four unicasts without waiting. But four replies at once keep A’s CPU busy, which delays even the first.',
       reveal: {
         to: ANSWERED,
         ties: [{ sentence: 'But four', at: FIRST_REPLY }],
@@ -137,7 +137,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'One frame instead of n',
-    text: 'Multicast cuts a query to n members from 2n frames to 1 + n, and lets the members work in parallel. It is free for other machines only if their interfaces filter by address.',
+    text: 'Multicast cuts a query to n members from 2n frames to 1 + n, because one frame reaches them all. It is free for other machines only if their interfaces filter by address.',
     picture: 'one-frame',
     today: 'IP multicast carries market data and IPTV, and IPv6 uses it for neighbour discovery.',
     sources:

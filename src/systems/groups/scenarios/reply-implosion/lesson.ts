@@ -30,7 +30,7 @@ export const lesson: Lesson = {
       run: 'burst',
       from: { ms: 3.95 },
       at: { ms: 4.2 },
-      text: 'The replies (dots) take turns on the Ethernet, one every 0.1 to 0.2 ms. Each waits in one of A’s two **receive buffers** until the kernel has copied it out. The kernel manages one every 0.5 ms. After two replies, both buffers are full.',
+      text: 'The replies (dots) take turns on the Ethernet, at first one every 0.1 to 0.2 ms. Each waits in one of A’s two **receive buffers** until the kernel has copied it out. The kernel manages one every 0.5 ms. After two replies, both buffers are full.',
       figure: 'buffers',
       ties: [
         { sentence: 'Each waits', at: BUFFERED },
@@ -40,7 +40,7 @@ export const lesson: Lesson = {
     }),
     step('predict', 'Can A keep up?', {
       at: { ms: 4.2 },
-      text: 'Fourteen more replies follow, 0.1 to 0.2 ms apart. The kernel needs 0.5 ms for each.',
+      text: 'Fourteen more replies follow, most of them 0.1 to 0.2 ms apart. The kernel needs 0.5 ms for each.',
       figure: 'buffers',
       keywords: { replies: 'REPLY' },
       ask: 'lost',

@@ -207,7 +207,7 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    title: 'Gateways without state survive failures',
+    title: 'With datagrams, a conversation outlives a gateway',
     picture: 'ask-cut',
     sources:
       'Datagrams and routing follow Boggs, Shoch, Taft and Metcalfe, “Pup: An Internetwork Architecture” (1980). The network and the circuit protocol are invented.',

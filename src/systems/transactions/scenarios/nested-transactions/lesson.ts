@@ -98,13 +98,14 @@ export const lesson: Lesson = {
       aliases: ['result'],
       run: 'nested',
       from: BOOKED,
-      at: FORGOTTEN,
+      at: { ms: 925 },
       ...TREE,
-      text: 'W commits the trip. Hotel B, which only an aborted child used, takes no part. A, C and D prepare and vote. Then they log COMMIT and release their locks. Only now are the children committed for good.',
+      text: 'W starts to commit the trip. Hotel B, which only an aborted child used, takes no part. A, C and D prepare and vote. W logs COMMIT, and only now are the children committed for good. Then the servers log COMMIT too, and release their locks.',
       ties: [
         { sentence: 'A, C', at: { kind: 'voted', nth: 3 } },
+        { sentence: 'W logs', at: { kind: 'decided', entity: 'W/T*' }, highlight: ['W: Log'] },
         {
-          sentence: 'Then they',
+          sentence: 'Then the',
           at: { kind: 'decided', nth: -1 },
           highlight: ['A: Log', 'C: Log', 'D: Log'],
         },

@@ -1,11 +1,13 @@
 import type { MachineSet, StagePlan } from '../../../../trace/stage-plan.ts'
 
+const STATUS_AND_LOG = [{ state: 'status' }, { state: 'Log', as: 'cells', label: 'Log' }] as const
+
 const server = (label: string, booked: string, ...names: string[]): MachineSet => ({
   names,
   label,
   shape: 'server',
   width: 146,
-  inside: [{ state: 'status' }, { state: 'Log', as: 'cells', label: 'Log' }],
+  inside: STATUS_AND_LOG,
   outside: [
     { state: 'Lock', as: 'lock' },
     { state: 'Booked', as: 'list', label: booked },
@@ -20,8 +22,8 @@ export const stage: StagePlan = {
       names: ['W'],
       label: 'Client',
       shape: 'workstation',
-      width: 124,
-      inside: [{ state: 'status' }],
+      width: 140,
+      inside: STATUS_AND_LOG,
     },
     server('Airline', 'seats booked', 'A'),
     server('Hotel', 'rooms booked', 'B'),
