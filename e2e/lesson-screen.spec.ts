@@ -190,7 +190,7 @@ test('a link names its step among several at one instant', async ({ app }) => {
     await page.keyboard.press('PageDown')
     await app.settled()
   }
-  await expect(page).toHaveURL(/!step=false-sharing/)
+  await expect(page).toHaveURL(/!page=false-sharing/)
   await app.page.reload()
   await expect(heading).toHaveText('False sharing')
 })

@@ -24,7 +24,7 @@ test('each step has a link to its own run, and the browser’s Back retraces the
   await app.lesson(lesson.id)
   await expect(heading(app)).toHaveText(steps[0].title)
   await press(app, 'PageDown', 2)
-  await expect(page).toHaveURL(new RegExp(`step=${steps[2].id}|${steps[2].id}`))
+  await expect(page).toHaveURL(new RegExp(`!page=${steps[2].id}[!.]`))
   const drawn = await page.locator(PICTURE).textContent()
   expect(drawn).toMatch(/Blast.*Stop-and-wait/)
   await app.page.reload()

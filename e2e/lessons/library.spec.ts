@@ -26,10 +26,16 @@ async function openMoment(app, { title, step, link }) {
   await app.open(link)
   await expect(page.getByRole('heading', { level: 1, name: title })).toBeVisible()
   await app.settled()
-  const { inputs, cursor } = decodeLink(`#${link}`).state
-  if (inputs.interventions.length === 0)
-    await expect(story.getByRole('heading', { level: 2, name: step })).toBeVisible()
-  await expect(page.getByRole('timer', { name: 'Time' })).toHaveText(shortTime(cursor.time))
+  await expect(story.getByRole('heading', { level: 2, name: step })).toBeVisible()
+  const { page: named, cursor } = decodeLink(`#${link}`).state
+  // Share names a page only at its resting place.
+  if (named) {
+    await page.keyboard.press('s')
+    await expect(page.getByRole('textbox', { name: 'The link' })).toHaveValue(
+      new RegExp(`#${link}$`),
+    )
+    await page.keyboard.press('Escape')
+  } else await expect(page.getByRole('timer', { name: 'Time' })).toHaveText(shortTime(cursor.time))
 }
 
 async function stopsOf(page) {

@@ -6,8 +6,17 @@ import { bindDocument } from '../document/bind.ts'
 import type { Challenge } from '../document/challenge-schema.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
+import {
+  answeredOn,
+  answeringInputs,
+  type LessonPage,
+  lessonInputs,
+  pageIndex,
+  runOfPage,
+} from '../document/pages.ts'
 import { BadInput } from '../engine/assert.ts'
 import { library, libraryDocument } from '../registry/catalogue.ts'
+import { derivedMetrics } from '../search/derive.ts'
 import { withLesson } from '../share/edited-lesson.ts'
 import { editionsOf } from '../share/editions.ts'
 import {
@@ -147,12 +156,26 @@ function linked(link: string): Selection {
   const { document } = load
   const revision = resolveRevision(inputs.revision, document.revision)
   if (!revision.ok) throw new BadInput(revision.sentence)
+  const { page } = decoded.state
+  if (page) return { document, inputs: inputsOfPage(document, page) }
   if (revision.note) process.stderr.write(`${revision.note}\n`)
   return {
     document,
     inputs: { ...inputs, revision: document.revision },
     challenge: challenge === undefined ? undefined : challengeNamed(document, challenge),
   }
+}
+
+/** The run that a page of the lesson shows now. */
+function inputsOfPage(document: ScenarioDocument, page: LessonPage): RunInputs {
+  if (pageIndex(document, page) < 0)
+    throw new BadInput(`This link cannot be opened: the lesson has no step “${page.step}”.`)
+  const inputs = lessonInputs(document, runOfPage(document, page))
+  const question = answeredOn(document, page)
+  if (!question) return inputs
+  const threshold = (asked: RunInputs): unknown =>
+    derivedMetrics(document, asked)[question.metric ?? '']
+  return answeringInputs(document, inputs, question, threshold)
 }
 
 function pairOf(option: string, text: string): [string, string] {

@@ -50,7 +50,10 @@ export function toRaw(state: LinkState): Raw {
   if (cursor.time !== 0 || cursor.ordinal !== 0)
     raw.t = cursor.ordinal === -1 ? `${cursor.time}` : `${cursor.time}.${cursor.ordinal}`
   if (state.step !== undefined) raw.step = state.step
-  if (state.answer) raw.answer = 'shown'
+  if (state.page) raw.page = state.page.step
+  if (state.page?.question) raw.question = state.page.question
+  if (state.answer || state.page?.isAnswer) raw.answer = 'shown'
+  if (state.isExact) raw.exact = 'yes'
   if (state.main) {
     raw.mainSeed = state.main.seed
     if (!isEmpty(state.main.parameters)) raw.main = sorted(state.main.parameters)
@@ -84,12 +87,22 @@ export function toRaw(state: LinkState): Raw {
   return raw
 }
 
-function viewToRaw({ tab, pane, figure, topic, diagramZoom, timeRange, unfolded }: LinkView): Raw {
+function viewToRaw(view: LinkView): Raw {
+  const { tab, pane, figure, topic, chosenEvent: event, diagramZoom, timeRange, unfolded } = view
   const zoom =
     diagramZoom && `${Number(diagramZoom.zoom.toFixed(3))},${Math.round(diagramZoom.pan)}`
   const range = timeRange && `${Math.round(timeRange.from)}-${Math.round(timeRange.to)}`
   const place = tab === 'details' ? { view: tab } : { tab }
-  return withoutAbsent({ ...place, pane, figure, topic, zoom, range, rows: unfolded?.join() })
+  return withoutAbsent({
+    ...place,
+    pane,
+    figure,
+    topic,
+    event,
+    zoom,
+    range,
+    rows: unfolded?.join(),
+  })
 }
 
 function viewFromRaw(raw: v.InferOutput<typeof rawSchema>): Partial<LinkView> {
@@ -105,6 +118,7 @@ function viewFromRaw(raw: v.InferOutput<typeof rawSchema>): Partial<LinkView> {
     pane,
     figure,
     topic,
+    chosenEvent: raw.event,
     diagramZoom: raw.zoom && { zoom, pan },
     timeRange: raw.range && { from, to },
     unfolded: raw.rows?.split(','),
@@ -131,7 +145,10 @@ const rawSchema = objectOf({
   do: v.exactOptional(interventionTexts),
   t: v.exactOptional(matching(/^\d{1,16}(\.\d{1,9})?$/, 'a moment')),
   step: v.exactOptional(kebab),
+  page: v.exactOptional(kebab),
+  question: v.exactOptional(kebab),
   answer: v.exactOptional(oneOf(['shown'] as const)),
+  exact: v.exactOptional(oneOf(['yes'] as const)),
   main: v.exactOptional(parameters),
   mainSeed: v.exactOptional(wholeNumber(0, SEED_MAX)),
   with: v.exactOptional(parameters),
@@ -148,6 +165,7 @@ const rawSchema = objectOf({
   watch: v.exactOptional(text(300)),
   figure: v.exactOptional(text(80)),
   topic: v.exactOptional(text(300)),
+  event: v.exactOptional(text(300)),
   rec: v.exactOptional(matching(/^\d{1,9}$/, 'the number of a record')),
   zoom: v.exactOptional(matching(/^\d\d?(\.\d{1,3})?,\d{1,9}$/, 'a factor and a distance')),
   range: v.exactOptional(matching(/^\d{1,16}-\d{1,16}$/, 'two moments')),
@@ -188,7 +206,8 @@ export function fromRaw(input: unknown, load: (raw: PackedRaw) => Packed): LinkS
     },
     cursor: readCursor(raw.t),
     ...(raw.step === undefined ? {} : { step: raw.step }),
-    ...(raw.answer === undefined ? {} : { answer: true }),
+    ...pageFromRaw(raw),
+    ...(raw.exact === undefined ? {} : { isExact: true }),
     ...((raw.main ?? raw.mainSeed) === undefined
       ? {}
       : { main: { parameters: raw.main ?? {}, seed: raw.mainSeed ?? 1 } }),
@@ -213,6 +232,16 @@ export function fromRaw(input: unknown, load: (raw: PackedRaw) => Packed): LinkS
   if (raw.document && (parts.document?.id !== id || parts.document.revision !== revision))
     throw new Refusal('the scenario in it', 'is not the one that the link names')
   return { ...state, ...parts, ...(raw.document && raw.lesson && { isLesson: true }) }
+}
+
+/** `answer` belongs to the page if the link names one, and otherwise to its step. */
+function pageFromRaw({
+  page,
+  question,
+  answer,
+}: v.InferOutput<typeof rawSchema>): Pick<LinkState, 'page' | 'answer'> {
+  if (page === undefined) return answer ? { answer: true } : {}
+  return { page: { step: page, ...(question && { question }), ...(answer && { isAnswer: true }) } }
 }
 
 function readOther(

@@ -7,3 +7,6 @@ export function runsDiffer(ours: string, theirs: string, mayBeEdited: boolean): 
   const [[ourSetup, ourRecords], [theirSetup, theirRecords]] = [ours.split('.'), theirs.split('.')]
   return ourRecords !== theirRecords && !(mayBeEdited && ourSetup !== theirSetup)
 }
+
+/** A link separates the two halves of a fingerprint with an ASCII dot. */
+export const linkFingerprint = (fingerprint: string): string => fingerprint.replace('·', '.')

@@ -2,6 +2,7 @@
 import type { Annotation } from '../document/annotation-schema.ts'
 import type { FaultKind } from '../document/case-schema.ts'
 import type { ScenarioDocument } from '../document/document.ts'
+import type { LessonPage } from '../document/pages.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import type { Layer } from '../trace/record.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
@@ -24,6 +25,10 @@ export interface LinkState {
   readonly lecture?: OwnLecture
   /** The id of the challenge that the run is an attempt at. */
   readonly challenge?: string
+  /** A page of the library's lesson, as it is now. It stands for the run and the cursor, which are left at their defaults. */
+  readonly page?: LessonPage
+  /** The cursor is at no page's resting place, although a release up to 1.3.0 may have had one there. */
+  readonly isExact?: true
   readonly cursor: Cursor
   /** The id of the story step, where several share the cursor's instant. */
   readonly step?: string
@@ -76,6 +81,8 @@ export interface LinkView {
   readonly figure?: string
   /** The command or transaction that the picture shows alone. */
   readonly topic?: string
+  /** The event of a figure whose concurrent events are shown. */
+  readonly chosenEvent?: string
   readonly diagramZoom?: { readonly zoom: number; readonly pan: number }
   /** The range of the timeline in ns, unless it is the step's. */
   readonly timeRange?: { readonly from: number; readonly to: number }

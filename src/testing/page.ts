@@ -10,6 +10,7 @@ import { playLesson } from '../ui/store/lesson-playback.ts'
 import { whenIdle } from '../ui/store/slices.ts'
 import { createAppStore } from '../ui/store/store.ts'
 import { SimulationClient } from '../worker/client.ts'
+import { cachedDerivedMetrics } from './library/cached-runs.ts'
 
 globalThis.requestAnimationFrame ??= () => 0
 globalThis.Element ??= class {}
@@ -19,12 +20,14 @@ const MOST_ROUNDS = 500
 /** The latest request of each worker. */
 const requests = new Map()
 
-function simulate({ document, inputs, level }, listener) {
+function simulate({ document, inputs, level, derived }, listener) {
   const sink = {
     setup: (setup) => listener.setup?.(setup),
     chunk: (each) => listener.chunk?.(each),
   }
-  listener.done(runScenario(document, inputs, { level }, sink))
+  const summary = runScenario(document, inputs, { level }, sink)
+  const sweeps = derived ? cachedDerivedMetrics(document, inputs) : {}
+  listener.done({ ...summary, metrics: { ...summary.metrics, ...sweeps } })
 }
 
 export function testPage(find = libraryDocument, { plays = true } = {}) {

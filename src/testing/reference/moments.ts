@@ -1,43 +1,49 @@
-/** Links to each scenario's key moment. The cursor is looked up in a run. */
+/** Links to each scenario's key moment. */
 import { expect } from 'vitest'
 import { tableOf } from '../../../scripts/pages.mjs'
-import { stepCursors, storyStepAt } from '../../analysis/story-steps.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
 import { activeSteps } from '../../document/active-steps.ts'
+import type { StoryStep } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
-import { isComposed, namedInputs, placesIn, runOfStep } from '../../document/pictures.ts'
+import { runKey, runOfStep } from '../../document/pictures.ts'
 import { defaultInputs } from '../../runner/run.ts'
 import { encodeLink } from '../../share/link.ts'
-import { USUAL_VIEW } from '../../share/state.ts'
+import { type LinkState, USUAL_VIEW } from '../../share/state.ts'
 import { trial } from '../trial.ts'
 
 /** Where `npm start` serves the page. */
 const PAGE = 'http://localhost:5173/'
 
-function rowOf({ document, moment }: LibraryEntry): readonly string[] {
-  const { parameters = {}, interventions = [], step: storyStep, says } = moment
-  const story = activeSteps(document, parameters)
-  const at = story.findIndex(({ id }) => id === storyStep)
-  const told = story[at]
-  if (!told) throw new Error(`${document.id} tells no ${storyStep} with these switches.`)
-  const run = runOfStep(document, told)
-  const inputs = run
-    ? namedInputs(document, run)
-    : { ...defaultInputs(document), parameters, interventions }
+/** A step that needs other settings than the lesson's is no page of it, so its link holds the run and the instant. */
+function placeOf(
+  { document, moment }: LibraryEntry,
+  step: StoryStep,
+): Pick<LinkState, 'inputs' | 'cursor'> & Partial<LinkState> {
+  const { parameters = {}, interventions = [] } = moment
+  const defaults = defaultInputs(document)
+  const inputs = { ...defaults, parameters, interventions }
+  if (
+    runOfStep(document, step) !== null ||
+    runKey(document, inputs) === runKey(document, defaults)
+  ) {
+    const page = { step: step.id, ...(step.ask && { question: step.ask }) }
+    return { inputs: { ...defaults, seed: 1 }, cursor: { time: 0, ordinal: 0 }, page }
+  }
   const { trace, summary } = trial(document, inputs)
   expect([document.id, summary.didNotApply]).toEqual([document.id, []])
-  const cursors = stepCursors(trace, placesIn(document, story, run))
-  const cursor = cursors[at]
-  if (!cursor) throw new Error(`${storyStep} does not occur in ${document.id}.`)
-  const link = encodeLink({
-    inputs,
-    cursor,
-    ...(!isComposed(document) && storyStepAt(cursors, cursor) === at ? {} : { step: storyStep }),
-    selection: null,
-    view: USUAL_VIEW,
-  })
+  const [cursor] = stepCursors(trace, [step])
+  if (!cursor) throw new Error(`${step.id} does not occur in ${document.id}.`)
+  return { inputs, cursor, step: step.id }
+}
+
+function rowOf(entry: LibraryEntry): readonly string[] {
+  const { document, moment } = entry
+  const step = activeSteps(document, moment.parameters).find(({ id }) => id === moment.step)
+  if (!step) throw new Error(`${document.id} has no step ${moment.step} with these parameters.`)
+  const link = encodeLink({ ...placeOf(entry, step), selection: null, view: USUAL_VIEW })
   // A bracket would end the address early.
   expect(link).not.toMatch(/[()\s|]/)
-  return [document.title, `[${told.title}](${PAGE}${link})`, says]
+  return [document.title, `[${step.title}](${PAGE}${link})`, moment.says]
 }
 
 export function momentTable(entries: readonly LibraryEntry[]): string {

@@ -52,7 +52,9 @@ test.for(corpus('links').map((each, i) => [i, each.state.inputs.scenario, each])
     expect(sentence).toBeUndefined()
     const { inputs: runInputs, cursor, challenge = null, lecture = null, annotation = null } = state
     const inputs = { ...runInputs, revision: opening.document.revision }
-    expect(opening).toMatchObject({ inputs, cursor, challenge, lecture, annotation })
+    expect(opening).toMatchObject({ challenge, lecture, annotation })
+    // opening.test.ts shows that only a link that was made on a page opens one.
+    if (!opening.page) expect(opening).toMatchObject({ inputs, cursor })
     for (const lesson of lecture?.lessons ?? [])
       expect((await readLink(lesson.link.join(''), libraryDocument)).sentence).toBeUndefined()
   },

@@ -5,6 +5,8 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import { changedParameters } from '../../document/parameters.ts'
 import { isComposed, namedInputs, runOfStep } from '../../document/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { decodeLink } from '../../share/link.ts'
+import { placeOf } from '../../share/released-pages.ts'
 import { readLink } from '../../ui/store/link.ts'
 import { Runs } from '../../ui/store/runs.ts'
 import { createAppStore } from '../../ui/store/store.ts'
@@ -21,20 +23,27 @@ const isPlain = ({ inputs, cursor, view, ...state }, document) =>
   !(state.step || state.selection || state.challenge || state.annotation) &&
   !(view.compare || view.tab)
 
-test('every released link opens on its run and instant, and a plain one on the first picture or on what replaced its step', async () => {
+test('every released link to an instant opens on its run and instant, and a plain one on the first picture or on what replaced its step', async () => {
   const start = vi.spyOn(Runs.prototype, 'start').mockImplementation(() => undefined)
   const startOther = vi.spyOn(Runs.prototype, 'startOther').mockImplementation(() => undefined)
   const links = corpus('links')
   expect(links.length).toBeGreaterThan(100)
+  const placeKey = (state) => JSON.stringify(placeOf(state))
+  const pageLinks = new Set(corpus('pages').map(({ link }) => placeKey(decodeLink(link).state)))
   for (const { link, state } of links) {
     const { opening } = await readLink(link, libraryDocument)
+    // pages.test.ts follows the links that were made on a page.
+    if (opening.page) {
+      expect(pageLinks.has(placeKey(state)), link).toBe(true)
+      continue
+    }
     const { document } = opening
     const store = createAppStore(libraryDocument)
     store.getState().openRun(opening)
     // The step with the alias may need other parameters, and then the nearest one stands for it.
     const isAlias = document.story.some(({ aliases }) => aliases?.includes(state.step))
     const replacement = isAlias && activeSteps(document)[stepIndex(document, state.step)]
-    const place = replacement ? { ...state, step: undefined, cursor: BEGIN } : state
+    const place = replacement ? { ...state, step: undefined } : state
     const showsFirst = isComposed(document) && isPlain(place, document)
     const first = showsFirst ? runOfStep(document, replacement || activeSteps(document)[0]) : null
     const linked = { ...state.inputs, revision: document.revision }
@@ -43,9 +52,9 @@ test('every released link opens on its run and instant, and a plain one on the f
     const { inputs, cursor, waiting } = store.getState()
     expect([inputs, start.mock.lastCall[0]], link).toEqual([expected, expected])
     // A waiting move would leave the instant when the run arrives.
-    expect([cursor, waiting.length], link).toEqual([
-      (showsFirst ? place : state).cursor,
-      showsFirst ? 1 : 0,
+    expect([cursor, waiting.length > 0], link).toEqual([
+      showsFirst ? BEGIN : state.cursor,
+      showsFirst,
     ])
     if (state.view.compare)
       expect(startOther.mock.lastCall[0], link).toEqual({ ...linked, ...state.view.compare })

@@ -18,6 +18,8 @@ export function pick(store: StoreApi<Store>, model: LessonModel, picked: Picked)
   const state = store.getState()
   const { type, entity, record, comparedRun, wantsMenu, bar, anchor, isOnLane } = picked
   if (type === 'fold') return store.setState({ unfolded: [...state.unfolded, entity], menu: null })
+  if (type === 'choice')
+    return store.setState({ chosenEvent: entity === state.chosenEvent ? null : entity })
   if (type === 'scroll')
     return record === undefined ? pan(store, picked.pan ?? 0) : showEvent(store, record)
   if (type === 'partition' && comparedRun === 1)

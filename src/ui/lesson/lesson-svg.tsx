@@ -14,6 +14,8 @@ export interface PictureProps {
   readonly runs: readonly PictureRun[]
   readonly step?: PictureStep | undefined
   readonly selection?: PictureSelection | null | undefined
+  /** The event of a figure that the user has chosen. */
+  readonly event?: string | undefined
   readonly onPick?: ((picked: Picked) => void) | undefined
   /** What lies over the picture and acts on it. */
   readonly overlay?: (svg: RefObject<SVGSVGElement | null>, panels: readonly Panel[]) => ReactNode
@@ -27,6 +29,7 @@ export function LessonSvg({
   runs,
   step,
   selection,
+  event,
   onPick,
   overlay,
   size,
@@ -40,14 +43,6 @@ export function LessonSvg({
       (own?.figures ?? []).filter((name) => !model.figures.has(name)),
     )
     .find((name) => !/^(sequence|topology|plot:.*)$/.test(name))
-  // A choice belongs to one step's picture.
-  const [choice, setChoice] = useState<{ event: string; of: string }>()
-  const of = JSON.stringify([step?.figures, step?.to])
-  const event = choice?.of === of ? choice.event : undefined
-  const pick = (picked: Picked): void =>
-    picked.type === 'choice'
-      ? setChoice(picked.entity === event ? undefined : { event: picked.entity, of })
-      : onPick?.(picked)
   const panels = layOut(runs, step, { width, height }, { ...(view ?? AT_REST), event })
   const ref = useSliding(runs, panels, JSON.stringify([size, view]))
   const draw = (panel: Panel, key: number): ReactElement => (
@@ -68,7 +63,7 @@ export function LessonSvg({
         isReadOnly={runs[panel.comparedRun - 1]?.isReadOnly}
         panel={panel}
         selection={event ? { entity: event } : selection}
-        onPick={onPick && pick}
+        onPick={onPick}
       />
     </g>
   )

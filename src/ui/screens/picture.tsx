@@ -104,6 +104,7 @@ export function Picture(): ReactElement {
         onView={(diagramZoom) => store.setState({ diagramZoom })}
         runs={runs}
         selection={selection}
+        event={state.chosenEvent ?? undefined}
         onPick={onPick}
       />
     )
@@ -127,6 +128,7 @@ export function Picture(): ReactElement {
             runs={timed.map((each) => above(each, figure, isLarge))}
             isStrip={isLarge && !figure && timed.length === 1}
             selection={selection}
+            event={state.chosenEvent ?? undefined}
             onPick={onPick}
           />
         </div>

@@ -13,8 +13,9 @@ import {
 import { startOf } from '../../search/results/challenge.ts'
 import { type LinkState, USUAL_VIEW } from '../../share/state.ts'
 import type { Opening } from '../store/app-state.ts'
-import { openedRun, opensOnStep } from '../store/compared-runs.ts'
 import { mainOf } from '../store/link.ts'
+import { openedRun } from '../store/opening.ts'
+import { openedPage } from '../store/pages.ts'
 
 /** Keeps the settings of the main run, but not the user's faults, which may be a solution. */
 export function fromStart(
@@ -22,7 +23,8 @@ export function fromStart(
   document: ScenarioDocument,
   main: LinkState['main'],
 ): LinkState {
-  const { step, answer, main: _, selectedIn, record, fingerprint, experiment, why, ...kept } = link
+  const { page, isExact, step, answer, fingerprint, ...ofRun } = link
+  const { main: _, selectedIn, record, experiment, why, ...kept } = ofRun
   const start = {
     ...kept,
     cursor: BEGIN,
@@ -40,7 +42,7 @@ export function fromStart(
 /** In a lecture a lesson is shown from its start. A run that the user has changed is worth showing at its instant. */
 export function forLecture(link: LinkState, opening: Opening): LinkState {
   const { document, inputs, step, answer, main } = opening
-  if (opening.challenge || answer || opensOnStep(opening)) return fromStart(link, document, main)
+  if (opening.challenge || answer || openedPage(opening)) return fromStart(link, document, main)
   const page =
     step === TAKEAWAY ? takeawayPicture(document) : document.story.find(({ id }) => id === step)
   const named = (page && runOfStep(document, page)) ?? openedRun(opening)

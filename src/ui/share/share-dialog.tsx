@@ -50,7 +50,8 @@ export function ShareDialog(): ReactElement {
   // A teacher who has previewed a lesson to its end wants students to begin it.
   const [isFromStart, setFromStart] = useState(state.finished && state.annotation !== null)
   const link = useMemo(() => (isFromStart ? startLink(state) : linkOf(state)), [isFromStart, state])
-  const opens = useMemo(() => decodeLink(link).ok, [link])
+  const decoded = useMemo(() => decodeLink(link), [link])
+  const isPage = decoded.ok && decoded.state.page !== undefined
   const [base, setBase] = useState(() => readPreference('public-address') ?? '')
   const page = pageAddress(location.href, parseBase(base))
   const url = page + link
@@ -64,7 +65,9 @@ export function ShareDialog(): ReactElement {
             {fits ? '' : `${tooManyFaults(faults)} `}
             {isFromStart || !fits
               ? 'The link holds the scenario and its parameters, but not your faults'
-              : 'The link holds the scenario, its parameters and faults, and the instant'}
+              : isPage
+                ? 'The link opens this page of the lesson, also after the lesson has been revised'
+                : 'The link holds the scenario, its parameters and faults, and the instant'}
             .{state.lecture ? ' It also holds the whole lecture.' : ''}
           </p>
           {document?.protocol === undefined ? null : <ShareNote document={document} />}
@@ -86,7 +89,7 @@ export function ShareDialog(): ReactElement {
           <p className="share-warning" role="status">
             {WARNINGS[reachOf(page)]}
           </p>
-          <p>{lengthNote(url, opens, state.lecture !== null)}</p>
+          <p>{lengthNote(url, decoded.ok, state.lecture !== null)}</p>
           {IS_FULL_SITE ? (
             <p>
               <a href="manual/docs/teachers.html#embedding" target="_blank" rel="noopener">

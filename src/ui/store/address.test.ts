@@ -271,13 +271,14 @@ test.each([
   ['other records from the same code', 'paxos', 'aaaa.2222', 0, true],
   ['other records in a later revision', 'paxos', 'bbbb.2222', 1, true],
   ['other records without Python code', 'lost-reply', 'bbbb.2222', 0, true],
-])('the checksum notice after %s', (_, id, fingerprint, raised, isShown) => {
+])('the checksum notice after %s', async (_, id, fingerprint, raised, isShown) => {
   const released = libraryDocument(id)
   const find = () => ({ ...released, revision: released.revision + raised })
   const place = { cursor: { time: 1, ordinal: 0 }, selection: null, view: USUAL_VIEW }
   location.hash = encodeLink({ inputs: defaultInputs(released), fingerprint, ...place })
   store = createAppStore(find)
   new Address(store, find).start()
+  await vi.waitFor(() => expect(store.getState().screen).toBe('scenario'))
   const { inputs } = store.getState()
   const run = trial(released)
   store.setState({ run: { ...run, inputs, summary: { ...run.summary, fingerprint: 'aaaa·1111' } } })

@@ -1,11 +1,12 @@
 /** Keeps the current link in the address bar. An action that leads elsewhere adds one history entry. */
 import type { StoreApi } from 'zustand/vanilla'
 import { TAKEAWAY } from '../../document/pictures.ts'
-import { runsDiffer } from '../../share/same-run.ts'
+import { linkFingerprint, runsDiffer } from '../../share/same-run.ts'
 import type { AppState, FindScenario, Store, Viewpoint } from './app-state.ts'
-import { openedRun, opensOnStep, pinnedBy } from './compared-runs.ts'
-import { type LinkResult, linkFingerprint, linkOf, readLink, sameRun } from './link.ts'
+import { type LinkResult, linkOf, readLink, sameRun } from './link.ts'
 import { rememberUnwritten, takeUnwritten } from './memory.ts'
+import { openedRun, pinnedBy } from './opening.ts'
+import { openedPage } from './pages.ts'
 import {
   EDITOR_LINK,
   labQueryIn,
@@ -202,9 +203,10 @@ export class Address {
       getState().notify(read)
       return
     }
-    this.withoutWriting(() => this.open(read.opening))
+    const { opening } = read
+    this.withoutWriting(() => this.open(opening))
     this.linkFingerprint =
-      opensOnStep(read.opening) || read.opening.answer ? null : read.fingerprint
+      openedPage(opening) || opening.answer ? null : (opening.fingerprint ?? null)
     this.isRevised = read.note !== null
     const sentence = `${read.note ?? ''} ${read.ignored}`.trim()
     if (sentence) getState().notify({ sentence })
@@ -213,7 +215,7 @@ export class Address {
   private open(opening: Parameters<Store['openRun']>[0]): void {
     const state = this.store.getState()
     const named = openedRun(opening)
-    const isElsewhere = named !== state.named || opensOnStep(opening) || opening.step === TAKEAWAY
+    const isElsewhere = named !== state.named || openedPage(opening) || opening.step === TAKEAWAY
     if (state.replay || opening.answer || isElsewhere || !sameRun(state, opening))
       return this.reopen(opening)
     this.store.setState({
@@ -290,6 +292,7 @@ function hasLinkChanged(state: AppState, before: AppState): boolean {
     'inputs',
     'cursor',
     'pinned',
+    'awaitedPage',
     'finished',
     'replay',
     'experiment',

@@ -1,11 +1,9 @@
-/**
- * The page's state and actions. Views keep no state of their own. Cursor motion bypasses React: animated views
- * subscribe to the store and draw through the frame scheduler (frame.ts).
- */
+/** The page's state. The picture is rendered again from it whenever it changes, also for each frame of playback. */
 
 import type { Keyframe, Motion } from '../../analysis/lesson/motion.ts'
 import type { Annotation } from '../../document/annotation-schema.ts'
-import type { ScenarioDocument, StoryStep, Suggestion } from '../../document/document.ts'
+import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
+import type { LessonPage } from '../../document/pages.ts'
 import type { Values } from '../../document/parameters.ts'
 import type { Explanation } from '../../experiment/explanation.ts'
 import type { MapProgress } from '../../search/results/what-if-list.ts'
@@ -13,11 +11,11 @@ import type { OwnLecture } from '../../share/lecture.ts'
 import type { LinkState, MapView } from '../../share/state.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { Layer, RecordIndex } from '../../trace/record.ts'
-import type { Intervention, ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
+import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import type { TypedFault } from '../../trace/typed-faults.ts'
 import type { Theme } from '../theme/first-theme.ts'
+import type { AppActions } from './app-actions.ts'
 import type { PlaceMenu } from './place-menu.ts'
 
 /** A run on the page. Its trace is still growing until `summary` is set. */
@@ -204,6 +202,8 @@ export interface AppState {
   readonly stepsLocated: boolean
   /** A link's instant has not been simulated yet, so its step is unknown. */
   readonly awaitsLinkCursor: boolean
+  /** The page that is being opened, until its run has arrived. */
+  readonly awaitedPage: LessonPage | null
   readonly approach: Approach | null
   readonly tab: Tab
   /** How the user has zoomed and moved the diagram; null if not at all. */
@@ -217,6 +217,8 @@ export interface AppState {
   readonly figure: string | null
   /** The command or transaction that the picture shows alone. */
   readonly topic: string | null
+  /** The event of a figure whose concurrent events the user has asked for. */
+  readonly chosenEvent: string | null
   /** Which step is shown where several share an instant. */
   readonly pinned: number
   /** Whether the takeaway is shown. */
@@ -294,7 +296,15 @@ export type FindScenario = (id: string) => ScenarioDocument | Promise<ScenarioDo
 
 export type Viewpoint = Pick<
   AppState,
-  'pane' | 'figure' | 'topic' | 'layer' | 'diagramZoom' | 'timeRange' | 'unfolded' | 'whatIf'
+  | 'pane'
+  | 'figure'
+  | 'topic'
+  | 'chosenEvent'
+  | 'layer'
+  | 'diagramZoom'
+  | 'timeRange'
+  | 'unfolded'
+  | 'whatIf'
 >
 
 /** A scenario and the state in which to open it. */
@@ -302,6 +312,10 @@ export interface Opening
   extends Source,
     Partial<Pick<AppState, 'annotation' | 'base' | 'challenge' | 'lecture'>> {
   readonly inputs: RunInputs
+  /** Takes the place of the run and the cursor. */
+  readonly page?: LessonPage | undefined
+  /** The fingerprint of the run in which `cursor` was taken. */
+  readonly fingerprint?: string | undefined
   /** The id of the step that a link names, or `TAKEAWAY`. */
   readonly step?: string | undefined
   readonly answer?: LinkState['answer']
@@ -318,69 +332,6 @@ export interface Opening
   /** The document is an edit of the one on screen. */
   readonly isEdit?: boolean
   readonly compare?: Pick<RunInputs, 'parameters' | 'interventions'> | null
-}
-
-export interface AppActions {
-  open(id: string): void
-  /** In the gallery, begins to simulate a lesson, so that it opens sooner. */
-  expectLesson(id: string): void
-  openRun(opening: Opening): void
-  gallery(): void
-  /** `query` is what follows `#lab?` in the address. */
-  openLab(query?: string): void
-  openEditor(): void
-  /** Opens the protocol draft that this tab has chosen, or else a new protocol. */
-  openProtocol(): void
-  openSyllabus(): void
-  openMarking(link: string): void
-  openLecture(lecture: OwnLecture): Promise<void>
-  /** Runs the scenario again with several changes at once. */
-  change(changes: Partial<RunInputs>): void
-  setParameter(key: string, value: ParameterValue): void
-  intervene(intervention: Intervention, replaced?: Intervention, first?: Intervention): void
-  removeIntervention(index: number): void
-  /** Stops a run that is still being simulated. */
-  cancelRun(): void
-  seek(cursor: Cursor): void
-  step(direction: 1 | -1): void
-  /** A direct move is not spent on finishing an animation, or on returning to an answer or a page that was left. */
-  storyStep(direction: 1 | -1, isDirect?: boolean): void
-  /** Moves to the previous or next event on the selection's machine. */
-  stepLane(direction: 1 | -1): void
-  toStart(): void
-  toEnd(): void
-  play(on?: boolean): void
-  setLayer(layer: Layer): void
-  /** A factor above 1 zooms in. */
-  zoomTimeline(factor: number): void
-  /** Shows the whole run. */
-  fitTimeline(): void
-  select(mark: Mark | null): void
-  choose(choice: number): void
-  guess(value: number): void
-  reveal(): void
-  compare(on: boolean): void
-  toDifference(): void
-  setSingleKeys(on: boolean): void
-  setBlank(on: boolean): void
-  setTheme(theme: Theme): void
-  present(on: boolean): void
-  show(dialog: AppState['dialog']): void
-  notify(notice: Notice | null): void
-  setTab(tab: Tab): void
-  setRate(rate: number): void
-  setPane(pane: Pane): void
-  /** Opens the “What if?” map, unless it would give an answer away. */
-  openMap(): void
-  /** Injects the fault of the window that is chosen in the map. */
-  watchChoice(): void
-  applySuggestion(suggestion: Suggestion): void
-  /** Takes back the latest fault, tried value or typed line. */
-  undo(): void
-  /** Removes the user's faults and tried values, and returns to the story. */
-  resume(): void
-  /** Types a line on a workstation's terminal, at the cursor. */
-  typeLine(host: string, text: string, fault?: TypedFault): void
 }
 
 export type Store = AppState & AppActions

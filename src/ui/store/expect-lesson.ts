@@ -2,17 +2,16 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { namedInputs } from '../../document/pictures.ts'
+import { lessonInputs, runOfPage } from '../../document/pages.ts'
 import type { RunJob } from '../../worker/client.ts'
 import type { FindScenario, Store } from './app-state.ts'
-import { openedRun, opensOnStep } from './compared-runs.ts'
+import { openedPage } from './pages.ts'
 import type { Runs } from './runs.ts'
 
 /** The run that a lesson's card opens. */
 function firstJob(document: ScenarioDocument): RunJob {
-  const opening = { document, authored: false, inputs: defaultInputs(document) }
-  const named = opensOnStep(opening) ? openedRun(opening) : null
-  const inputs = named === null ? opening.inputs : namedInputs(document, named)
+  const page = openedPage({ document, authored: false, inputs: defaultInputs(document) })
+  const inputs = lessonInputs(document, page && runOfPage(document, page))
   return { inputs, document, level: 'everything' }
 }
 

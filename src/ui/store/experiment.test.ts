@@ -79,7 +79,7 @@ function open(opening) {
   store = createAppStore(libraryDocument)
   return act(() => state().openRun({ authored: false, ...opening }))
 }
-const openLink = (link) => open(readLink(link, libraryDocument).opening)
+const openLink = async (link) => open((await readLink(link, libraryDocument)).opening)
 
 /** Everything that a link must bring back. */
 const screen = () => ({

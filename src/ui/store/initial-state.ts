@@ -10,6 +10,8 @@ const UNCHANGED = {
   whyAnswer: undefined,
 }
 
+const NO_FOCUS = { figure: null, topic: null, chosenEvent: null }
+
 const NO_MAP = { whatIf: { kind: 'crash', window: null }, faultMap: null, watched: null } as const
 
 export function initialState(): AppState {
@@ -40,6 +42,7 @@ export function initialState(): AppState {
     storySteps: [],
     stepsLocated: false,
     awaitsLinkCursor: false,
+    awaitedPage: null,
     approach: null,
     leftPages: [],
     leftExperiment: null,
@@ -48,8 +51,7 @@ export function initialState(): AppState {
     code: false,
     edits: 0,
     replay: null,
-    figure: null,
-    topic: null,
+    ...NO_FOCUS,
     pinned: 0,
     finished: false,
     waiting: [],

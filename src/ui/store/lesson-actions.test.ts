@@ -107,9 +107,10 @@ test('switching tabs keeps the instant and the selection, and the link keeps the
     state().setTab(tab)
     expect(readLink(linkOf(state()), () => document).opening).toMatchObject({
       tab,
-      cursor,
+      page: { step: shown() },
       selection,
     })
+    expect(state().cursor).toBe(cursor)
   }
 })
 

@@ -4,7 +4,8 @@ import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../analysis/steps.ts'
 import { isComposed } from '../../document/pictures.ts'
 import { stepWithoutStory } from './annotating.ts'
-import type { Answer, AppActions, FindScenario, Store } from './app-state.ts'
+import type { AppActions } from './app-actions.ts'
+import type { Answer, FindScenario, Store } from './app-state.ts'
 import { editIntervention } from './by-hand.ts'
 import { pageExperiment, resumeStory, undoExperiment } from './experiment-actions.ts'
 import { keepingExperiment, LEFT_EXPERIMENT } from './left-experiment.ts'
@@ -19,6 +20,7 @@ import {
   draftOf,
   hasStory,
   hasTyped,
+  isAnswerShown,
   isChangedHere,
   isOnlyCode,
   questionHere,
@@ -114,6 +116,9 @@ function stepStory(
   if (run && notice && (!notice.action || notice.sentence === LEFT_EXPERIMENT)) get().notify(null)
   // A press that skips the animation must not also skip the text.
   if (direction > 0 && !isDirect && isOnWayToStep(get())) return finishApproach(store)
+  // Nor must it skip an answer whose motion was paused.
+  const answerAt = get().replay?.to
+  if (direction > 0 && !isDirect && answerAt && !isAnswerShown(get())) return jump(store, answerAt)
   whenReady(store, () => {
     store.setState({ ...NOTHING_SELECTED, pane: 'story' })
     if (returns() || pageExperiment(store, direction)) return

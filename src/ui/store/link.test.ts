@@ -8,6 +8,7 @@ import { whyStep, withCauses } from '../experiment/focus.ts'
 import { sceneOf } from '../lesson/scene.ts'
 import { pictureRuns } from '../screens/step-focus.ts'
 import { hasShell } from '../story/system-panels.tsx'
+import { tryByHand } from './by-hand.ts'
 import { experimentStep, explanationHere } from './experiment.ts'
 import { linkOf, readLink } from './link.ts'
 import { runToCompare } from './on-screen.ts'
@@ -115,6 +116,38 @@ const cases = Object.entries(SEEDS).flatMap(([id, seeds]) =>
 )
 
 test.each(cases)('after random actions in %s (seed %i) the link shows the same', checkLinks)
+
+/** The states of a page after `act`, and of another that has opened its link. */
+async function sharedAfter(id, act) {
+  const [sender, recipient] = [testPage(), testPage()]
+  await sender.open(libraryDocument(id))
+  await act(sender)
+  await recipient.act((s) => s.openRun(readLink(linkOf(sender.state()), libraryDocument).opening))
+  return [sender.state(), recipient.state()]
+}
+
+test('a link keeps a cursor that is a record away from a step of the same run', async () => {
+  const [sent, opened] = await sharedAfter('lamport-clocks', async ({ act, state }) => {
+    while (state().cursor.ordinal < 1) await act((s) => s.storyStep(1))
+    await act((s) => s.seek({ ...s.cursor, ordinal: s.cursor.ordinal - 1 }))
+  })
+  expect(opened.cursor).toEqual(sent.cursor)
+})
+
+test('a link keeps the event whose concurrent events are shown', async () => {
+  const [, opened] = await sharedAfter('lamport-clocks', ({ store }) =>
+    store.setState({ chosenEvent: 'b' }),
+  )
+  expect(opened.chosenEvent).toBe('b')
+})
+
+test('a link to operations by hand does not take the run of the step that the user came from', async () => {
+  const [sent, opened] = await sharedAfter('lost-reply', async ({ act, store }) => {
+    expect(store.getState().named).not.toBeNull()
+    await act(() => tryByHand(store))
+  })
+  expect([opened.named, opened.experiment.page]).toEqual([null, sent.experiment.page])
+})
 
 test.each([
   ['view=details', 'timeline'],

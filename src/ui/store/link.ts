@@ -6,13 +6,16 @@ import { bindDocument } from '../../document/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { ignoredFieldsNotice } from '../../document/ignored-fields.ts'
+import { pageIndex } from '../../document/pages.ts'
 import { changedParameters, valuesOf } from '../../document/parameters.ts'
 import { isComposed, TAKEAWAY } from '../../document/pictures.ts'
 import { MAY_BE_NEWER, orRefused, type Refused } from '../../document/refusal.ts'
 import { fitsLink, formatIntervention } from '../../share/interventions.ts'
 import { type Author, decodeWith, encodeWith } from '../../share/link-text.ts'
+import { linkToPage, mayBeReleasedPage, mayNamePage } from '../../share/page-links.ts'
 import type { Carrier } from '../../share/payloads.ts'
 import { resolveRevision } from '../../share/revision.ts'
+import { linkFingerprint } from '../../share/same-run.ts'
 import type { LinkState } from '../../share/state.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { loadFailure, notLoaded } from '../loading/load-failure.ts'
@@ -20,6 +23,7 @@ import { download } from '../share/download.ts'
 import type { AppState, FindScenario, Mark, Notice, Opening, Source } from './app-state.ts'
 import { isSameRun } from './changes.ts'
 import { experimentIndex } from './experiment.ts'
+import { restingPage } from './pages.ts'
 import { EDITOR_LINK, labLink, markLink, PROTOCOL_LINK, SYLLABUS_LINK } from './plain-links.ts'
 import { currentStep, isOnlyCode, storyOf } from './predictions.ts'
 import { linkedViewpoint, viewpointOf } from './viewpoint.ts'
@@ -52,14 +56,22 @@ export function forHandingIn<T extends AppState>(state: T): T {
   return isAnswer ? { ...state, lecture: null } : state
 }
 
-export function linkStateOf(
-  state: AppState & { readonly document: ScenarioDocument; readonly inputs: RunInputs },
-): LinkState {
+type ScenarioState = AppState & { readonly document: ScenarioDocument; readonly inputs: RunInputs }
+
+/** A page of the library's lesson is named, so that its link follows the page when the lesson is rewritten. */
+export function linkStateOf(state: ScenarioState): LinkState {
+  const link = linkToInstant(state)
+  const page = mayNamePage(link) && restingPage(state)
+  if (page) return linkToPage(link, page)
+  return mayBeReleasedPage(link) && storyOf(state).length > 0 ? { ...link, isExact: true } : link
+}
+
+function linkToInstant(state: ScenarioState): LinkState {
   const { document, inputs } = state
   // With too many faults the link would not open, and a reload would lose the scenario as well.
   if (!fitsLink(inputs.interventions)) {
     const plain = { ...inputs, interventions: [] }
-    return linkStateOf({
+    return linkToInstant({
       ...state,
       inputs: plain,
       cursor: BEGIN,
@@ -140,11 +152,6 @@ function stepOf(state: AppState): Pick<LinkState, 'step' | 'answer'> {
   return !step || index === currentStep({ ...state, approach: null, pinned: 0 }) ? {} : { step }
 }
 
-/** A link separates the two halves of a fingerprint with an ASCII dot. */
-export function linkFingerprint(fingerprint: string): string {
-  return fingerprint.replace('·', '.')
-}
-
 function compareOf({ other, pendingOther, document }: AppState): LinkState['view']['compare'] {
   const inputs = other?.inputs ?? pendingOther
   if (!inputs || !document || !fitsLink(inputs.interventions)) return null
@@ -159,7 +166,6 @@ export type LinkResult =
       readonly note: string | null
       /** Says which parts of an older link have no effect; empty if all do. */
       readonly ignored: string
-      readonly fingerprint: string | null
     }
   | ({ readonly ok: false } & Notice)
 
@@ -199,11 +205,18 @@ export function readLink(
       ok: false,
       sentence: `This link is to a scenario “${scenario}” that does not exist here. ${MAY_BE_NEWER}`,
     }
-  if (!(found instanceof Promise)) return openingOf(state, found)
-  return found.then(
-    (document) => openingOf(state, document),
+  const paged = mayBeReleasedPage(state) ? withReleasedPage(state) : state
+  if (!(found instanceof Promise || paged instanceof Promise)) return openingOf(paged, found)
+  return Promise.all([paged, found]).then(
+    ([link, document]) => openingOf(link, document),
     () => ({ ok: false, ...notLoaded(scenario) }),
   )
+}
+
+async function withReleasedPage(link: LinkState): Promise<LinkState> {
+  const { releasedPage } = await import('../../share/released-pages.ts')
+  const page = releasedPage(link)
+  return page ? linkToPage(link, page) : link
 }
 
 function offerToSave(lines: string | undefined): Pick<Notice, 'action'> {
@@ -265,13 +278,18 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
   if ('sentence' in unknown) return cannotOpen(unknown.sentence)
   if (challenge !== null && !document.challenges?.some(({ id }) => id === challenge))
     return cannotOpen(`the scenario has no challenge “${challenge}”`)
+  const { page } = state
+  if (page && pageIndex(document, page) < 0)
+    return cannotOpen(`the lesson has no step “${page.step}”`)
   const details = document.view?.wire ? 'wire' : 'timeline'
   const opening: Opening = {
     ...result.source,
     challenge,
     lecture,
     inputs: { ...inputs, revision: document.revision },
+    page,
     cursor: state.cursor,
+    fingerprint: state.fingerprint,
     step: state.step,
     answer: state.answer,
     main: state.main,
@@ -287,7 +305,8 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
   // A question's `premise` never changed what the reader of a link saw.
   const fields = ignoredFieldsNotice({ ...document, predictions: [] })
   const ignored = `${view.isToScale ? NOT_TO_SCALE : ''} ${fields}`.trim()
-  return { ok: true, opening, note: revision.note, ignored, fingerprint: state.fingerprint ?? null }
+  // A page is shown as it is now, so an earlier revision is no cause for a notice.
+  return { ok: true, opening, note: page ? null : revision.note, ignored }
 }
 
 function selectionOf({ selection, selectedIn, view, why, ...link }: LinkState): Mark | null {

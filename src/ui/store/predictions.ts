@@ -24,12 +24,7 @@ import {
 import { allows } from '../../search/results/challenge.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { ActionName } from '../../trace/kinds.ts'
-import {
-  type Intervention,
-  isFromTerminal,
-  type RunInputs,
-  written,
-} from '../../trace/run-inputs.ts'
+import { type Intervention, isFromTerminal, written } from '../../trace/run-inputs.ts'
 import type { Answer, AppState, Store } from './app-state.ts'
 import { isVaried } from './changes.ts'
 
@@ -339,18 +334,6 @@ export function needsBackgroundRun(document: ScenarioDocument, question: Predict
 /** Whether the question's metric takes several runs to compute. */
 export function isOfSweep({ metrics }: ScenarioDocument, { metric }: Prediction): boolean {
   return metrics.some(({ name, kind }) => name === metric && kind === 'sweep')
-}
-
-/** The answering run. A question with overrides or faults of its own leaves out the user's faults. */
-export function questionInputs(
-  inputs: RunInputs,
-  { overrides, interventions }: Prediction,
-): RunInputs {
-  return {
-    ...inputs,
-    parameters: { ...inputs.parameters, ...overrides },
-    interventions: interventions ?? (overrides ? [] : inputs.interventions),
-  }
 }
 
 /** Whether the run on screen is the answering run; the overrides may equal the current parameters. */

@@ -2,21 +2,14 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN, compareCursors } from '../../analysis/steps.ts'
 import { rangeStart, stepCursors } from '../../analysis/story-steps.ts'
-import type { Prediction, StoryStep } from '../../document/document.ts'
+import type { StoryStep } from '../../document/document.ts'
+import { answeringInputs } from '../../document/pages.ts'
 import { playsNothing } from '../../document/pictures.ts'
 import type { Cursor } from '../../trace/cursor.ts'
-import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { AppState, Store } from './app-state.ts'
 import { endOf, finishApproach, playTo } from './lesson-playback.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
-import {
-  currentStep,
-  isOfThisRun,
-  questionHere,
-  questionInputs,
-  runAnswer,
-  stepHere,
-} from './predictions.ts'
+import { currentStep, isOfThisRun, questionHere, runAnswer, stepHere } from './predictions.ts'
 import type { Runs } from './runs.ts'
 import { afterRun } from './when-ready.ts'
 
@@ -27,18 +20,6 @@ export function cursorOf(
   return (run && at && stepCursors(run.trace, [{ at }])[0]) ?? null
 }
 
-/** A question that searches for a threshold is shown by the run at that threshold. */
-function answeringInputs(state: Store, inputs: RunInputs, question: Prediction): RunInputs {
-  const asked = questionInputs(inputs, question)
-  const finds = state.document?.metrics.find(({ name }) => name === question.metric)?.finds
-  const value = runAnswer(state, question)?.value
-  if (!finds || typeof value !== 'number') return asked
-  return {
-    ...asked,
-    parameters: { ...asked.parameters, ...finds.overrides, [finds.switch]: value },
-  }
-}
-
 export function startReplay(store: StoreApi<Store>, runs: Runs): void {
   finishApproach(store)
   const state = store.getState()
@@ -47,7 +28,8 @@ export function startReplay(store: StoreApi<Store>, runs: Runs): void {
   if (state.replay || !storyStep || !question || !inputs || !document) return
   const given = answers[question.id]
   const sameRun = isOfThisRun(state, question)
-  const answering = sameRun ? inputs : answeringInputs(state, inputs, question)
+  const threshold = (): unknown => runAnswer(state, question)?.value
+  const answering = sameRun ? inputs : answeringInputs(document, inputs, question, threshold)
   store.setState({
     ...NOTHING_SELECTED,
     replay: { storyStep, home: { inputs, run, storySteps, cursor, pinned: currentStep(state) } },

@@ -5,8 +5,10 @@ import { moment } from '../../analysis/numbers.ts'
 import { isObserved, resultsFor } from '../../analysis/observed.ts'
 import { type StepPlace, StepSearch, stepCursors } from '../../analysis/story-steps.ts'
 import type { Prediction, ScenarioDocument } from '../../document/document.ts'
+import { questionInputs } from '../../document/pages.ts'
 import { runKey } from '../../document/pictures.ts'
 import { ownInterventions } from '../../document/placed-faults.ts'
+import { linkFingerprint } from '../../share/same-run.ts'
 import type { Chunk } from '../../trace/record.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../trace/setup.ts'
@@ -21,7 +23,6 @@ import {
   isOfSweep,
   lessonFaults,
   needsBackgroundRun,
-  questionInputs,
   showsCode,
   storyOf,
   syncQuestion,
@@ -63,6 +64,9 @@ export class Runs {
 
   private isRedrawScheduled = false
   private finished: { inputs: RunInputs; document: ScenarioDocument } | null = null
+
+  /** The fingerprint in the link that was opened last. If the run has another, its records may have moved. */
+  linkedFingerprint: string | undefined
 
   /** Starts the worker early, so that the first run is posted before the screen is drawn. */
   startWorker(): void {
@@ -173,8 +177,11 @@ export class Runs {
   }
 
   private setStorySteps(storySteps: Store['storySteps'], whole: boolean): void {
-    const { awaitsLinkCursor, document, cursor, pinned } = this.store.getState()
-    const isLinked = whole && awaitsLinkCursor && document?.protocol !== undefined
+    const { awaitsLinkCursor, document, cursor, pinned, run } = this.store.getState()
+    const isEdited =
+      document?.protocol !== undefined &&
+      this.linkedFingerprint !== linkFingerprint(run?.summary?.fingerprint ?? '')
+    const isLinked = whole && awaitsLinkCursor && isEdited
     this.store.setState({
       storySteps,
       stepsLocated: whole,

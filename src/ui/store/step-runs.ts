@@ -146,7 +146,7 @@ function inRun(
 function inRunOfStep(store: StoreApi<Store>, index: number, move: (step: StoryStep) => void): void {
   const { document } = store.getState()
   const step = storyOf(store.getState())[index]
-  store.setState({ figure: null, topic: null })
+  store.setState({ figure: null, topic: null, chosenEvent: null })
   if (document && step) inRun(store, runOfStep(document, step), () => move(step), step)
 }
 

@@ -8,8 +8,8 @@ import { sweepCases } from '../../testing/sweep-size.ts'
 import { withoutExtraFigure } from '../lesson/composition.ts'
 import { pictureRuns } from '../screens/step-focus.ts'
 import { experimentIndex } from './experiment.ts'
-import { playLesson, readingSeconds } from './lesson-playback.ts'
-import { sideOfStep, stepHere } from './predictions.ts'
+import { finishApproach, playLesson, readingSeconds } from './lesson-playback.ts'
+import { isAnswerShown, questionHere, sideOfStep, stepHere } from './predictions.ts'
 
 async function opened(id = 'two-phase-commit') {
   const page = testPage()
@@ -132,4 +132,23 @@ describe('between the steps no event moves, no round is partial and no text is s
   test.each([...new Set(['two-phase-commit', ...sweepCases(ids)])])('%s', async (id) => {
     expect(await playbackProblems(libraryDocument(id))).toEqual([])
   })
+})
+
+test('Next shows an answer whose motion was paused, and only then goes on', async () => {
+  const { store, state, act } = testPage(libraryDocument, { plays: false })
+  const document = libraryDocument('slow-or-dead')
+  await act((s) => s.open(document.id))
+  while (!questionHere(state())) {
+    await act((s) => s.storyStep(1))
+    await act(() => finishApproach(store))
+  }
+  const question = questionHere(state())
+  await act((s) => s.reveal())
+  playLesson(store, 0.2)
+  await act((s) => s.play(false))
+  expect(isAnswerShown(state())).toBe(false)
+  await act((s) => s.storyStep(1))
+  expect([questionHere(state()), isAnswerShown(state())]).toEqual([question, true])
+  await act((s) => s.storyStep(1))
+  expect(state().replay).toBeNull()
 })

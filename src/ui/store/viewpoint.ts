@@ -6,6 +6,7 @@ export const USUAL_VIEWPOINT: Viewpoint = {
   pane: 'story',
   figure: null,
   topic: null,
+  chosenEvent: null,
   layer: USUAL_VIEW.layer,
   diagramZoom: null,
   timeRange: null,
@@ -15,7 +16,7 @@ export const USUAL_VIEWPOINT: Viewpoint = {
 
 /** What belongs to a tab that is not shown is left out. */
 export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
-  const { tab, pane, figure, topic, layer, diagramZoom, timeRange, unfolded } = state
+  const { tab, pane, figure, topic, chosenEvent, layer, diagramZoom, timeRange, unfolded } = state
   return {
     layer,
     ...(pane === 'what-if'
@@ -23,6 +24,7 @@ export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
       : pane !== 'story' && pane !== 'why' && { pane }),
     ...(figure !== null && { figure }),
     ...(topic !== null && { topic }),
+    ...(chosenEvent !== null && { chosenEvent }),
     ...(tab === 'diagram'
       ? diagramZoom && { diagramZoom }
       : { tab, ...(timeRange && { timeRange }) }),

@@ -18,6 +18,7 @@ import { recordEdited } from './edited.ts'
 import { renewEditions } from './editions.ts'
 import { recordClassLists, recordLinks } from './links.ts'
 import { recordOutcomes } from './outcomes.ts'
+import { recordPages } from './pages.ts'
 import { recordTeacherSteps } from './teacher-steps.ts'
 import { recordWork } from './work.ts'
 
@@ -95,6 +96,7 @@ export async function record(release: string): Promise<void> {
   const files = {
     work: await recordWork(),
     links: [...(await recordLinks()), ...byHandLinks()],
+    pages: library.flatMap(recordPages),
     edited: recordEdited(),
     runs: documents.flatMap(runsOf),
     scenarios: [...documents.map(savedCopy), ...pythonFiles()],

@@ -1,0 +1,31 @@
+/** Links that name a page of a library lesson, in place of a run and an instant. */
+import type { LessonPage } from '../document/pages.ts'
+import { type LinkState, USUAL_VIEW } from './state.ts'
+
+/** False if the link holds work of the user's, or points at something in its run. */
+export function mayNamePage(link: LinkState): boolean {
+  const { document, edit, annotation, challenge, main, changes, experiment, record, why } = link
+  const { compare, whatIf, timeRange, topic, chosenEvent } = link.view
+  const own = [document, edit, annotation, challenge, main, changes, experiment]
+  return [...own, record, why, compare, whatIf, timeRange, topic, chosenEvent].every(
+    (part) => part === undefined || part === null,
+  )
+}
+
+/** The link to a page, with the lecture, selection and view of `link`. */
+export function linkToPage(link: LinkState, page: LessonPage): LinkState {
+  const { inputs, lecture, selection, view } = link
+  return {
+    inputs: { ...inputs, parameters: {}, seed: 1, interventions: [] },
+    cursor: { time: 0, ordinal: 0 },
+    page,
+    ...(lecture && { lecture }),
+    selection,
+    // Each step sets the layer of the list of events, so only an open list keeps the user's.
+    view: view.pane === 'events' ? view : { ...view, layer: USUAL_VIEW.layer },
+  }
+}
+
+/** Up to 1.3.0, a link to a page held the page's run, its fingerprint and its instant. See released-pages.ts. */
+export const mayBeReleasedPage = (link: LinkState): boolean =>
+  (link.fingerprint ?? link.step) !== undefined && !link.isExact && mayNamePage(link)

@@ -1,0 +1,71 @@
+import type { Suggestion } from '../../document/document.ts'
+import type { OwnLecture } from '../../share/lecture.ts'
+import type { Cursor } from '../../trace/cursor.ts'
+import type { Layer } from '../../trace/record.ts'
+import type { Intervention, ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
+import type { TypedFault } from '../../trace/typed-faults.ts'
+import type { Theme } from '../theme/first-theme.ts'
+import type { AppState, Mark, Notice, Opening, Pane, Tab } from './app-state.ts'
+
+export interface AppActions {
+  open(id: string): void
+  /** In the gallery, begins to simulate a lesson, so that it opens sooner. */
+  expectLesson(id: string): void
+  openRun(opening: Opening): void
+  gallery(): void
+  /** `query` is what follows `#lab?` in the address. */
+  openLab(query?: string): void
+  openEditor(): void
+  /** Opens the protocol draft that this tab has chosen, or else a new protocol. */
+  openProtocol(): void
+  openSyllabus(): void
+  openMarking(link: string): void
+  openLecture(lecture: OwnLecture): Promise<void>
+  /** Runs the scenario again with several changes at once. */
+  change(changes: Partial<RunInputs>): void
+  setParameter(key: string, value: ParameterValue): void
+  intervene(intervention: Intervention, replaced?: Intervention, first?: Intervention): void
+  removeIntervention(index: number): void
+  /** Stops a run that is still being simulated. */
+  cancelRun(): void
+  seek(cursor: Cursor): void
+  step(direction: 1 | -1): void
+  /** A direct move is not spent on finishing an animation, or on returning to an answer or a page that was left. */
+  storyStep(direction: 1 | -1, isDirect?: boolean): void
+  /** Moves to the previous or next event on the selection's machine. */
+  stepLane(direction: 1 | -1): void
+  toStart(): void
+  toEnd(): void
+  play(on?: boolean): void
+  setLayer(layer: Layer): void
+  /** A factor above 1 zooms in. */
+  zoomTimeline(factor: number): void
+  /** Shows the whole run. */
+  fitTimeline(): void
+  select(mark: Mark | null): void
+  choose(choice: number): void
+  guess(value: number): void
+  reveal(): void
+  compare(on: boolean): void
+  toDifference(): void
+  setSingleKeys(on: boolean): void
+  setBlank(on: boolean): void
+  setTheme(theme: Theme): void
+  present(on: boolean): void
+  show(dialog: AppState['dialog']): void
+  notify(notice: Notice | null): void
+  setTab(tab: Tab): void
+  setRate(rate: number): void
+  setPane(pane: Pane): void
+  /** Opens the “What if?” map, unless it would give an answer away. */
+  openMap(): void
+  /** Injects the fault of the window that is chosen in the map. */
+  watchChoice(): void
+  applySuggestion(suggestion: Suggestion): void
+  /** Takes back the latest fault, tried value or typed line. */
+  undo(): void
+  /** Removes the user's faults and tried values, and returns to the story. */
+  resume(): void
+  /** Types a line on a workstation's terminal, at the cursor. */
+  typeLine(host: string, text: string, fault?: TypedFault): void
+}
