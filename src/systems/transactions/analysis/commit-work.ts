@@ -14,6 +14,7 @@ import {
   waiting,
   wrong,
 } from '../../../analysis/api.ts'
+import { tellUnnoticedWrites, unnoticedWrites } from './unnoticed-writes.ts'
 import { describeUserWork, type Ending } from './user-work.ts'
 
 const KINDS = [
@@ -68,11 +69,16 @@ function laggardsIn(events: readonly CommitEvent[], commit: CommitEvent): string
   return `, but ${fewOrCounted(sites, 'participants')} ${verb} the outcome late`
 }
 
-export function fateOf(events: readonly CommitEvent[], name: string): Fate {
+/** The sites in `logged` have the commit on their disks, although they have crashed before they could act on it. */
+export function fateOf(
+  events: readonly CommitEvent[],
+  name: string,
+  logged: readonly string[] = [],
+): Fate {
   const decisions = events.filter((event) => event.type === 'decided')
   const commit = decisions.find(({ decision }) => decision === 'commit')
   const abort = decisions.find(({ decision }) => decision === 'abort')
-  const doubting = sitesInDoubt(events)
+  const doubting = sitesInDoubt(events).filter((site) => !logged.includes(site))
   const restsOn = [
     commit,
     abort,
@@ -106,14 +112,25 @@ export function describeCommitWork(lesson: Lesson, work: WorkDraft): void {
   const transactions = transactionsOf(lesson)
   const waits = lesson.records('lockWaitsFor')
   const asked = new Set(lesson.records('userBegan').map(({ transaction }) => `T${transaction}`))
+  const unnoticed = unnoticedWrites(lesson)
+  tellUnnoticedWrites(work, unnoticed)
   const endingOf: Ending = (id) => {
     const events = transactions.get(id) ?? []
-    const fate = fateOf(events, transactions.size > 1 || asked.has(id) ? id : 'The transaction')
+    const crashes = unnoticed.flatMap(({ crash, contents }) =>
+      contents === `${id} commit` && crash.host !== events[0]?.host ? crash : [],
+    )
+    const name = transactions.size > 1 || asked.has(id) ? id : 'The transaction'
+    const fate = fateOf(
+      events,
+      name,
+      crashes.map(({ host }) => host),
+    )
     // A site that restarts may learn the outcome a second time.
     const decisions = events.filter((event) => event.type === 'decided' && event.source !== 'log')
-    const last = decisions.findLast(
+    const learnt = decisions.filter(
       (event) => decisions.find(({ host }) => host === event.host) === event,
     )
+    const last = [...learnt, ...crashes].sort((a, b) => a.index - b.index).at(-1)
     const own = waits.filter(({ waiter, holder }) =>
       [waiter, holder].some((each) => `T${each}` === id),
     )
