@@ -116,9 +116,7 @@ test('in Present, keys reach the lesson’s cases and each fault, also after a r
   await app.openLesson('paxos')
   await page.keyboard.press('p')
   await page.keyboard.press('k')
-  await expect(button(page, 'Show the lesson’s own cases')).toBeFocused()
-  await page.keyboard.press('Enter')
-  await expect(button(page, 'Show the lesson’s own cases')).toHaveCount(0)
+  await expect(app.story).toContainText(caseOf('paxos', 'succeeds').situation)
   await expect(page.locator('.map-keys')).toHaveText('Shift ← →')
   await page.keyboard.press('Shift+ArrowRight')
   await expect(app.story.getByRole('heading')).toHaveText('What if it restarts?')
@@ -152,17 +150,28 @@ test('a long run’s map can be cancelled and continued, and leaving ends its wo
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(before)
 })
 
-test('a run without cases leads to one that has them, also on a phone', async ({ app, page }) => {
+test('the user’s own run is mapped by its results, also on a phone', async ({ app, page }) => {
   await page.setViewportSize({ width: 390, height: 780 })
   await app.openLesson('two-phase-commit')
   await page.getByRole('button', { name: 'Make P1 vote NO' }).click()
   await app.settled()
   await app.more('What if?')
-  await expect(lines(page).first()).toContainText(/\((same|different) result|\(no effect/)
-  await button(page, 'Show the lesson’s own cases').click()
-  await expect(app.story).toContainText(caseOf('two-phase-commit', 'harms').situation)
-  await expect(button(page, 'Show the lesson’s own cases')).toHaveCount(0)
+  await expect(lines(page).filter({ hasText: '(failed)' }).first()).toBeVisible()
+  await expect(app.story).not.toContainText(caseOf('two-phase-commit', 'harms').situation)
   expect(await app.tooWide()).toBe(0)
+})
+
+test('a run that is wrong without a fault says so, and none of its restarts is green', async ({
+  app,
+  page,
+}) => {
+  await openMap(app, 'lost-reply')
+  await button(page, 'it restarts').click()
+  await complete(page)
+  await expect(page.locator('.map-warning')).toContainText('wrong even without an added fault')
+  await expect(bands(page, 'S').first()).toHaveText('wrong result')
+  await expect(page.locator('.map-window[data-result="ok"]')).toHaveCount(0)
+  await app.inEachTheme(async () => expect(await app.findings()).toEqual([]))
 })
 
 test('a question, a challenge and an exercise hide the map, also from its key and link', async ({
@@ -207,11 +216,14 @@ test('a student’s protocol has a map beside its code, which follows an edit', 
   await button(page, 'a message is lost').click()
   await complete(page)
   await expect(lines(page).first()).toBeVisible()
-  await expect(lines(page).filter({ hasText: 'violation' })).toHaveCount(0)
+  await expect(lines(page).filter({ hasText: /answered/i })).toHaveCount(0)
   await replace(page, 'self.set_timer("retry", 10)', 'pass')
-  await lines(page).filter({ hasText: 'violation' }).first().click()
+  await lines(page)
+    .filter({ hasText: /answered/i })
+    .first()
+    .click()
   await button(page, 'Watch it').click()
   await expect(panel(page)).toContainText(/Goal not met: .*answered/i)
   await button(page, 'Back to the map').click()
-  await expect(chosen(page)).toContainText('violation')
+  await expect(chosen(page)).toContainText(/answered/i)
 })

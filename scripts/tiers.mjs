@@ -42,6 +42,7 @@ export const SLOW = [
   'ui/screens/',
   'ui/store/',
   'ui/timeline/',
+  'what-if/',
   'worker/',
 ]
 

@@ -1,8 +1,8 @@
 /** The `explanation` that `sim run --explain` and `sim check` print. */
 
 import { literal, withoutMarks } from '../analysis/marks.ts'
+import { roundOf } from '../document/case-rounds.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { roundOf } from '../experiment/cases.ts'
 import { askedPairs } from '../experiment/context.ts'
 import { explain, omissionsOf } from '../experiment/explain.ts'
 import type {

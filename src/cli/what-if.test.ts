@@ -1,7 +1,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { parseTime } from '../share/interventions.ts'
 import { run } from './run.ts'
 import { whatIf } from './what-if.ts'
@@ -22,6 +22,9 @@ test('two-phase commit blocks from the first PREPARE to the last COMMIT', async 
   ])
   const { fromMs, toMs } = map.windows.find((each) => each.case === 'blocks')
   expect([fromMs, toMs].map(Math.round)).toEqual([59, 163])
+  const own = map.windows.filter(({ target }) => target === 'C')
+  expect(own.slice(-3).map(({ result }) => result)).toEqual(['failed', 'blocked', 'ok'])
+  expect(map.wrongWithoutFault).toBeNull()
 })
 
 test('a restart of the coordinator commits from the end of its forced write', async () => {
@@ -40,7 +43,7 @@ test.each(['crash', 'reboot', 'isolate', 'lose'])(
   async (fault) => {
     const { windows } = await mapOf('lost-reply', '--fault', fault)
     expect(windows.length).toBeGreaterThan(3)
-    for (const { at, fromMs, toMs, target, ...outcome } of windows) {
+    for (const { at, fromMs, toMs, target, result: _result, ...outcome } of windows) {
       const ms = parseTime(at.split(':')[0]) / 1e6
       expect(fromMs <= ms && ms < toMs, at).toBe(true)
       expect(at).toContain(`:${fault}:${target}`)
@@ -65,9 +68,13 @@ test('without cases, the fates tell the windows apart', async () => {
   ])
 })
 
-test('a student’s protocol has a map, with a loss for each receiver', async () => {
-  const file = join(mkdtempSync(join(tmpdir(), 'what-if-')), 'greeting.py')
-  const code = `class Sender(Node):
+function saved(name, text) {
+  const file = join(mkdtempSync(join(tmpdir(), 'what-if-')), name)
+  writeFileSync(file, text)
+  return file
+}
+
+const GREETING = `class Sender(Node):
     def init(self):
         self.set_timer("go", 5)
 
@@ -89,12 +96,69 @@ class Receiver(Node):
 def all_greeted():
     return all(each.greeted for each in states(Receiver))
 `
-  writeFileSync(file, code)
-  const { windows } = await mapOf('--file', file, '--fault', 'lose')
-  expect(windows.map(({ target, verdict }) => [target.split('@')[1], verdict]).sort()).toEqual([
-    ['R1', 'violation'],
-    ['R2', 'violation'],
+
+test('a student’s protocol has a map, with a loss for each receiver', async () => {
+  const { windows } = await mapOf('--file', saved('greeting.py', GREETING), '--fault', 'lose')
+  const found = windows.map(({ target, verdict, result }) => [
+    target.split('@')[1],
+    verdict,
+    result,
   ])
+  expect(found.sort()).toEqual([
+    ['R1', 'violation', 'unknown'],
+    ['R2', 'violation', 'unknown'],
+  ])
+})
+
+test('code that fails without a fault is refused with its line and its error', async () => {
+  const file = saved('greeting.py', GREETING.replace('self.greeted = True', '1 / 0'))
+  await expect(whatIf(['--file', file, '--fault', 'lose'])).rejects.toThrow(/line 16: .*zero/i)
+})
+
+test('a case that harms is wrong, although no check or operation notices', async () => {
+  const post = (to, message) => ({ post: { to, message } })
+  const ask = { take: { timeoutMs: 20 }, on: { ACK: [{ let: 'done = true' }] }, timeout: [] }
+  const client = [{ while: 'not done', do: [post('bank', 'DEPOSIT'), ask] }]
+  const serve = [{ take: true }, { let: 'balance = balance + 10' }, post('sender', 'ACK')]
+  const twice = {
+    ...{ id: 'twice', situation: 'ACK', label: 'twice', effect: 'harms', title: 'Twice' },
+    text: 'The deposit is made twice.',
+    domains: [{ lose: ['ACK'] }],
+    when: [{ metric: 'balance', is: '=', value: 20 }],
+  }
+  const document = {
+    title: 'A deposit',
+    hosts: [{ name: 'A' }, { name: 'B' }],
+    processes: [
+      { name: 'client', host: 'A', args: { do: client } },
+      {
+        name: 'bank',
+        host: 'B',
+        args: { do: [{ let: 'balance = 0' }, { while: 'true', do: serve }] },
+      },
+    ],
+    metrics: [{ name: 'balance', label: 'Balance', value: 'bank.balance' }],
+    whatIf: { rounds: [{}], cases: [twice] },
+  }
+  const { windows } = await mapOf(
+    '--file',
+    saved('deposit.json', JSON.stringify(document)),
+    '--fault=lose',
+  )
+  expect(windows.map((each) => [each.case, each.result])).toEqual([
+    [null, 'unknown'],
+    ['twice', 'wrong'],
+  ])
+})
+
+test('a slow map reports its progress on standard error', async () => {
+  let nowMs = 0
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => (nowMs += 5000))
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  await mapOf('--file', saved('greeting.py', GREETING), '--fault', 'lose')
+  const written = write.mock.calls.flat()
+  for (const spy of [clock, write]) spy.mockRestore()
+  expect(written).toEqual(['Tried 0 of 2 faults…\n', 'Tried 1 of 2 faults…\n'])
 })
 
 test.each([

@@ -1,8 +1,10 @@
 /** `sim what-if`: the map of one kind of fault, without the page. */
+import { count } from '../analysis/numbers.ts'
 import { FAULT_KINDS } from '../document/case-schema.ts'
 import { either } from '../document/refusal.ts'
 import { BadInput } from '../engine/assert.ts'
 import { type FaultOutcome, nextPoints, windowsOf } from '../search/results/what-if.ts'
+import { wrongIn } from '../search/results/what-if-result.ts'
 import { formatIntervention, parseTime } from '../share/interventions.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
 import { faultMapOf, tryPoint } from '../what-if/fault-map.ts'
@@ -17,6 +19,18 @@ const OPTIONS = {
   from: { type: 'string' },
 } as const
 
+const QUIET_MS = 3000
+
+/** Returns a function that reports progress on standard error, once the command has been quiet for a while. */
+function progressReporter(): (tried: number, all: number) => void {
+  let lastMs = Date.now()
+  return (tried, all) => {
+    if (Date.now() - lastMs < QUIET_MS) return
+    lastMs = Date.now()
+    process.stderr.write(`Tried ${tried} of ${count(all, 'fault')}…\n`)
+  }
+}
+
 /** The status is 0 even if a fault leads to a violation, because finding those is the map's purpose. */
 export async function whatIf(argv: readonly string[]): Promise<Printed> {
   const parsed = parseArguments(argv, OPTIONS, WHAT_IF_USAGE)
@@ -29,10 +43,14 @@ export async function whatIf(argv: readonly string[]): Promise<Printed> {
   }
   const fromNs = from === undefined ? undefined : parseTime(from)
   if (typeof fromNs === 'string') throw new BadInput(`--from: ${fromNs}.`)
+  const report = progressReporter()
   const map = await faultMapOf(document, inputs, kind)
   const outcomes = new Map<number, FaultOutcome>()
-  for (const index of nextPoints(map.points, fromNs ?? map.round.fromNs))
+  const wanted = nextPoints(map.points, fromNs ?? map.round.fromNs)
+  for (const index of wanted) {
+    report(outcomes.size, wanted.length)
     outcomes.set(index, await tryPoint(map, index))
+  }
   const windows = windowsOf(map.points, outcomes).map(({ point, outcome, ...window }) => ({
     target: point.fault.target,
     fromMs: window.fromNs / NS_PER_MS,
@@ -41,7 +59,10 @@ export async function whatIf(argv: readonly string[]): Promise<Printed> {
     verdict: outcome.verdict,
     title: outcome.title,
     case: outcome.case,
+    result: outcome.result,
   }))
   const complete = outcomes.size === map.points.length
-  return { text: `${JSON.stringify({ runs: outcomes.size, complete, windows })}\n`, status: 0 }
+  const wrongWithoutFault = wrongIn(map.baseline) ?? null
+  const printed = { runs: outcomes.size, complete, windows, wrongWithoutFault }
+  return { text: `${JSON.stringify(printed)}\n`, status: 0 }
 }

@@ -101,8 +101,8 @@ export const writtenCase = objectOf({
   situation: required(text(48), 'Its line in the map’s list, such as `C, before PREPARE`.'),
   label: required(text(24), 'The result in a word or two, on the map’s band.'),
   effect: required(
-    oneOf(['succeeds', 'fails', 'harms']),
-    'The work succeeds, fails cleanly, or is harmed: blocked, lost or wrong. Only `harms` describes a run with a new violation.',
+    oneOf(['succeeds', 'fails', 'harms', 'blocks']),
+    'The work succeeds, fails cleanly, or is harmed: blocked, lost or wrong. `blocks` is for a wait that no operation shows. Only these last two describe a run with a new violation.',
   ),
   title: required(label, 'The headline.'),
   text: required(sentence, 'The lesson’s rule, in at most forty words.'),

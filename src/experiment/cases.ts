@@ -8,21 +8,14 @@ import type { LessonModel } from '../analysis/lesson/model.ts'
 import { decisionSentence, machineName } from '../analysis/lesson/work.ts'
 import { withoutMarks } from '../analysis/marks.ts'
 import { findRecord, identityMatcher } from '../analysis/matching.ts'
-import type {
-  CaseCondition,
-  CaseRound,
-  Domain,
-  LaneEventName,
-  WrittenCase,
-} from '../document/case-schema.ts'
-import { defaultInputs } from '../document/default-inputs.ts'
+import { roundOf } from '../document/case-rounds.ts'
+import type { CaseCondition, Domain, LaneEventName, WrittenCase } from '../document/case-schema.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
-import { namedInputs, runKey } from '../document/pictures.ts'
 import { EntityType } from '../trace/entities.ts'
 import { withNames } from '../trace/placeholder.ts'
-import { NONE } from '../trace/record.ts'
-import type { RunInputs } from '../trace/run-inputs.ts'
+import { NONE, type RecordIndex } from '../trace/record.ts'
+import type { Decision, Operation } from '../trace/work.ts'
 import type { Context } from './context.ts'
 import { newFailures } from './failures.ts'
 import {
@@ -38,17 +31,6 @@ import { differs, operationsOf } from './operations.ts'
 
 /** What a fault strikes, in the terms of the baseline. */
 type Strike = Pick<FaultPoint, 'fault' | 'machine' | 'host' | 'from' | 'message'>
-
-export const inputsOfRound = (document: ScenarioDocument, { run }: CaseRound): RunInputs =>
-  run === undefined ? defaultInputs(document) : namedInputs(document, run)
-
-/** The round of a run for which the lesson has cases. */
-export function roundOf(document: ScenarioDocument, inputs: RunInputs): CaseRound | undefined {
-  const key = runKey(document, inputs)
-  return document.whatIf?.rounds.find(
-    (round) => runKey(document, inputsOfRound(document, round)) === key,
-  )
-}
 
 export const isInRound = (ns: number, { fromNs, toNs }: Stretch): boolean =>
   fromNs <= ns && ns < toNs
@@ -119,28 +101,60 @@ export function casesAround(
     .map((each) => withNames(each, { machine, ...ofLoss }))
 }
 
+/** The decisions after the fault whose sentences match. */
+function statedAs({ run: { model }, entries }: Context, pattern: string): Decision[] {
+  const matches = identityMatcher(pattern)
+  return model
+    .work()
+    .decisions.filter(({ at }) => at >= (entries[0]?.record ?? 0))
+    .filter((decision) => matches(withoutMarks(decisionSentence(model, decision))))
+}
+
+type FateCondition = Extract<CaseCondition, { every: unknown } | { some: unknown }>
+
+/** The operations that a condition names, and those of them that have its fate. */
+function operationsIn(
+  { run }: Context,
+  condition: FateCondition,
+): Record<'named' | 'fitting', Operation[]> {
+  const isMeant = identityMatcher('every' in condition ? condition.every : condition.some)
+  const hasResult = identityMatcher(condition.result ?? '*')
+  const named = operationsOf(run).filter(({ machine, label }) => isMeant(`${machine}: ${label}`))
+  const fitting = named.filter(
+    ({ state, result }) => state === (condition.state ?? state) && hasResult(result),
+  )
+  return { named, fitting }
+}
+
 function holds(context: Context, condition: CaseCondition): boolean {
-  const { document, run, pairs, entries } = context
+  const { document, run, pairs } = context
   const { model, summary, inputs } = run
-  const isStated = (pattern: string): boolean =>
-    model
-      .work()
-      .decisions.filter(({ at }) => at >= (entries[0]?.record ?? 0))
-      .map((decision) => withoutMarks(decisionSentence(model, decision)))
-      .some(identityMatcher(pattern))
   if ('fates' in condition) return !pairs.some(differs)
-  if ('decides' in condition) return isStated(condition.decides)
-  if ('neverDecides' in condition) return !isStated(condition.neverDecides)
+  if ('decides' in condition) return statedAs(context, condition.decides).length > 0
+  if ('neverDecides' in condition) return statedAs(context, condition.neverDecides).length === 0
   if ('every' in condition || 'some' in condition) {
-    const isMeant = identityMatcher('every' in condition ? condition.every : condition.some)
-    const hasResult = identityMatcher(condition.result ?? '*')
-    const fits = operationsOf(run)
-      .filter(({ machine, label }) => isMeant(`${machine}: ${label}`))
-      .map(({ state, result }) => state === (condition.state ?? state) && hasResult(result))
-    return fits.includes(true) && ('some' in condition || !fits.includes(false))
+    const { named, fitting } = operationsIn(context, condition)
+    return fitting.length > 0 && ('some' in condition || fitting.length === named.length)
   }
   const parameters = valuesOf(document, inputs.parameters)
   return isTrue(condition, { trace: model.trace, metrics: summary.metrics, parameters })
+}
+
+/** The first record that shows a true condition, or 0 if it names no event. */
+function firstEventOf(context: Context, condition: CaseCondition): RecordIndex {
+  if ('decides' in condition) return statedAs(context, condition.decides)[0]?.at ?? 0
+  if ('occurs' in condition) return findRecord(context.run.model.trace, condition.occurs)
+  if (!('every' in condition || 'some' in condition)) return 0
+  return operationsIn(context, condition).fitting.reduce(
+    (first, { start, end }) => Math.min(first, end === NONE ? start : end),
+    NONE,
+  )
+}
+
+/** The record up to which a case plays, so that what its text describes has happened. */
+export function lastEventOf(context: Context, { when, until }: WrittenCase): RecordIndex {
+  const named = until ? findRecord(context.run.model.trace, until) : 0
+  return Math.max(named, ...when.map((each) => firstEventOf(context, each)))
 }
 
 export interface Candidate {
@@ -164,7 +178,7 @@ export function candidatesOf(context: Context): Candidate[] {
   const isViolated = newFailures(context).some(({ state }) => state === 'violated')
   return casesAround(document, model, stretch, strike).map((written) => {
     const unmet: Candidate['unmet'][number][] = written.when.filter((each) => !holds(context, each))
-    if (isViolated && written.effect !== 'harms') unmet.push('violation')
+    if (isViolated && !['harms', 'blocks'].includes(written.effect)) unmet.push('violation')
     if (written.until && findRecord(run.model.trace, written.until) === NONE) unmet.push('until')
     return { written, unmet }
   })

@@ -15,6 +15,7 @@ import { groupBy } from '../trace/group-by.ts'
 import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
+import { countWhile } from '../trace/search.ts'
 
 export interface LaneEvent {
   readonly event: LaneEventName['event']
@@ -129,16 +130,58 @@ function middleOf(fromNs: number, toNs: number): number {
 
 type Boundary = Pick<LaneEvent, 'record' | 'ns'>
 
+/** When each message that a machine's lane draws has wholly left that machine, in order. */
+function departuresOf(model: LessonModel): Map<EntityId, (Boundary & { host: EntityId })[]> {
+  const { trace, unfolded } = model
+  const messageOf = (entity: EntityId): EntityId[] =>
+    [EntityType.frame, EntityType.exchange].map((type) => trace.within(entity, type))
+  const done = indexesOf(trace, 'frameDone').flatMap((record) =>
+    messageOf(trace.entity(record)).map((message) => ({ message, record })),
+  )
+  const byMessage = groupBy(done, ({ message }) => message)
+  const departures = unfolded.all.flatMap(({ type, entity, at, node: { host } }) => {
+    if (type !== 'message' || entity === NONE) return []
+    const message = messageOf(entity).find((each) => each !== NONE)
+    const own = message === undefined ? [] : (byMessage.get(message) ?? [])
+    const record = own.find((each) => each.record >= at)?.record
+    return record === undefined ? [] : { host, record, ns: trace.time(record) }
+  })
+  departures.sort((a, b) => a.record - b.record)
+  return groupBy(departures, ({ host }) => host)
+}
+
+/**
+ * A message is drawn from its sending, but a fault still stops it until it has left the machine. If the tried fault comes
+ * after that, the time before the departure belongs to the previous stretch.
+ */
+function withDepartures(
+  points: FaultPoint[],
+  departures: readonly Boundary[],
+  ends: readonly number[],
+): FaultPoint[] {
+  for (const [i, point] of points.entries()) {
+    const previous = points[i - 1]
+    if (previous?.toNs !== point.fromNs || ends.includes(point.fromNs)) continue
+    const left = departures[countWhile(departures, ({ ns }) => ns <= point.fault.time) - 1]
+    if (!left || left.ns <= point.fromNs) continue
+    points[i - 1] = { ...previous, toNs: left.ns, to: left.record }
+    points[i] = { ...point, fromNs: left.ns, from: left.record }
+  }
+  return points
+}
+
 function machinePoints(
   model: LessonModel,
   action: Exclude<FaultKind, 'lose'>,
   round: Stretch,
+  edges: readonly number[],
 ): FaultPoint[] {
   const { trace, setup, outages } = model
   if (action === 'isolate' && setup.hosts.length < 2) return []
   const events = laneEventsOf(model)
   const byHost = groupBy(events, ({ host }) => host)
-  const ends = [0, round.fromNs, round.toNs, events.at(-1)?.ns ?? 0]
+  const ends = [0, round.fromNs, round.toNs, events.at(-1)?.ns ?? 0, ...edges]
+  const departures = departuresOf(model)
   const hosts = setup.hosts.filter(({ entity }) => isMapped(model, entity))
   return hosts.flatMap(({ entity: host, name: target }) => {
     const boundaries: Boundary[] = [
@@ -150,7 +193,7 @@ function machinePoints(
     const isDown = (ns: number): boolean =>
       own.some(({ at, end }) => trace.time(at) <= ns && (end === NONE || ns < trace.time(end)))
     const machine = machineName(model, host)
-    return instants.slice(1).flatMap(([toNs, closing], i): FaultPoint[] => {
+    const points = instants.slice(1).flatMap(([toNs, closing], i): FaultPoint[] => {
       const [fromNs, opening] = instants[i] as [number, Boundary[]]
       const time = middleOf(fromNs, toNs)
       if (action === 'crash' && isDown(time)) return []
@@ -158,6 +201,7 @@ function machinePoints(
       const to = closing[0]?.record ?? NONE
       return [{ fault: { time, action, target }, machine, host, fromNs, toNs, from, to }]
     })
+    return withDepartures(points, departures.get(host) ?? [], ends)
   })
 }
 
@@ -211,11 +255,12 @@ function lossesOf(model: LessonModel): readonly FaultPoint[] {
   return losses
 }
 
-/** In the order of their times. No point straddles an end of the round. */
+/** In the order of their times. No point straddles an end of the round, or one of the times in `edges`. */
 export function faultPointsOf(
   model: LessonModel,
   kind: FaultKind,
   round: Stretch,
+  edges: readonly number[] = [],
 ): readonly FaultPoint[] {
-  return kind === 'lose' ? lossesOf(model) : machinePoints(model, kind, round).sort(byTime)
+  return kind === 'lose' ? lossesOf(model) : machinePoints(model, kind, round, edges).sort(byTime)
 }

@@ -26,7 +26,10 @@ export interface Pair {
 export const statesItsWork = ({ run, baseline }: Experiment): boolean =>
   [run, baseline].some((each) => each && each.model.work().operations.length > 0)
 
-export function operationsOf({ model, summary }: ExplainedRun): TimedOperation[] {
+export function operationsOf({
+  model,
+  summary,
+}: Pick<ExplainedRun, 'model' | 'summary'>): TimedOperation[] {
   const { trace } = model
   return model.work().operations.map((each, index) => ({
     ...each,

@@ -1,9 +1,8 @@
 /** Turns an account into the steps of an explanation. A written outcome, or else a case, that is true of the run replaces the headline. */
 import { decisionSentence, decisionsAt } from '../analysis/lesson/work.ts'
-import { findRecord } from '../analysis/matching.ts'
 import type { WrittenCase } from '../document/case-schema.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
-import { caseOf } from './cases.ts'
+import { caseOf, lastEventOf } from './cases.ts'
 import { type Context, cursorAfter } from './context.ts'
 import { isStatedIn } from './decisions.ts'
 import {
@@ -143,7 +142,7 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
 
 /** A case changes only the result's words and highlights. The list and the history stay those of the plain account. */
 function explainCase(context: Context, plain: Account, written: WrittenCase): Explanation {
-  const settled = written.until ? findRecord(context.run.model.trace, written.until) : 0
+  const settled = lastEventOf(context, written)
   const explanation = explainAccount(context, { ...plain, settled })
   const {
     title,

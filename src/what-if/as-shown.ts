@@ -10,7 +10,7 @@ import { sessionBaseline } from '../experiment/session-baseline.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import type { FaultOutcome, MapJob } from '../search/results/what-if.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
-import { type FaultMap, outcomeOf, runWith } from './fault-map.ts'
+import { type FaultMap, outcomeOf, runWith, withWords } from './fault-map.ts'
 import { recorded } from './recorded-run.ts'
 
 export function triesAsShown(
@@ -31,7 +31,7 @@ export function triesAsShown(
     const isViolation = outcome.verdict === 'violation'
     if (isSame && !(showsCode && isViolation)) return outcome
     const omissions = await Promise.all(isViolation ? omissionsOf(run, baseline).map(simulate) : [])
-    const result = explain({ document, run, baseline, showsCode, omissions })?.steps.at(-1)
-    return result ? { ...outcome, title: result.title, text: result.ground ?? '' } : outcome
+    const shown = explain({ document, run, baseline, showsCode, omissions })?.steps.at(-1)
+    return shown ? withWords(outcome, shown) : outcome
   }
 }

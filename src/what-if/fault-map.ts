@@ -1,19 +1,21 @@
 /** Tries the faults of a “What if?” map. Each is a whole run, which is explained as the user's own experiment would be. */
+
+import { roundOf } from '../document/case-rounds.ts'
 import type { FaultKind } from '../document/case-schema.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
-import { roundOf } from '../experiment/cases.ts'
 import { explain } from '../experiment/explain.ts'
-import type { ExplainedRun, Explanation } from '../experiment/explanation.ts'
+import type { ExplainedRun, Explanation, ExplanationStep } from '../experiment/explanation.ts'
 import {
   type FaultPoint,
   faultPointsOf,
   type Stretch,
   stretchOf,
 } from '../experiment/fault-points.ts'
-import { differs, type Pair, pairsOf } from '../experiment/operations.ts'
+import { differs, operationsOf, pairsOf } from '../experiment/operations.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import type { FaultOutcome } from '../search/results/what-if.ts'
+import { endingOf } from '../search/results/what-if-result.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 import { recorded } from './recorded-run.ts'
 
@@ -31,10 +33,18 @@ export async function faultMapOf(
   kind: FaultKind,
 ): Promise<FaultMap> {
   const baseline = await recorded(document, inputs, RECORDED_EVENTS_MAX)
-  if (baseline.summary.error)
-    throw new BadInput(`The run fails without any added fault: ${baseline.summary.error}`)
-  const round = stretchOf(baseline.model, roundOf(document, inputs))
-  return { document, baseline, round, points: faultPointsOf(baseline.model, kind, round) }
+  const { error } = baseline.summary
+  if (error)
+    throw new BadInput(
+      `Even without a fault, the code has an error in line ${error.line}: ${error.message}`,
+    )
+  const { model } = baseline
+  const written = roundOf(document, inputs)
+  const round = stretchOf(model, written)
+  // Without cases, a title tells whether the work takes place, which a machine's own lane may not show.
+  const first = written ? undefined : operationsOf(baseline)[0]
+  const edges = first && first.startNs < round.toNs ? [first.startNs] : []
+  return { document, baseline, round, points: faultPointsOf(model, kind, round, edges) }
 }
 
 export function runWith(
@@ -46,11 +56,13 @@ export function runWith(
   return recorded(document, { ...inputs, interventions }, RECORDED_EVENTS_MAX)
 }
 
-/** Without an author: work that blocks or goes wrong is harmed, and work that ends otherwise than before has failed. */
-function effectOf({ verdict }: Explanation, changed: readonly Pair[]): FaultOutcome['effect'] {
-  const isHarmed = changed.some(({ after }) => after?.state === 'waiting' || after?.isWrong)
-  if (verdict === 'violation' || isHarmed) return 'harms'
-  return verdict === 'changed' ? 'fails' : 'succeeds'
+/** Gives an outcome the words of an experiment's result. A title must be true of its whole window, so it is part of the key. */
+export function withWords(
+  outcome: Omit<FaultOutcome, 'title' | 'text'>,
+  { title }: ExplanationStep,
+): FaultOutcome {
+  const evidence = outcome.evidence === title ? '' : outcome.evidence
+  return { ...outcome, key: `${outcome.key} ${title}`, evidence, title, text: '' }
 }
 
 export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): FaultOutcome {
@@ -58,25 +70,19 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
   const explanation = explain({ document, run, baseline, showsCode: false }) as Explanation
   const { case: written, steps, failed } = explanation
   const verdict = explanation.verdict ?? 'no effect'
+  const pairs = pairsOf(run, baseline)
+  const { result, evidence } = endingOf(run, pairs, written?.effect)
   if (written) {
     const { id, effect, title, text } = written
-    return { key: id, case: id, verdict, effect, title, text }
+    const untold = effect === 'harms' ? '' : evidence
+    return { key: `${id} ${result}`, case: id, verdict, result, evidence: untold, title, text }
   }
-  const changed = pairsOf(run, baseline).filter(differs)
-  const fates = changed.map(({ before, after }) => {
+  const fates = pairs.filter(differs).map(({ before, after }) => {
     const { machine, label } = after ?? before ?? {}
     return [machine, label, before?.index, after?.state, after?.result]
   })
-  const { title = '', ground } = steps.at(-1) ?? {}
-  const key = JSON.stringify([verdict, failed, fates])
-  return {
-    key,
-    case: null,
-    verdict,
-    effect: effectOf(explanation, changed),
-    title,
-    text: ground ?? '',
-  }
+  const key = JSON.stringify([result, verdict, failed, fates])
+  return withWords({ key, case: null, verdict, result, evidence }, steps.at(-1) as ExplanationStep)
 }
 
 export async function tryPoint(map: FaultMap, index: number): Promise<FaultOutcome> {

@@ -1,9 +1,8 @@
 /** The numbered list beside a “What if?” map: a line for each case, and then one for each other outcome. */
 import type { WrittenCase } from '../../document/case-schema.ts'
-import type { Verdict } from '../../experiment/explanation.ts'
 import type { FaultPoint } from '../../experiment/fault-points.ts'
 import { groupBy } from '../../trace/group-by.ts'
-import { type FaultOutcome, type MapWindow, windowsOf } from './what-if.ts'
+import { type FaultOutcome, type MapWindow, type RunResult, windowsOf } from './what-if.ts'
 
 /** What the workers have found so far. */
 export interface MapProgress {
@@ -21,34 +20,40 @@ export interface MapLine {
   readonly key: string
   /** The case's situation, or else the headline of the first window. */
   readonly heading: string
-  /** The word on its bands. */
+  /** The word on its bands: the case's own, or else that of the result. */
   readonly label: string
-  readonly effect: FaultOutcome['effect']
+  readonly result: RunResult
   readonly windows: readonly MapWindow[]
 }
 
-const VERDICT_LABELS: Readonly<Record<Verdict, string>> = {
-  violation: 'violation',
-  changed: 'different result',
-  tolerated: 'same result',
-  'no effect': 'no effect',
+export const RESULT_WORDS: Readonly<Record<RunResult, string>> = {
+  wrong: 'wrong result',
+  blocked: 'blocked',
+  failed: 'failed',
+  ok: 'OK',
+  unknown: 'result unknown',
 }
 
-const HARMED = 'blocked or wrong'
+/** Windows that read the same share a line, even if their operations differ in some detail. */
+const lineKey = ({ outcome }: MapWindow): string =>
+  outcome.case === null ? `${outcome.result} ${outcome.title}` : outcome.key
 
 export function linesOf(cases: readonly WrittenCase[], progress: MapProgress): MapLine[] {
   const windows = windowsOf(progress.points ?? [], progress.outcomes)
-  const groups = [...groupBy(windows, ({ outcome }) => outcome.key).values()].map((members) => {
+  const groups = [...groupBy(windows, lineKey)].map(([key, members]) => {
     const index = cases.findIndex(({ id }) => id === members[0]?.outcome.case)
     const fromNs = Math.min(...members.map((each) => each.fromNs))
-    return { members, index: index < 0 ? cases.length : index, fromNs }
+    return { key, members, index: index < 0 ? cases.length : index, fromNs }
   })
   return groups
     .sort((a, b) => a.index - b.index || a.fromNs - b.fromNs)
-    .map(({ members, index }, i) => {
-      const { key, title, verdict, effect } = (members[0] as MapWindow).outcome
-      const plain = effect === 'harms' && verdict !== 'violation' ? HARMED : VERDICT_LABELS[verdict]
-      const { situation = title, label = plain } = cases[index] ?? {}
-      return { number: i + 1, key, heading: situation, label, effect, windows: members }
+    .map(({ key, members, index }, i) => {
+      const { title, result } = (members[0] as MapWindow).outcome
+      const written = cases[index]
+      // A case that speaks of no harm must not lend its word to a run that is wrong for another reason.
+      const isTold = written && (result !== 'wrong' || written.effect === 'harms')
+      const label = isTold ? written.label : RESULT_WORDS[result]
+      const heading = written?.situation ?? title
+      return { number: i + 1, key, heading, label, result, windows: members }
     })
 }

@@ -1,5 +1,5 @@
 /** The “What if?” map as data: which faults to try, what each leads to, and the windows that have one outcome. */
-import type { FaultKind, WrittenCase } from '../../document/case-schema.ts'
+import type { FaultKind } from '../../document/case-schema.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Verdict } from '../../experiment/explanation.ts'
 import type { FaultPoint, Stretch } from '../../experiment/fault-points.ts'
@@ -19,14 +19,19 @@ export interface MapJob {
   readonly showsCode: boolean
 }
 
+/** How a run ends. `failed` means that work is given up cleanly. */
+export type RunResult = 'wrong' | 'blocked' | 'failed' | 'ok' | 'unknown'
+
 /** What one fault leads to. */
 export interface FaultOutcome {
-  /** Equal for the faults of one case. Without a case, it is equal if the verdict, the fates and the violations are. */
+  /** Equal if the result and the case are. Without a case, the verdict, the fates, the violations and the words must be equal too. */
   readonly key: string
   readonly case: string | null
   readonly verdict: Verdict
-  readonly effect: WrittenCase['effect']
-  /** The case's words, or else the plain account's. The text may contain `**bold**`. */
+  readonly result: RunResult
+  /** The sentence that justifies the result, or empty if the title or the case does. */
+  readonly evidence: string
+  /** The case's words, or else the plain account's headline and no text. The text may contain `**bold**`. */
   readonly title: string
   readonly text: string
 }

@@ -1,14 +1,26 @@
 /** Tries the faults that a lesson's cases must cover, and says what is wrong with each. */
-import { type CaseRound, FAULT_KINDS, type WrittenCase } from '../../document/case-schema.ts'
+
+import { decisionSentence } from '../../analysis/lesson/work.ts'
+import { withoutMarks } from '../../analysis/marks.ts'
+import { identityMatcher } from '../../analysis/matching.ts'
+import { inputsOfRound } from '../../document/case-rounds.ts'
+import {
+  type CaseCondition,
+  type CaseRound,
+  FAULT_KINDS,
+  type WrittenCase,
+} from '../../document/case-schema.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { type Candidate, candidatesOf, inputsOfRound, isInRound } from '../../experiment/cases.ts'
+import { type Candidate, candidatesOf, isInRound } from '../../experiment/cases.ts'
 import { contextOf } from '../../experiment/context.ts'
 import { explain } from '../../experiment/explain.ts'
 import type { ExplainedRun, Explanation, ExplanationStep } from '../../experiment/explanation.ts'
 import type { FaultPoint } from '../../experiment/fault-points.ts'
+import { operationsOf } from '../../experiment/operations.ts'
 import { RUNS_MAX } from '../../search/results/what-if.ts'
 import { formatIntervention } from '../../share/interventions.ts'
 import { groupBy } from '../../trace/group-by.ts'
+import { NONE } from '../../trace/record.ts'
 import { highlightProblem } from '../../ui/lesson/unmatched-highlights.ts'
 import { type FaultMap, faultMapOf, runWith } from '../../what-if/fault-map.ts'
 
@@ -67,10 +79,39 @@ export function caseProblem({ candidates, cases }: TriedMember): string | null {
     .join(' ')
 }
 
-/** Null if everything that the case highlights is in the picture at its result. */
-export function pictureProblem({ run, explanation }: TriedMember): string | null {
+/** The decisions and fates that a case's conditions name, but that its last screen has not reached. */
+function unseenOf({ run, point, cases }: TriedMember, prefix: number): CaseCondition[] {
+  const { model } = run
+  const decisions = model
+    .work()
+    .decisions.filter(({ at }) => at < prefix && model.trace.time(at) >= point.fault.time)
+    .map((each) => withoutMarks(decisionSentence(model, each)))
+  const operations = operationsOf(run).filter(
+    ({ start, end }) => (end === NONE ? start : end) < prefix,
+  )
+  const isSeen = (condition: CaseCondition): boolean => {
+    if ('decides' in condition) return decisions.some(identityMatcher(condition.decides))
+    if (!('every' in condition || 'some' in condition)) return true
+    const isNamed = identityMatcher('every' in condition ? condition.every : condition.some)
+    return operations.some(
+      ({ machine, label, state, result }) =>
+        isNamed(`${machine}: ${label}`) &&
+        state === (condition.state ?? state) &&
+        identityMatcher(condition.result ?? '*')(result),
+    )
+  }
+  return cases[0]?.when.filter((each) => !isSeen(each)) ?? []
+}
+
+/** Null if, at the case's result, what it describes has happened and everything that it highlights is in the picture. */
+export function pictureProblem(member: TriedMember): string | null {
+  const { run, explanation } = member
+  if (!explanation.plain) return null
   const { picture } = explanation.steps.at(-1) as ExplanationStep
-  return explanation.plain ? highlightProblem(run.model, { ...picture, from: picture.to }) : null
+  const unseen = unseenOf(member, run.model.trace.prefix(picture.to))
+  return unseen.length > 0
+    ? `Its last screen comes before ${JSON.stringify(unseen)}.`
+    : highlightProblem(run.model, { ...picture, from: picture.to })
 }
 
 export function sizeProblem(members: readonly Member[]): string | null {

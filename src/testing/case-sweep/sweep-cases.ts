@@ -1,9 +1,10 @@
-/** `npm run sweep:cases`: tries every fault that a lesson's cases must cover. */
+/** `npm run sweep:cases`: tries every fault that a lesson's cases must cover, or checks the map's results in every step's run. */
 import { parseArgs } from 'node:util'
 import type { CaseRound } from '../../document/case-schema.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { RUNS_MAX } from '../../search/results/what-if.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { caseText, faultsText, roundText } from './listing.ts'
 import {
@@ -16,11 +17,15 @@ import {
   type TriedMember,
   tryMember,
 } from './members.ts'
+import { sweepResults } from './results.ts'
 
 const USAGE = `Usage: npm run sweep:cases -- [--faults] [--cases] [lesson…]
+       npm run sweep:cases -- --results [--most N] [lesson…]
   lesson    by default, all lessons that have cases; one without any is tried in its default run
   --faults  prints each round's lane events, and what every fault leads to
-  --cases   prints each case beside its first and last member of each kind of fault, with links`
+  --cases   prints each case beside its first and last member of each kind of fault, with links
+  --results checks instead that every run which violates safety is called wrong, in each step's run of any lesson
+  --most    the number of faults of each kind that it tries in a run, evenly spread; by default ${RUNS_MAX}`
 
 interface Wanted {
   readonly faults?: boolean | undefined
@@ -74,10 +79,29 @@ async function sweepLesson(document: ScenarioDocument, wanted: Wanted): Promise<
   return [tried.length, problems.length]
 }
 
+/** Returns the numbers of faults and of problems. */
+async function sweepResultsOf(document: ScenarioDocument, most: number): Promise<[number, number]> {
+  const before = process.cpuUsage()
+  const { counts, problems } = await sweepResults(document, most)
+  const seconds = (process.cpuUsage(before).user / 1e6).toFixed(1)
+  const results = Object.entries(counts).map(([result, count]) => `${count} ${result}`)
+  print([
+    `${document.id}: ${results.join(', ')} (${seconds} s)`,
+    ...problems.map((each) => `  ✗ ${each}`),
+  ])
+  return [Object.values(counts).reduce((sum, count) => sum + count, 0), problems.length]
+}
+
 /** Returns the exit status. */
 export async function main(args: string[]): Promise<number> {
   const flag = { type: 'boolean' } as const
-  const options = { faults: flag, cases: flag, help: flag }
+  const options = {
+    faults: flag,
+    cases: flag,
+    results: flag,
+    most: { type: 'string' },
+    help: flag,
+  } as const
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true })
   if (values.help) {
     console.log(USAGE)
@@ -88,9 +112,15 @@ export async function main(args: string[]): Promise<number> {
     if (!document) throw new Error(`There is no scenario “${id}”.`)
     return document
   })
+  const most = Number(values.most ?? RUNS_MAX)
+  if (!Number.isInteger(most) || most < 1)
+    throw new Error(`--most needs a positive whole number, not “${values.most}”.`)
+  const all = library.filter(({ whatIf }) => whatIf || values.results)
   let [faults, problems] = [0, 0]
-  for (const document of named[0] ? named : library.filter(({ whatIf }) => whatIf)) {
-    const [tried, found] = await sweepLesson(document, values)
+  for (const document of named[0] ? named : all) {
+    const [tried, found] = await (values.results
+      ? sweepResultsOf(document, most)
+      : sweepLesson(document, values))
     faults += tried
     problems += found
   }

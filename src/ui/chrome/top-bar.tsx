@@ -87,7 +87,7 @@ function Actions(): ReactElement {
 }
 
 function CodeSwitch(): ReactElement | null {
-  const { setState } = useAppStore()
+  const { setState, getState } = useAppStore()
   const code = useApp((s) => s.code)
   const hasChoice = useApp((s) => s.document?.protocol !== undefined && !isOnlyCode(s))
   if (!hasChoice) return null
@@ -95,7 +95,10 @@ function CodeSwitch(): ReactElement | null {
     <Button
       look={code ? 'solid' : 'line'}
       aria-pressed={code}
-      onClick={() => setState({ code: !code, pane: 'story' })}
+      onClick={() => {
+        if (getState().pane === 'what-if') getState().setPane('story')
+        setState({ code: !code, pane: 'story' })
+      }}
     >
       Code
     </Button>

@@ -92,16 +92,17 @@ export interface Replaced extends Pick<AppState, 'cursor' | 'named' | 'changes' 
   readonly by: readonly Intervention[]
 }
 
+/** A run and a place in it, to which the map or a watched fault returns. */
+export type MapHome = Replay['home'] &
+  Pick<AppState, 'named' | 'main' | 'changes' | 'experiment' | 'replay' | 'finished'> &
+  Pick<AppState, 'comparisonCandidate' | 'other' | 'figure'>
+
 /** The run that “Watch it” has made, and where the map was opened. */
 export interface Watched {
   readonly inputs: RunInputs
   readonly fault: Intervention
   /** Absent after a link, which holds only the fault. */
-  readonly home?: Replay['home'] &
-    Pick<
-      AppState,
-      'named' | 'experiment' | 'replay' | 'finished' | 'whatIf' | 'comparisonCandidate' | 'code'
-    >
+  readonly home?: MapHome & Pick<AppState, 'whatIf' | 'mapOrigin' | 'code'>
 }
 
 /** What a step says in a run with the user's values. A part is absent where the author's still holds. */
@@ -280,6 +281,8 @@ export interface AppState {
   readonly whatIf: MapView
   /** The results of the map on screen. */
   readonly faultMap: MapProgress | null
+  /** The page from which the map was opened, if the map shows the run of the lesson's cases instead. */
+  readonly mapOrigin: MapHome | null
   readonly watched: Watched | null
   readonly embed: boolean
   /** A description of the last move, for screen readers. */

@@ -12,7 +12,12 @@ const UNCHANGED = {
 
 const NO_FOCUS = { figure: null, topic: null, chosenEvent: null }
 
-const NO_MAP = { whatIf: { kind: 'crash', window: null }, faultMap: null, watched: null } as const
+const NO_MAP = {
+  whatIf: { kind: 'crash', window: null },
+  faultMap: null,
+  mapOrigin: null,
+  watched: null,
+} as const
 
 export function initialState(): AppState {
   return {

@@ -34,7 +34,7 @@ import { skipAhead } from './session-clock.ts'
 import { showStep, showTakeaway, stepAhead } from './step-runs.ts'
 import { typeAtCursor } from './typing.ts'
 import { isWatching, showsMap } from './what-if.ts'
-import { openMap, pageMap, watchChoice } from './what-if-actions.ts'
+import { openMap, pageMap, returnFromMap, watchChoice } from './what-if-actions.ts'
 import { afterThisMove, whenReady } from './when-ready.ts'
 
 type LessonActions = Pick<
@@ -72,6 +72,7 @@ export function lessonActions(
     removeIntervention: (index) => editIntervention(store, index),
     setPane: (pane) => {
       finishApproach(store)
+      if (get().pane === 'what-if') returnFromMap(store, get().mapOrigin)
       // The parameters to change are the story's, not those that a question fixed.
       if (pane === 'parameters') endReplay(store)
       store.setState({ pane, dialog: null, playing: false })
@@ -84,10 +85,11 @@ export function lessonActions(
       isStoryExperiment(get())
         ? keepingExperiment(store, () => undoExperiment(store))
         : undoSession(store, true),
-    resume: () =>
-      isStoryExperiment(get())
-        ? keepingExperiment(store, () => resumeStory(store))
-        : undoSession(store, false),
+    resume: () => {
+      const origin = isWatching(get()) ? get().watched?.home?.mapOrigin : null
+      if (!isStoryExperiment(get())) return undoSession(store, false)
+      keepingExperiment(store, () => (origin ? returnFromMap(store, origin) : resumeStory(store)))
+    },
   }
 }
 

@@ -41,6 +41,7 @@ export const NEW_SCENARIO: Partial<AppState> = {
   experiment: null,
   leftExperiment: null,
   faultMap: null,
+  mapOrigin: null,
   watched: null,
   replaced: null,
   caption: null,

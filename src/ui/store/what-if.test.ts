@@ -1,5 +1,6 @@
 // The map in the store. Its runs are made in this process, as a worker would make them.
 import { expect, test } from 'vitest'
+import { roundOf } from '../../document/case-rounds.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { signed } from '../../share/signed.ts'
 import { testPage } from '../../testing/page.ts'
@@ -11,8 +12,8 @@ import { tryByHand } from './by-hand.ts'
 import { isSameRun } from './changes.ts'
 import { explanationHere } from './experiment.ts'
 import { linkOf, readLink } from './link.ts'
-import { questionHere } from './predictions.ts'
-import { isWatching, mapChoice, mapJobOf, mapLines, showsMap } from './what-if.ts'
+import { pageHere, questionHere } from './predictions.ts'
+import { isOwnBaseline, isWatching, mapChoice, mapJobOf, mapLines, showsMap } from './what-if.ts'
 import { chooseKind, chooseWindow } from './what-if-actions.ts'
 
 async function fill(page) {
@@ -149,4 +150,52 @@ test('neither a key nor a link opens the map at a question, until it is answered
     await recipient.act((s) => s.openRun(readLink(each, libraryDocument).opening))
     expect([each, showsMap(recipient.state())]).toEqual([each, isShown])
   }
+})
+
+test.each(['paxos', 'mutual-exclusion', 'eventual-consistency'])(
+  'from every page of %s, the map opens on the cases and closes on that page',
+  async (id) => {
+    const page = testPage()
+    await page.open(libraryDocument(id))
+    for (let isLast = false; !isLast; ) {
+      isLast = page.state().finished
+      const link = linkOf(page.state())
+      if (page.state().replay || !questionHere(page.state())) {
+        await page.act((s) => s.openMap())
+        const job = mapJobOf(page.state())
+        expect(showsMap(page.state()), link).toBe(true)
+        expect(roundOf(job.document, job.inputs), link).toBeDefined()
+        expect(isOwnBaseline(job), link).toBe(true)
+        await page.act((s) => s.setPane('story'))
+        expect(linkOf(page.state())).toBe(link)
+      }
+      if (!isLast) await page.act((s) => s.storyStep(1))
+    }
+  },
+)
+
+test('the story resumes where the map was opened, also from a watched fault', async () => {
+  const page = await opened('paxos')
+  expect(pageHere(page.state())).not.toBe('problem')
+  for (const action of ['storyStep', 'watchChoice', 'openMap', 'watchChoice', 'resume'])
+    await page.act((s) => s[action](1))
+  expect([pageHere(page.state()), page.state().experiment]).toEqual(['problem', null])
+})
+
+test('the user’s own run is mapped as it is', async () => {
+  const page = testPage()
+  await page.open(libraryDocument('paxos'))
+  await page.act((s) => s.intervene({ time: 5e6, action: 'crash', target: 'A1' }))
+  const { inputs } = page.state()
+  await page.act((s) => s.openMap())
+  expect(mapJobOf(page.state()).inputs).toBe(inputs)
+})
+
+test('a released link opens the map of its own run, although that has no cases', async () => {
+  const link =
+    '#s=1p.paxos@1~quorum:1!do=0ns:isolate:A3,P2!seed=6!t=27237000.9!step=problem!whatif=crash!print=0357.1343.fuep2u'
+  const page = testPage()
+  await page.act((s) => s.openRun(readLink(link, libraryDocument).opening))
+  expect(showsMap(page.state())).toBe(true)
+  expect(mapJobOf(page.state()).inputs.parameters).toEqual({ quorum: '1' })
 })

@@ -1,8 +1,14 @@
 /** The “What if?” map in the store: when it is offered, which run it is of, and its list. src/ui/what-if fills and draws it. */
 
+import { roundOf } from '../../document/case-rounds.ts'
+import type { CaseRound } from '../../document/case-schema.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { namedInputs, runOfStep } from '../../document/pictures.ts'
+import type { FaultPoint } from '../../experiment/fault-points.ts'
 import type { MapJob, MapWindow } from '../../search/results/what-if.ts'
 import { linesOf, type MapLine, type MapProgress } from '../../search/results/what-if-list.ts'
-import { formatIntervention } from '../../share/interventions.ts'
+import { formatIntervention, parseIntervention } from '../../share/interventions.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { AppState, Watched } from './app-state.ts'
 import { isSameRun } from './changes.ts'
@@ -34,6 +40,25 @@ export function mapJobOf(state: AppState): MapJob | null {
 export const isOwnBaseline = ({ document, inputs, baseline }: MapJob): boolean =>
   baseline !== null && isSameRun(document, inputs, baseline)
 
+/** Whether the run in view is one that the lesson shows, without a change of the user's or a teacher's. */
+function isLessonRun(state: AppState, document: ScenarioDocument, inputs: RunInputs): boolean {
+  const { named, replay, experiment, annotation } = state
+  const own = named === null ? defaultInputs(document) : namedInputs(document, named)
+  return !experiment && !annotation && isSameRun(document, replay?.home.inputs ?? inputs, own)
+}
+
+/** The round whose cases the map shows instead of the run in view. One that a step shows is preferred. */
+export function roundToOpen(state: AppState): CaseRound | undefined {
+  const job = mapJobOf(state)
+  if (!job || !isLessonRun(state, job.document, job.inputs)) return undefined
+  const { document, inputs } = job
+  if (isOwnBaseline(job) && roundOf(document, inputs)) return undefined
+  const rounds = document.whatIf?.rounds ?? []
+  const isShown = ({ run }: CaseRound): boolean =>
+    document.story.some((step) => !step.ask && runOfStep(document, step) === (run ?? null))
+  return rounds.find(isShown) ?? rounds[0]
+}
+
 const NO_LINES: readonly MapLine[] = []
 const lists = new WeakMap<MapProgress, readonly MapLine[]>()
 
@@ -54,8 +79,17 @@ export interface MapChoice {
 
 const choices = new WeakMap<readonly MapLine[], { name: string; choice: MapChoice | undefined }>()
 
+/** An earlier release may have tried another instant of the same stretch. */
+function pointOf(points: readonly FaultPoint[], name: string): FaultPoint | undefined {
+  const parsed = parseIntervention(name)
+  if (!parsed.ok) return undefined
+  const { time, action, target } = parsed.intervention
+  const own = points.filter(({ fault }) => fault.action === action && fault.target === target)
+  return own.find(({ message, fromNs, toNs }) => message || (fromNs <= time && time < toNs))
+}
+
 function findChoice(state: AppState, name: string): MapChoice | undefined {
-  const point = state.faultMap?.points?.find(({ fault }) => formatIntervention(fault) === name)
+  const point = pointOf(state.faultMap?.points ?? [], name)
   if (!point) return undefined
   const holdsIt = (window: MapWindow): boolean =>
     window.point.fault.target === point.fault.target &&

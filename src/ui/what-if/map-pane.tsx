@@ -1,19 +1,17 @@
 /** The map's panel: the numbered list of cases, of which the chosen one is open. */
 
 import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
-import { withoutMarks } from '../../analysis/marks.ts'
+import { literal, withoutMarks } from '../../analysis/marks.ts'
 import { shortTime } from '../../analysis/numbers.ts'
-import { runOfStep } from '../../document/pictures.ts'
-import { inputsOfRound, roundOf } from '../../experiment/cases.ts'
 import type { MapWindow } from '../../search/results/what-if.ts'
-import type { MapLine } from '../../search/results/what-if-list.ts'
+import { type MapLine, RESULT_WORDS } from '../../search/results/what-if-list.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { hasTyped, isChangedHere, showsCode } from '../store/predictions.ts'
-import { isOwnBaseline, mapChoice, mapJobOf, mapLines } from '../store/what-if.ts'
-import { chooseWindow, openMapOf } from '../store/what-if-actions.ts'
+import { isChangedHere, showsCode } from '../store/predictions.ts'
+import { mapChoice, mapLines } from '../store/what-if.ts'
+import { chooseWindow } from '../store/what-if-actions.ts'
 import { Prose } from '../story/prose.tsx'
 import { KIND_WORDS } from './kinds.ts'
 import { LineNumber } from './window-marks.tsx'
@@ -22,6 +20,14 @@ function describeWindow({ point: { machine, message }, fromNs, toNs }: MapWindow
   return message
     ? `${message.label}, ${machine} to ${message.receiver}, at ${shortTime(fromNs)}`
     : `${machine}, from ${shortTime(fromNs)} to ${shortTime(toNs)}`
+}
+
+const asSentence = (words: string): string => (/[.?!]$/.test(words) ? words : `${words}.`)
+
+/** What stands under the chosen line: its case, and the fact behind its result if nothing else tells that. */
+function textOf({ outcome: { title, text, evidence, case: id } }: MapWindow): string {
+  const written = id === null ? [] : [`**${asSentence(title)}** ${text}`]
+  return [...written, ...(evidence ? [literal(asSentence(evidence))] : [])].join('\n\n')
 }
 
 function Windows({
@@ -70,19 +76,12 @@ function Line({
     if (!isChosen) return
     item.current?.scrollIntoView({ block: 'nearest' })
     // Enter must watch the chosen line, and not press the one that was clicked before.
-    if (document.activeElement?.matches('.map-line, .map-kinds .btn, .map-cases .btn'))
+    if (document.activeElement?.matches('.map-line, .map-kinds .btn'))
       item.current?.querySelector('button')?.focus({ preventScroll: true })
   }, [isChosen])
-  const { title, text = '', case: id } = chosen?.outcome ?? {}
-  const isPlain = line.windows[0]?.outcome.case === null
-  const isRepeated = useApp((s) =>
-    mapLines(s).some(
-      (other) => other !== line && other.heading === line.heading && other.label === line.label,
-    ),
-  )
   const { watchChoice } = store.getState()
   return (
-    <li ref={item} data-effect={line.effect} aria-current={isChosen}>
+    <li ref={item} data-result={line.result} aria-current={isChosen}>
       <button
         type="button"
         className="map-line"
@@ -96,24 +95,12 @@ function Line({
         <LineNumber line={line} />
         <span className="aside">{line.number}. </span>
         <span className="map-heading">
-          {id === null ? title : line.heading}{' '}
-          {/* Two outcomes without a case may have one headline. */}
-          <small className={isPlain ? undefined : 'aside'}>
-            (
-            {isRepeated
-              ? `${line.label}; ${describeWindow(line.windows[0] as MapWindow)}`
-              : line.label}
-            )
-          </small>
+          {line.heading} <small>({RESULT_WORDS[line.result]})</small>
         </span>
       </button>
       {chosen ? (
         <div className="map-case">
-          <Prose
-            text={
-              id === null ? text : `**${/[.?!]$/.test(title ?? '') ? title : `${title}.`}** ${text}`
-            }
-          />
+          {textOf(chosen) ? <Prose text={textOf(chosen)} /> : null}
           <Windows line={line} chosen={chosen} />
           <Button look="solid" onClick={movingFocus(watchChoice)}>
             Watch it
@@ -121,38 +108,6 @@ function Line({
         </div>
       ) : null}
     </li>
-  )
-}
-
-/** Offered if the lesson has cases, but not for the run in view. A run that a step shows is preferred. */
-function CasesLink(): ReactElement | null {
-  const store = useAppStore()
-  const document = useApp((s) => s.document)
-  const hasCases = useApp((s) => {
-    const job = mapJobOf(s)
-    return !job || hasTyped(s) || (isOwnBaseline(job) && !!roundOf(job.document, job.inputs))
-  })
-  const rounds = document?.whatIf?.rounds ?? []
-  const round =
-    rounds.find(({ run = null }) =>
-      document?.story.some((step) => runOfStep(document, step) === run),
-    ) ?? rounds[0]
-  const isOffered = !!round && !hasCases
-  const place = useRef<HTMLDivElement>(null)
-  const isPresented = useApp((s) => s.presenting && !showsCode(s))
-  // A lecturer has no pointer at hand, so Enter presses the button until a line is chosen.
-  useEffect(() => {
-    if (isOffered && isPresented && store.getState().whatIf.window === null)
-      place.current?.querySelector('button')?.focus()
-  }, [store, isOffered, isPresented])
-  if (!document || !round || hasCases) return null
-  const open = (): void => openMapOf(store, round.run ?? null, inputsOfRound(document, round))
-  return (
-    <div ref={place} className="map-cases">
-      <Button look="solid" onClick={movingFocus(open)}>
-        Show the lesson’s own cases
-      </Button>
-    </div>
   )
 }
 
@@ -167,9 +122,9 @@ function spokenChoice(state: AppState): string {
   const choice = mapChoice(state)
   if (!choice) return ''
   const { line, window } = choice
-  const { title, text, case: id } = window.outcome
-  const situation = id === null ? describeWindow(window) : line.heading
-  return withoutMarks(`${line.number}. ${situation}: ${title}. ${text}`).replaceAll('**', '')
+  const heading = `${line.number}. ${line.heading} (${RESULT_WORDS[line.result]})`
+  const place = window.outcome.case === null ? ` ${describeWindow(window)}.` : ''
+  return withoutMarks(`${heading}.${place} ${textOf(window)}`).replaceAll('**', '')
 }
 
 const leaveLabel = (state: AppState): string =>
@@ -187,7 +142,6 @@ export function MapPane(): ReactElement {
     <>
       <div className="step-text map-list">
         <h2>What if {KIND_WORDS[kind]}?</h2>
-        <CasesLink />
         {note ? <p className="told">{note}</p> : null}
         <ol aria-label="Cases">
           {lines.map((line) => (

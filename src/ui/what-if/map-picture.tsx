@@ -10,10 +10,11 @@ import {
   useState,
 } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { roundOf } from '../../document/case-rounds.ts'
 import { FAULT_KINDS } from '../../document/case-schema.ts'
-import { roundOf } from '../../experiment/cases.ts'
 import { stretchOf } from '../../experiment/fault-points.ts'
 import type { MapJob } from '../../search/results/what-if.ts'
+import { wrongIn } from '../../search/results/what-if-result.ts'
 import { Button } from '../controls/button.tsx'
 import { useSize } from '../controls/use-size.ts'
 import type { Moment } from '../lesson/moment.ts'
@@ -53,6 +54,8 @@ export function MapPicture(): ReactElement {
   const isPresented = useApp((s) => s.presenting)
   const model = useLessonModel(useApp((s) => (s.run?.inputs === s.inputs ? s.run : null)))
   useEventScale(model)
+  const summary = useApp((s) => s.run?.summary)
+  const wrong = useMemo(() => model && summary && wrongIn({ model, summary }), [model, summary])
   const runs = useApp((s) => {
     const job = mapJobOf(s)
     return job && mapRunsOf(job)
@@ -74,6 +77,11 @@ export function MapPicture(): ReactElement {
         {/* In Present the plain arrows belong to the slide remote. */}
         {isPresented ? <span className="map-keys">Shift ← →</span> : null}
       </div>
+      {wrong ? (
+        <p className="map-warning">
+          <b>This run is wrong even without an added fault.</b> {wrong}.
+        </p>
+      ) : null}
       {model && runs ? (
         <MapOfRun model={model} runs={runs} />
       ) : (

@@ -1,8 +1,8 @@
-/** Draws the windows. A number's shape repeats its colour: round if the work succeeds, square if it fails, and pointed if it is harmed. */
+/** Draws the windows. Each result has its own colour, and its own shape around the number. */
 
-import { type ReactElement, useId } from 'react'
-import type { MapWindow } from '../../search/results/what-if.ts'
-import type { MapLine } from '../../search/results/what-if-list.ts'
+import type { ReactElement } from 'react'
+import type { MapWindow, RunResult } from '../../search/results/what-if.ts'
+import { type MapLine, RESULT_WORDS } from '../../search/results/what-if-list.ts'
 import { centreOf, grown, type Point } from '../lesson/sketch.ts'
 import { FONT, textWidth } from '../lesson/text.ts'
 import { NARROWEST } from './banded-grid.ts'
@@ -10,16 +10,21 @@ import type { PlacedWindow } from './window-places.ts'
 
 const TYPE_SIZE = 16
 
-const OUTLINES: Readonly<Record<MapLine['effect'], string>> = {
-  succeeds: 'M-10.5 0a10.5 10.5 0 1 0 21 0a10.5 10.5 0 1 0 -21 0',
-  fails: 'M-9.5 -9.5h19v19h-19z',
-  harms: 'M-13 0l6 -10h14l6 10l-6 10h-14z',
+const CIRCLE = 'M-10.5 0a10.5 10.5 0 1 0 21 0a10.5 10.5 0 1 0 -21 0'
+
+/** The circle of an unknown result is hollow. */
+const OUTLINES: Readonly<Record<RunResult, string>> = {
+  ok: CIRCLE,
+  unknown: CIRCLE,
+  failed: 'M-9.5 -9.5h19v19h-19z',
+  blocked: 'M-10.5 -10h21v13l-10.5 8l-10.5 -8z',
+  wrong: 'M-13 0l6 -10h14l6 10l-6 10h-14z',
 }
 
 function Badge({ line, at }: { readonly line: MapLine; readonly at: Point }): ReactElement {
   return (
     <g className="map-badge" transform={`translate(${at.join(' ')})`}>
-      <path d={OUTLINES[line.effect]} />
+      <path d={OUTLINES[line.result]} />
       <text dy="0.35em" textAnchor="middle" letterSpacing={line.number > 9 ? -1 : undefined}>
         {line.number}
       </text>
@@ -41,14 +46,14 @@ export function LineNumber({ line }: { readonly line: MapLine }): ReactElement {
   )
 }
 
-function Band({ line, box, hatching }: PlacedWindow & { readonly hatching: string }): ReactElement {
+/** A band is solid and has square corners, so that nobody takes it for the pale, rounded bar of a state. */
+function Band({ line, box }: PlacedWindow): ReactElement {
   const [middle, y] = centreOf(box)
   const hasLabel = NARROWEST + textWidth(line.label, TYPE_SIZE) + 4 <= box.width
   const inner = { ...box, x: box.x + 0.75, width: Math.max(1, box.width - 1.5) }
   return (
     <>
-      <rect className="map-band" {...inner} rx={5} />
-      {line.effect === 'harms' ? <rect {...inner} rx={5} fill={`url(#${hatching})`} /> : null}
+      <rect className="map-band" {...inner} />
       <Badge line={line} at={[Math.min(middle, box.x + NARROWEST / 2), y]} />
       {hasLabel ? (
         <text className="map-label" x={box.x + NARROWEST} y={y} dy="0.35em">
@@ -67,7 +72,7 @@ interface Props {
 
 /** The panel lists the same windows for the keyboard and for screen readers. */
 export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement {
-  const hatching = useId()
+  const chosenLine = windows.find(({ line }) => chosen && line.windows.includes(chosen))?.line
   const mark = (placed: PlacedWindow): ReactElement => {
     const { line, window, box } = placed
     return (
@@ -75,17 +80,13 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
       <g
         key={`${window.point.fault.target} ${window.fromNs}`}
         className="map-window"
-        data-effect={line.effect}
+        data-result={line.result}
         data-number={line.number}
         data-target={window.point.fault.target}
         onClick={() => onChoose(window)}
       >
-        <title>{`${line.number}. ${window.outcome.title}`}</title>
-        {window.point.message ? (
-          <Badge line={line} at={centreOf(box)} />
-        ) : (
-          <Band {...placed} hatching={hatching} />
-        )}
+        <title>{`${line.number}. ${window.outcome.title} (${RESULT_WORDS[line.result]})`}</title>
+        {window.point.message ? <Badge line={line} at={centreOf(box)} /> : <Band {...placed} />}
       </g>
     )
   }
@@ -95,22 +96,13 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
       className="map-outline"
       data-chosen={window === chosen}
       {...grown(box, 3)}
-      rx={8}
+      rx={3}
     />
   )
   return (
     <g fontFamily={FONT} fontSize={TYPE_SIZE}>
-      <pattern
-        id={hatching}
-        width={9}
-        height={9}
-        patternUnits="userSpaceOnUse"
-        patternTransform="rotate(45)"
-      >
-        <path className="map-hatching" d="M1 0v9" />
-      </pattern>
       {windows.map(mark)}
-      {windows.filter(({ window }) => window.outcome.key === chosen?.outcome.key).map(outline)}
+      {windows.filter(({ line }) => line === chosenLine).map(outline)}
     </g>
   )
 }

@@ -10,7 +10,6 @@ import {
 } from '../../../../document/case-parts.ts'
 import type { WhatIf } from '../../../../document/case-schema.ts'
 import { metricIs } from '../../../../document/shorthand.ts'
-import { LAST_DELIVERY } from '../shared.ts'
 
 const NONE_STUCK = { never: { kind: 'limit', entity: 'multicasts-delivered' } }
 const ALL_DELIVERED = every('R*', { state: 'done', result: 'delivered in order*' })
@@ -119,7 +118,6 @@ export const whatIf: WhatIf = {
       text: 'This copy of the ACK was to give {receiver} the **token**. {sender} stays responsible until it hears that {receiver} has taken over, so it times out and resends the ACK. No reformation is needed.',
       domains: [lossOf('ACK #1 *', { to: ['R2'] }), lossOf('ACK #2 *', { to: ['R3'] })],
       when: [ALL_DELIVERED, SAME_RING, decides('{sender} resends the token*')],
-      until: LAST_DELIVERY,
     },
     {
       id: 'ack-to-other',

@@ -120,7 +120,6 @@ export const whatIf: WhatIf = {
       text: 'A proposer asks all three acceptors, and never needs more than a **majority** of the answers. The other two still answer, so this loss causes no timeout and no extra ballot.',
       domains: [lossOf('*')],
       when: [SAME_FATES, ONE_VALUE, neverDecides('* tries a higher ballot*')],
-      until: LAST_DECISION,
     },
   ],
 }

@@ -239,7 +239,6 @@ export const whatIf: WhatIf = {
       text: 'V still hears from the primary and the backup, and every server already knows **view** 1. Nothing resends this message: each server pings again, and V answers every PING with the current view.',
       domains: [lossOf('PING*', { from: ['S3'] }), lossOf('VIEW*')],
       when: [SAME_FATES, SAME_VIEW],
-      until: NEXT_REPLY,
     },
   ],
 }

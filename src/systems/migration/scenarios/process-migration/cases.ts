@@ -84,7 +84,7 @@ export const whatIf: WhatIf = {
       id: 'in-doubt',
       situation: 'New, between KERNEL STATE and RUNNING',
       label: 'blocks',
-      effect: 'harms',
+      effect: 'blocks',
       title: 'Old is in doubt, and keeps its copy frozen',
       text: 'TAKE OVER gets no reply, and Old cannot tell a crash from a partition. Resuming might run two copies, and deleting might leave none. So Old waits and asks New in vain, while the program runs nowhere.',
       domains: [crashOf('New', { after: STATE_ARRIVES, before: CONFIRMS })],
@@ -106,7 +106,7 @@ export const whatIf: WhatIf = {
       id: 'running-cut-off',
       situation: 'Old or New, between TAKE OVER and RUNNING',
       label: 'Old in doubt',
-      effect: 'harms',
+      effect: 'blocks',
       title: 'The program runs on New, but Old cannot know it',
       text: 'New resumes the program, but RUNNING does not reach Old. Old may neither resume nor delete its copy, so it keeps it frozen and asks New. That is why only one copy runs.',
       domains: [

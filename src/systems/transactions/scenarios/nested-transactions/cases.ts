@@ -107,7 +107,7 @@ const AFTER_A_CHILD_COMMITS: WrittenCase[] = [
     id: 'vote-cut-off',
     situation: 'A server, after PREPARE, so that its YES is lost',
     label: 'stays in doubt',
-    effect: 'harms',
+    effect: 'blocks',
     title: 'T1 aborts, and {machine} stays in doubt',
     text: '{machine} votes YES, but the vote does not reach W, which aborts T1. {machine} cannot know that, so it keeps its booking locked until the partition heals.',
     domains: [isolationOf(SERVERS, { after: receives('PREPARE'), before: sends('YES') })],

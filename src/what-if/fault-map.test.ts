@@ -1,0 +1,107 @@
+// The result of each window, which gives its band a colour.
+import { expect, test } from 'vitest'
+import { defaultInputs } from '../document/default-inputs.ts'
+import { namedInputs, runOfStep } from '../document/pictures.ts'
+import { libraryDocument } from '../registry/catalogue.ts'
+import { windowsOf } from '../search/results/what-if.ts'
+import { linesOf } from '../search/results/what-if-list.ts'
+import { wrongIn } from '../search/results/what-if-result.ts'
+import { sweepResults } from '../testing/case-sweep/results.ts'
+import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
+
+function mapAt(id, stepId, kind) {
+  const document = libraryDocument(id)
+  const run =
+    stepId &&
+    runOfStep(
+      document,
+      document.story.find((each) => each.id === stepId),
+    )
+  return faultMapOf(document, run ? namedInputs(document, run) : defaultInputs(document), kind)
+}
+
+async function progressOf(map, machine) {
+  const outcomes = new Map()
+  for (const [index, point] of map.points.entries())
+    if (!machine || point.machine === machine) outcomes.set(index, await tryPoint(map, index))
+  return { points: map.points, outcomes }
+}
+
+const outcomeAt = async (map, time, target) =>
+  outcomeOf(map, await runWith(map, { time, action: 'crash', target }))
+
+test.each(['paxos', 'snapshots', 'stale-cache', 'lost-reply'])(
+  'in every step’s run of %s, a sample of the runs that violate safety is called wrong',
+  async (id) => {
+    const { counts, problems } = await sweepResults(libraryDocument(id), 3)
+    expect(problems).toEqual([])
+    expect(Object.keys(counts)).toEqual(expect.arrayContaining(['ok', 'wrong']))
+  },
+  60_000,
+)
+
+test('the sweep rejects a map that is green wherever the fault changes nothing', async () => {
+  const mutant = (map, run) => {
+    const outcome = outcomeOf(map, run)
+    return outcome.verdict === 'no effect' ? { ...outcome, result: 'ok' } : outcome
+  }
+  const { problems } = await sweepResults(libraryDocument('paxos'), 3, mutant)
+  expect(problems.join()).toContain('is “ok”')
+}, 60_000)
+
+test('a disagreement is wrong with and without the fault, and a crash that prevents it only blocks', async () => {
+  const map = await mapAt('paxos', 'problem', 'crash')
+  expect(wrongIn(map.baseline)).toMatch(/X.*Y|Y.*X/)
+  expect((await outcomeAt(map, 5e6, 'A1')).result).toBe('wrong')
+  expect((await outcomeAt(map, 5e6, 'A3')).result).toBe('blocked')
+})
+
+test('a harmless case is wrong, and loses its word, in a run that executes twice anyway', async () => {
+  const map = await mapAt('lost-reply', 'lost', 'reboot')
+  const lines = linesOf(map.document.whatIf.cases, await progressOf(map, 'S'))
+  const first = lines.find(({ windows }) => windows[0].fromNs === 0)
+  expect([first.result, first.label]).toEqual(['wrong', 'wrong result'])
+  expect(first.windows[0].outcome.evidence).toMatch(/twice/)
+})
+
+test('a crash of the lock server blocks, and no band calls that a violation', async () => {
+  const map = await mapAt('mutual-exclusion', 'release', 'crash')
+  const lines = linesOf([], await progressOf(map, 'S'))
+  expect(new Set(lines.map(({ label }) => label))).toEqual(new Set(['blocked', 'OK']))
+})
+
+test('a window ends where its title stops being true', async () => {
+  const document = libraryDocument('consistent-hashing')
+  const inputs = { ...defaultInputs(document), parameters: { scheme: 'ring' } }
+  const map = await faultMapOf(document, inputs, 'crash')
+  const { points, outcomes } = await progressOf(map, 'B')
+  const [first] = windowsOf(points, outcomes)
+  expect(first.outcome.title).toBe((await outcomeAt(map, 5e6, 'B')).title)
+  expect(first.outcome.title).toContain('7 keys')
+})
+
+test('a green window begins only when the last message has left its machine', async () => {
+  const map = await mapAt('remote-execution', undefined, 'crash')
+  const own = map.points.filter(({ machine }) => machine === 'G2')
+  const point = own.find(({ fromNs }) => fromNs > 567.9e6)
+  const around = await Promise.all(
+    [-1000, 1000].map((ns) => outcomeAt(map, point.fromNs + ns, 'G2')),
+  )
+  expect(around.map(({ result }) => result)).toEqual(['failed', 'ok'])
+})
+
+test('a participant is out of doubt as soon as the commit is on its disk', async () => {
+  const map = await mapAt('two-phase-commit', undefined, 'crash')
+  const run = await runWith(map, { time: 178_703_880, action: 'crash', target: 'P3' })
+  expect(outcomeOf(map, run).result).toBe('ok')
+  const reasons = run.model.work().decisions.map(({ reason }) => reason)
+  expect(reasons).toContain('that record has just reached its disk')
+  expect(reasons.join()).not.toContain('no decision')
+})
+
+test('no window that precedes the build reaches beyond its beginning', async () => {
+  const map = await mapAt('parallel-make', undefined, 'crash')
+  const { model } = map.baseline
+  const begunNs = model.trace.time(model.work().operations[0].start)
+  expect(map.points.filter(({ fromNs, toNs }) => fromNs < begunNs && begunNs < toNs)).toEqual([])
+})
