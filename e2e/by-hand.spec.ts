@@ -289,3 +289,10 @@ test('Reset view covers neither Earlier nor Later', async ({ app, page }) => {
   expect(reset.x).toBeGreaterThan(earlier.x + earlier.width)
   expect(reset.x + reset.width).toBeLessThan(later.x)
 })
+
+test('in Quorum replication, each client makes its own writes', async ({ app, page }) => {
+  await begin(app, 'price-of-consistency')
+  await expect(page).toHaveURL(/writers=each/)
+  await page.reload()
+  await expect(heading(app)).toHaveText('Nothing has been asked for yet')
+})

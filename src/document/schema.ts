@@ -148,6 +148,10 @@ export const byHand = objectOf({
     list(parameterKey, LIMITS.switches),
     'The parameters that affect only the scenario’s own workload and faults. They are not offered.',
   ),
+  values: optional(
+    table(parameterKey, parameterValue, LIMITS.switches),
+    'The values of parameters with which the page begins, in place of the lesson’s.',
+  ),
 })
 
 export const documentSchema = objectOf({

@@ -46,6 +46,7 @@ export function checkLesson(document: ScenarioDocument, checks?: readonly string
   else if (picture !== undefined && !story.some(({ id }) => id === picture))
     throw new Refusal('takeaway: picture', `there is no step ${shown(picture)}`)
   valuesOf(document, document.sessionParameters ?? {}, 'sessionParameters')
+  if (document.byHand?.values) valuesOf(document, document.byHand.values, 'byHand: values')
   for (const { id, overrides } of document.runs ?? [])
     valuesOf(document, overrides ?? {}, `runs ${shown(id)}`)
 }

@@ -86,14 +86,18 @@ export function process(says: string, initial?: ''): ArgumentSpec<Pid> {
   }
 }
 
-export function processes(says: string): ArgumentSpec<readonly Pid[]> {
+/** The default `''` is the empty list. */
+export function processes(says: string, initial?: ''): ArgumentSpec<readonly Pid[]> {
   return {
     type: 'processes',
     says,
-    read: (value, refuse, pidOf) =>
-      Array.isArray(value) && value.every(isProcess)
+    default: initial,
+    read(value, refuse, pidOf) {
+      if (value === '' && initial === '') return []
+      return Array.isArray(value) && value.every(isProcess)
         ? value.map((each) => pidOf(String(each.process)))
-        : refuse('be a list of processes'),
+        : refuse('be a list of processes')
+    },
   }
 }
 

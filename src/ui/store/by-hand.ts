@@ -67,7 +67,7 @@ function beginByHand(store: StoreApi<Store>): void {
   const main = { ...mainInputs(state, state.document), interventions: [] }
   const experiment = newExperiment(main, pageHere(state))
   store.setState({ ...NOTHING_SELECTED, named: null, other: null, finished: false, pane: 'story' })
-  state.change(withValues(main, { byHand: 'on' }))
+  state.change(withValues(main, { ...state.document.byHand?.values, byHand: 'on' }))
   store.setState({ experiment })
   afterRun(store, () => showResult(store))
 }

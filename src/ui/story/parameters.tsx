@@ -12,7 +12,7 @@ import { storyParameters } from '../../document/story-parameters.ts'
 import { isByHand } from '../../trace/calls.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
-import { differingValues } from '../store/changes.ts'
+import { differingValues, withValues } from '../store/changes.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 
 export function ParameterValues(): ReactElement | null {
@@ -22,8 +22,9 @@ export function ParameterValues(): ReactElement | null {
   const refused = useApp((s) => s.refused)
   const turned = useApp((s) => s.inputs?.parameters)
   if (!document || document.switches.length === 0) return null
-  // The values that a step's own run sets are no changes of the user's.
-  const own = named === null ? defaultInputs(document) : namedInputs(document, named)
+  // The values that a step's own run sets, or that a run by hand begins with, are no changes of the user's.
+  const ofLesson = named === null ? defaultInputs(document) : namedInputs(document, named)
+  const own = withValues(ofLesson, (isByHand(turned ?? {}) && document.byHand?.values) || {})
   const offered = applicableParameters(document, turned)
   const differing = differingValues(document, own, { ...own, parameters: turned ?? {} })
   const changed = Object.entries(differing).filter(

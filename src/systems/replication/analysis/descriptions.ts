@@ -21,7 +21,7 @@ export const descriptions = {
   copyWriteCommitted: ({ host, version, copies }) =>
     `**Version ${version} is committed**: ${host} has acknowledgements from ${replicas(copies)}.`,
   copyWriteRefused: ({ host, copies, quorum }) =>
-    `${host} reports a **failed write, outcome unknown**: ${few(copies, quorum)}.`,
+    `${host} reports a **failed write**: ${few(copies, quorum)}.`,
   copyServed: ({ trace, host, client, version }) =>
     `${host} replies to ${hostName(trace, client)} with **version ${version}**.`,
   copyStored: ({ host, version }) => `${host} has **version ${version} on its disk**.`,

@@ -67,9 +67,14 @@ type Ending = LessonRecord<
   'copyReadEnded' | 'copyReadRefused' | 'copyWriteCommitted' | 'copyWriteRefused'
 >
 
-function resultOf(record: Ending, anomaly: string | undefined): Exclude<Chip, string> {
+function resultOf(
+  record: Ending,
+  anomaly: string | undefined,
+  isUnsent: boolean,
+): Exclude<Chip, string> {
   if (record.type === 'copyReadRefused') return { text: 'read failed', tone: 'loss' }
-  if (record.type === 'copyWriteRefused') return { text: 'write unknown', tone: 'loss' }
+  if (record.type === 'copyWriteRefused')
+    return { text: isUnsent ? 'not written' : 'write unknown', tone: 'loss' }
   if (record.type === 'copyWriteCommitted')
     return { text: `wrote v${record.version}`, tone: 'strong' }
   if (anomaly) return { text: `read ${anomaly} v${record.version}`, tone: 'loss' }
@@ -89,6 +94,33 @@ function outlineOf(record: Ending, anomaly: string | undefined): Pick<Operation,
   return { label: `${operation} fails: only ${copies} of ${record.quorum}`, tone: 'loss' }
 }
 
+interface Writers {
+  /** By the writer's machine: where its latest write began, and what the replicas have stored since. */
+  readonly writing: Map<string, { begun: number; stored: Map<string, Chip> }>
+  /** The machine that wrote each version. */
+  readonly writerOf: ReadonlyMap<number, string>
+  /** Whether a write has failed before it sent its contents to any replica. */
+  isUnsent(record: Ending): boolean
+}
+
+function writersOf(lesson: Lesson): Writers {
+  const stores = lesson.packets.filter(
+    ({ code, program }) => code === 'store version' && program === 'copy-writer',
+  )
+  const writerOf = new Map(stores.map(({ value, from }) => [value, hostName(lesson.trace, from)]))
+  const writing: Writers['writing'] = new Map()
+  const isUnsent = (record: Ending): boolean =>
+    record.type === 'copyWriteRefused' &&
+    record.quorum > 0 &&
+    !stores.some(
+      ({ value, sent }) =>
+        writerOf.get(value) === record.host &&
+        sent > (writing.get(record.host)?.begun ?? 0) &&
+        sent < record.index,
+    )
+  return { writing, writerOf, isUnsent }
+}
+
 function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
   const rows: { index: number; label: string; cells: Chip[] }[] = []
   const replies = new Map<string, Map<string, Chip>>()
@@ -97,7 +129,7 @@ function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
   const writes: Operation[] = []
   const reads: Operation[] = []
   const begun = new Map<string, number>()
-  let stored = new Map<string, Chip>()
+  const { writing, writerOf, isUnsent } = writersOf(lesson)
   for (const record of lesson.records(
     'copyReadBegun',
     'copyWriteBegun',
@@ -112,16 +144,19 @@ function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
     if (type === 'copyReadBegun') {
       replies.set(host, new Map())
       begun.set(host, index)
-    } else if (type === 'copyWriteBegun') stored = new Map()
+    } else if (type === 'copyWriteBegun') writing.set(host, { begun: index, stored: new Map() })
     else if (type === 'copyStored')
-      stored.set(host, { text: `stored v${record.version}`, tone: 'strong' })
+      writing
+        .get(writerOf.get(record.version) ?? '')
+        ?.stored.set(host, { text: `stored v${record.version}`, tone: 'strong' })
     else if (type === 'copyServed') {
       if (readers.has(record.client))
         replies.get(hostName(lesson.trace, record.client))?.set(host, `v${record.version}`)
     } else {
-      const result = resultOf(record, anomalies.get(index)?.type)
+      const result = resultOf(record, anomalies.get(index)?.type, isUnsent(record))
       // A client whose UPDATE timed out contacted no replica.
-      const writers = type === 'copyWriteRefused' && record.quorum === 0 ? undefined : stored
+      const writers =
+        type === 'copyWriteRefused' && record.quorum === 0 ? undefined : writing.get(host)?.stored
       const involved = type.startsWith('copyRead') ? replies.get(host) : writers
       const operations = type.startsWith('copyRead') ? reads : writes
       // Lazy replication goes on storing copies, of earlier versions too, that the write did not wait for.

@@ -19,23 +19,25 @@ export const linearizable: Checker = {
     const stored = new Map<EntityId, number>()
     const forgotten = new Set<number | undefined>()
     let clock = 0
-    let writeStart = 0
+    /** By writer: when its latest write began. */
+    const writeStarts = new Map<EntityId, number>()
     let newest = 0
     let isInOrder = true
     let isReported = false
-    context.on('copyWriteBegun', () => {
-      writeStart = ++clock
-    })
+    context.on('copyWriteBegun', ({ entity }) => void writeStarts.set(entity, ++clock))
     context.on(['copyStored', 'copyFound'], (record) => {
       const { entity, version } = record
       if (record.type === 'copyFound' && record.state === 'forgotten')
         forgotten.add(stored.get(entity))
       stored.set(entity, version)
-      if (version > 0 && !writes.has(version))
-        writes.set(version, { kind: 'write', value: version, start: writeStart, end: null })
+      if (version === 0 || writes.has(version)) return
+      // Only the commit tells whose version this is. Until then, the earliest start allows the most orders.
+      const start = Math.min(clock, ...writeStarts.values())
+      writes.set(version, { kind: 'write', value: version, start, end: null })
     })
-    context.on('copyWriteCommitted', ({ version }) => {
-      writes.set(version, { kind: 'write', value: version, start: writeStart, end: ++clock })
+    context.on('copyWriteCommitted', ({ entity, version }) => {
+      const start = writeStarts.get(entity) ?? 0
+      writes.set(version, { kind: 'write', value: version, start, end: ++clock })
       newest = Math.max(newest, version)
     })
     context.on('copyReadBegun', ({ entity }) => reading.set(entity, { start: ++clock, newest }))

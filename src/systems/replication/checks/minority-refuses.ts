@@ -1,6 +1,6 @@
 import type { Checker, EntityId } from '../../../checks/api.ts'
 
-/** Counts the servers that actually answered, and the disks that actually hold the version. */
+/** Counts the servers that actually answered, and the disks that actually hold the version or a newer one. */
 export const minorityRefuses: Checker = {
   id: 'minority-refuses',
   label: 'no result without a quorum',
@@ -33,7 +33,9 @@ export const minorityRefuses: Checker = {
       if (read) judge(entity, 'reads', read.by.size, read.needed, index)
     })
     context.on('copyWriteCommitted', ({ entity, version, index }) => {
-      judge(entity, 'commits', stored.get(version)?.size ?? 0, writes.get(entity) ?? 1, index)
+      // A replica acknowledges a write without storing it if another writer's newer version came first.
+      const holders = [...stored].flatMap(([held, copies]) => (held >= version ? [...copies] : []))
+      judge(entity, 'commits', new Set(holders).size, writes.get(entity) ?? 1, index)
     })
   },
 }

@@ -4,15 +4,19 @@ import type { Checker, EntityId } from '../../../checks/api.ts'
 export const versionsMonotone: Checker = {
   id: 'versions-monotone',
   label: 'versions increase monotonically',
-  says: 'Every version that is committed is newer than the last, and no server’s copy becomes older.',
+  says: 'Every version that is committed is newer than all that were committed before its write began, and no server’s copy becomes older.',
   start(context, verdict) {
     let committed = 0
     const versions = new Map<EntityId, number>()
     const forgot = new Set<EntityId>()
-    context.on('copyWriteCommitted', ({ version, index }) => {
-      if (committed > 0) verdict.exercised()
-      if (version <= committed)
-        verdict.broken(`Version ${version} is committed after version ${committed}.`, index)
+    /** By writer. The writes of two writers may overlap, and then commit in either order. */
+    const atBegin = new Map<EntityId, number>()
+    context.on('copyWriteBegun', ({ entity }) => void atBegin.set(entity, committed))
+    context.on('copyWriteCommitted', ({ entity, version, index }) => {
+      const earlier = atBegin.get(entity) ?? committed
+      if (earlier > 0) verdict.exercised()
+      if (version <= earlier)
+        verdict.broken(`Version ${version} is committed after version ${earlier}.`, index)
       committed = Math.max(committed, version)
     })
     context.on('copyFound', ({ entity, state }) => {

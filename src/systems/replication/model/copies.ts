@@ -22,6 +22,7 @@ const SCHEME = {
   scheme: arg.oneOf(SCHEMES, 'how the copies are kept consistent'),
 }
 const REPLICAS = arg.processes('all servers of a copy, in order')
+const WRITERS = arg.processes('all writers, in order, if there are several', '')
 const QUORUM_ARGS = {
   ...SCHEME,
   r: arg.number('copies that must answer a read, with a quorum', 1),
@@ -76,6 +77,7 @@ export const copyCourierProgram = defineProgram({
     replicas: REPLICAS,
     couriers: arg.processes('all couriers, in the same order'),
     writer: arg.process('the process that numbers the versions'),
+    writers: WRITERS,
     lazyMs: arg.number('delay before lazy propagation, ms', 150),
     againMs: arg.number('interval between catch-up attempts, ms', 300),
     rounds: arg.number('rounds before it is left to an operator', 200),
@@ -86,7 +88,7 @@ export const copyCourierProgram = defineProgram({
     return courier({
       replica: replicas[args.couriers.indexOf(self)] ?? NO_PROCESS,
       replicas,
-      writer: args.writer,
+      writers: args.writers.length > 0 ? args.writers : [args.writer],
       lazyNs: fromMs(args.lazyMs),
       againNs: fromMs(args.againMs),
       roundsMax: isLazy ? 1 : args.rounds,
@@ -97,13 +99,15 @@ export const copyCourierProgram = defineProgram({
 
 export const copyWriterProgram = defineProgram({
   name: 'copy-writer',
-  args: { ...QUORUM_ARGS, replicas: REPLICAS },
-  create: (args) =>
+  args: { ...QUORUM_ARGS, replicas: REPLICAS, writers: WRITERS },
+  create: (args, self) =>
     writer({
       ...quorumOptions(args),
       replicas: args.replicas,
       fanOut: args.fanOut,
       fromTheLast: false,
+      writers: Math.max(1, args.writers.length),
+      place: Math.max(0, args.writers.indexOf(self)),
     }),
 })
 
@@ -132,7 +136,8 @@ function* client(workload: Workload): Program {
     }
     const content = `${workload.mark}${n + 1}`
     yield* Show('writes', content)
-    if (!(yield* writeFile(workload.writer, content))) yield* Show('writes', 'refused')
+    if ((yield* writeFile(workload.writer, content)) !== 'committed')
+      yield* Show('writes', 'refused')
   }
 }
 

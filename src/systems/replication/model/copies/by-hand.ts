@@ -37,9 +37,10 @@ export function copyOperations(client: Client): Operations {
     }
     const [value = '', ...chosen] = args
     if (/[^ -~]/.test(value)) return { state: 'failed', result: 'the value must be ASCII' }
-    return (yield* writeFile(client.writer, value, preference(chosen)))
+    const outcome = yield* writeFile(client.writer, value, preference(chosen))
+    return outcome === 'committed'
       ? { state: 'done', result: value }
-      : { state: 'failed', result: 'outcome unknown' }
+      : { state: 'failed', result: outcome }
   }
   const readers = quorumOf(
     names,

@@ -11,8 +11,8 @@ import { ERRAND } from './replica.ts'
 export interface CourierOptions {
   readonly replica: Pid
   readonly replicas: readonly Pid[]
-  /** The process that numbers the versions. */
-  readonly writer: Pid
+  /** The processes that number the versions. */
+  readonly writers: readonly Pid[]
   /** The delay before lazy propagation, ns. */
   readonly lazyNs: number
   /** The interval between catch-up attempts, ns, and their limit. */
@@ -36,9 +36,8 @@ function* catchUp(options: CourierOptions): Step<boolean> {
   const { replica, roundsMax, againNs } = options
   for (let round = 1; round <= roundsMax; round++) {
     if (round > 1) yield* Delay(againNs)
-    const committed = yield* Send(options.writer, message(Request.whatIsCommitted))
-    if (committed.message?.code !== Result.ok) continue
-    const wanted = committed.message.value
+    const wanted = yield* lastCommitted(options.writers)
+    if (wanted === null) continue
     const mine = yield* fetch(replica)
     if (mine && mine.version >= wanted) return true
     const newest = yield* fetchFrom(options, wanted)
@@ -47,6 +46,17 @@ function* catchUp(options: CourierOptions): Step<boolean> {
   }
   if (!options.thenServes) yield* Note('The replica could not catch up and needs an operator.')
   return options.thenServes
+}
+
+/** Null unless every writer answers. */
+function* lastCommitted(writers: readonly Pid[]): Step<Version | null> {
+  let newest = 0
+  for (const writer of writers) {
+    const { message: reply } = yield* Send(writer, message(Request.whatIsCommitted))
+    if (reply?.code !== Result.ok) return null
+    newest = Math.max(newest, reply.value)
+  }
+  return newest
 }
 
 /** The first copy that is new enough, or the newest of all. */

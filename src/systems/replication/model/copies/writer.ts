@@ -1,7 +1,6 @@
 /**
- * Takes the writes of all clients, one after the other. With a quorum it asks r copies for their version numbers, as
- * a writer has to that has only just come, and stores the next one on w of them. Of available copies it writes all
- * that answer; lazily, one.
+ * Takes the writes of its clients, one after the other. With a quorum it asks r copies for their version numbers, and
+ * stores a higher one on w of them. Of available copies it writes all that answer; lazily, one.
  */
 
 import type { Pid, Program, Step } from '../../../../kernel/api.ts'
@@ -29,7 +28,15 @@ export interface QuorumOptions {
   /** What is done with fewer answers than that: nothing; or, as the mutant, the same as with enough. */
   readonly whenShort: 'refuses' | 'goes-on'
 }
-export interface Writing extends Asking, QuorumOptions {}
+export interface Writing extends Asking, QuorumOptions {
+  /** The number of writers, and its own place among them, from 0. Each has version numbers that no other uses. */
+  readonly writers: number
+  readonly place: number
+}
+
+/** A write that fails before it has sent its contents to any replica is `not written`. */
+type WriteOutcome = 'committed' | 'not written' | 'outcome unknown'
+const NOT_WRITTEN = 'not written'
 
 export const mustAnswer = ({ scheme, r }: QuorumOptions) => (scheme === 'quorum' ? r : 1)
 export const mustStore = ({ scheme, w }: QuorumOptions) => (scheme === 'quorum' ? w : 1)
@@ -40,8 +47,8 @@ const toStore = (writing: Writing) =>
 export const isEnough = (count: number, needed: number, { whenShort }: QuorumOptions) =>
   count >= needed || (count > 0 && whenShort === 'goes-on')
 
-/** A client's side of a write. False if it failed, or if its outcome is unknown. */
-export function* writeFile(to: Pid, content: string, preferred = 0): Step<boolean> {
+/** A client's side of a write. */
+export function* writeFile(to: Pid, content: string, preferred = 0): Step<WriteOutcome> {
   const { message: answer, result } = yield* Send(
     to,
     message(Request.changeFile, preferred, content),
@@ -54,7 +61,8 @@ export function* writeFile(to: Pid, content: string, preferred = 0): Step<boolea
       `every write must go through ${machineOf(to)}, but ${whyNoReply({ result }, to)}`,
     )
   }
-  return answer?.code === Result.ok
+  if (answer?.code === Result.ok) return 'committed'
+  return answer?.text === NOT_WRITTEN ? NOT_WRITTEN : 'outcome unknown'
 }
 
 export function* writer(writing: Writing): Program {
@@ -72,9 +80,17 @@ export function* writer(writing: Writing): Program {
       if (next !== null) given = next
       const isDone = next !== null && (yield* storeAll(asking, next, request.text))
       if (isDone) committed = given
-      yield* Reply(message(isDone ? Result.ok : Result.refused, given), from)
+      const code = isDone ? Result.ok : Result.refused
+      yield* Reply(message(code, given, next === null ? NOT_WRITTEN : ''), from)
     } else yield* reply(from, Result.refused)
   }
+}
+
+/** Of two writers, the first uses the odd numbers and the second the even ones. */
+function ownNumberAbove(version: Version, { writers, place }: Writing): Version {
+  let next = version + 1
+  while ((next - 1) % writers !== place) next++
+  return next
 }
 
 /** Null where too few copies answer. */
@@ -85,10 +101,11 @@ function* numberNext(writing: Writing, given: Version): Step<Version | null> {
   const asked = yield* askCopies(writing, request, needed, 'asks')
   const { count, newest } = asked
   if (isEnough(count, needed, writing)) {
-    const next = Math.max(newest.version, given) + 1
+    const next = ownNumberAbove(Math.max(newest.version, given), writing)
+    const rule = writing.writers > 1 ? ', and no other writer uses it' : ''
     yield* Because(
       `numbers the write v${next}`,
-      `that number is above every version at ${asked.from}`,
+      `that number is above every version at ${asked.from}${rule}`,
     ).restsOn(...asked.grounds)
     return next
   }

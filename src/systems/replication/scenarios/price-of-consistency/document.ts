@@ -25,6 +25,7 @@ const PARTITION_METRE = 225
 const ALL = { processes: 'copy' } as const
 const COURIERS = { processes: 'courier' } as const
 const WRITER = { process: 'writer' } as const
+const WRITERS = { processes: 'writer' } as const
 const QUORUM_ARGS = { ...bound('scheme', 'r', 'w', 'fanOut'), replicas: ALL } as const
 
 const INTERSECTING_QUORUMS = [
@@ -46,7 +47,7 @@ export const priceOfConsistency = scenarioDocument({
   from: 'S2 Fault tolerance ¶3, ¶10: files on several servers, consistency against efficiency, any single failure; Introduction ¶7.',
   switches: parameters,
   effects,
-  byHand: { readyMs: 220, unused: ['happens', 'readPercent'] },
+  byHand: { readyMs: 220, unused: ['happens', 'readPercent'], values: { writers: 'each' } },
   constraints: [
     {
       left: parameter('r'),
@@ -78,7 +79,11 @@ export const priceOfConsistency = scenarioDocument({
     { name: 'B', role: 'workstation', metre: 470, processor: 'sun10' },
   ],
   processes: [
-    process('A.writer', 'copy-writer', { args: QUORUM_ARGS }),
+    process('A.writer', 'copy-writer', { args: { ...QUORUM_ARGS, writers: WRITERS } }),
+    process('B.writer', 'copy-writer', {
+      when: [is('writers', 'each'), is('scheme', 'quorum')],
+      args: { ...QUORUM_ARGS, writers: WRITERS },
+    }),
     process('A.near', 'copy-client', {
       startMs: 200,
       args: {
@@ -107,7 +112,13 @@ export const priceOfConsistency = scenarioDocument({
     }),
     process('S.courier', 'copy-courier', {
       restarts: true,
-      args: { scheme: parameter('scheme'), replicas: ALL, couriers: COURIERS, writer: WRITER },
+      args: {
+        scheme: parameter('scheme'),
+        replicas: ALL,
+        couriers: COURIERS,
+        writer: { process: 'A.writer' },
+        writers: WRITERS,
+      },
     }),
   ],
   interventions: [
@@ -163,7 +174,7 @@ export const priceOfConsistency = scenarioDocument({
   metrics: [
     metric('staleReads', 'Stale reads'),
     metric('readInversions', 'Reads older than an earlier read'),
-    metric('writesRefused', 'Failed writes (outcome unknown)'),
+    metric('writesRefused', 'Failed writes'),
     metric('unavailableMs', 'Elapsed time with failing operations', 'ms'),
     metric('readMs', 'Read latency', 'ms'),
     metric('writeMs', 'Write latency', 'ms'),

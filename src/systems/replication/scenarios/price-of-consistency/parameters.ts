@@ -55,5 +55,11 @@ export const parameters: readonly Parameter[] = [
     values: { sequential: 'one after another', parallel: 'in parallel' },
     added: ['fanOut'],
   }),
+  choiceParameter('writers', 'Writes are made by', {
+    description:
+      'With one writer, B sends its writes to A. Otherwise each client contacts the replicas itself, and A uses odd version numbers and B even ones. Only used with quorums.',
+    values: { one: 'one writer on A', each: 'each client itself' },
+    added: ['writers'],
+  }),
   byHandParameter(),
 ]

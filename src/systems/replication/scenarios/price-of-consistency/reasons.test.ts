@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { parseFault } from '../../../../search/mutants.ts'
 import { faultsIn, stays, testReasons, told } from '../../../../testing/told.ts'
+import { trial } from '../../../../testing/trial.ts'
 import { priceOfConsistency } from './document.ts'
 
 testReasons(
@@ -41,6 +43,47 @@ testReasons(
   ],
   { fanOut: 'parallel' },
 )
+
+const THREE_REPLICAS = { byHand: 'on', replicas: 3, r: 2, w: 2 }
+const PARTITIONED = ['100ms:isolate:S1,A', '1s:call:B:write y', '2s:call:A:write x']
+
+test.each([
+  ['one', 'failed, outcome unknown'],
+  ['each', 'done, y'],
+])('with writers=%s, B’s write on the majority side is %s', async (writers, fate) => {
+  const parameters = { ...THREE_REPLICAS, writers }
+  const { title, operations } = await told(priceOfConsistency, PARTITIONED, { parameters })
+  expect(operations).toEqual([`B write y: ${fate}`, 'A write x: failed, not written'])
+  expect(title).toBe('A’s write fails, and changes nothing')
+})
+
+const violationsOf = (values: object, faults: string[]): string[] =>
+  trial(priceOfConsistency, {
+    parameters: { ...THREE_REPLICAS, writers: 'each', writeBack: 'on', ...values },
+    interventions: faults.map((each) => parseFault(each)),
+  }).summary.violations.map(({ check }) => check)
+
+test('the writes of two writers may overlap in any order', () => {
+  for (const ms of [960, 985, 1000, 1015, 1040])
+    for (const quorum of ['S1 S2', 'S2 S1', 'S3 S2']) {
+      const writes = ['1s:call:A:write x', `${ms}ms:call:B:write y ${quorum}`]
+      const calls = [
+        ...(ms < 1000 ? writes.toReversed() : writes),
+        '2s:call:A:read',
+        '3s:call:B:read',
+      ]
+      expect(violationsOf({}, calls), calls.join()).toEqual([])
+    }
+})
+
+test('if W is not above N/2, both sides of a partition write, and their versions conflict', () => {
+  expect(violationsOf({ r: 1, w: 1 }, PARTITIONED)).toEqual(['versions-monotone'])
+})
+
+test('a replica with an empty disk catches up with the second writer too', () => {
+  const faults = ['1s:call:B:write y', '2s:crash:S2', '2.1s:replace:S2/disk', '2.2s:reboot:S2']
+  expect(violationsOf({}, [...faults, '4s:call:B:read S2 S3'])).toEqual([])
+})
 
 test.each([
   ['off', 'v0', /had not reached a write quorum when A read it/],
