@@ -57,27 +57,46 @@ export function directoryState(context: FoldContext): () => string | null {
 }
 
 export const DIRECTORY_METRICS = defineMetrics({
-  /** Versions that were once current and are no ancestors of the final one; all of them if no disk is left. */
+  /** Saves that were acknowledged, but whose versions are no ancestors of the final one; all of them if no disk is left. */
   lostUpdates: metricPerInstance(BY_DIRECTORY, 'sum', (context) => {
     const madeFrom = new Map<number, number>()
     const denoted = new Map<number, Set<number>>()
     const last = new Map<number, number>()
+    const acknowledged = new Set<number>()
+    const atServer = new Map<string, number>()
+    const alone = new Set<EntityId>()
     const isLost = allDisksLost(context)
+    context.on('saveEnded', ({ version }) => void acknowledged.add(version))
+    context.on('directoryMode', ({ entity, mode }) => {
+      if (mode === 'oneCopy') alone.add(context.parentOf(entity))
+      else alone.delete(context.parentOf(entity))
+    })
+    context.on('crash', ({ entity }) => void alone.delete(entity))
     context.on('basedOn', ({ version, base }) => void madeFrom.set(version, base))
-    context.on('nameLinked', ({ entry, version }) => {
+    context.on('nameLinked', ({ entity, entry, version }) => {
       if (version === 0) return
+      atServer.set(`${context.parentOf(entity)} ${entry}`, version)
       const its = denoted.get(entry) ?? new Set<number>()
       denoted.set(entry, its)
       its.add(version)
       last.set(entry, version)
     })
+    const missingFrom = (final: number | undefined, versions: ReadonlySet<number>): number => {
+      const kept = new Set<number>()
+      for (let each = final; each; each = madeFrom.get(each)) kept.add(each)
+      return [...versions].filter((each) => acknowledged.has(each) && !kept.has(each)).length
+    }
     return () => {
-      if (isLost()) last.clear()
       let lost = 0
       for (const [name, versions] of denoted) {
-        const kept = new Set<number>()
-        for (let each = last.get(name); each; each = madeFrom.get(each)) kept.add(each)
-        for (const version of versions) if (!kept.has(version)) lost++
+        // Two servers that serve alone have a final version each. The one that keeps more saves counts.
+        const finals = [
+          last.get(name),
+          ...[...alone].map((host) => atServer.get(`${host} ${name}`)),
+        ]
+        lost += Math.min(
+          ...finals.map((each) => missingFrom(isLost() ? undefined : each, versions)),
+        )
       }
       return lost
     }

@@ -239,7 +239,6 @@ const OF_THE_DIRECTORY: WrittenCase[] = [
     domains: [isolationOf('D*', { after: receives('SWAP*') })],
     when: [
       TWO_SERVERS,
-      metricIs('lostUpdates', '>', 0),
       metricIs('namesForked', '>', 0),
       decides('D1 serves alone*'),
       decides('D2 serves alone*'),

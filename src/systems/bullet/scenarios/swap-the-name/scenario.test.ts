@@ -115,6 +115,17 @@ test('a partition forks the name, and one of the edits is lost: the limit', () =
   expect(its.summary.limits).toMatchObject([{ check: 'no-lost-update', limit: 'split-brain' }])
 })
 
+test.each(['D1', 'D2'])(
+  'a swap that the isolated %s never acknowledges is no lost update',
+  (host) => {
+    const its = run({}, [at(4118, 'isolate', host)])
+    // The first save creates the file, and both editors then save at the other server.
+    const acknowledged = records(its.trace, Kind.saveEnded).filter((i) => its.trace.b(i) !== 0)
+    expect(acknowledged).toHaveLength(3)
+    expect(its.summary.metrics).toMatchObject({ namesForked: 1, lostUpdates: 0 })
+  },
+)
+
 test.each([
   [3706, 'D1'],
   [408, 'D2'],
