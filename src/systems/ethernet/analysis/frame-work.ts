@@ -65,14 +65,17 @@ function reasonToStop(
   ]
 }
 
-function addCarrierSense({ trace, records }: Lesson, work: WorkDraft): void {
-  for (const record of records('deferOpen'))
-    work.because(
-      record,
-      record.host,
-      'waits to send',
-      'the cable has not been quiet for long enough',
-    )
+function addCarrierSense({ trace, records, setup }: Lesson, work: WorkDraft): void {
+  const gapNs = Math.round(setup.cable.gapBits * setup.cable.bitNs)
+  for (const record of records('deferOpen')) {
+    // On a quiet cable, a station waits for at most one gap.
+    const endNs = trace.time(Math.min(trace.closeOf(record.index), trace.length - 1))
+    const [reason, rule] =
+      endNs - record.time > gapNs
+        ? ['carrier sense finds another station’s signal on the cable', 'senses a carrier']
+        : ['the cable must first be quiet for the gap between frames', 'waits for the gap']
+    work.because(record, record.host, 'waits to send', reason, { rule })
+  }
   for (const { span, because, time, host } of records('collision')) {
     if (because > span || time === trace.time(span)) continue
     const reason = `${hostName(trace, trace.entity(because))}’s signal has not reached it yet, so the cable seems idle`
