@@ -19,6 +19,15 @@ test('a passage is a tied sentence with the untied ones after it', () => {
   expect(passagesOf(text, [])).toEqual([text])
 })
 
+test.each([
+  ['A envía «DEPOSIT.»', '¿Él responde?'],
+  ['A envoie « DEPOSIT. »', 'B répond.'],
+  ['A sendet „DEPOSIT.“', 'B antwortet.'],
+  ['A 发送「存款。」', 'B 回复。'],
+])('a sentence ends after the closing quotation mark of %s', (first, second) => {
+  expect(passagesOf(`${first} ${second}`, [tie(second.slice(0, 3))])).toEqual([first, second])
+})
+
 test('a keyword matches whole words, also across bold marks', () => {
   expect(keywordOffsets('P10 asks **P1** now', 'P1')).toEqual([9])
   expect(keywordOffsets('P10 asks **P1** now', 'asks P1')).toEqual([4])

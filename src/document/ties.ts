@@ -8,7 +8,11 @@ const unmarked = (text: string): string => text.replaceAll('**', '')
 
 /** Each sentence with the white space after it, so that together they are the text. Bold text is never divided. */
 export function sentencesIn(text: string): string[] {
-  const starts = [...text.matchAll(/[.?!][*)”’"']*\s+(?=\S)|[。？！]\s*(?=\S)|\n\s*\n\s*(?=\S)/g)]
+  const starts = [
+    ...text.matchAll(
+      /[.?!](?:[*)”’"'“‘«»‹›]|\s»(?=\s))*\s+(?=\S)|[。？！][」』）”’]*\s*(?=[^\s」』）”’])|\n\s*\n\s*(?=\S)/g,
+    ),
+  ]
     .map((gap) => gap.index + gap[0].length)
     .filter((start) => text.slice(0, start).split('**').length % 2 === 1)
   return [0, ...starts].map((start, i) => text.slice(start, starts[i]))
