@@ -23,6 +23,7 @@ import {
   yesOrNo,
 } from './base-schemas.ts'
 import { parseWithSchema } from './parse-with-schema.ts'
+import { Refusal } from './refusal.ts'
 
 const length = number(20, 1000)
 
@@ -88,6 +89,13 @@ export const stagePlan: Schema<StagePlan> = objectOf({
 
 const declaration = objectOf({ stage: stagePlan })
 
-/** Throws a refusal if the arguments of the protocol's `stage(…)` are wrong. */
-export const stageOfProtocol = ({ display: { stage } }: Protocol): { stage?: StagePlan } =>
-  stage === null ? {} : parseWithSchema(declaration, { stage })
+/** Throws a refusal with the line of the protocol's `stage(…)` if its arguments are wrong. */
+export function stageOfProtocol({ display: { stage } }: Protocol): { stage?: StagePlan } {
+  if (stage === null) return {}
+  try {
+    return parseWithSchema(declaration, { stage: stage.plan })
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    throw new Refusal(stage.file, `Line ${stage.line}: ${error.message}`)
+  }
+}

@@ -7,7 +7,7 @@ import { Builtin, Descriptor, type PyClass, PyFunction, type Value } from '../py
 import { listed } from '../trace/words.ts'
 import type { Classes } from './classes.ts'
 import { functionOf, labelOf, nanos } from './declarations.ts'
-import type { Binding, Display, NodeClass, Reader } from './model.ts'
+import type { Binding, Display, NodeClass, ProtocolFile, Reader } from './model.ts'
 import type { OfferedMethods } from './offers.ts'
 import { toneOf } from './run-functions.ts'
 import { builtin, numberOf, textOf, wrong } from './signature.ts'
@@ -125,12 +125,16 @@ const crashWordsFunction = ({ crashWords }: Display, classes: Classes): Builtin 
 
 const STAGE_FIELDS = ['layout', 'machines', 'history?', 'share?', 'links?']
 
-const stageFunction = (display: Display): Builtin =>
+const stageFunction = (
+  display: Display,
+  file: ProtocolFile,
+  interpreter: () => Interpreter,
+): Builtin =>
   builtin('stage', STAGE_FIELDS, (...values) => {
     const fields = values.flatMap((value, i) =>
       value === undefined ? [] : [[STAGE_FIELDS[i]?.replace('?', ''), toPlain(value)]],
     )
-    display.stage = Object.fromEntries(fields)
+    display.stage = { plan: Object.fromEntries(fields), file, line: interpreter().line }
     return null
   })
 
@@ -157,6 +161,7 @@ export function displayFunctions(
   classes: Classes,
   offered: OfferedMethods,
   binding: Binding,
+  file: ProtocolFile,
   interpreter: () => Interpreter,
 ): Builtin[] {
   const readerOf = (value: Value | undefined, what: string): Reader => {
@@ -185,7 +190,7 @@ export function displayFunctions(
       display.lanes = nodes.flatMap((each) => classes.nodesOf(each))
       return null
     }),
-    stageFunction(display),
+    stageFunction(display, file, interpreter),
     observerDecorator(display, classes, offered, (watch) => readerOf(watch, 'An observer')),
     decorator('figure', 'every', (draw, every) => {
       if (display.figures.length === FIGURES_MAX)

@@ -15,7 +15,7 @@ import { displayFunctions, emptyDisplay } from './display-functions.ts'
 import { guardOf } from './locked-code.ts'
 import { reservedBy, withMarking } from './marking.ts'
 import { mistakesIn } from './mistakes.ts'
-import type { Binding, Locks, Protocol } from './model.ts'
+import type { Binding, Locks, Protocol, ProtocolFile } from './model.ts'
 import { OfferedMethods } from './offers.ts'
 import { clientFor } from './recording-client.ts'
 import { helperFunctions, nodeClass, runFunctions } from './run-functions.ts'
@@ -81,12 +81,12 @@ function load(
   const common = byName([base, ...runFunctions(binding, classes)])
   common.push(...clientFor(module, new Map(common), probe))
   const offered = new OfferedMethods()
-  const drawing = (its: () => Interpreter): [string, Value][] =>
-    byName(displayFunctions(display, classes, offered, binding, its))
+  const drawing = (file: ProtocolFile, its: () => Interpreter): [string, Value][] =>
+    byName(displayFunctions(display, classes, offered, binding, file, its))
   const all = new Map<string, Value>([
     ...common,
     ...byName([...declared.functions(binding), offered.decorator, ...helperFunctions()]),
-    ...drawing(() => interpreter),
+    ...drawing('protocol', () => interpreter),
     ['__name__', '__main__'],
   ])
   const given = new Map([...all].filter(([name]) => !UNRESERVED.includes(name)))
@@ -120,7 +120,9 @@ function load(
   try {
     // A student who renames a variable loses a figure, not the run.
     const { globals } = interpreter
-    const own = drawing(() => second).filter(([name]) => given.has(name) || !globals.has(name))
+    const own = drawing('protocolDisplay', () => second).filter(
+      ([name]) => given.has(name) || !globals.has(name),
+    )
     const names = new Map([...common, ...byName(helperFunctions()), ...globals, ...own])
     const second: Interpreter = interpreterOf(parsed(texts.protocolDisplay ?? ''), names)
     second.load()

@@ -215,6 +215,8 @@ export interface Reader {
 
 export type Rows = readonly (readonly [label: string, source: string | Reader])[]
 
+export type ProtocolFile = 'protocol' | 'protocolDisplay'
+
 /** How a protocol is drawn and measured. None of it affects a run. */
 export interface Display {
   /** For each class that chooses them: its rows, each a variable's name or a function of the node. */
@@ -229,8 +231,8 @@ export interface Display {
   readonly observers: Map<NodeClass, Observer[]>
   /** Nodes in the order of their lanes; the others follow. */
   lanes: readonly NodeId[]
-  /** The arguments of `stage` as plain data, or null. The document's schema validates them. */
-  stage: object | null
+  /** The call of `stage`, or null. The document's schema validates its arguments, which are plain data. */
+  stage: { readonly plan: object; readonly file: ProtocolFile; readonly line: number } | null
   /** The steps that its functions have taken, in all runs. */
   steps: number
   /** Why the separate display file could not be loaded. */

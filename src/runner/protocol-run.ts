@@ -113,7 +113,10 @@ function describe(
       }
     }),
     ...{ formats: [], costs: [], groups: [], checks },
-    protocol: { lanes: display.lanes.map(({ name }) => name), hasCards: display.cards.size > 0 },
+    protocol: {
+      lanes: display.lanes.map(({ name }) => name),
+      hasCards: display.cards.size > 0 || display.stage !== null,
+    },
     ...stageOfProtocol(protocol),
     until,
   }

@@ -31,3 +31,10 @@ test('reports an error of the code with its place', () => {
   const { problem } = ownCopy(LESSON, newProtocol.replace('self.number = 1', 'self.number = one'))
   expect(problem).toMatchObject({ line: 7, column: 22, endColumn: 25 })
 })
+
+test('reports a mistake in the arguments of a stage with its line', () => {
+  expect(ownCopy({}, `${newProtocol}stage("circle", [])`).problem).toEqual({
+    line: newProtocol.split('\n').length,
+    message: expect.stringMatching(/^stage: layout/),
+  })
+})

@@ -35,6 +35,12 @@ function without(fields: Fields, place: string): Fields | null {
   return items.length > 1 && items[index] ? { ...rest, [key]: items.toSpliced(index, 1) } : rest
 }
 
+/** A refusal of the code begins with its line, if it has one. */
+function problemOf(sentence: string): CodeProblem {
+  const [, line = 1, message = sentence] = /^protocol: Line (\d+): (.*)/s.exec(sentence) ?? []
+  return { line: Number(line), message }
+}
+
 /** Parts of a lesson that no longer fit the code are dropped, so that they never stand in the way of an edit. */
 export function ownCopy(original: Original, protocol: string): Copy {
   const { id, title, protocolDisplay, whatIf, effects, ...parts } = original
@@ -53,7 +59,7 @@ export function ownCopy(original: Original, protocol: string): Copy {
   for (let dropped = 0; ; dropped++) {
     const load = loadDocument({ ...rest, ...bare }, { hosts: HOST_LIMITS.file })
     if (load.ok) return load
-    if (!rest) return { ok: false, problem: { line: 1, message: load.sentence } }
+    if (!rest) return { ok: false, problem: problemOf(load.sentence) }
     rest = dropped < PARTS_MAX ? without(rest, load.place) : null
   }
 }

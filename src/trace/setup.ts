@@ -31,7 +31,7 @@ export interface RunSetup {
   readonly offers?: Offers
   /** Present if the run has scripts. */
   readonly scripts?: ScriptDisplay
-  /** Present if the machines are a Python protocol. `lanes` lists those that come first, and `hasCards` says that it calls `show`. */
+  /** Present if the machines are a Python protocol. `lanes` lists those that come first, and `hasCards` says that it calls `show` or `stage`. */
   readonly protocol?: { readonly lanes: readonly string[]; readonly hasCards?: boolean }
   /** Present if the scenario or its protocol declares a stage. */
   readonly stage?: StagePlan

@@ -27,7 +27,7 @@ function thingsOfItem(model: LessonModel, item: Item): Thing[] {
 }
 
 /** A row has the tone of its last value. */
-function thingsOfCard(card: LessonNode): Thing[] {
+export function thingsOfCard(card: LessonNode): Thing[] {
   const { name, roles, statuses, rows, stageRows = [], chips, memberships } = card
   const values = [...rows, ...stageRows].flatMap(({ label, history }) =>
     history.flatMap(({ at, chips }) =>
@@ -68,13 +68,20 @@ function thingsOfFigure(part: unknown, owner = ''): Thing[] {
   ]
 }
 
-/** For each highlight pattern, the tone of its match in the figures at `to`, or else of its latest match until then. */
-export function keywordTones(
+/** All the texts in a figure, whether or not they have a tone. */
+export function textsOfFigure(figure: unknown): string[] {
+  if (typeof figure === 'string') return [figure.trim()]
+  return typeof figure === 'object' && figure !== null
+    ? Object.values(figure).flatMap(textsOfFigure)
+    : []
+}
+
+/** What the run has drawn until `to`, in order, and then the parts of the figures at that instant. */
+export function labelledThings(
   model: LessonModel,
-  patterns: readonly string[],
   figures: readonly string[],
   to: Cursor,
-): (Tone | undefined)[] {
+): Thing[] {
   const prefix = model.trace.prefix(to)
   const isPast = ({ at }: Timed): boolean => at < Math.max(1, prefix)
   const items = [...model.unfolded.all, ...(model.overview?.all ?? [])].filter(isPast)
@@ -86,11 +93,17 @@ export function keywordTones(
   const drawn = (figures.length > 0 ? figures : [model.defaultFigure]).map((name) =>
     model.figures.get(name)?.(nowAt(prefix, to.time)),
   )
-  const things = [
-    ...ofRun.filter(isPast).sort(byRecord),
-    ...timersOf(model),
-    ...thingsOfFigure(drawn),
-  ]
+  return [...ofRun.filter(isPast).sort(byRecord), ...timersOf(model), ...thingsOfFigure(drawn)]
+}
+
+/** For each highlight pattern, the tone of its match in the figures at `to`, or else of its latest match until then. */
+export function keywordTones(
+  model: LessonModel,
+  patterns: readonly string[],
+  figures: readonly string[],
+  to: Cursor,
+): (Tone | undefined)[] {
+  const things = labelledThings(model, figures, to)
   return patterns.map((pattern) => {
     const highlights = new Highlights([pattern], model)
     return things.findLast(({ text, owner }) => highlights.of(text, owner).length > 0)?.tone

@@ -65,6 +65,8 @@ export interface Moment {
   /** The records that must all be drawn, and their times. It ends where the step does. */
   readonly range: Range | undefined
   readonly show: Subject
+  /** The figures that the step names. */
+  readonly figures?: readonly string[] | undefined
   /** The ns that a time axis covers, if two runs share it. */
   readonly duration?: number | undefined
   /** The run that this one is compared with. */
@@ -104,6 +106,7 @@ export function momentOf({ model, cursor }: PictureRun, given: PictureStep | und
     step: step && { from, prefix: to, time: end.time },
     range: step?.first && { first: from, prefix: to, from: step.first.time, to: end.time },
     show: given?.show ?? {},
+    figures: given?.figures,
     ...matching(step?.highlight),
     reserved: step?.reserved && matching(step.reserved),
   }

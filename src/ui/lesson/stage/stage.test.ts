@@ -4,6 +4,7 @@ import { libraryDocument } from '../../../registry/catalogue.ts'
 import { labelProblems } from '../../../testing/audit/labels.ts'
 import { trial } from '../../../testing/trial.ts'
 import { LAYOUTS, MACHINE_SHAPES } from '../../../trace/stage-plan.ts'
+import { replacesCards } from '../../store/predictions.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
 import { centreOf, overlap } from '../sketch.ts'
@@ -29,8 +30,8 @@ on_stage(Peer, size=lambda p: f"size {len(p.log)}")`
 
 const load = (display) => loadDocument({ format: 1, protocol: PING + display }, { hosts: 8 })
 
-async function stageOf(document, interventions = []) {
-  const model = await loadLessonModel(trial(document, { interventions }))
+async function stageOf(document, interventions = [], parameters = {}) {
+  const model = await loadLessonModel(trial(document, { interventions, parameters }))
   return (ms, step = {}) => {
     const cursor = { time: ms * 1e6, ordinal: -1 }
     const whole = { first: { time: 0, ordinal: 0 }, to: cursor, figures: ['topology'], ...step }
@@ -191,4 +192,44 @@ test.each([
 test('a protocol may use the name stage for something of its own', () => {
   const { document } = load('def stage(n):\n    return n + 1\nassert stage(1) == 2')
   expect(trial(document).setup.stage).toBeUndefined()
+})
+
+test('a highlight brings its machine onto the stage for the whole step', async () => {
+  const { document } = load('stage("ring", [{"names": ["P2"], "background": True}])')
+  const at = await stageOf(document)
+  const to = { time: 21e6, ordinal: -1 }
+  const stages = [at(21), at(5, { to, highlight: ['d'] }), at(21, { highlight: ['HELLO'] })]
+  expect(stages.map((each) => textsOf(each).includes('P2'))).toEqual([false, true, false])
+})
+
+test.each([
+  ['name-lookup', ['Lookups'], { clients: 1, dies: 'nobody' }, 1104.996918],
+  ['swap-the-name', ['Files', 'v3', 'has read v1'], { servers: 1 }, 4154.595896],
+  ['remote-execution', ['idle'], { place: 'named' }, 428.094325],
+])('a teacher’s step in %s outlines %j', async (id, highlight, parameters, ms) => {
+  const at = await stageOf(libraryDocument(id), [], parameters)
+  const panel = at(ms, { highlight })
+  expect(panel.sketch.isStage).toBe(true)
+  const outlined = panel.sketch.highlights.flatMap(({ matches }) => matches)
+  expect(outlined).toEqual(expect.arrayContaining(highlight))
+})
+
+test('a highlight that the step’s figure shows brings no machine', async () => {
+  const at = await stageOf(libraryDocument('swap-the-name'), [], { editors: 1, servers: 1 })
+  const hasServer = (figures) => textsOf(at(4400, { highlight: ['v2'], figures })).includes('F1')
+  expect([['edits'], ['topology']].map(hasServer)).toEqual([false, true])
+})
+
+test('a mistake in the arguments of a stage is refused with its line', () => {
+  const line = PING.split('\n').length
+  expect(load('stage("circle", [])').sentence).toMatch(`protocol: Line ${line}: stage: layout`)
+  const withDisplay = { protocol: PING, protocolDisplay: '\nstage("circle", [])' }
+  expect(loadDocument(withDisplay, { hosts: 8 }).sentence).toMatch('protocolDisplay: Line 2: stage')
+})
+
+test('a stage is drawn beside the code without a call of show', () => {
+  const protocol = PING.replace('show(Peer, "log")', RING)
+  const { document } = loadDocument({ protocol }, { hosts: 8 })
+  const state = { screen: 'protocol', document, other: null, run: trial(document) }
+  expect(replacesCards(state)).toBe(false)
 })

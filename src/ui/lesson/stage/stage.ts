@@ -22,6 +22,7 @@ import {
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { drawGroups } from './groups.ts'
+import { onlyHoldersOfHighlights } from './highlighted-machines.ts'
 import { TYPE } from './kit.ts'
 import { layOutStage, type StageLayout } from './layout.ts'
 import { drawLines } from './lines.ts'
@@ -38,11 +39,8 @@ const SIZES_KEPT = 24
 const layouts = new WeakMap<LessonModel, Map<string, StageLayout>>()
 
 /** The layout does not depend on the instant, so it is kept while a run plays. */
-export function stageLayout(
-  { model, show, highlights }: Moment,
-  plan: StagePlan,
-  { width, height }: Size,
-): StageLayout {
+export function stageLayout(moment: Moment, plan: StagePlan, { width, height }: Size): StageLayout {
+  const { model, show, highlights } = moment
   const { whole = model } = model
   const known = layouts.get(whole) ?? new Map<string, StageLayout>()
   // A step also names the machines that it highlights, alone, by their initial state or as a group.
@@ -58,7 +56,8 @@ export function stageLayout(
       highlights.of(label).length > 0 ? members : [],
     ),
   ]
-  const named = [...(show.machines ?? []), ...highlighted.map(({ name }) => name)]
+  const asked = [...(show.machines ?? []), ...highlighted.map(({ name }) => name)]
+  const named = [...asked, ...onlyHoldersOfHighlights(moment, plan, asked)]
   const key = JSON.stringify([width, height, named])
   const layout =
     known.get(key) ?? layOutStage(plan, actorsOf(whole, plan, named), { width, height })
