@@ -82,3 +82,37 @@ test('a link that is too long for a small QR code gets one that fills the screen
   await expect(code).toHaveCount(0)
   await expect(page.getByRole('dialog')).toBeVisible()
 })
+
+test('the Timeline, the Wire and the map are saved as they are on screen', async ({ page }) => {
+  const save = async (name) => {
+    await page.keyboard.press('s')
+    const [file] = await Promise.all([page.waitForEvent('download'), click(page, name)])
+    await page.keyboard.press('Escape')
+    return readFileSync(await file.path())
+  }
+  const expectSaved = async (drawing) => {
+    await expect(drawing.locator('text').first()).toBeAttached()
+    const svg = String(await save('Save as SVG'))
+    const saved = await page.evaluate((text) => {
+      const file = new DOMParser().parseFromString(text, 'image/svg+xml')
+      return [...file.querySelectorAll('text')].map((each) => each.textContent)
+    }, svg)
+    expect(saved).toEqual(expect.arrayContaining(await drawing.locator('text').allTextContents()))
+    expect(svg).not.toMatch(/var\(|(fill|stroke)=""/)
+    const png = await save('Save as PNG')
+    expect(png.readUInt32BE(16)).toBe(2 * Number(/width="(\d+)"/.exec(svg)[1]))
+    return svg
+  }
+  await page.keyboard.press('Escape')
+  for (const tab of ['Timeline', 'Wire']) {
+    await page.getByRole('button', { name: tab, exact: true }).click()
+    const svg = await expectSaved(page.locator(`section[aria-label="${tab}"] > svg`))
+    expect(svg).toContain('>Coordinator<')
+  }
+  await page.keyboard.press('k')
+  await expect(page.locator('.map-window').first()).toBeAttached()
+  await expect(page.locator('.map-status progress')).toHaveCount(0)
+  const map = await expectSaved(page.locator('.map-drawing > svg'))
+  expect(map).toMatch(/What if it crashes\?.*>1\. /)
+  expect(map).toMatch(/class="map-band"[^>]* fill="rgb/)
+})

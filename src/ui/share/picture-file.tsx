@@ -1,30 +1,59 @@
-/** The Lesson picture as a file that needs no style sheet. */
+/** The picture on screen as a file that needs no style sheet. */
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
+import { withCauses } from '../experiment/focus.ts'
 import { LessonSvg } from '../lesson/lesson-svg.tsx'
 import { loadLessonModel } from '../lesson/load-model.ts'
 import { figuresHere, pictureRuns, secondRunOf } from '../screens/step-focus.ts'
 import { loadPlots } from '../screens/sweep-plots.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
+import { tabHere } from '../store/on-screen.ts'
+import { isMapping, mapLines, showsMap } from '../store/what-if.ts'
+import { KIND_WORDS } from '../what-if/kinds.ts'
+import { copyOfScreen } from './screen-copy.ts'
 
 const SIZE = { width: 1000, height: 660 }
 const PNG_SCALE = 2
 
-export async function pictureSvg(state: AppState, run: RunView): Promise<Blob> {
+/** The Diagram is drawn again, so that its file has the same size on every screen. */
+async function diagramOf(state: AppState, run: RunView): Promise<Element> {
   for (const each of [run, secondRunOf(state)]) if (each) await loadLessonModel(each)
   if (state.document) await loadPlots(state.document, figuresHere(state))
-  const runs = pictureRuns(state)
+  const runs = withCauses(state, pictureRuns(state))
   const size = { ...SIZE, height: SIZE.height * (state.other ? 2 : 1) }
   const holder = document.createElement('div')
   const root = createRoot(holder)
   flushSync(() => root.render(<LessonSvg runs={runs} size={size} />))
-  const svg = holder.firstElementChild as Element
+  const svg = holder.firstElementChild?.cloneNode(true) as Element
+  root.unmount()
+  return svg
+}
+
+/** The list beside the map explains its numbers, so the file needs it too. */
+function mapOf(state: AppState): Element {
+  const key = mapLines(state).map(
+    ({ number, heading, label }) => `${number}. ${heading} (${label})`,
+  )
+  if (isMapping(state)) key.push('Some faults have not been tried yet.')
+  return copyOfScreen(`What if ${KIND_WORDS[state.whatIf.kind]}?`, key)
+}
+
+async function pictureOf(state: AppState, run: RunView): Promise<Element> {
+  if (showsMap(state)) return mapOf(state)
+  const showsDetails = state.pane === 'run' && state.figure === null
+  const isZoomed = !!state.diagramZoom
+  return tabHere(state) !== 'diagram' || showsDetails || isZoomed
+    ? copyOfScreen()
+    : diagramOf(state, run)
+}
+
+export async function pictureSvg(state: AppState, run: RunView): Promise<Blob> {
+  const svg = await pictureOf(state, run)
   resolveColours(svg)
   // A user's label may hold characters that XML forbids.
   const text = new XMLSerializer()
     .serializeToString(svg)
     .replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, ' ')
-  root.unmount()
   return new Blob([text], { type: 'image/svg+xml' })
 }
 

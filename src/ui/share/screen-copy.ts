@@ -1,0 +1,80 @@
+/** Copies the drawings on screen into one SVG. The Timeline, the Wire and the map keep their layout in the page, not in the store. */
+import { FONT, textWidth } from '../lesson/text.ts'
+
+const SVG = 'http://www.w3.org/2000/svg'
+/** The Timeline's overview and the copy of its axis are controls, and are left out. */
+const DRAWINGS = '.picture-place :is(.lesson-drawing svg.self-styled, .timeline > svg)'
+const CONTROLS = '.lane-gestures, .lesson-target'
+/** What the style sheets may set. All are inherited, except the opacity. */
+const PROPERTIES = ['fill', 'stroke', 'stroke-width', 'font-weight', 'opacity']
+const TYPE = 16
+const LINE = 24
+const MARGIN = 16
+
+function element(name: string, attributes: Readonly<Record<string, string | number>>): Element {
+  const made = document.createElementNS(SVG, name)
+  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, String(value))
+  return made
+}
+
+function copyStyles(original: Element, copy: Element, inherited?: CSSStyleDeclaration): void {
+  const style = getComputedStyle(original)
+  for (const name of PROPERTIES) {
+    const value = style.getPropertyValue(name)
+    const usual = name === 'opacity' ? '1' : inherited?.getPropertyValue(name)
+    // A browser gives a pattern's address with that of the page, or in quotation marks.
+    if (value.startsWith('url(')) continue
+    if (value !== usual || copy.hasAttribute(name)) copy.setAttribute(name, value)
+  }
+  // Office programs would draw the halo of a text over its letters.
+  if (style.paintOrder.startsWith('stroke')) copy.setAttribute('stroke', 'none')
+  for (const [i, child] of [...original.children].entries())
+    copyStyles(child, copy.children[i] as Element, style)
+}
+
+/** A drawing that scrolls is copied whole. */
+function boxOf(drawing: Element): DOMRect {
+  const box = drawing.getBoundingClientRect()
+  box.y += drawing.closest('[data-overflows]')?.scrollTop ?? 0
+  return box
+}
+
+/** `heading` stands above the drawings, and the lines of `key` below them. */
+export function copyOfScreen(heading?: string, key: readonly string[] = []): Element {
+  const drawings = [...document.querySelectorAll(DRAWINGS)].map((each) => ({
+    original: each,
+    box: boxOf(each),
+  }))
+  if (drawings.length === 0)
+    throw new Error('The picture is still being drawn. Try again when it is on screen.')
+  const boxes = drawings.map(({ box }) => box)
+  const left = Math.min(...boxes.map((box) => box.left))
+  const top = Math.min(...boxes.map((box) => box.top)) - (heading ? LINE + MARGIN : 0)
+  const bottom = Math.max(...boxes.map((box) => box.bottom)) - top
+  const width = Math.ceil(
+    Math.max(
+      ...boxes.map((box) => box.right - left),
+      ...key.map((line) => textWidth(line, TYPE) + 2 * MARGIN),
+    ),
+  )
+  const height = Math.ceil(bottom + (key.length > 0 ? key.length * LINE + MARGIN : 0))
+  const svg = element('svg', { width, height, viewBox: `0 0 ${width} ${height}` })
+  svg.append(element('rect', { width, height, fill: 'var(--surface)' }))
+  for (const { original, box } of drawings) {
+    const copy = original.cloneNode(true) as Element
+    copyStyles(original, copy)
+    for (const control of copy.querySelectorAll(CONTROLS)) control.remove()
+    copy.setAttribute('x', String(box.left - left))
+    copy.setAttribute('y', String(box.top - top))
+    svg.append(copy)
+  }
+  const write = (line: string, y: number, weight: number): void => {
+    const font = { 'font-family': FONT, 'font-size': TYPE, 'font-weight': weight }
+    const text = element('text', { x: MARGIN, y, fill: 'var(--ink)', ...font })
+    text.textContent = line
+    svg.append(text)
+  }
+  if (heading) write(heading, LINE, 700)
+  for (const [i, line] of key.entries()) write(line, bottom + (i + 1) * LINE, 400)
+  return svg
+}
