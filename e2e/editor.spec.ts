@@ -209,3 +209,14 @@ test('likely mistakes are warnings with their lines, and right-to-left text keep
   )
   expect(lefts).toEqual(lefts.toSorted((a, b) => a - b))
 })
+
+test('a machine of the stage that does not exist is a warning, and the preview stays', async ({
+  app,
+  page,
+}) => {
+  const view = '"view": { "stage": { "layout": "cable", "machines": [{ "names": ["Anne"] }] } },'
+  const runs = '"runs": [{ "id": "other", "title": "Another seed", "seed": 2 }],'
+  await openWith(app, SCENARIO.replace('"story"', `${view} ${runs} "story"`))
+  await expect(problems(page)).toContainText('There is no machine "Anne"; the nearest is Ann.')
+  await expect(preview(page)).toContainText('Ann sends.')
+})

@@ -10,6 +10,7 @@ import { DISSECTOR } from '../export/dissector.ts'
 import { pcapng } from '../export/pcapng.ts'
 import { traceEvents } from '../export/trace-events.ts'
 import { MESSAGE_HELD } from '../protocol/held-messages.ts'
+import { libraryDocument } from '../registry/catalogue.ts'
 import { watchSteps } from '../runner/missing-steps.ts'
 import { watchNotes } from '../runner/notes.ts'
 import { runScenario } from '../runner/run.ts'
@@ -20,7 +21,7 @@ import { formatIntervention, formatTime } from '../share/interventions.ts'
 import { makefileReport } from '../systems/make/intake/notes.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import { NOT_EVALUABLE } from '../trace/script.ts'
-import type { RunSetup, RunSummary } from '../trace/setup.ts'
+import type { RunSetup, RunSummary, Warning } from '../trace/setup.ts'
 import { Trace } from '../trace/trace.ts'
 import { parseArguments } from './arguments.ts'
 import { challengeReport } from './challenge.ts'
@@ -62,9 +63,10 @@ export async function run(argv: readonly string[]): Promise<Printed> {
         terminals = watchTerminals(context)
       },
     },
-    outputs.length > 0 || challenge
-      ? { setup: (setup) => void setups.push(setup), chunk: (chunk) => trace.append(chunk) }
-      : {},
+    {
+      setup: (setup) => void setups.push(setup),
+      ...((outputs.length > 0 || challenge) && { chunk: (chunk) => trace.append(chunk) }),
+    },
   )
   const invalid = summary.refusedCalls?.find(({ isInvalid }) => isInvalid)
   if (invalid) throw new BadInput(invalid.says)
@@ -103,7 +105,7 @@ export async function run(argv: readonly string[]): Promise<Printed> {
     ...(parsed.values.explain && (await explained(document, inputs))),
     ...makefile,
     notes: [...(makefile?.notes ?? []), ...notes()],
-    warnings: warningsOf(document, inputs, summary),
+    warnings: warningsOf(document, inputs, summary, await warningsOfLesson(document, setup)),
   })
   reportOutput(summary)
   return { text: `${text}\n`, status: statusOf(summary) }
@@ -118,14 +120,26 @@ function limitsOf({
   return { limits: [...limits, ...held], notJudged }
 }
 
+/** The library's own scenarios are tested to have none, which spares their runs the time. */
+async function warningsOfLesson(
+  document: ScenarioDocument,
+  setup: RunSetup | undefined,
+): Promise<Warning[]> {
+  if (document === libraryDocument(document.id)) return []
+  const { simulatedWarnings } = await import('./lesson-warnings.ts')
+  return simulatedWarnings(document, setup?.stage !== undefined)
+}
+
 function warningsOf(
   document: ScenarioDocument,
   { interventions }: RunInputs,
   { warnings = [], refusedCalls = [], cutShort }: RunSummary,
+  ofLesson: readonly Warning[],
 ): string[] {
   return [
     ...scriptWarnings(document, interventions),
     ...warnings,
+    ...ofLesson,
     ...(cutShort ? [{ place: 'call', says: cutShort }] : []),
     ...refusedCalls.map(({ says }) => ({ place: 'call', says })),
   ].map(({ place, says }) => `${place}: ${says}`)

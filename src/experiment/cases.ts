@@ -59,7 +59,7 @@ const isNamed = (patterns: readonly string[] | undefined, name = ''): boolean =>
   patterns?.some((pattern) => identityMatcher(pattern)(name)) ?? true
 
 /** Labels are matched as highlights are. Without machines, `P*` can mean PREPARE. */
-function hasLabel(model: LessonModel, patterns: readonly string[], label: string): boolean {
+export function hasLabel(model: LessonModel, patterns: readonly string[], label: string): boolean {
   return new Highlights(patterns, { ...model, cards: [], lanes: [] }).of(label).length > 0
 }
 

@@ -23,6 +23,7 @@ import { testParameters } from './parameter-tests.ts'
 import { testRenderer } from './renderer-tests.ts'
 import { testStory } from './story-tests.ts'
 import { testVerification } from './verification-tests.ts'
+import { testWarnings } from './warning-tests.ts'
 
 /**
  * Each declares tests of one scenario, and takes its runs from cached-runs.ts. Suites that need traces come first,
@@ -32,6 +33,7 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testStory,
   testLesson,
   testMachines,
+  testWarnings,
   testBaseline,
   testTeacherSteps,
   testRenderer,

@@ -1,11 +1,15 @@
 /** Keeps the problems and the preview up to date with the current draft. It outlives the screen, for Back. */
 import { create } from 'zustand'
+import type { ScenarioDocument } from '../../document/document.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import { SimulationClient } from '../../worker/client.ts'
+import type { RunView } from '../store/app-state.ts'
+import { collect } from '../store/runs.ts'
 import { checkDraft, type Verdict } from './check.ts'
 import { useDrafts } from './drafts.ts'
 import { PreviewStore } from './preview-store.ts'
 import type { Problem } from './problem.ts'
-import { highlightWarnings, warningsOf } from './warnings.ts'
+import { highlightWarnings, nameWarnings, warningsOf } from './warnings.ts'
 
 /** The pause in typing after which the draft is checked. */
 const PAUSE_MS = 400
@@ -27,6 +31,17 @@ const simulator = new SimulationClient()
 /** The value of `opened` for the draft in the preview. */
 let shown = -1
 
+/** The named runs have a worker of their own, so that they never replace the check of a newer draft. */
+let namedRuns: SimulationClient | undefined
+
+function simulate(document: ScenarioDocument, inputs: RunInputs): Promise<RunView | null> {
+  return new Promise((done) => {
+    namedRuns ??= new SimulationClient()
+    const listener = collect(inputs, document, done, () => done(null))
+    namedRuns.run({ inputs, document, level: 'everything' }, listener)
+  })
+}
+
 function take(text: string, verdict: Verdict): void {
   useChecked.setState({ text, problems: verdict.ok ? [] : [verdict.problem], isStale: !verdict.ok })
   if (!verdict.ok) return
@@ -35,8 +50,14 @@ function take(text: string, verdict: Verdict): void {
     const shown = { ...state, document }
     // The preview reports a picture that fails to load.
     const highlights = await highlightWarnings(text, shown).catch(() => [])
-    if (useChecked.getState().text === text && state.refused === null)
-      useChecked.setState({ problems: [...warningsOf(text, shown), ...highlights] })
+    const isCurrent = (): boolean => useChecked.getState().text === text && state.refused === null
+    if (!isCurrent()) return
+    const problems = [...warningsOf(text, shown), ...highlights]
+    useChecked.setState({ problems })
+    const names = await nameWarnings(text, shown, async (inputs) =>
+      isCurrent() ? simulate(document, inputs) : null,
+    ).catch(() => [])
+    if (isCurrent() && names.length > 0) useChecked.setState({ problems: [...problems, ...names] })
   })
 }
 

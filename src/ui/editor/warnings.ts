@@ -1,14 +1,22 @@
 /** The likely mistakes in a valid scenario and its run. */
 
+import type { LessonModel } from '../../analysis/lesson/model.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { ignoredFields } from '../../document/ignored-fields.ts'
-import { runOfStep } from '../../document/pictures.ts'
+import { runKey, runOfStep } from '../../document/pictures.ts'
 import { scriptWarnings } from '../../document/script-warnings.ts'
-import { written } from '../../trace/run-inputs.ts'
+import {
+  hasEndedNormally,
+  inputsToInspect,
+  lessonWarnings,
+  type RunName,
+  runsToInspect,
+} from '../../experiment/warnings/lesson.ts'
+import { type RunInputs, written } from '../../trace/run-inputs.ts'
 import { stepOfPicture } from '../lesson/composition.ts'
 import { loadLessonModel } from '../lesson/load-model.ts'
 import { highlightProblem } from '../lesson/unmatched-highlights.ts'
-import type { AppState } from '../store/app-state.ts'
+import type { AppState, RunView } from '../store/app-state.ts'
 import { storyOf } from '../store/predictions.ts'
 import { endedWords } from '../transport/end-reason.ts'
 import { type Problem, problemAt, scriptFailures } from './problem.ts'
@@ -58,4 +66,23 @@ export async function highlightWarnings(text: string, state: Shown): Promise<rea
     const problem = to && highlightProblem(model, stepOfPicture(document, step, run, to))
     return problem ? problemAt(text, `story "${id}": highlight`, problem, 'warning') : []
   })
+}
+
+/** The mistakes in the stage, the ties and the cases. `simulate` gives null for a run that fails or is no longer wanted. */
+export async function nameWarnings(
+  text: string,
+  { document, run: shown }: Pick<Shown, 'document' | 'run'>,
+  simulate: (inputs: RunInputs) => Promise<RunView | null>,
+): Promise<readonly Problem[]> {
+  const models = new Map<RunName, LessonModel>()
+  for (const name of runsToInspect(document, shown?.setup.stage !== undefined)) {
+    const inputs = inputsToInspect(document, name)
+    const isShown = shown && runKey(document, shown.inputs) === runKey(document, inputs)
+    const run = isShown ? shown : await simulate(inputs)
+    if (!run?.summary || !hasEndedNormally(run.summary)) return []
+    models.set(name, await loadLessonModel(run))
+  }
+  return lessonWarnings(document, models).map(({ place, says }) =>
+    problemAt(text, place, says, 'warning'),
+  )
 }

@@ -33,6 +33,7 @@ import { ExerciseDialog } from './exercise-dialog.tsx'
 import { ExercisePane } from './exercise-pane.tsx'
 import { NearbyNote } from './nearby-note.tsx'
 import { RunStory, Verdict } from './run-story.tsx'
+import { RunWarnings } from './run-warnings.tsx'
 import { closeCode, loadCode, openCode, replaceCode, useCode } from './session.ts'
 import { useShownRun } from './shown-run.ts'
 import { startCheck, useCheck } from './use-check.ts'
@@ -179,11 +180,7 @@ function Results({
         <>
           <SelectedMessage goTo={goTo} />
           {run && !problem ? <RunStory run={run} found={found} goTo={goTo} /> : null}
-          {run?.summary?.warnings?.map(({ says }) => (
-            <p key={says} className="check-note">
-              {says}
-            </p>
-          ))}
+          {run ? <RunWarnings run={run} /> : null}
         </>
       ) : pane === 'what-if' ? (
         <MapPane />

@@ -340,7 +340,7 @@ function runViewOf(
 }
 
 /** Collects a run that is shown only when it is complete. */
-function collect(
+export function collect(
   inputs: RunInputs,
   document: ScenarioDocument,
   done: (run: RunView) => void,

@@ -1,0 +1,24 @@
+/** The wording that the warnings about stages, ties and cases share. */
+import { identityMatcher } from '../../analysis/matching.ts'
+import { either, shown } from '../../document/refusal.ts'
+import { nearest } from '../../trace/nearest.ts'
+import type { Warning } from '../../trace/setup.ts'
+
+const CHOICES_MAX = 6
+
+/** A short name has no near neighbours, but then the few possible names help as much. */
+function choices(known: readonly string[]): string {
+  const names = [...new Set(known)].filter(Boolean)
+  return names.length > 0 && names.length <= CHOICES_MAX ? `; use ${either(names)}` : ''
+}
+
+/** `lack` is the sentence up to the name, such as “There is no machine”. */
+export const unmatched = (
+  place: string,
+  lack: string,
+  name: string,
+  known: readonly string[],
+): Warning => ({ place, says: `${lack} ${shown(name)}${nearest(name, known) || choices(known)}.` })
+
+export const matchesAny = (pattern: string, names: readonly string[]): boolean =>
+  names.some(identityMatcher(pattern))
