@@ -111,6 +111,13 @@ test('the participants’ retries share their lines, and a first COMMIT is not s
   })
 })
 
+test('a missing tombstone is blamed only for an item that comes back', async () => {
+  const { causes } = await changed('eventual-consistency', {}, '', { tombstones: 'off' })
+  expect(causes.map(({ sentence }) => sentence)).toEqual([
+    expect.stringMatching(/^B .*milk.*no trace of removals/),
+  ])
+})
+
 test('a member that was cut off catches up before the picture rests', async () => {
   const before = { parameters: { letters: 2, lossPercent: 0, replicas: 4 } }
   const faults = '21.55ms:isolate:R4 8.564848177s:heal:cable'
@@ -129,6 +136,12 @@ test('the picture rests on two leaders, although they last only 2 ms', async () 
   expect(text).toMatch(/P4 and P5 both lead/)
   expect(openBars).toEqual(['leader', 'leader'])
   expect(picture.figures).toContain('sequence')
+})
+
+test('after a partition heals, the picture goes on until one leader is left', async () => {
+  const { text, openBars } = await changed('leader-election', {}, '1ms:isolate:P4 120ms:heal:cable')
+  expect(text).toBe('This comes before your last change.')
+  expect(openBars).toEqual(['leader'])
 })
 
 test('a lost message’s picture goes on to the timestamps that it changes', async () => {

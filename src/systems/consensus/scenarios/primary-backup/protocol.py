@@ -202,7 +202,7 @@ def one_copy():
 
 @eventually
 def answered():
-    """Every call returns, unless a crash has blocked the view"""
+    """Every call returns, unless both copies fail, or one fails during a view change"""
     v = states(ViewServer, crashed=True)[0]
     up = [s.is_running() for s in states(Server, crashed=True) if s.id in v.view[1:]]
     is_blocked = not (any(up) if v.acked == v.view[0] else all(up))

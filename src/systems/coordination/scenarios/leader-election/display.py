@@ -187,6 +187,12 @@ def result(p, event):
         p.awaits("a winner", "No process announces that it has won the election")
 
 
+@observer(Process, "on_coordinator", "on_heartbeat")
+def deposed(p, event):
+    if event.before.leader == p.id:
+        p.because("steps down", f"it hears that the higher process {event.sender} leads too")
+
+
 @observer(Member, "start", "on_silence", "lost")
 def undecided_ring(p, event):
     p.awaits("a winner", "The ring elects no leader", cause=event.fields)

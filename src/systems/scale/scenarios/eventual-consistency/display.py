@@ -200,7 +200,8 @@ def merged(r, event):
     elif old - r.cart:
         r.because(f"drops the {words(old - r.cart)}", f"{peer}’s cart has a tombstone for it")
     elif r.cart - old:
-        how = "" if TOMBSTONES else ", and this variant keeps no trace of removals"
+        is_back = not TOMBSTONES and any(("remove", item) in r.seen for item in r.cart - old)
+        how = ", and this variant keeps no trace of removals" if is_back else ""
         r.because(f"copies {listed(r.cart - old)} from {peer}’s cart",
                   f"a merge keeps the additions of both carts{how}")
 
