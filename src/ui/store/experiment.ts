@@ -93,6 +93,9 @@ export function experimentIndex(state: AppState): number {
   const index = experiment?.step ?? -1
   const chosen = steps[index]
   if (chosen && compareCursors(approach?.to ?? cursor, chosen.picture.to) === 0) return index
+  // A link from an earlier release may rest at the result's witness, which can be the instant of an earlier step too.
+  const isAtWitness = !approach && !state.playing && cursor.time === chosen?.atNs
+  if (experiment?.isLinked && isAtWitness) return index
   const ahead = steps.findIndex(({ picture }) => compareCursors(cursor, picture.to) <= 0)
   return ahead < 0 ? steps.length - 1 : ahead
 }
