@@ -36,7 +36,8 @@ crash_words(Server, queue="its queue", holder="the name of the lock’s holder")
 message(
     "request",
     lambda stamp=None: f"REQUEST {written(stamp)}" if stamp else "REQUEST",
-    tone="request",
+    # Neighbours differ in colour, so a request that crosses a lane does not seem to cause another.
+    tone=lambda stamp=None: "group" if stamp and stamp[1] in (2, 4, 6) else "request",
 )
 for name, tone in {
     "reply": "reply",

@@ -107,7 +107,7 @@ export const lesson: Lesson = {
         { sentence: 'P1 sends', at: handled('P1', 'want') },
         { sentence: 'P2 asks', at: handled('P2', 'want') },
       ],
-      keywords: { REQUEST: 'REQUEST*' },
+      keywords: { REQUEST: 'REQUEST 1.1', 'P2 asks': 'REQUEST 1.2' },
       suggestions: [{ label: 'Do not break ties', set: { bug: 'no-tie-break' } }],
     }),
     step('defer', 'Two replies let P1 in', {
@@ -131,7 +131,7 @@ export const lesson: Lesson = {
       from: { ms: 6.5 },
       at: { ms: 8 },
       ...HISTORY,
-      text: 'A new request takes the highest time that its process has received, plus one. So it ranks behind every request that the process has seen. P3 has received time 1, so its REQUEST has the stamp 2.3.',
+      text: 'A new request takes the highest time that its process has received, plus one. So it ranks behind the requests that have already arrived. P3 has received time 1, so its REQUEST has the stamp 2.3.',
       ties: [{ sentence: 'P3 has', at: handled('P3', 'want'), highlight: ['P3: stamp'] }],
       keywords: { REQUEST: 'REQUEST*' },
     }),
