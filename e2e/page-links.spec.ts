@@ -62,14 +62,24 @@ test('the table of released pages is loaded only for a released link', async ({ 
   expect(loadsTable()).toBe(true)
 })
 
-test('an embed of a released link steps through its lesson', async ({ page, baseURL }) => {
+/** Returns a function that lists the embed's messages, with each step by its id. */
+async function embed(page, url) {
   await page.goto('./404.html')
   await page.setContent(
     `<script>window.received = []; addEventListener('message', ({ data }) => received.push(data))</script>
-    <iframe width="960" height="540" src="${baseURL}?embed=1${OPENING}"></iframe>`,
+    <iframe width="960" height="540" src="${url}"></iframe>`,
   )
-  const received = () =>
+  return () =>
     page.evaluate(() => window.received.map(({ type, id }) => (type === 'step' ? id : type)))
+}
+
+test('an embed of a later page reports no step before it', async ({ page, baseURL }) => {
+  const link = '#s=1p.whole-system@2!t=3100000000!step=make!print=3399.259c.qsbk1k'
+  await expect.poll(await embed(page, `${baseURL}?embed=1${link}`)).toEqual(['ready', 'make'])
+})
+
+test('an embed of a released link steps through its lesson', async ({ page, baseURL }) => {
+  const received = await embed(page, `${baseURL}?embed=1${OPENING}`)
   await expect.poll(received).toEqual(['ready', steps[0].id])
   await page.evaluate(() =>
     frames[0].postMessage({ namespace: 'one-machine', type: 'next', asKey: true }, '*'),

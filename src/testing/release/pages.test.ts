@@ -96,6 +96,17 @@ async function follow(page, link) {
   await page.act(({ openRun }) => openRun(opening))
 }
 
+/** The index of the page that a link shows, or -1. Next must lead on from there. */
+async function indexOpenedBy(page, pages, link) {
+  await follow(page, link)
+  const shown = seen(page)
+  const index = pages.findIndex((today) => isDeepStrictEqual(today.seen, shown))
+  if (index < 0 || index === pages.length - 1) return index
+  await page.act(({ storyStep }) => storyStep(1))
+  expect(seen(page), `Next after ${link}`).toEqual(pages[index + 1].seen)
+  return index
+}
+
 describe.for(library.map((document) => [document.id, document]))('%s', ([id, document]) => {
   const recorded = corpus('pages').filter(({ scenario }) => scenario === id)
 
@@ -111,21 +122,21 @@ describe.for(library.map((document) => [document.id, document]))('%s', ([id, doc
         )
       if (step?.ask) expect(/correct\n/.test(seen.text), link).toBe(isAnswer)
     }
-    for (const each of new Map(recorded.map((its) => [its.link, its])).values()) {
+    // Links of several releases lead to one opening, which is then followed only once.
+    const indexes = new Map()
+    for (const each of recorded) {
       const { link, release } = each
+      const { opening } = await readLink(link, libraryDocument)
+      const key = JSON.stringify([opening.page, opening.selection])
+      expect(opening.page, link).toBeDefined()
+      if (!indexes.has(key)) indexes.set(key, await indexOpenedBy(page, pages, link))
       // Before 1.2.0, one place could stand for several pages.
       const isAmbiguous = RELEASES.indexOf(release) < RELEASES.indexOf('11773b3a')
       const meant = isAmbiguous ? recorded.filter((its) => isSamePlace(its.link, link)) : [each]
-      await follow(page, link)
-      const shown = seen(page)
-      const index = pages.findIndex((today) => isDeepStrictEqual(today.seen, shown))
       expect(
         meant.map((its) => indexToday(document, pages, its)),
         link,
-      ).toContain(index)
-      if (index === pages.length - 1) continue
-      await page.act(({ storyStep }) => storyStep(1))
-      expect(seen(page), `Next after ${link}`).toEqual(pages[index + 1].seen)
+      ).toContain(indexes.get(key))
     }
     // In a new tab, none of the lesson's runs is at hand yet.
     for (const today of [pages.at(-2), ...onlyInFull(pages)]) {

@@ -94,7 +94,7 @@ function report(store: StoreApi<Store>): () => void {
   let shown: string | undefined
   const update = (): void => {
     const state = store.getState()
-    if (state.screen !== 'scenario' || !isReady(state)) return
+    if (state.screen !== 'scenario' || !isReady(state) || state.awaitedPage) return
     if (state.document !== announced) {
       announced = state.document
       shown = undefined

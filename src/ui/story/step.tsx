@@ -28,8 +28,12 @@ import { Takeaway } from './takeaway.tsx'
 import './controls.css'
 import './story.css'
 
+/** On the way to a later page the cursor passes other steps, whose text must not flash by. */
+const awaitsLaterPage = ({ awaitedPage, pinned }: AppState): boolean =>
+  awaitedPage !== null && (pinned > 0 || awaitedPage.isAnswer === true)
+
 export function progressLabel(state: AppState): string {
-  if (!hasStory(state)) return ''
+  if (!hasStory(state) || awaitsLaterPage(state)) return ''
   if (isChangedHere(state)) return hasTyped(state) ? '' : experimentProgress(state)
   if (state.finished) return state.document?.takeaway?.title ? 'Takeaway' : 'End of the lesson'
   const place = { ...state, ...state.replay?.home }
@@ -61,6 +65,8 @@ export function Step(): ReactElement {
   )
   const hasSteps = useApp((s) => s.document?.story.length !== 0)
   const comparing = useApp((s) => s.other !== null)
+  const isOpening = useApp(awaitsLaterPage)
+  if (isOpening) return <h2>Simulating…</h2>
   // The terminal says what happened.
   if (changed && typing) return <h2 tabIndex={-1}>Your session</h2>
   if (changed) return <ExperimentText hasTable={!comparing} />
