@@ -11,7 +11,8 @@ import type {
 const SLOTS_SHOWN = 512
 /** Only so small a cache is drawn in order of use. */
 const ORDER_SHOWN = 16
-const RATIO_WINDOW = 40
+/** Over fewer reads, chance alone moves the hit ratio by more than a larger cache does. */
+const RATIO_WINDOW = 200
 /** The time axis of the hit ratio spans at least this, so that it stands still while a cache warms up. */
 const RATIO_SECONDS = 9
 const POINTS_SHOWN = 1000

@@ -58,9 +58,10 @@ function describeCache(lesson: Lesson): void {
 /** For each host, the time in seconds and the number of each page that it has transferred. */
 type Progress = Map<string, { index: number; point: [number, number] }[]>
 
+/** A reader pauses between pages, so the time that it waits for them lowers its rate. */
 function rateOf({ setup, trace }: Lesson, reader: EntityId): string {
   const pages = Number(setup.programs?.[trace.nameOf(reader)]?.args.pagesPerSecond)
-  return pages > 0 ? `${count(pages, 'page')}/s` : 'idle'
+  return pages > 0 ? `≤ ${count(pages, 'page')}/s` : 'idle'
 }
 
 function describeClients(lesson: Lesson): void {

@@ -95,7 +95,7 @@ export const lesson: Lesson = {
       from: { ms: 1000 },
       at: { ms: 8800 },
       ...WARMING,
-      text: 'Now ten clients use 512 blocks, and F’s cache has room for 128. They send 80 % of their requests to the same 64 blocks, their **working set**. These blocks stay in the cache, so the **hit ratio** climbs to about 80 %.',
+      text: 'Now ten clients use 512 blocks, and F’s cache has room for 128. They send 80 % of their requests to the same 64 blocks, their **working set**. These blocks mostly stay in the cache, so the **hit ratio** climbs above 80 %.',
       highlight: ['hit ratio'],
       ties: [{ sentence: 'These blocks', at: { kind: 'cacheHit', nth: 150 } }],
       suggestions: [
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       from: { ms: 1000 },
       at: { ms: 2000 },
       ...WARMING,
-      text: 'With 128 blocks, the hit ratio was about 80 %. The same clients start again, with a cache of 256 blocks.',
+      text: 'With 128 blocks, the hit ratio settled a little above 80 %. The same clients start again, with a cache of 256 blocks.',
       ask: 'doubled',
     }),
     step.withoutButtons('on-disk', 'Write-through waits for the disk', {
@@ -159,12 +159,12 @@ export const lesson: Lesson = {
       reveal: { from: { ms: 2000 }, to: { ms: 8800 }, highlight: ['hit ratio'] },
       metric: 'cacheHitPercent',
       choices: [
-        answer('It stays below 90 %', '<', 90),
+        answer('It gains a few points at most', '<', 90),
         answerBetween('It rises to about 95 %', 90, 97),
         answer('It rises to almost 100 %', '>', 97),
       ],
       because:
-        'The working set already fitted, so the curve is almost the same. The other blocks are read so seldom that the extra memory has not even filled. When full, it would still lack most of them.',
+        'The working set already fitted, so the curve is almost the same. The extra memory has not even filled. When full, it would still lack most of the other blocks, so the mean would be at most 90 %.',
       unit: '%',
     },
     {

@@ -81,18 +81,18 @@ export const lesson: Lesson = {
       from: START,
       at: { ms: 720 },
       figure: 'progress',
-      text: 'D alone kept F’s disk {metric:diskBusyPercent@alone} busy. Now nine more clients each read five pages a second from F.',
+      text: 'D alone kept F’s disk {metric:diskBusyPercent@alone} busy. Now nine more clients read from F for three seconds. Each pauses for about 200 ms between pages.',
       ask: 'crossover',
       suggestions: [
-        { label: 'Let the others read one page a second', set: { neighbourPagesPerSecond: 1 } },
+        { label: 'Let the others pause five times as long', set: { neighbourPagesPerSecond: 1 } },
       ],
     }),
-    step.withoutButtons('queue', 'Requests queue for the shared disk', {
+    step.withoutButtons('queue', 'Requests queue at the shared server', {
       run: 'shared',
       from: { ...START, entity: 'D.remote', nth: 20 },
       at: remotePage(20),
       show: REMOTE,
-      text: 'Here is one of D’s pages. Its READ waits at F, while the disk reads for the other clients. The DATA is late because of this queue, not because of the network.',
+      text: 'F serves one request at a time, and waits whenever its disk is reading. The first read-ahead fetches D’s page, but D’s READ waits behind two other clients, and F reads ahead for each of them. The DATA is late because of this queue, not because of the network.',
       highlight: ['read for N*'],
       ties: [{ sentence: 'The DATA', at: remotePage(20) }],
       keywords: { READ: 'READ', DATA: 'DATA' },

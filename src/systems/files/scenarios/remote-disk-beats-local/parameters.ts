@@ -39,7 +39,7 @@ export const parameters: readonly Parameter[] = [
   }),
   numberParameter('neighbourPagesPerSecond', 'Read rate of other clients', [1, 5, 40], {
     description:
-      'Pages that a user at work needs, with pauses between them. The value is our choice.',
+      'The rate at which each would read if pages took no time. It sets the mean pause between pages, and is our choice.',
     unit: 'a second',
   }),
   numberParameter('neighboursAtMs', 'Start time of other clients', [700, 700, 3000], {
