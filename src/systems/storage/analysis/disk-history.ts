@@ -45,16 +45,20 @@ export class DiskHistory {
 
   /** The same table with blank rows for what is to come, so that it keeps its size as it fills. */
   sheet(title: string, columns: readonly string[], length: number, since?: number): FigureSource {
-    const source = this.figure(title, columns, since, length)
+    // Only the column that a write changes tells whether it has had an effect, even if that column is not shown.
+    const targets = this.rows.flatMap(({ target }) => target ?? [])
+    const source = this.figure(title, [...new Set([...columns, ...targets])], since, length)
     const blank = () => ({ label: BLANK_LABEL, cells: columns.map(() => '') })
     return (now) => {
       const table = source(now)
       if (table.type !== 'table') return table
       // A write gets its row when it has had an effect, or has been interrupted.
-      const rows = table.rows.filter(
-        ({ label, cells }) => label.endsWith('crash') || !cells.map(chipTone).includes('pending'),
-      )
-      return { ...table, rows: Array.from({ length }, (_, i) => rows[i] ?? blank()) }
+      const rows = table.rows
+        .filter(
+          ({ label, cells }) => label.endsWith('crash') || !cells.map(chipTone).includes('pending'),
+        )
+        .map((row) => ({ ...row, cells: row.cells.slice(0, columns.length) }))
+      return { ...table, columns, rows: Array.from({ length }, (_, i) => rows[i] ?? blank()) }
     }
   }
 

@@ -108,6 +108,30 @@ function describeLockTime(lesson: Lesson, host: string): void {
   })
 }
 
+/** A round begins with the coordinator's forced write, if it has one, so that the write does not seem part of the round before. */
+function describeRounds(lesson: Lesson): void {
+  const forced = lesson.records('logForced')
+  const precommit = lesson.packets.find(({ code }) => code === 'precommit')
+  if (precommit) {
+    const write = forced.find(({ contents }) => contents.endsWith(' precommit'))
+    lesson.phase(Math.min(write?.index ?? Infinity, precommit.sent), 'Precommit')
+  }
+  const takeover = lesson.packets.find(({ code }) => code === 'state?')
+  if (takeover) lesson.phase(takeover.sent, 'Termination protocol')
+  for (const record of lesson.records('commitBegun', 'decided')) {
+    if (record.type === 'commitBegun') lesson.phase(record, 'Voting')
+    else if (record.source === 'votes') {
+      const write = forced.findLast(
+        ({ index, host, contents }) =>
+          index < record.index &&
+          host === record.host &&
+          contents === `${record.name} ${record.decision}`,
+      )
+      lesson.phase(write ?? record, 'Decision')
+    }
+  }
+}
+
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables')
   const hosts = new Set<string>()
@@ -135,16 +159,11 @@ export function describeLesson(lesson: Lesson): void {
   )
   lesson.work((work) => describeVariantWork(lesson, work))
   describeStates(lesson, [...hosts].slice(1), variant === 'three-phase' ? THREE_PHASE : TWO_PHASE)
-  const precommit = lesson.packets.find(({ code }) => code === 'precommit')
-  if (precommit) lesson.phase(precommit.sent, 'Precommit')
-  const takeover = lesson.packets.find(({ code }) => code === 'state?')
-  if (takeover) lesson.phase(takeover.sent, 'Termination protocol')
+  describeRounds(lesson)
   for (const record of lesson.records(
     'pageUpdated',
     'pageFlushBegun',
     'outcomePresumed',
-    'commitBegun',
-    'decided',
     'logAppended',
     'recordOf',
   )) {
@@ -153,16 +172,12 @@ export function describeLesson(lesson: Lesson): void {
       lesson.row(record, host, 'Page', [{ text: 'dirty, in memory', tone: 'pending' }])
     else if (type === 'pageFlushBegun') lesson.row(record, host, 'Page', ['sent to disk'])
     else if (type === 'outcomePresumed') lesson.mark(record, host, `presume ${record.decision}`)
-    else if (type === 'commitBegun') lesson.phase(record, 'Voting')
-    else if (type === 'decided' && record.source === 'votes') lesson.phase(record, 'Decision')
     else if (type === 'recordOf' && record.recordType === 'precommit')
       lesson.status(record, host, 'precommitted', 'timer')
-    else if (type === 'logAppended' && /commit|abort/.test(record.contents))
-      lesson.mark(
-        record,
-        host,
-        `unforced ${/abort/.test(record.contents) ? 'ABORT' : 'COMMIT'}`,
-        'pending',
-      )
+    else if (type === 'logAppended' && /commit|abort/.test(record.contents)) {
+      // A mark is as wide as its label, and an unforced write must not look longer than a forced one.
+      const decision = /abort/.test(record.contents) ? 'ABORT' : 'COMMIT'
+      lesson.mark(record, host, 'unforced', 'pending', `unforced ${decision}`)
+    }
   }
 }

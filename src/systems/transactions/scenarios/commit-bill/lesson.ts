@@ -144,7 +144,7 @@ export const lesson: Lesson = {
         answer('None of them', '=', 8),
       ],
       because:
-        'The participants still need COMMIT to release their locks. But C may forget a commit at once, so they neither force nor acknowledge it.',
+        'The participants still need COMMIT to release their locks. But C may forget a commit at once, so their COMMIT records are unforced, and they send no ACK.',
     },
     {
       id: 'three-phase',
