@@ -93,6 +93,8 @@ export interface GanttBar {
   readonly from: number
   readonly to: number
   readonly label: string
+  /** A former label, which the highlights of stored lessons may still name. */
+  readonly alias?: string
   readonly tone?: Tone
   /** Two bars that overlap in time share their row: a `strip` runs along the top without its label, `under` it the other. */
   readonly part?: 'strip' | 'under'

@@ -1,6 +1,6 @@
 import type { Bars, Lesson, Now, Tone } from '../../../analysis/api.ts'
 import { hostName, Schedule } from '../../../analysis/api.ts'
-import { describeQueue } from './disk-queue.ts'
+import { describeQueue, starvedLabel } from './disk-queue.ts'
 import { describeWork } from './disk-work.ts'
 import { PICTURE_COLUMNS, pixelsOf } from './picture.ts'
 
@@ -44,7 +44,7 @@ export function describeLesson(lesson: Lesson): void {
       const [label, tone] =
         type === 'filmPlaying'
           ? ([`plays #${record.block}`, 'strong'] as const)
-          : (['frozen', 'loss'] as const)
+          : ([starvedLabel(record.block), 'loss'] as const)
       chart.begin(record, host, label, tone)
       lesson.status(record, host, label, tone)
     } else if (type === 'filmClosed' && record.outcome === 'refused')
@@ -99,6 +99,10 @@ function describeStreams(lesson: Lesson, chart: Schedule, periodNs: number): voi
     return figure.type === 'gantt'
       ? {
           ...figure,
+          rows: figure.rows.map((row) => ({
+            ...row,
+            bars: row.bars.map((bar) => (bar.tone === 'loss' ? { ...bar, alias: 'frozen' } : bar)),
+          })),
           rowHeight: 26,
           from,
           to,
@@ -153,7 +157,7 @@ function describeScreen(lesson: Lesson, viewers: readonly string[], period: numb
     return {
       type: 'grid',
       columns: PICTURE_COLUMNS,
-      title: `${viewers[0]}’s screen${last && !playing ? ': frozen' : ''}`,
+      title: `${viewers[0]}’s screen${last && !playing ? `: ${starvedLabel(last.block)}` : ''}`,
       cells: pixelsOf(Math.ceil((blocks * period) / 40)),
     }
   })

@@ -4,6 +4,9 @@ import { type Chip, chipTone, hostName, type Lesson } from '../../../analysis/ap
 const BULK = 'bulk'
 const BULK_DEPTH = 8
 
+/** A film whose first block is late has not begun, so it cannot freeze. */
+export const starvedLabel = (block: number): string => (block === 1 ? 'cannot start' : 'frozen')
+
 interface Read {
   readonly owner: string
   /** ns */
@@ -126,7 +129,8 @@ function describeStage(lesson: Lesson, states: readonly State[]): void {
     draw(index, host, 'next', type === 'filmBuffered' ? [chip(`#${record.block}`)] : [])
     if (type === 'filmPlaying')
       draw(index, host, 'screen', [{ text: `plays #${record.block}`, tone: 'strong' }])
-    if (type === 'filmStarved') draw(index, host, 'screen', [{ text: 'frozen', tone: 'loss' }])
+    if (type === 'filmStarved')
+      draw(index, host, 'screen', [{ text: starvedLabel(record.block), tone: 'loss' }])
     if (type === 'filmClosed')
       draw(index, host, 'screen', [
         { text: record.outcome, tone: record.outcome === 'finished' ? 'muted' : 'loss' },

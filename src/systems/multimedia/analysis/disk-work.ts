@@ -106,7 +106,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       work.because(
         freeze,
         host,
-        'freezes the film',
+        freeze.block === 1 ? 'cannot start the film' : 'freezes the film',
         `block ${freeze.block} ${lateness(lesson, freeze, start)}`,
       )
     if (!end) declare(end, waiting('the server'), freeze)
@@ -124,7 +124,9 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
         end,
         wrong(
           `has ${count(freezes.length, 'freeze')}`,
-          `${host}’s film freezes for ${duration(resumed.time - freeze.time)}`,
+          freeze.block === 1
+            ? `${host}’s film starts ${duration(resumed.time - freeze.time)} late`
+            : `${host}’s film freezes for ${duration(resumed.time - freeze.time)}`,
         ),
         admissions.get(entity),
         freeze,

@@ -147,11 +147,11 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
         .map(({ label, from }) => `${label} from ${moment(from)}`)
         .join(', ') || 'nothing'
     }. `
-    return visible.map(({ from, to, label, tone = 'strong', part }) => ({
+    return visible.map(({ from, to, label, alias = '', tone = 'strong', part }) => ({
       label: part === 'strip' ? '' : label,
       tone,
       isNew: from === to || from === now,
-      matches: highlights.of(label, row.label),
+      matches: [label, alias].flatMap((each) => highlights.of(each, row.label)),
       place: {
         x: x(from),
         y: y - thickness / 2 + (part === 'under' ? thickness * STRIP + 2 : 0),

@@ -46,19 +46,19 @@ export const lesson: Lesson = {
       ],
       keywords: { deadline: 'V1 #2 due', 'next block': 'disk: V1 #2' },
     }),
-    step('problem', 'A late block freezes the film', {
+    step('problem', 'A late block holds up the film', {
       aliases: ['screen'],
       run: 'fifo',
       from: { ms: 0 },
       at: { ms: 420 },
-      text: 'Now a bulk reader, such as a backup, shares the disk, which serves its queue in order of arrival (**FIFO**). The viewers’ reads join the queue on the right. They are still waiting when they are due, so both films are frozen.',
+      text: 'Now the period is 218 ms, and a bulk reader, such as a backup, shares the disk. The disk serves its queue in order of arrival (**FIFO**). The viewers’ reads join the queue on the right. They are still waiting when they are due, so neither film can start.',
       invariants: [],
       suggestions: [ELEVATOR, { label: 'Stop the bulk reader', set: { bulk: 'off' } }],
       ties: [
         { sentence: 'The viewers’', at: { ms: 60 }, highlight: ['F: V1', 'F: V2'] },
         { sentence: 'They are', at: { ...STARVED, nth: 2 }, highlight: ['F: V1', 'F: V2'] },
       ],
-      keywords: { frozen: 'frozen', due: 'V1 #1 due' },
+      keywords: { 'neither film can start': 'cannot start', due: 'V1 #1 due' },
     }),
     step.withoutButtons('bulk', 'Earliest deadline first', {
       run: 'edf-queue',
@@ -190,7 +190,7 @@ export const lesson: Lesson = {
       when: [is('scheduler', 'elevator')],
       witness: { kind: 'filmPlaying', after: STARVED },
       ...CHART,
-      text: 'It chooses the next read so as to shorten the seek, not by its deadline. Urgent reads still wait behind bulk reads, so a film freezes.',
+      text: 'It chooses the next read so as to shorten the seek, not by its deadline. Urgent reads still wait behind bulk reads, so a block is late.',
     }),
     outcome('Larger blocks need fewer seeks', {
       when: [above('blockKB', 64), is('admission', 'on')],
