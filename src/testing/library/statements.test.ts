@@ -4,22 +4,11 @@ import { describe, expect, test } from 'vitest'
 import { hasFailed, invariantsAt } from '../../analysis/invariants.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { sceneOf } from '../../ui/lesson/scene.ts'
 import { figureOf } from '../lesson-run.ts'
 import { faultsIn } from '../told.ts'
 import { trial } from '../trial.ts'
-import { inputsOf, SLIDE_SIZES, slideProblems, slidesOf } from './slides.ts'
-
-const textOf = (id: string, step: string) =>
-  libraryDocument(id).story.find((each) => each.id === step).text
-const runOf = (id: string, run: string) =>
-  trial(libraryDocument(id), inputsOf(libraryDocument(id), run))
-async function slideOf(id: string, step: string) {
-  const document = libraryDocument(id)
-  const story = document.story.filter((each) => each.id === step)
-  return (await slidesOf({ ...document, story, takeaway: undefined }))[0]
-}
-const panelsOf = ({ runs }) => sceneOf(runs, undefined, SLIDE_SIZES[0])
+import { panelsOf, runOf, slideOf, textOf } from './lesson-pages.ts'
+import { slideProblems } from './slides.ts'
 
 describe('byzantine-generals', () => {
   const document = libraryDocument('byzantine-generals')

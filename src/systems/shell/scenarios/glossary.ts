@@ -8,6 +8,8 @@ export const glossary = [
   ...taughtIn(['one-machine-image'], {
     'Network operating system':
       'A system in which machines can use each other’s resources, but users must name the machine that has each one.',
+    'Migration transparency':
+      'The property that a resource can move to another machine without any change in how it is named or used.',
   }),
   ...taughtIn(['terminal-as-server'], {
     'Terminal server':

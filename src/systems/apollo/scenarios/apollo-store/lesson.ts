@@ -6,7 +6,16 @@ const UPDATING = { kind: 'mappingOpened', where: { purpose: 'updating' } }
 const LANES = { lanes: ['A', 'B', 'C'] }
 const FIVE_PAGES = { pages: 5, updates: 'off' }
 const UPDATES = {
-  messages: ['WRITE LOCK', 'store *', 'PAGE OUT', 'disk write', 'error'],
+  messages: [
+    'WRITE LOCK',
+    'UNLOCK',
+    'page fault',
+    'PAGE IN*',
+    'store *',
+    'PAGE OUT',
+    'disk write',
+    'error',
+  ],
 }
 const closed = (outcome: string) => ({ kind: 'mappingClosed', where: { outcome } })
 const MAPPED = { ms: 3.9 }
@@ -101,12 +110,17 @@ export const lesson: Lesson = {
     }),
     step.withoutButtons('stale', 'A’s copy goes stale', {
       run: 'locks',
-      from: { ms: 820 },
+      from: { ms: 685.3 },
       at: { ms: 940 },
       show: UPDATES,
-      text: 'B retries, and gets the lock. It adds 10 and writes v3. Nobody tells A, whose resident page still says 1.',
+      text: 'A releases its lock. B retries and gets it. Its page fault fetches v2 of the page. B adds 10 and writes v3. Nobody tells A, whose resident page still says 1.',
       ties: [
-        { sentence: 'It adds', at: { kind: 'homeUpdated', nth: 2 }, highlight: ['C: Object'] },
+        {
+          sentence: 'B retries',
+          at: { kind: 'mappedLoad', entity: 'B.*' },
+          highlight: ['B: Counter'],
+        },
+        { sentence: 'B adds', at: { kind: 'homeUpdated', nth: 2 }, highlight: ['C: Object'] },
         { sentence: 'Nobody', at: { ms: 936 }, highlight: ['A: Counter'] },
       ],
     }),

@@ -41,9 +41,12 @@ export const lesson: Lesson = {
       text: 'Four processes follow the leader P5. Its heartbeats refill the timer around each of them. P5 crashes, and the timers run down.\n\nAn **election** must make all agree on a new leader: the running process with the highest number.',
       suggestions: [],
       invariants: ['agreed'],
-      ties: [{ sentence: 'P5 crashes', at: { kind: 'crash' } }],
+      // A highlighted message stays on the stage, so the heartbeats are lit only until the crash.
+      ties: [
+        { sentence: 'Four processes', at: { ms: 57 }, highlight: ['HEARTBEAT'] },
+        { sentence: 'P5 crashes', at: { kind: 'crash' } },
+      ],
       keywords: { timer: 'silence', crashes: 'crashed' },
-      highlight: ['HEARTBEAT'],
     }),
     step.withoutButtons('challenge', 'Bully: call on every higher process', {
       run: 'bully',
@@ -148,17 +151,18 @@ export const lesson: Lesson = {
         answer('None, since all wait for P4', '=', 'none'),
       ],
       reveal: {
-        from: { ms: 95 },
+        from: { ms: 86 },
         to: ANNOUNCED,
         highlight: ['COORDINATOR', 'P3: ELECTION'],
         ties: [
-          { sentence: 'P3’s timer', at: later('P3', 'silence') },
+          { sentence: 'P1 times', at: later('P1', 'silence'), highlight: ['P1: ELECTION'] },
+          { sentence: 'No process', at: later('P3', 'silence') },
           { sentence: 'No higher', at: later('P3', 'no_answer') },
         ],
         keywords: { timer: 'silence', COORDINATOR: 'COORDINATOR' },
       },
       because:
-        'A process waits for a winner only for a limited time. P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
+        'P1 times out, sends ELECTION and gets an OK. No process waits forever: P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
     },
     {
       id: 'partition',

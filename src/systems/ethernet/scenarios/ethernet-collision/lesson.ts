@@ -121,7 +121,7 @@ export const lesson: Lesson = {
         answer('Neither gets through', '=', 2),
       ],
       because:
-        'Equal waits recreate the collision every time.\n\nBoth stations give up after 16 attempts; the chart shows the last three. Only randomness breaks the symmetry.',
+        'Equal waits recreate the collision every time.\n\nBoth stations give up after 16 attempts; the chart shows the last three. The waits must differ, and random ones need no agreement between stations.',
     },
     {
       id: 'silent',

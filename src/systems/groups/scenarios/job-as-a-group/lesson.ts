@@ -59,11 +59,11 @@ export const lesson: Lesson = {
       run: 'small',
       from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
       at: { ms: 110 },
-      text: 'O multicasts SUSPEND to the group. Each **kernel** stops its own members, which need no code for this. All three kernels answer with an ACK.',
+      text: 'O multicasts SUSPEND to the group. Each **kernel** stops its own members, which need no code for this. O has a list of the four processes, so it waits until all three kernels have answered with an ACK.',
       show: { messages: ['SUSPEND', 'ACK'] },
       ties: [
         { sentence: 'Each', at: SUSPENDED },
-        { sentence: 'All three', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
+        { sentence: 'O has', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
       ],
       keywords: { SUSPEND: 'SUSPEND', ACK: 'ACK' },
     }),
@@ -89,7 +89,7 @@ export const lesson: Lesson = {
       historyFrom: DESTROY,
       from: DESTROYING,
       at: END,
-      text: 'To end the job, O multicasts DESTROY. Each kernel terminates its members and acknowledges. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
+      text: 'To end the job, O multicasts DESTROY, this time without using its list. Each kernel terminates its members and acknowledges. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
       show: ENDING,
       invariants: ['job-gone'],
       ties: [
@@ -113,7 +113,7 @@ export const lesson: Lesson = {
       historyFrom: DESTROY,
       from: DESTROYING,
       at: END,
-      text: 'DESTROY is lost at W1 again, but now O checks the ACKs against a list of the four processes. At the timeout, two are unconfirmed. O sends DESTROY to each of them, and no orphan is left.',
+      text: 'DESTROY is lost at W1 again, but now O checks the ACKs against its list of the four processes, as it did for SUSPEND. At the timeout, two are unconfirmed. O sends DESTROY to each of them, and no orphan is left.',
       show: { lanes: LANES, messages: ['DESTROY', 'timeout'] },
       invariants: ['job-gone'],
       ties: [

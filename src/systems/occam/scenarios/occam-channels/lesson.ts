@@ -8,6 +8,8 @@ const STAGE = { figures: ['topology'] }
 const BLOCKED = { blocked: 'output*blocked' }
 const input = (host: string) => ({ kind: 'occamInput', entity: `${host}.*` })
 const waits = (nth: number) => ({ kind: 'occamWaits', nth })
+/** T3’s DATA has arrived, and T4 is still blocked in its own output. */
+const STILL_BLOCKED = { ms: 0.015 }
 const CRASH = { label: 'Crash T3', action: 'crash', target: 'T3', at: waits(1) } as const
 const MULTIPLY = { label: 'Multiply 3 × 3 matrices', set: { order: 'par', shape: 'grid', side: 3 } }
 const FINISHED = { kind: 'occamFinished', nth: -1 }
@@ -26,9 +28,10 @@ export const lesson: Lesson = {
       ...STAGE,
       run: 'reversed',
       from: waits(1),
-      at: { ms: 0.02 },
+      at: STILL_BLOCKED,
+      formerlyAt: [{ ms: 0.02 }],
       show: { machines: ['T3', 'T4'] },
-      text: 'Four Transputers, processors joined by links, run Occam programs. T3 outputs DATA to T4. It arrives, but T4 has not reached its input. A **synchronous channel** has no buffer, so T3 stays blocked.',
+      text: 'Four Transputers, processors joined by links, run Occam programs. T3 outputs DATA to T4. It arrives, but T4 is still in its own output, and has not reached its input. A **synchronous channel** has no buffer, so T3 stays blocked.',
       highlight: ['DATA', 'T3: output*'],
       ties: [{ sentence: 'It arrives', at: input('T1') }],
       keywords: { ...BLOCKED, DATA: 'DATA' },
@@ -37,10 +40,10 @@ export const lesson: Lesson = {
       ...STAGE,
       run: 'reversed',
       historyFrom: waits(1),
-      from: { ms: 0.02 },
+      from: STILL_BLOCKED,
       at: { kind: 'occamOutput', entity: 'T3.*' },
       show: { machines: ['T3', 'T4'] },
-      text: 'T4 now reaches its input. It takes the value, and sends an ACK. Only then is T3’s output done, and T3 can go on.',
+      text: 'When its own output is done, T4 reaches its input. It takes the value, and sends an ACK. Only then is T3’s output done, and T3 can go on.',
       highlight: ['DATA', 'ACK'],
       ties: [
         { sentence: 'It takes', at: input('T4') },

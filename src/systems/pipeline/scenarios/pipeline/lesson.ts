@@ -31,7 +31,7 @@ export const lesson: Lesson = {
       run: 'balanced',
       from: { ms: 0 },
       at: { ms: 94.5 },
-      text: 'Every record passes through four **stages**, each on its own processor: read, format, check and print. Each takes 10 ms. While record #1 moves on, read starts on #2. Once the **pipeline** is full, all four work at once.',
+      text: 'Every record passes through four **stages**, each on its own processor: read, format, check and print. Each takes 10 ms. While record #1 moves on, read starts on #2. Once the **pipeline** is full, all four work at once. The gaps are spent on the messages that pass the records on.',
       ...STAGES,
       highlight: ['#1'],
       suggestions: [
@@ -76,7 +76,7 @@ export const lesson: Lesson = {
       run: 'usual',
       from: { ms: 130 },
       at: PRINTED,
-      text: 'Over 100 records, format works three times as long as any other stage. One processor would do the total work in sequence, so the **speedup** is about total work ÷ elapsed time. It approaches four only if the stages are balanced.',
+      text: 'Over 100 records, format works three times as long as any other stage. One processor would do the total work in sequence, so the **speedup** is about total work ÷ elapsed time. It approaches four only if the stages are balanced and messages take little time.',
       figures: ['work'],
       show: { cards: false },
       highlight: ['Total work', 'Elapsed time'],
@@ -118,7 +118,7 @@ export const lesson: Lesson = {
         answer('About half as long', '<', 2200),
       ],
       because:
-        'Format still needs 30 ms for each record, so the 100 take {metric:makespanMs@faster}. The faster stages are only idle or blocked for longer.',
+        'Format still needs 30 ms for each record, and about 3 ms for its messages. So the 100 records take {metric:makespanMs@faster}. The faster stages are only idle or blocked for longer.',
     },
     {
       id: 'restart',

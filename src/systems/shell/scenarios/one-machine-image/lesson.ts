@@ -68,7 +68,7 @@ export const lesson: Lesson = {
       from: { kind: 'quorumReadBegun' },
       at: { kind: 'quorumReadEnded' },
       show: READS,
-      text: 'The first command must read the file paper, so W multicasts LOCATE. F1 answers HERE, and W remembers that as a **hint**. The READ goes to F1, which returns version 1 of the file (v1).',
+      text: 'To append to the file paper, the first command reads it and writes it back. Only the read is drawn. First, W multicasts LOCATE. F1 answers HERE, and W remembers that as a **hint**. The READ goes to F1, which returns version 1 of the file (v1).',
       highlight: ['W: Hint'],
       ties: [
         { sentence: 'F1 answers', at: { kind: 'sendClose', after: { kind: 'serversSought' } } },
@@ -114,7 +114,7 @@ export const lesson: Lesson = {
         answer('Four of them', '>=', 4),
       ],
       because:
-        'Each name still points to F1, which no longer has the files. Every script with such a name must be edited.',
+        'Each name still points to F1, which no longer serves any files. Every script with such a name must be edited.',
       reveal: {
         from: { ms: 4900 },
         to: ended(10),
@@ -213,7 +213,7 @@ export const lesson: Lesson = {
     picture: { run: 'distributed', at: ended(10), ...COMMANDS },
     sources:
       'The distinction between network and distributed operating systems is that of Mullender’s 1988 survey. Locating a server by multicast, and caching it as a hint, follows the V system.',
-    text: 'The files have moved to F2, and all five commands still work. When names contain no location, files and services can move without breaking any command: **location transparency**.',
+    text: 'The files have moved to F2, and all five commands still work. Names that contain no location give **location transparency**. It is the basis of **migration transparency**: files and services can move without breaking any command.',
     today: 'DNS names, service discovery and object stores.',
     omits: 'All files move together, and hosts trust each other.',
     next: 'message-exchange',

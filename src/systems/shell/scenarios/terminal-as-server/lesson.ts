@@ -88,7 +88,7 @@ export const lesson: Lesson = {
       at: READ,
       show: EDITOR,
       compare: { run: 'login', from: FIRST_KEY, at: echoed(40), place: 'below' },
-      text: 'The terminal server delivers the LINE with these four frames, however many keys it has.\n\nRemote login needs {metric:framesPerLine@login} frames for the same 40 keys.',
+      text: 'A LINE takes these four frames, however many keys it has. Waiting programs also probe W, but those frames are not drawn.\n\nWith every frame counted, a line of 40 keys takes {metric:framesPerLine@server} on average. With remote login, it takes {metric:framesPerLine@login}.',
       highlight: ['LINE'],
       keywords: { LINE: 'LINE' },
     }),
@@ -186,7 +186,7 @@ export const lesson: Lesson = {
       'The idea is from Mullender (1988) on remote login, the terminal as a server and bit-mapped displays. The protocol and the typing workload are invented. Waiting programs also probe W periodically; those frames are counted but not drawn.',
     text: 'When the terminal is a server, programs on any host ask it for input, echo stays local, and unread input survives their crashes.',
     today:
-      'An X11 or Wayland server owns the keyboard and the focus. SSH echoes remotely, and VNC pushes pixels.',
+      'An X11 or Wayland server owns the keyboard and the focus. SSH echoes remotely, and a VNC viewer asks the remote machine for pixels.',
     omits:
       'The model has no line editing, windows or compression, and its remote login has none of the acknowledgements of a real circuit.',
     next: 'remote-execution',
