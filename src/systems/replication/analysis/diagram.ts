@@ -121,6 +121,17 @@ function writersOf(lesson: Lesson): Writers {
   return { writing, writerOf, isUnsent }
 }
 
+const OPERATION_KINDS = [
+  'copyReadBegun',
+  'copyWriteBegun',
+  'copyServed',
+  'copyStored',
+  'copyReadEnded',
+  'copyReadRefused',
+  'copyWriteCommitted',
+  'copyWriteRefused',
+] as const
+
 function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
   const rows: { index: number; label: string; cells: Chip[] }[] = []
   const replies = new Map<string, Map<string, Chip>>()
@@ -130,16 +141,7 @@ function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
   const reads: Operation[] = []
   const begun = new Map<string, number>()
   const { writing, writerOf, isUnsent } = writersOf(lesson)
-  for (const record of lesson.records(
-    'copyReadBegun',
-    'copyWriteBegun',
-    'copyServed',
-    'copyStored',
-    'copyReadEnded',
-    'copyReadRefused',
-    'copyWriteCommitted',
-    'copyWriteRefused',
-  )) {
+  for (const record of lesson.records(...OPERATION_KINDS)) {
     const { type, host, index } = record
     if (type === 'copyReadBegun') {
       replies.set(host, new Map())
