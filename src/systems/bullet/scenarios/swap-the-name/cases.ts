@@ -151,7 +151,14 @@ const partnerServes = (id: string, situation: string, domain: Domain): WrittenCa
   title: 'The other directory server goes on alone',
   text: 'While both servers work, each stores a swap before its partner commits it. The other server therefore has every committed swap, and serves alone after a timeout. Its **compare-and-swap** still makes the losing editor retry.',
   domains: [domain],
-  when: [TWO_SERVERS, ALL_SAVED, ALL_READ, NO_LOST_UPDATE, decides('D* serves alone*')],
+  when: [
+    TWO_SERVERS,
+    ALL_SAVED,
+    ALL_READ,
+    NO_LOST_UPDATE,
+    metricIs('namesForked', '=', 0),
+    decides('D* serves alone*'),
+  ],
 })
 
 const OF_THE_DIRECTORY: WrittenCase[] = [
