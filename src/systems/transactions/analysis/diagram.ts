@@ -162,7 +162,7 @@ function describeWaiters(lesson: Lesson): void {
   // A waiting transaction has a mark instead, because several of them share their client's lane.
   const blocked = ({ since, name }: Waiter, until?: LessonRecord): void => {
     if (name !== hostName(trace, since.waiter)) return
-    // A client is blocked until its call returns. One that gives up is still in the server's queue.
+    // A client is blocked until its reply arrives. One that gives up is still in the server's queue.
     const end = lesson
       .records('sendClose')
       .find(
@@ -172,7 +172,11 @@ function describeWaiters(lesson: Lesson): void {
           (until?.type !== 'crash' || index < until.index),
       )
     const last = until?.type === 'crash' ? (end ?? until) : end
-    lesson.span(since, last, since.waiter, 'blocked', { tone: 'timer' })
+    const arrival = lesson.packets
+      .filter(({ exchange, type }) => exchange === end?.entity && type === 'REPLY')
+      .flatMap(({ arrivals }) => arrivals)
+      .find(({ lost }) => !lost)
+    lesson.span(since, arrival?.at ?? last, since.waiter, 'blocked', { tone: 'timer' })
     const show = (at: LessonRecord, text: string, tone: Tone): void =>
       lesson.row(at, name, 'Read', [{ text, tone }], { stageOnly: true })
     show(since, 'blocked', 'timer')
