@@ -8,8 +8,11 @@ import { linkOf, suggestedPlans } from '../experiment-sweep/plans.ts'
 import { explainedOnce } from '../experiments.ts'
 import { corpus, RELEASES } from './corpus.ts'
 
+/** The releases since 1.2.0. */
+const RECENT = RELEASES.slice(RELEASES.indexOf('11773b3a'))
+
 const released = corpus('scenarios')
-  .filter(({ release, document }) => release === RELEASES.at(-1) && document?.outcomes)
+  .filter(({ release, document }) => RECENT.includes(release) && document?.outcomes)
   .map(({ document }) => document)
   .filter(({ id, revision }) => libraryDocument(id)?.revision === revision)
 

@@ -12,6 +12,7 @@ const RELAYED = { kind: 'orderAccepted', nth: -1 }
 const START = { ms: 2 }
 const SECOND_ROUND = { ms: 9 }
 const heardByG2 = (nth: number) => ({ kind: 'orderAccepted', entity: 'G2*', nth })
+const FOURTH = { label: 'Add a fourth general', set: { n: 4 } }
 const FALSE_COMMANDER = { commander: 'traitor', traitors: 0 }
 /** The runs of the proof use the one rule for ties that obeys a loyal commander. */
 const OBEDIENT = { n: 3, tie: 'commander' }
@@ -110,7 +111,7 @@ export const lesson: Lesson = {
       from: SECOND_ROUND,
       text: 'Now there are three generals, and the two loyal ones still outnumber the traitor, G3.',
       highlight: ['G2'],
-      suggestions: [],
+      suggestions: [FOURTH],
       ask: 'three',
     }),
     step('twin', 'G2 cannot tell who is lying', {
@@ -118,7 +119,7 @@ export const lesson: Lesson = {
       text: 'Would another rule for ties help? In run 1, validity requires G2 to attack, so we let a tie mean “obey G1”.\n\nIn run 2, G1 is the traitor, but G2 receives the same two messages. Any rule that makes it attack in run 1 also makes it attack in run 2.',
       ties: [{ sentence: 'In run 2', at: DECIDED }],
       keywords: { attack: 'ATTACK' },
-      suggestions: [{ label: 'Add a fourth general', set: { n: 4 } }],
+      suggestions: [FOURTH],
     }),
     step.withoutButtons('third-run', 'G3 cannot tell either', {
       ...twins('retreat', 'G3', 'last-lieutenant'),
