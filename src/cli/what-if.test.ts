@@ -158,7 +158,8 @@ test('a slow map reports its progress on standard error', async () => {
   await mapOf('--file', saved('greeting.py', GREETING), '--fault', 'lose')
   const written = write.mock.calls.flat()
   for (const spy of [clock, write]) spy.mockRestore()
-  expect(written).toEqual(['Tried 0 of 2 faults…\n', 'Tried 1 of 2 faults…\n'])
+  expect(written[0]).toBe('Finding the faults to try…\n')
+  expect(written.slice(-2)).toEqual(['Tried 0 of 2 faults…\n', 'Tried 1 of 2 faults…\n'])
 })
 
 test.each([

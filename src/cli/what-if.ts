@@ -22,12 +22,12 @@ const OPTIONS = {
 const QUIET_MS = 3000
 
 /** Returns a function that reports progress on standard error, once the command has been quiet for a while. */
-function progressReporter(): (tried: number, all: number) => void {
+function progressReporter(): (progress: string) => void {
   let lastMs = Date.now()
-  return (tried, all) => {
+  return (progress) => {
     if (Date.now() - lastMs < QUIET_MS) return
     lastMs = Date.now()
-    process.stderr.write(`Tried ${tried} of ${count(all, 'fault')}…\n`)
+    process.stderr.write(`${progress}…\n`)
   }
 }
 
@@ -44,11 +44,11 @@ export async function whatIf(argv: readonly string[]): Promise<Printed> {
   const fromNs = from === undefined ? undefined : parseTime(from)
   if (typeof fromNs === 'string') throw new BadInput(`--from: ${fromNs}.`)
   const report = progressReporter()
-  const map = await faultMapOf(document, inputs, kind)
+  const map = await faultMapOf(document, inputs, kind, () => report('Finding the faults to try'))
   const outcomes = new Map<number, FaultOutcome>()
   const wanted = nextPoints(map.points, fromNs ?? map.round.fromNs)
   for (const index of wanted) {
-    report(outcomes.size, wanted.length)
+    report(`Tried ${outcomes.size} of ${count(wanted.length, 'fault')}`)
     outcomes.set(index, await tryPoint(map, index))
   }
   const windows = windowsOf(map.points, outcomes).map(({ point, outcome, ...window }) => ({

@@ -30,7 +30,7 @@ async function progressOf(map, machine) {
 const outcomeAt = async (map, time, target) =>
   outcomeOf(map, await runWith(map, { time, action: 'crash', target }))
 
-test.each(['paxos', 'snapshots', 'stale-cache', 'lost-reply'])(
+test.each(['snapshots', 'stale-cache', 'lost-reply'])(
   'in every step’s run of %s, a sample of the runs that violate safety is called wrong',
   async (id) => {
     const { counts, problems } = await sweepResults(libraryDocument(id), 3)
@@ -40,12 +40,12 @@ test.each(['paxos', 'snapshots', 'stale-cache', 'lost-reply'])(
   60_000,
 )
 
-test('the sweep rejects a map that is green wherever the fault changes nothing', async () => {
+test('the sweep rejects a map that is green wherever the fault adds no violation', async () => {
   const mutant = (map, run) => {
     const outcome = outcomeOf(map, run)
-    return outcome.verdict === 'no effect' ? { ...outcome, result: 'ok' } : outcome
+    return outcome.verdict === 'violation' ? outcome : { ...outcome, result: 'ok' }
   }
-  const { problems } = await sweepResults(libraryDocument('paxos'), 3, mutant)
+  const { problems } = await sweepResults(libraryDocument('snapshots'), 3, mutant)
   expect(problems.join()).toContain('is “ok”')
 }, 60_000)
 

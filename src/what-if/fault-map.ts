@@ -31,8 +31,10 @@ export async function faultMapOf(
   document: ScenarioDocument,
   inputs: RunInputs,
   kind: FaultKind,
+  onProgress?: () => void,
 ): Promise<FaultMap> {
-  const baseline = await recorded(document, inputs, RECORDED_EVENTS_MAX)
+  const baseline = await recorded(document, inputs, RECORDED_EVENTS_MAX, onProgress)
+  onProgress?.()
   const { error } = baseline.summary
   if (error)
     throw new BadInput(

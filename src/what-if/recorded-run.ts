@@ -13,6 +13,7 @@ export async function recorded(
   document: ScenarioDocument,
   inputs: RunInputs,
   eventsMax?: number,
+  onProgress?: () => void,
 ): Promise<ExplainedRun> {
   const trace = new Trace()
   const setups: RunSetup[] = []
@@ -20,7 +21,13 @@ export async function recorded(
     document,
     inputs,
     { level: 'everything', derived: false, ...(eventsMax && { limits: { eventsMax } }) },
-    { setup: (setup) => void setups.push(setup), chunk: (chunk) => trace.append(chunk) },
+    {
+      setup: (setup) => void setups.push(setup),
+      chunk: (chunk) => {
+        trace.append(chunk)
+        onProgress?.()
+      },
+    },
   )
   const modules = await Promise.all(lessonsFor(trace).map(({ load }) => load()))
   const model = buildLessonModel(

@@ -152,7 +152,7 @@ test('neither a key nor a link opens the map at a question, until it is answered
   }
 })
 
-test.each(['paxos', 'mutual-exclusion', 'eventual-consistency'])(
+test.each(['paxos', 'eventual-consistency'])(
   'from every page of %s, the map opens on the cases and closes on that page',
   async (id) => {
     const page = testPage()

@@ -2,9 +2,7 @@
 
 import { roundOf } from '../../document/case-rounds.ts'
 import type { CaseRound } from '../../document/case-schema.ts'
-import { defaultInputs } from '../../document/default-inputs.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
-import { namedInputs, runOfStep } from '../../document/pictures.ts'
+import { runOfStep } from '../../document/pictures.ts'
 import type { FaultPoint } from '../../experiment/fault-points.ts'
 import type { MapJob, MapWindow } from '../../search/results/what-if.ts'
 import { linesOf, type MapLine, type MapProgress } from '../../search/results/what-if-list.ts'
@@ -13,6 +11,7 @@ import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { AppState, Watched } from './app-state.ts'
 import { isSameRun } from './changes.ts'
 import { stateAfter } from './experiment.ts'
+import { isLessonRun } from './pages.ts'
 import { hasStory, hasTyped, questionHere, showsCode } from './predictions.ts'
 
 /** The map would give away a challenge, an exercise or the answer to a question. */
@@ -40,17 +39,10 @@ export function mapJobOf(state: AppState): MapJob | null {
 export const isOwnBaseline = ({ document, inputs, baseline }: MapJob): boolean =>
   baseline !== null && isSameRun(document, inputs, baseline)
 
-/** Whether the run in view is one that the lesson shows, without a change of the user's or a teacher's. */
-function isLessonRun(state: AppState, document: ScenarioDocument, inputs: RunInputs): boolean {
-  const { named, replay, experiment, annotation } = state
-  const own = named === null ? defaultInputs(document) : namedInputs(document, named)
-  return !experiment && !annotation && isSameRun(document, replay?.home.inputs ?? inputs, own)
-}
-
 /** The round whose cases the map shows instead of the run in view. One that a step shows is preferred. */
 export function roundToOpen(state: AppState): CaseRound | undefined {
   const job = mapJobOf(state)
-  if (!job || !isLessonRun(state, job.document, job.inputs)) return undefined
+  if (!job || state.annotation || !isLessonRun(state)) return undefined
   const { document, inputs } = job
   if (isOwnBaseline(job) && roundOf(document, inputs)) return undefined
   const rounds = document.whatIf?.rounds ?? []

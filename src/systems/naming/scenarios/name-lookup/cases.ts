@@ -139,7 +139,7 @@ export const whatIf: WhatIf = {
       id: 'name-server-down',
       situation: 'N, once C1 has cached n0',
       label: 'fails after a move',
-      effect: 'fails',
+      effect: 'harms',
       title: 'C1’s hint works only until n0 moves',
       text: 'C1 opens n0 from its cache. After the move its hint is stale, and N’s server process is gone or unreachable. The file is intact but cannot be found: N is a **single point of failure**.',
       domains: [anyFaultOf('N')],
