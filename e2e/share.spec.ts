@@ -93,17 +93,14 @@ test('the Timeline, the Wire and the map are saved as they are on screen', async
   const expectSaved = async (drawing) => {
     await expect(drawing.locator('text').first()).toBeAttached()
     const svg = String(await save('Save as SVG'))
-    const saved = await page.evaluate((text) => {
-      const file = new DOMParser().parseFromString(text, 'image/svg+xml')
-      return [...file.querySelectorAll('text')].map((each) => each.textContent)
-    }, svg)
+    const saved = [...svg.matchAll(/>([^<]*)<\/text>/g)].map(([, text]) => text)
     expect(saved).toEqual(expect.arrayContaining(await drawing.locator('text').allTextContents()))
     expect(svg).not.toMatch(/var\(|(fill|stroke)=""/)
     const png = await save('Save as PNG')
     expect(png.readUInt32BE(16)).toBe(2 * Number(/width="(\d+)"/.exec(svg)[1]))
     return svg
   }
-  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'Copy link' }).press('Escape')
   for (const tab of ['Timeline', 'Wire']) {
     await page.getByRole('button', { name: tab, exact: true }).click()
     const svg = await expectSaved(page.locator(`section[aria-label="${tab}"] > svg`))
