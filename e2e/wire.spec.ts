@@ -18,7 +18,7 @@ async function openCommitPoint(app) {
     await app.page.keyboard.press('PageDown')
     await app.settled()
   }
-  await expect(region(app.page)).toContainText('YES × 3')
+  await expect(region(app.page)).toContainText('PREPARE × 3')
 }
 
 test('by keyboard: zoom, pan, unfold a machine and select its disk access', async ({

@@ -121,7 +121,7 @@ function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, time }: 
 const shareAnEnd = ({ item: a }: Arrow, { item: b }: Arrow): boolean =>
   a.node === b.node || a.arrivals.some(({ to }) => b.arrivals.some((each) => each.to === to))
 
-/** Groups neighbouring arrows that have the same label, as `YES × 3`. A few arrows must also share a sender or a receiver. */
+/** Groups neighbouring arrows that have the same label, as `PREPARE × 3`. A few arrows must also share a sender or a receiver. */
 function burstsOf(arrows: readonly Arrow[]): Arrow[][] {
   const bursts: Arrow[][] = []
   const alike = new Map<string, Arrow[][]>()
@@ -185,8 +185,10 @@ const bundleAt = ({ arrows }: Plot, [x, y]: Point): number[] =>
 function labelOf(burst: readonly Arrow[]): Label {
   const { item } = burst[0] as Arrow
   const name = burst.every((each) => each.item.label === item.label) ? item.label : item.train
+  // Beside one participant's arrow, “YES × 3” would seem to be three votes of its own.
+  const isCounted = burst.length > 1 && burst.every((each) => each.item.node === item.node)
   return {
-    label: burst.length > 1 ? `${name} × ${burst.length}` : item.label,
+    label: isCounted ? `${name} × ${burst.length}` : (name ?? item.label),
     tone: item.tone,
     matches: [...new Set(burst.flatMap(({ matches }) => matches))],
   }

@@ -34,7 +34,8 @@ const timeRange = { from: 58e6, to: 96e6 }
 test('has the tracks that the run has, one row for each machine, and the diagram’s labels', async () => {
   const { names, texts } = await drawn(commit, { timeRange })
   expect(names).toEqual(['Transaction', 'Ethernet', 'C', 'P1', 'P2', 'P3'])
-  expect(texts).toEqual(expect.arrayContaining(['PREPARE × 3', 'YES × 3', 'in doubt']))
+  expect(texts).toEqual(expect.arrayContaining(['PREPARE × 3', 'YES', 'in doubt']))
+  expect(texts.filter((text) => text.startsWith('YES ×'))).toEqual([])
 })
 
 test('an unfolded machine has its disk access where and for as long as it happened', async () => {
@@ -79,12 +80,11 @@ test('in a bundle of arrows, every label has a place that hides no other arrow',
   }
 })
 
-test('replies to two clients are counted separately', async () => {
+test('replies to two clients are labelled separately, and several senders share no count', async () => {
   const { texts } = await drawn(trial(libraryDocument('price-of-consistency')), {
     timeRange: { from: 35e6, to: 245e6 },
   })
-  expect(texts).toContain('v0 × 3')
-  expect(texts).not.toContain('v0 × 6')
+  expect(texts.filter((text) => /^v0( ×|$)/.test(text))).toEqual(['v0', 'v0'])
 })
 
 test('of many machines, the one with a highlighted status has a row throughout the step', async () => {
