@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { namedInputs, runOfStep } from '../document/pictures.ts'
+import { wrongIn } from '../experiment/ending.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { windowsOf } from '../search/results/what-if.ts'
 import { linesOf } from '../search/results/what-if-list.ts'
-import { wrongIn } from '../search/results/what-if-result.ts'
 import { sweepResults } from '../testing/case-sweep/results.ts'
 import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
 

@@ -4,6 +4,7 @@ import { roundOf } from '../document/case-rounds.ts'
 import type { FaultKind } from '../document/case-schema.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
+import { endingOf } from '../experiment/ending.ts'
 import { explain } from '../experiment/explain.ts'
 import type { ExplainedRun, Explanation, ExplanationStep } from '../experiment/explanation.ts'
 import {
@@ -15,7 +16,6 @@ import {
 import { differs, operationsOf, pairsOf } from '../experiment/operations.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import type { FaultOutcome } from '../search/results/what-if.ts'
-import { endingOf } from '../search/results/what-if-result.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 import { recorded } from './recorded-run.ts'
 

@@ -2,22 +2,13 @@
 
 import type { RecordIndex } from '../../trace/record.ts'
 import type { Tone } from '../../trace/tones.ts'
+import type { Chip } from './chip.ts'
 import type { LiveMachine, LiveMessage } from './live.ts'
 import type { Now } from './now.ts'
 
+export { type Chip, chipText, chipTone } from './chip.ts'
 export { nowAt } from './now.ts'
 export type { Now, Tone }
-
-export type Chip =
-  | string
-  | {
-      readonly text: string
-      readonly tone?: Tone
-      /** A cell of slots with an `id` slides to its new place when it moves. */
-      readonly id?: string
-      /** Selecting a cell of a table selects this record. */
-      readonly record?: RecordIndex | undefined
-    }
 
 /** Called for every frame: look things up here, and index the trace outside. */
 export type FigureSource = (now: Now) => Figure
@@ -399,7 +390,3 @@ export interface SpaceTime {
     readonly tone: Tone
   }[]
 }
-
-export const chipText = (chip: Chip): string => (typeof chip === 'string' ? chip : chip.text)
-export const chipTone = (chip: Chip): Tone =>
-  typeof chip === 'string' ? 'plain' : (chip.tone ?? 'plain')

@@ -1,8 +1,10 @@
 /** The numbered list beside a “What if?” map: a line for each case, and then one for each other outcome. */
+
 import type { WrittenCase } from '../../document/case-schema.ts'
+import type { EndResult } from '../../experiment/ending.ts'
 import type { FaultPoint } from '../../experiment/fault-points.ts'
 import { groupBy } from '../../trace/group-by.ts'
-import { type FaultOutcome, type MapWindow, type RunResult, windowsOf } from './what-if.ts'
+import { type FaultOutcome, type MapWindow, windowsOf } from './what-if.ts'
 
 /** What the workers have found so far. */
 export interface MapProgress {
@@ -22,11 +24,11 @@ export interface MapLine {
   readonly heading: string
   /** The word on its bands: the case's own, or else that of the result. */
   readonly label: string
-  readonly result: RunResult
+  readonly result: EndResult
   readonly windows: readonly MapWindow[]
 }
 
-export const RESULT_WORDS: Readonly<Record<RunResult, string>> = {
+export const RESULT_WORDS: Readonly<Record<EndResult, string>> = {
   wrong: 'wrong result',
   blocked: 'blocked',
   failed: 'failed',

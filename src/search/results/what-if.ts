@@ -1,6 +1,8 @@
 /** The “What if?” map as data: which faults to try, what each leads to, and the windows that have one outcome. */
+
 import type { FaultKind } from '../../document/case-schema.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import type { EndResult } from '../../experiment/ending.ts'
 import type { Verdict } from '../../experiment/explanation.ts'
 import type { FaultPoint, Stretch } from '../../experiment/fault-points.ts'
 import { groupBy } from '../../trace/group-by.ts'
@@ -19,16 +21,13 @@ export interface MapJob {
   readonly showsCode: boolean
 }
 
-/** How a run ends. `failed` means that work is given up cleanly. */
-export type RunResult = 'wrong' | 'blocked' | 'failed' | 'ok' | 'unknown'
-
 /** What one fault leads to. */
 export interface FaultOutcome {
   /** Equal if the result and the case are. Without a case, the verdict, the fates, the violations and the words must be equal too. */
   readonly key: string
   readonly case: string | null
   readonly verdict: Verdict
-  readonly result: RunResult
+  readonly result: EndResult
   /** The sentence that justifies the result, or empty if the title or the case does. */
   readonly evidence: string
   /** The case's words, or else the plain account's headline and no text. The text may contain `**bold**`. */

@@ -1,5 +1,4 @@
 /** The rules of the verdict, the headline and the figures under it. */
-import { withoutMarks } from '../../analysis/marks.ts'
 import type { ExplainedRun, Verdict } from '../../experiment/explanation.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
@@ -163,7 +162,10 @@ export const HEADLINE_RULES: readonly Rule[] = [
     says: 'Under a fault’s headline, each operation that the fault makes fail or wait is named or counted.',
     check: ({ changed, screen, entries }) => {
       const isFault = entries[0] && entries.every(({ action }) => action !== 'call')
-      const told = [screen.headline, ...screen.harms.map(({ sentence }) => withoutMarks(sentence))]
+      const told = [
+        screen.headline,
+        ...screen.harms.map(({ sentence }) => sentence.replaceAll('**', '')),
+      ]
       return (isFault ? changed : [])
         .flatMap(({ after }) => after ?? [])
         .filter(({ state, isRefused }) => state !== 'done' && !isRefused)

@@ -1,7 +1,8 @@
 /** Draws the windows. Each result has its own colour, and its own shape around the number. */
 
 import type { ReactElement } from 'react'
-import type { MapWindow, RunResult } from '../../search/results/what-if.ts'
+import type { EndResult } from '../../experiment/ending.ts'
+import type { MapWindow } from '../../search/results/what-if.ts'
 import { type MapLine, RESULT_WORDS } from '../../search/results/what-if-list.ts'
 import { centreOf, grown, type Point } from '../lesson/sketch.ts'
 import { FONT, textWidth } from '../lesson/text.ts'
@@ -13,7 +14,7 @@ const TYPE_SIZE = 16
 const CIRCLE = 'M-10.5 0a10.5 10.5 0 1 0 21 0a10.5 10.5 0 1 0 -21 0'
 
 /** The circle of an unknown result is hollow. */
-const OUTLINES: Readonly<Record<RunResult, string>> = {
+const OUTLINES: Readonly<Record<EndResult, string>> = {
   ok: CIRCLE,
   unknown: CIRCLE,
   failed: 'M-9.5 -9.5h19v19h-19z',

@@ -175,6 +175,19 @@ const addressesOf = (accesses: readonly Access[]): number[] =>
 const describeAccess = ({ isWrite, value, isStale }: Access, variable: string): string =>
   `${isWrite ? 'wrote' : 'read'} ${variable}=${value}${isStale ? ', stale' : ''}`
 
+/** Whether a word in a processor's cache differs from the latest value that was written to it. */
+function isOutdated(
+  access: Access | undefined,
+  cpu: number,
+  lineOf: (address: number) => number,
+): boolean {
+  const copy = access?.copies.get(cpu)
+  return [...(access?.latest ?? [])].some(
+    ([address, value]) =>
+      lineOf(address) === copy?.line && (copy.words.get(address) ?? 0) !== value,
+  )
+}
+
 /** Returns the name of the variable at an address. */
 export function describeMachine(
   lesson: Lesson,
@@ -211,12 +224,7 @@ export function describeMachine(
     const boxesOf = (cpu: number): Layer[] => {
       const [own, copy] = [recent.findLast((each) => each.cpu === cpu), access?.copies.get(cpu)]
       const state = stateOf(access?.copies, cpu)
-      const isOld =
-        state !== 'Invalid' &&
-        [...(access?.latest ?? [])].some(
-          ([address, value]) =>
-            lineOf(address) === copy?.line && (copy.words.get(address) ?? 0) !== value,
-        )
+      const isOld = state !== 'Invalid' && isOutdated(access, cpu, lineOf)
       const note = own ? describeAccess(own, nameOf(own.address)) : '–'
       return [
         { label: `CPU ${cpu}`, note, tone: own?.isStale ? 'loss' : 'plain' },

@@ -1,20 +1,17 @@
 /** How a run of the “What if?” map ends. It does not matter whether the run without the fault ends in the same way. */
-import { invariantsAt } from '../../analysis/invariants.ts'
-import { inPictureWords } from '../../analysis/lesson/picture-words.ts'
-import { capital } from '../../analysis/names.ts'
-import type { WrittenCase } from '../../document/case-schema.ts'
-import type { ExplainedRun } from '../../experiment/explanation.ts'
-import {
-  fateSentence,
-  operationsOf,
-  type Pair,
-  type TimedOperation,
-} from '../../experiment/operations.ts'
-import { NONE } from '../../trace/record.ts'
-import type { RunResult } from './what-if.ts'
+import { invariantsAt } from '../analysis/invariants.ts'
+import { inPictureWords } from '../analysis/lesson/picture-words.ts'
+import { capital } from '../analysis/names.ts'
+import type { WrittenCase } from '../document/case-schema.ts'
+import { NONE } from '../trace/record.ts'
+import type { ExplainedRun } from './explanation.ts'
+import { fateSentence, operationsOf, type Pair, type TimedOperation } from './operations.ts'
+
+/** `failed` means that work is given up cleanly. */
+export type EndResult = 'wrong' | 'blocked' | 'failed' | 'ok' | 'unknown'
 
 export interface Ending {
-  readonly result: RunResult
+  readonly result: EndResult
   /** The sentence of the invariant or operation that decides it. Empty if the run ends well, or a case decides. */
   readonly evidence: string
 }

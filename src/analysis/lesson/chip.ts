@@ -1,0 +1,18 @@
+/** A short text in a figure or on a machine, with its colour. */
+import type { RecordIndex } from '../../trace/record.ts'
+import type { Tone } from '../../trace/tones.ts'
+
+export type Chip =
+  | string
+  | {
+      readonly text: string
+      readonly tone?: Tone
+      /** A cell of slots with an `id` slides to its new place when it moves. */
+      readonly id?: string
+      /** Selecting a cell of a table selects this record. */
+      readonly record?: RecordIndex | undefined
+    }
+
+export const chipText = (chip: Chip): string => (typeof chip === 'string' ? chip : chip.text)
+export const chipTone = (chip: Chip): Tone =>
+  typeof chip === 'string' ? 'plain' : (chip.tone ?? 'plain')
