@@ -45,5 +45,5 @@ export function testCases(document: ScenarioDocument): void {
         expect(pictureProblem(found), nameOf(found)).toBeNull()
       }
     }
-  }, 60_000)
+  })
 }
