@@ -60,9 +60,13 @@ export interface Place {
 
 /** Returns the menu for an entity, or for the nearest enclosing entity that has interventions. */
 export function faultMenu(place: Place, name: string): FaultMenu | null {
+  const entity = place.trace.find(name)
+  return entity === NONE ? null : faultMenuOf(place, entity)
+}
+
+/** Finding a name takes long among the many messages of a long run, so a caller that has the entity uses this. */
+export function faultMenuOf(place: Place, entity: EntityId): FaultMenu | null {
   const { trace } = place
-  const entity = trace.find(name)
-  if (entity === NONE) return null
   const frame = trace.within(entity, EntityType.frame)
   if (frame !== NONE) return ofStation(place, frameMenu(place, frame), trace.parentOf(frame))
   if (trace.typeOf(entity) === EntityType.exchange) return exchangeMenu(place, entity)

@@ -2,7 +2,7 @@
  * The distinct faults of one kind that a run allows. A machine's state changes only at the events on its lane, so one fault
  * stands for the whole stretch between two of them. A loss is tried for each arrow.
  */
-import { faultMenu } from '../analysis/fault-menu.ts'
+import { faultMenuOf } from '../analysis/fault-menu.ts'
 import type { Item, LessonModel, LessonNode } from '../analysis/lesson/model.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
 import { summarised } from '../analysis/lesson/subject.ts'
@@ -214,7 +214,7 @@ function lossPoints(model: LessonModel, item: Item): FaultPoint[] {
   const [first] = message === NONE ? [] : trace.recordsOf(message)
   if (first === undefined) return []
   const time = trace.time(first)
-  const menu = faultMenu({ trace, setup, time, prefix: first + 1 }, trace.nameOf(message))
+  const menu = faultMenuOf({ trace, setup, time, prefix: first + 1 }, message)
   const whole = menu?.choices.find(({ intervention }) => intervention.action === 'lose')
   const copies = (item.arrivals.length > 1 && menu?.atOneReceiver) || []
   const { host } = item.node
