@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       from: { ms: 80.1 },
       at: { ms: 85 },
       ...STAGE,
-      text: 'A process that answers also sends an ELECTION of its own to those above it. P4 answers P3 with OK, so P3 waits too. P4 has only P5 to ask. Its bar shows how long it will wait for an answer.',
+      text: 'A process that answers holds an election of its own, unless it already has one under way. P4 answers P3 with OK, so P3 waits too. P4 has only P5 to ask. Its bar shows how long it will wait for an answer.',
       highlight: ['ELECTION', 'OK'],
       show: { messages: ['P3: ELECTION', 'P4: ELECTION', 'OK'] },
       ties: [
@@ -162,7 +162,7 @@ export const lesson: Lesson = {
         keywords: { timer: 'silence', COORDINATOR: 'COORDINATOR' },
       },
       because:
-        'P1 times out, sends ELECTION and gets an OK. No process waits forever: P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
+        'P1 times out, sends ELECTION and gets two OKs. No process waits forever: P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
     },
     {
       id: 'partition',

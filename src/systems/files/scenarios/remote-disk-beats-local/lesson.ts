@@ -92,7 +92,7 @@ export const lesson: Lesson = {
       from: { ...START, entity: 'D.remote', nth: 20 },
       at: remotePage(20),
       show: REMOTE,
-      text: 'F serves one request at a time, and waits whenever its disk is reading. The first read-ahead fetches D’s page, but D’s READ waits behind two other clients, and F reads ahead for each of them. The DATA is late because of this queue, not because of the network.',
+      text: 'F serves one request at a time, and waits whenever its disk is reading. The first read-ahead fetches D’s page. But D’s READ waits while F reads ahead for two other clients. The DATA is late because of this queue, not because of the network.',
       highlight: ['read for N*'],
       ties: [{ sentence: 'The DATA', at: remotePage(20) }],
       keywords: { READ: 'READ', DATA: 'DATA' },

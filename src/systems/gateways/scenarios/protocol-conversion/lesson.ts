@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       run: 'window',
       from: FIRST_ON_LINE,
       at: acknowledged(12),
-      text: 'A small window leaves the line idle for most of each round trip.\n\nThe sender never waits if its window covers the **bandwidth-delay product**: 2 Mb/s × 50 ms, or about 13 packets.',
+      text: 'A small window leaves the line idle for most of each round trip.\n\nThe line stays busy only if the window exceeds the **bandwidth-delay product**: 2 Mb/s × 50 ms, or about 13 packets.',
       show: LINE,
       compare: { run: 'wide', from: FIRST_ON_LINE, at: acknowledged(12), place: 'below' },
     }),
@@ -127,7 +127,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'speed',
-      question: 'With a window of four, how much longer does it need?',
+      question: 'With a window of four, how much longer does the transfer take?',
       run: 'slow',
       metric: 'transferMs',
       unit: 'ms',
@@ -137,7 +137,7 @@ export const lesson: Lesson = {
         answer('About twice as long', '>', 490),
       ],
       because:
-        'On either line, G2 sends four DATA packets and then waits for a round trip. Half the speed adds only about **a tenth** to the time.',
+        'On either line, G2 can send only four DATA packets in each round trip. Half the speed adds only about **a tenth** to the time.',
       reveal: {
         to: acknowledged(12),
         ties: [

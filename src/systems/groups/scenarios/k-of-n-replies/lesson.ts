@@ -146,7 +146,7 @@ export const lesson: Lesson = {
         answerBetween('Two: those that have replied', 1, 2),
       ],
       because:
-        'To the kernels, a second Send is a new message, not a duplicate. R2 and R3 reach x\u00a0=\u00a02. To make updates **idempotent**, they must check the numbers.',
+        'To the kernels, a second Send is a new message, not a duplicate. R2 and R3 reach x\u00a0=\u00a02. Updates become **idempotent** if each has a number, and replicas skip repeats.',
       reveal: {
         to: { ms: 90 },
         ties: [
@@ -175,7 +175,7 @@ export const lesson: Lesson = {
         to: RESULT,
         ties: [{ sentence: 'A gives', at: RESULT, highlight: ['x = 1'] }],
         keywords: { 'gives up': 'failed' },
-        show: { messages: ['UPDATE *', 'failed'] },
+        show: { messages: ['UPDATE *', 'timeout', 'failed'] },
       },
     },
   ],

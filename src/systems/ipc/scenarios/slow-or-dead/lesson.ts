@@ -91,12 +91,12 @@ export const lesson: Lesson = {
       ask: 'executed',
       formerlyAt: [RETURNED],
     }),
-    step('pending', 'Heartbeats let a slow job finish', {
+    step('pending', 'Heartbeats let a slow call succeed', {
       aliases: ['alive', 'answered-reply-pending', 'answered-probe'],
       run: 'slow-heard',
       from: CALLED,
       at: RETURNED,
-      text: 'Now S’s kernel answers each retry with REPLY-PENDING, which means “still working”.\n\nThis **heartbeat** sets A’s count of retries back to 0.\n\nSo A waits as long as the job takes, and the call returns.',
+      text: 'Now the job takes 450 ms, and S’s kernel answers each retry with REPLY-PENDING, which means “still working”.\n\nThis **heartbeat** sets A’s count of retries back to 0.\n\nSo A waits as long as the job takes, and the call returns.',
       show: HEARTBEATS,
       suggestions: [
         { label: 'Cut S off during the job', action: 'isolate', target: 'S', at: { ms: 150 } },

@@ -58,7 +58,7 @@ export const lesson: Lesson = {
       from: BEFORE_JOIN,
       at: JOINED,
       ...figuresWithoutCards('joining'),
-      text: 'With one point each, B had 7 keys and C only 2. With **virtual nodes**, each server has several points, which evens out the load. These were chosen by hand. With real hashes, each server needs about a hundred. D joins at three points. It takes one key from each of the others.',
+      text: 'With one point each, B had 7 keys and C only 2. With **virtual nodes**, each server has several points, which evens out the load. We chose these points by hand; with real hashes, each server needs about a hundred points. D joins at three points. It takes one key from each of the others.',
       ties: [
         { sentence: 'D joins', at: handled('*', 'join') },
         { sentence: 'It takes', at: LAST_MOVE, highlight: ['K19', 'K34', 'K54'] },

@@ -114,7 +114,7 @@ export const lesson: Lesson = {
         answer('Four of them', '>=', 4),
       ],
       because:
-        'Each name still points to F1, which no longer serves any files. Every script with such a name must be edited.',
+        'Each file’s name still points to F1, which no longer serves any files. Every script with such a name must be edited.',
       reveal: {
         from: { ms: 4900 },
         to: ended(10),

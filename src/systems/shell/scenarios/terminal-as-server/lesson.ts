@@ -88,7 +88,7 @@ export const lesson: Lesson = {
       at: READ,
       show: EDITOR,
       compare: { run: 'login', from: FIRST_KEY, at: echoed(40), place: 'below' },
-      text: 'A LINE takes these four frames, however many keys it has. Waiting programs also probe W, but those frames are not drawn.\n\nWith every frame counted, a line of 40 keys takes {metric:framesPerLine@server} on average. With remote login, it takes {metric:framesPerLine@login}.',
+      text: 'A LINE takes these four frames, however many keys it has. Waiting programs also probe W, but those frames are not drawn.\n\nWith every frame counted, a line of 40 keys takes {metric:framesPerLine@server} frames on average. With remote login, it takes {metric:framesPerLine@login}.',
       highlight: ['LINE'],
       keywords: { LINE: 'LINE' },
     }),

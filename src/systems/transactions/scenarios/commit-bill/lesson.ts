@@ -65,7 +65,7 @@ export const lesson: Lesson = {
       at: FORGOTTEN,
       ...PROTOCOL,
       compare: { run: 'abort', from: BEGUN, at: LAST_DECISION, place: 'below' },
-      text: 'P2 votes NO. Under **presumed abort**, a transaction that C has no record of counts as aborted.\n\nSo an abort is neither forced nor acknowledged. It takes {metric:forcedWrites@abort} forced write instead of {metric:forcedWrites@basic}.',
+      text: 'P2 votes NO. Under **presumed abort**, a transaction that C has no record of counts as aborted.\n\nSo an abort is neither forced nor acknowledged. The whole transaction takes {metric:forcedWrites@abort} forced write instead of {metric:forcedWrites@basic}.',
       ties: [{ sentence: 'So an', at: FORGOTTEN }],
       keywords: { NO: 'NO', acknowledged: 'ACK' },
       highlight: ['log ABORT', 'ACK'],
