@@ -109,13 +109,13 @@ export const lesson: Lesson = {
       from: { ms: 23.3 },
       at: { ms: 23.3 },
       ...MAJORITIES,
-      text: 'P2 did not find X by luck. One majority accepted X, and P2 needs promises from a majority too.\n\nAny two majorities share an acceptor, here A2. So at least one of them reports the chosen value.',
+      text: 'P2 did not find X by luck. One majority accepted X, and P2 needs promises from a majority too.\n\nAny two majorities share an acceptor, here A2. So at least one promise reports the chosen value.',
       highlight: ['A2: accepted', 'A2: PROMISE'],
       keywords: { 'accepted X': 'ACCEPT', promises: 'A2: promised' },
       suggestions: [{ label: 'Let P2 keep its own value', set: { adopt: 'off' } }],
       invariants: ['agreement'],
     }),
-    step.withoutButtons('adopt', 'Only adoption keeps agreement', {
+    step.withoutButtons('adopt', 'Agreement needs adoption', {
       run: 'own',
       from: { ms: 23.1 },
       at: { ms: 27.5 },

@@ -186,7 +186,7 @@ export const lesson: Lesson = {
         answer('Over 500 ms', '>', 500),
       ],
       because:
-        'The program is frozen while all 256 KB are copied. That takes **{metric:freezeMs}**, and C waits throughout.',
+        'The program is frozen while all 256 KB are copied. The freeze lasts **{metric:freezeMs}**, and C waits throughout.',
     },
     {
       id: 'crash',

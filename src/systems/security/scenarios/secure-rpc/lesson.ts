@@ -147,7 +147,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'packets',
-      question: 'The first call took four packets. How many does the second take?',
+      question: 'In the first call, A and S exchanged four packets. How many does the second call take?',
       run: 'secure',
       metric: 'packetsPerCall',
       choices: [
