@@ -63,7 +63,7 @@ export const lesson: Lesson = {
     }),
     step('fair', 'Is the cable shared fairly?', {
       at: { kind: 'collision', entity: 'S2/frame2/try1' },
-      text: 'Only two stations compete, with no pause between their frames. S2 wins the first contention, and its success resets its range. Then they collide again.',
+      text: 'Only two stations compete, with no pause between their 512-byte frames. S2 wins the first contention, and its success resets its range. Then they collide again.',
       figures: ['channel'],
       ask: 'capture',
       from: START,

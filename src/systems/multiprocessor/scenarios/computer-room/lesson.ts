@@ -23,7 +23,7 @@ export const lesson: Lesson = {
       at: READ_AGAIN,
       figure: 'inside',
       show,
-      text: 'Two CPUs share a memory. CPU 2 reads x=0, and keeps a copy in its cache. CPU 1 writes x=1, but only to its own cache. CPU 2 reads its stale copy. **Cache coherence** requires that every read return the latest write.',
+      text: 'Two CPUs share a memory. CPU 2 reads x=0, and keeps a copy in its cache. CPU 1 writes x=1 in its own cache, which first fetches x over the bus. Cache 2 ignores the bus. CPU 2 reads its stale copy. **Cache coherence** requires that every read return the latest write.',
       invariants: ['last-store-loaded'],
       suggestions: [{ label: 'Turn coherence on', set: { coherence: 'on' } }],
       ties: [
@@ -37,7 +37,7 @@ export const lesson: Lesson = {
       run: 'flag',
       from: START,
       at: stored(1),
-      text: 'In the **MSI** protocol, each copy has a state. CPU 2 reads x with a bus read, BusRd, and its copy is **Shared** (S). To write, CPU 1 asks for the only copy, with BusRdX. Cache 2 **snoops** on the bus, and marks its copy **Invalid** (I). That of cache 1 is **Modified** (M).',
+      text: 'In the **MSI** protocol, each copy has a state. CPU 2 reads x with a bus read, BusRd, and its copy is **Shared** (S). To write, CPU 1 asks for the only copy, with BusRdX. Cache 2 **snoops** on the bus, and marks its copy **Invalid** (I). Cache 1’s copy is **Modified** (M).',
       ties: [
         { sentence: 'CPU 2 reads', at: loaded(1) },
         { sentence: 'To write', at: stored(1), highlight: ['BusRdX'] },
@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       run: 'adjacent',
       from: START,
       at: loaded(2),
-      text: 'Now CPU 1 counts in a, and CPU 2 in b. A BusRd fetches a whole **cache line**, drawn in brackets, and this one holds both counters. CPU 2 fetches the same line. Any number of caches may hold it as Shared.',
+      text: 'Now CPU 1 has the counter a, and CPU 2 the counter b. A BusRd fetches a whole **cache line**, drawn in brackets, and this one holds both counters. CPU 2 fetches the same line. Any number of caches may hold it as Shared.',
       ties: [
         { sentence: 'A BusRd', at: loaded(1) },
         { sentence: 'CPU 2 fetches', at: loaded(2) },

@@ -207,11 +207,11 @@ export const lesson: Lesson = {
     }),
   ],
   takeaway: {
-    title: 'With datagrams, a conversation outlives a gateway',
+    title: 'Datagrams can take another route',
     picture: 'ask-cut',
     sources:
       'Datagrams and routing follow Boggs, Shoch, Taft and Metcalfe, “Pup: An Internetwork Architecture” (1980). The network and the circuit protocol are invented.',
-    text: 'Datagram gateways keep no state about a conversation, so it survives their failure. A virtual circuit gives order and short headers, but fails with any gateway on its path.',
+    text: 'Datagram gateways keep no state about a conversation, so it survives a failure if another route exists. A virtual circuit gives order and short headers, but fails with any line or gateway on its path.',
     today:
       'IP forwards datagrams, RIP descends from Pup’s routing protocol, and MPLS switches on labels.',
     omits:

@@ -89,7 +89,7 @@ export const lesson: Lesson = {
       from: { ms: 35 },
       at: { ms: 99 },
       ...TIMELINE,
-      text: 'With a TTL of 0, no address stays in the cache. The lookup at 60 ms now gets the new address. But every lookup must ask uni. Operators therefore use a short TTL for an address that may change soon.',
+      text: 'With a TTL of 0, no address stays in the cache. The lookup at 60 ms now gets the new address. But every lookup must ask uni. Operators therefore use a short TTL only for an address that may change soon.',
       ties: [
         { sentence: 'The lookup', at: answered(4) },
         { sentence: 'But every', at: answered(5), highlight: ['uni is asked'] },

@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       from: { kind: 'workEnded' },
       at: { ms: 200 },
       show: COMMIT,
-      text: 'F starts to update the files, and crashes after the debit, when they are $5 short.',
+      text: 'F starts to update the files, and crashes after the debit, when their total is $5 short.',
       keywords: { crashes: 'crashed' },
       highlight: ['Sum'],
       suggestions: [{ ...CRASH_F, label: 'Crash F again during the redo', at: { ms: 290 } }],
