@@ -23,7 +23,9 @@ async function diagramOf(state: AppState, run: RunView): Promise<Element> {
   const size = { ...SIZE, height: SIZE.height * (state.other ? 2 : 1) }
   const holder = document.createElement('div')
   const root = createRoot(holder)
-  flushSync(() => root.render(<LessonSvg runs={runs} size={size} />))
+  flushSync(() =>
+    root.render(<LessonSvg runs={runs} size={size} event={state.chosenEvent ?? undefined} />),
+  )
   const svg = holder.firstElementChild?.cloneNode(true) as Element
   root.unmount()
   return svg

@@ -147,7 +147,8 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'packets',
-      question: 'In the first call, A and S exchanged four packets. How many does the second call take?',
+      question:
+        'In the first call, A and S exchanged four packets. How many does the second call take?',
       run: 'secure',
       metric: 'packetsPerCall',
       choices: [
