@@ -27,6 +27,7 @@ export function stepOfPicture(
   return {
     to,
     first,
+    played: (historyFrom && rangeStart(trace, from)) ?? undefined,
     highlight,
     reserved,
     look,

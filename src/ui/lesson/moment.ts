@@ -24,6 +24,8 @@ export interface PictureStep {
   readonly figures?: readonly string[] | undefined
   /** Just before the first event of the range. Everything from here to `to` is drawn. */
   readonly first?: Cursor | undefined
+  /** Where the motion starts, if the range begins earlier. */
+  readonly played?: Cursor | undefined
   readonly show?: Subject | undefined
   /** Machines that keep a place among the cards, even if `show` leaves them out. */
   readonly placed?: readonly string[] | undefined
@@ -62,6 +64,8 @@ export interface Moment {
   readonly step:
     | { readonly from: number; readonly prefix: number; readonly time: number }
     | undefined
+  /** The records before this one belong only to the step's history, and are not played. */
+  readonly played?: number | undefined
   /** The records that must all be drawn, and their times. It ends where the step does. */
   readonly range: Range | undefined
   readonly show: Subject
@@ -104,6 +108,7 @@ export function momentOf({ model, cursor }: PictureRun, given: PictureStep | und
     position,
     time: cursor.time,
     step: step && { from, prefix: to, time: end.time },
+    played: step?.played && trace.prefix(step.played),
     range: step?.first && { first: from, prefix: to, from: step.first.time, to: end.time },
     show: given?.show ?? {},
     figures: given?.figures,

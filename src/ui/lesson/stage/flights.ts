@@ -136,6 +136,11 @@ function arrived(moment: Moment, layout: StageLayout, underWay: readonly Flight[
   return [...latest.values()].map((flight) => ({ ...flight, part: 0.5, hasArrived: true }))
 }
 
+/** A failure from before the step's motion belongs to the history, unless the step highlights it. */
+function isPast({ played = 0, highlights, prefix }: Moment, { item, arrival }: Flight): boolean {
+  return arrival < played && highlights.ofItem(item, prefix).length === 0
+}
+
 /** The messages under way, and the step's failures. A failure stays until the next message between its two machines. */
 export function flightsAt(moment: Moment, layout: StageLayout): Flight[] {
   const { model, prefix, time, step } = moment
@@ -162,7 +167,7 @@ export function flightsAt(moment: Moment, layout: StageLayout): Flight[] {
     .flatMap((item) => flightsOf(moment, layout, item))
     .filter((flight) =>
       flight.fate
-        ? (isSplit || flight.fate !== 'cut off') && !isSuperseded(flight)
+        ? (isSplit || flight.fate !== 'cut off') && !isSuperseded(flight) && !isPast(moment, flight)
         : flight.arrival >= prefix,
     )
   if (!layout.bus) return [...flights, ...arrived(moment, layout, flights)]

@@ -74,6 +74,13 @@ test('a lost message keeps its label only if it is highlighted', async () => {
   expect(textsOf(at(21, { highlight: ['HELLO'] }))).toContain('HELLO')
 })
 
+test('a loss before the motion of a step is marked only if it is highlighted', async () => {
+  const at = await stageOf(load(RING).document, [{ time: 0, action: 'lose', target: 'P1/hello.1' }])
+  const played = { time: 25e6, ordinal: -1 }
+  const steps = [{}, { played }, { played, highlight: ['lost'] }]
+  expect(steps.map((step) => boxesOf(at(30, step), 'message').length)).toEqual([1, 0, 1])
+})
+
 test('a machine has an arrow to another only while its state names it', async () => {
   const display = `stage("ring", [{"names": ["P*"], "pointsTo": "next"}])
 on_stage(Peer, next=lambda p: "P3" if p.log else None)`
