@@ -4,6 +4,7 @@ import { type ScaleLinear, scaleLinear } from 'd3-scale'
 import type { Gantt, SpaceTime, Tone } from '../../../analysis/lesson/figure.ts'
 import { moment } from '../../../analysis/numbers.ts'
 import { areaOf, between } from '../../../analysis/wire/polygons.ts'
+import { countWhile } from '../../../trace/search.ts'
 import { rangeName } from '../alike.ts'
 import {
   type Box,
@@ -85,6 +86,7 @@ function labelNear(
 
 const WIDEST_PITCH = 124
 const THICKEST_BAR = 40
+const BAR_GAP = 3
 /** The share of a bar's thickness that a strip takes. */
 const STRIP = 0.25
 const CAPTION = 17
@@ -147,6 +149,12 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
         .map(({ label, from }) => `${label} from ${moment(from)}`)
         .join(', ') || 'nothing'
     }. `
+    const starts = visible.map(({ from }) => from).sort((a, b) => a - b)
+    // A bar ends at its true time, unless it has to leave a gap before the next one or the cursor.
+    const rightOf = (to: number): number => {
+      const next = starts[countWhile(starts, (from) => from < to)] ?? now
+      return Math.min(x(to), x(next) - BAR_GAP)
+    }
     return visible.map(({ from, to, label, alias = '', tone = 'strong', part }) => ({
       label: part === 'strip' ? '' : label,
       tone,
@@ -155,7 +163,7 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
       place: {
         x: x(from),
         y: y - thickness / 2 + (part === 'under' ? thickness * STRIP + 2 : 0),
-        width: Math.max(3, x(Math.min(to, now)) - x(from) - 3),
+        width: Math.max(3, rightOf(to) - x(from)),
         height:
           part === 'strip' ? thickness * STRIP : part ? thickness * (1 - STRIP) - 2 : thickness,
       },
