@@ -107,7 +107,7 @@ function barsOf({ trace }: Lesson, frame: Frame, now: Now, stopped: number): Gan
 }
 
 /** When a process has a processor. Interrupts, which take less than a millisecond, are not drawn. */
-function runsOf(lesson: Lesson, process: number): GanttBar[] {
+function runsOf(lesson: Lesson, process: number, label: string, tone: Tone): GanttBar[] {
   const { trace } = lesson
   const bars: GanttBar[] = []
   for (const { owner, index, time } of lesson.records('burstOpen')) {
@@ -117,8 +117,8 @@ function runsOf(lesson: Lesson, process: number): GanttBar[] {
     bars.push({
       from: earlier?.from ?? time,
       to: close === NONE ? Infinity : trace.time(close),
-      label: 'runs',
-      tone: 'timer',
+      label,
+      tone,
     })
   }
   return bars
@@ -142,7 +142,12 @@ export function describePlayout(lesson: Lesson): void {
     }))
   const compilers = lesson
     .processes('batch-load')
-    .map((process) => ({ label: 'compiler', bars: runsOf(lesson, process) }))
+    .map((process) => ({ label: 'compiler', bars: runsOf(lesson, process, 'runs', 'timer') }))
+  // Beside a compiler, the processor would seem idle whenever the decoder has it.
+  const decoders = lesson
+    .records('videoDecoding')
+    .slice(0, compilers.length > 0 ? 1 : 0)
+    .map(({ entity }) => ({ label: 'decoder', bars: runsOf(lesson, entity, 'decodes', 'request') }))
   lesson.figure('playout', (now) => {
     // With a long delay, follow the frames that are playing rather than the newest.
     const stopped = now.past(crashes)[0]?.time ?? Infinity
@@ -161,6 +166,7 @@ export function describePlayout(lesson: Lesson): void {
           label: `frame #${frame.number}`,
           bars: frame.index < now.prefix ? barsOf(lesson, frame, now, stopped) : [],
         })),
+        ...decoders,
         ...compilers,
       ],
     }

@@ -98,7 +98,7 @@ export const lesson: Lesson = {
       from: { ms: 150 },
       at: { ms: 199 },
       show,
-      text: '**Reliable delivery** keeps frames in order, and here resends a lost packet after 200 ms. TCP’s fast retransmit is often quicker.',
+      text: '**Reliable delivery** keeps frames in order, and here resends a lost packet after 200 ms. Real TCP often notices a loss sooner.',
       highlight: ['lost'],
       ask: 'reliable',
       suggestions: [LONGER],
@@ -118,7 +118,7 @@ export const lesson: Lesson = {
       from: { ms: 40 },
       at: SIX_PLAYED,
       show,
-      text: 'Every frame arrives promptly, but the decoder shares its processor with a compiler. The compiler runs for a whole time slice of 200 ms, so three frames are missed while they wait. Only then does the decoder catch up.',
+      text: 'Every frame arrives promptly, but the decoder shares its processor with a compiler. The compiler is already running, and keeps the processor until its time slice ends, at about 210 ms. Only then can the decoder start. That is too late for three frames, which are missed.',
       highlight: ['missed'],
       suggestions: [{ label: 'Add a second processor', set: { processors: 2 } }],
       ties: [
@@ -229,7 +229,7 @@ export const lesson: Lesson = {
   ],
   takeaway: {
     title: 'For live media, late data is lost data',
-    text: 'A playout buffer trades delay for steadiness. A retransmission helps only within the playout delay; beyond it, skipping one frame does less harm than waiting for it.',
+    text: 'A playout buffer trades delay for steadiness. A retransmission that comes after the playout delay cannot save its frame. Skipping that frame does less harm than waiting, unless later frames depend on it.',
     picture: {
       run: 'skip',
       at: SIX_PLAYED,

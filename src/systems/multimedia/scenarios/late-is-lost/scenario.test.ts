@@ -74,3 +74,10 @@ test('frames are drawn as held back until the lost packet has been resent', asyn
   const [lost, ...later] = (await barsIn('reliable')).slice(3)
   for (const bars of later) expect(endOf(bars, 'held back')).toBeGreaterThan(endOf(lost, 'resent'))
 })
+
+test('the decoder is drawn on the processor between two time slices of the compiler', async () => {
+  const [decoder, [first, second]] = (await barsIn('batch')).slice(-2)
+  const decodes = decoder.find(({ to }) => to > first.to)
+  const errors = [first.to - 210e6, decodes.from - first.to, second.from - decodes.to]
+  for (const ns of errors) expect(Math.abs(ns)).toBeLessThan(2e6)
+})
