@@ -73,6 +73,10 @@ function markEvents(lesson: Lesson): void {
     else if (from !== undefined)
       lesson.span(from, record, record.host, 'disk write', { tone: 'strong' })
   }
+  const clients = lesson.processes('eden-client')
+  for (const record of lesson.records('sendClose'))
+    if (record.result === 'noAnswer' && clients.includes(lesson.trace.parentOf(record.entity)))
+      lesson.mark(record, record.host, 'timeout', 'timer')
   for (const record of lesson.records('ejectSuspected'))
     lesson.mark(record, record.host, 'timeout', 'timer')
   for (const record of lesson.records('ejectUnavailable'))

@@ -5,7 +5,7 @@ const REACTIVATED = { kind: 'ejectActivated', nth: 2 }
 const BEFORE_CRASH = { ms: 2999 }
 const DELIVERY = { lanes: ['A', 'H1', 'H2', 'K'] }
 /** A node takes over only because a client invokes the mailbox there. */
-const REACTIVATION = ['A: READ *', 'TAKE OVER', 'activate']
+const REACTIVATION = ['A: READ *', 'timeout', 'TAKE OVER', 'activate']
 const INVOKED = { kind: 'ejectInvoked' }
 const READ = { kind: 'ejectReturned', entity: 'A*', nth: -1 }
 
@@ -90,7 +90,7 @@ export const lesson: Lesson = {
       from: BEFORE_CRASH,
       at: READ,
       show: { ...DELIVERY, messages: [...REACTIVATION, 'CLAIM', 'PROBE'] },
-      text: 'How did it get there? A gets no answer from H1, and tries H2. K says that the mailbox is AT H1, but H2’s PROBE goes unanswered. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
+      text: 'Each message to H1 is sent six times, but drawn only once. A gets no answer, and tries H2. K says that the mailbox is AT H1, but H2’s PROBE goes unanswered. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
       ties: [
         { sentence: 'K says', at: { ms: 3704 } },
         { sentence: 'So H2', at: REACTIVATED },
@@ -103,7 +103,7 @@ export const lesson: Lesson = {
       from: { kind: 'ejectInvoked', nth: 3 },
       at: READ,
       show: { ...DELIVERY, messages: ['DELIVER *', 'CHECKPOINT', 'disk write', ...REACTIVATION] },
-      text: 'Suppose that the mailbox checkpoints before every reply. Then OK means that m3 is on disk, but every delivery waits 100 ms. The same crash now loses nothing.',
+      text: 'Suppose that the mailbox checkpoints before every reply. Then OK means that m3 is on disk, but every delivery waits 100 ms. The same crash now loses nothing: after the same two timeouts, H2 has all three messages.',
       ties: [
         { sentence: 'Then OK', at: { kind: 'ejectReturned', nth: 3 }, highlight: ['K: m3'] },
         { sentence: 'The same', at: REACTIVATED, highlight: ['m3'] },
@@ -122,7 +122,7 @@ export const lesson: Lesson = {
         to: READ,
         show: { ...DELIVERY, messages: ['DELIVER *', ...REACTIVATION] },
         highlight: ['COUNT *'],
-        ties: [{ sentence: 'The mailbox', at: REACTIVATED, highlight: ['H2: Memory'] }],
+        ties: [{ sentence: 'After two', at: REACTIVATED, highlight: ['H2: Memory'] }],
       },
       metric: 'lettersRecovered',
       choices: [
@@ -131,7 +131,7 @@ export const lesson: Lesson = {
         answer('Only m1 and m2', '=', 2),
       ],
       because:
-        'The mailbox comes back on H2, from its last checkpoint. But m3 was only in H1’s memory, so it is lost although A received an OK.',
+        'After two timeouts, the mailbox comes back on H2 from its last checkpoint. But m3 was only in H1’s memory, so it is lost although A received an OK.',
     },
   ],
   invariants: ['last-checkpoint', 'one-incarnation', 'capability-works'],
