@@ -144,7 +144,7 @@ export const lesson: Lesson = {
       from: START,
       at: ORDERED,
       ...ORDERS,
-      text: 'With **signed messages**, an order that lacks G1’s signature is ignored. If the remaining orders differ, a lieutenant retreats.',
+      text: 'G1 is loyal again, and orders ATTACK. With **signed messages**, an order that lacks G1’s signature is ignored. If the remaining orders differ, a lieutenant retreats.',
       suggestions: [],
       ask: 'signatures',
     }),

@@ -115,8 +115,8 @@ export const lesson: Lesson = {
       historyFrom: { ms: 0 },
       from: { ms: 2.5 },
       at: { ms: 6.5 },
-      ...MESSAGES,
-      text: 'A process sends its REPLY at once, unless it is inside or has priority. P1 has the lower stamp, so it **defers** its reply: it owes it to P2. With two replies, P1 enters. P2 lacks one, and waits.',
+      show: { ...MESSAGES.show, axis: 'time' },
+      text: 'A process sends its REPLY at once, unless it is inside or has priority. P1 has the lower stamp, so it **defers** its reply to P2. With two replies, P1 enters. P2 lacks one, and waits.',
       highlight: ['REPLY'],
       ties: [
         { sentence: 'P1 has', at: handled('P1', 'request'), highlight: ['P1: defers'] },

@@ -129,7 +129,7 @@ export const lesson: Lesson = {
       aliases: ['deadline'],
       from: { ms: 0 },
       at: TIMEOUT,
-      text: 'A waits for all three replicas on its list, but R1 has crashed and stays down.',
+      text: 'A multicasts to the whole group, and waits for all three replicas on its list. But R1 has crashed and stays down, so it receives nothing.',
       keywords: { crashed: 'crashed' },
       ask: 'crashed',
     }),

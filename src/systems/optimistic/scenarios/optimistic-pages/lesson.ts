@@ -26,7 +26,7 @@ export const lesson: Lesson = {
     run('random', 'Random pages', { overrides: { workload: 'random', rounds: 200 } }),
   ],
   story: [
-    step('problem', 'Two bookings, but one seat sold', {
+    step('problem', 'Two seats are sold, but only one is counted', {
       aliases: ['same-page'],
       run: 'unvalidated',
       from: { kind: 'bookingBegun' },

@@ -34,8 +34,8 @@ const COMPILERS = {
   messages: ['job *', 'make -j4', 'cc *', 'RUN*'],
 }
 const SAVING = {
-  lanes: ['Group', 'Transaction', 'W1', 'F*'],
-  messages: ['job *', 'T2*', 'make -j4', 'PREPARE', 'in doubt', 'COMMIT'],
+  lanes: ['Group', 'W1', 'F*'],
+  messages: ['job *', 'make -j4', 'PREPARE', 'in doubt', 'commit T2', 'COMMIT'],
 }
 const FIRST_RESULT = {
   lanes: ['W1', 'P1', 'F*'],
@@ -59,7 +59,7 @@ export const lesson: Lesson = {
       from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
       at: { kind: 'forgotten' },
       when: [ON_TOUR],
-      text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT tells them to keep the note. Such an all-or-nothing change is a **transaction**, and these rounds are **two-phase commit**.',
+      text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT tells them to keep the note. Such an all-or-nothing change is a **transaction**, here T1, and these rounds are **two-phase commit**.',
       ties: [
         { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
         { sentence: 'COMMIT tells', at: frame(1, DECIDED) },
@@ -67,8 +67,8 @@ export const lesson: Lesson = {
       keywords: { PREPARE: 'PREPARE', YES: 'YES', 'in doubt': 'in doubt', COMMIT: 'COMMIT' },
       figures: ['sequence'],
       show: {
-        lanes: ['Transaction', 'W1', 'F*'],
-        messages: ['T1*', 'PREPARE', 'in doubt', 'commit T1', 'COMMIT'],
+        lanes: ['W1', 'F*'],
+        messages: ['PREPARE', 'in doubt', 'commit T1', 'COMMIT'],
       },
     }),
     step('read', 'A read asks a majority', {

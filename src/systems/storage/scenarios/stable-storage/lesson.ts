@@ -41,7 +41,7 @@ export const lesson: Lesson = {
       from: SECOND_PUT,
       at: { ms: 345 },
       ...CHART,
-      text: 'Why two copies? Watch the same write again. The disk reaches the block only at the end of the access. This time S crashes when the block is half written. The block is **torn**: part new, part old, so its checksum is wrong. Disk 2 still has the old balance.',
+      text: 'Why two copies? Watch the same write again. The disk first has to find the block, which takes most of the time. This time S crashes when the block is half written. The block is **torn**: part new, part old, so its checksum is wrong. Disk 2 still has the old balance.',
       ties: [
         { sentence: 'This time', at: CRASH },
         { sentence: 'The block', at: { ms: 330 }, highlight: ['torn'] },
@@ -132,7 +132,7 @@ export const lesson: Lesson = {
       metric: 'recoveredState',
       choices: VALUES,
       because:
-        'One crash tears both copies, and even the old balance is lost. Two disks help only if they are written **one after the other**.',
+        'One crash tears both copies, and even the old balance is lost. To survive such a crash, the copies must be written **one after the other**.',
     },
     {
       id: 'between',
@@ -196,7 +196,7 @@ export const lesson: Lesson = {
       ...CHART,
       highlight: ['S: Disk 1'],
     },
-    text: 'Two checksummed copies, written one after the other, make a write atomic: recovery always has one complete value to restore.',
+    text: 'Two checksummed copies, written one after the other, make a write atomic. Unless both copies go bad, recovery has a complete value to restore.',
     sources:
       'The operations follow Lampson and Sturgis, “Crash Recovery in a Distributed Data Storage System” (1979). The limits of three reads and sixteen writes are this model’s own.',
     today: 'InnoDB’s doublewrite buffer, duplicate superblocks, and scrubbing in ZFS and RAID.',

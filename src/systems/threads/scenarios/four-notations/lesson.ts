@@ -101,9 +101,9 @@ export const lesson: Lesson = {
       from: { ms: 0.4 },
       run: 'rendezvous',
       at: { ms: 7 },
-      text: 'In Ada, one task owns the buffer, and needs no lock. C1 calls take, but the buffer is empty. The task accepts the put of Prod, which is blocked until this **rendezvous** ends. Now there is an item, so the task accepts the take of C1.',
+      text: 'In Ada, one task owns the buffer, and needs no lock. C1 calls take, but the buffer is empty. Prod calls put, and the task accepts that call. Prod is blocked until this **rendezvous** ends. Now there is an item, so the task accepts C1’s call.',
       ties: [
-        { sentence: 'The task accepts', at: activity('put') },
+        { sentence: 'Prod calls', at: activity('put') },
         { sentence: 'Now there', at: activity('take'), highlight: ['in rendezvous: C1'] },
       ],
       keywords: { Prod: 'Prod', C1: 'C1' },
@@ -142,7 +142,7 @@ export const lesson: Lesson = {
     {
       id: 'semaphores',
       run: 'semaphores',
-      question: 'How often will one find the buffer empty?',
+      question: 'How often will a consumer find the buffer empty?',
       metric: 'underflows',
       choices: [
         answer('Never', '=', 0),

@@ -88,9 +88,9 @@ export const lesson: Lesson = {
       from: { ms: 5100 },
       at: { kind: 'sendClose', entity: 'B.visitor/send1' },
       show: { ...AT_P2, messages: ['READ', 'DECISION?', 'in doubt', 'blocked', 'restart'] },
-      text: 'C is down for five seconds. After its restart it finds no COMMIT in its log, so it answers ABORTED (**presumed abort**). P2 releases x and serves the clients, which have waited up to {metric:lockWaitMs@before}.',
+      text: 'C is down for five seconds. P2 keeps asking for the decision, but only its last request is drawn. That one comes half a second after the restart. C finds no COMMIT in its log, so it answers ABORTED (**presumed abort**). P2 releases x and serves the clients, which have waited up to {metric:lockWaitMs@before}.',
       ties: [
-        { sentence: 'After its', at: { ms: 5646 } },
+        { sentence: 'That one', at: { ms: 5646 } },
         { sentence: 'P2 releases', at: { ms: 5685 }, highlight: ['P2: Lock x'] },
       ],
       keywords: { ABORTED: 'C: ABORTED' },

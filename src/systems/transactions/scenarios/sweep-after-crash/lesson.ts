@@ -83,7 +83,7 @@ export const lesson: Lesson = {
       from: { ms: 290 },
       at: A_IS_FREE,
       show: PROBES,
-      text: 'This time W crashes before it commits. Each manager sends a PROBE to its parent. B answers R1 that T1 is still UNDECIDED. A gets no answer, so it **aborts** T1 and frees what bears that id.',
+      text: 'This time W crashes before it commits. Each manager sends a PROBE to its parent. B answers R1 that T1 is still UNDECIDED. A gets no answer in four tries, of which only the first is drawn. So it **aborts** T1, and frees the window and the lock.',
       ties: [
         { sentence: 'Each manager', at: { ms: 2059 } },
         {
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       from: A_IS_FREE,
       at: { ms: 2858 },
       show: PROBES,
-      text: 'B gets no answer either, and aborts. Its ABORT travels down the tree to R1, which never talked to W. All five resources are free {metric:cleanupMs@crash} after the crash, and no server needed a timer of its own.',
+      text: 'B also tries four times, and then aborts. Its ABORT travels down the tree to R1, which never talked to W. All five resources are free {metric:cleanupMs@crash} after the crash, and no server needed a timer of its own.',
       ties: [
         { sentence: 'Its ABORT', at: { ms: 2855 } },
         { sentence: 'All five', at: RELEASED, highlight: ['Resources'] },
