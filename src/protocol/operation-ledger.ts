@@ -115,8 +115,10 @@ export class OperationLedger {
   describe(speaker: Speaker, label: string | undefined, fate: Fate, cause?: string): void {
     const { machine, record } = speaker
     const named = this.reachable.filter((each) => (label ?? each.label) === each.label)
+    // An observer may speak for several nodes at the record at which only one of them begins an operation.
+    const ownOrShared = named.filter(({ owner }) => owner === machine || owner === null)
     const found =
-      named.findLast(({ all }) => all.at(-1)?.start === record) ??
+      ownOrShared.findLast(({ all }) => all.at(-1)?.start === record) ??
       named.find(({ owner }) => owner === machine) ??
       named.find(({ owner }) => owner === null || label !== undefined)
     if (!found) return
