@@ -64,6 +64,8 @@ export interface Arrival<Place> {
   readonly at: RecordIndex
   /** Why it was not delivered: `lost`, `overrun`, … */
   readonly lost?: string | undefined
+  /** In a summary, when the request to this receiver is sent. */
+  readonly sent?: RecordIndex
 }
 
 export interface MessageStyle {

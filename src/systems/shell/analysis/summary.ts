@@ -27,8 +27,17 @@ const repliesOf = ({ exchanges }: Round): Named[] =>
   exchanges.flat().filter(({ isReply }) => isReply)
 const hasLoss = ({ exchanges }: Round): boolean => !exchanges.flat().every(isDelivered)
 
-const arrivalsOf = ({ exchanges }: Round): Arrival<EntityId>[] =>
-  exchanges.flatMap(([request]) => request?.arrivals ?? [])
+/** A request leaves together with the one before it, unless it follows an earlier request's reply or retransmission. */
+function arrivalsOf({ exchanges, first }: Round): Arrival<EntityId>[] {
+  let sent = first.sent
+  return exchanges.flatMap(([request], i) => {
+    if (!request) return []
+    const earlier = exchanges.slice(0, i).flatMap((each) => each.slice(1))
+    const isBetween = ({ at }: Arrival<EntityId>): boolean => sent < at && at < request.sent
+    if (earlier.some(({ arrivals }) => arrivals.some(isBetween))) sent = request.sent
+    return request.arrivals.map((arrival) => ({ ...arrival, sent }))
+  })
+}
 
 /** Of the repetitions of a lost request, the one that gets through. */
 const retriesOf = ({ exchanges }: Round): Named[] =>
