@@ -70,6 +70,8 @@ export function faultPoint(context: Context, fault: Fault): Point {
   const why = stated ? `It **${stated.act}**, because ${reason}` : reason
   const mark = markOf(context, fault)
   const isGiven = !isChange && context.subject === undefined
+  // A message that a partition stops may be lost much later, and so it cannot carry the partition's number.
+  const shown = model.partitions.some((each) => each.at === at) ? [at] : drawn
   return {
     kind: 'change',
     // Others may react to a crash before the restart of the same instant.
@@ -78,7 +80,7 @@ export function faultPoint(context: Context, fault: Fault): Point {
     title: asTitle(label),
     sentence: why ? `${label} ${why}.` : label,
     reason,
-    records: mark ? [at, ...drawn] : crash === undefined ? drawn : [crash, ...drawn],
+    records: mark ? [at, ...shown] : crash === undefined ? drawn : [crash, ...drawn],
     label: (mark ?? fault.item)?.label,
     additions: mark && node && !isGiven ? [{ at, host: node.host, ...mark }] : [],
     machine: node && model.trace.nameOf(node.host),

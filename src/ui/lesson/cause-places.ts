@@ -217,11 +217,13 @@ function candidatesAt(sketch: Sketch, box: Box, radius: number): Point[] {
   return [...all.filter(isClear), ...all.filter((point) => !isClear(point))]
 }
 
-/** A number that has moved away from its event as far as another machine's line would seem to be that machine's. */
+/** A number that covers another machine's line, or has moved from its event towards one, would seem to be that machine's. */
 function isOnOtherLane({ lanes }: Sketch, box: Box, [, y]: Point, radius: number): boolean {
   const own = lanes.find((lane) => lane.y >= box.y && lane.y <= box.y + box.height)
-  if (!own || distanceTo(box, [box.x, y]) <= radius + 2) return false
-  return lanes.some((lane) => Math.abs(lane.y - y) < Math.abs(own.y - y))
+  if (!own) return false
+  const touchesEvent = distanceTo(box, [box.x, y]) <= radius + 2
+  const least = Math.min(Math.abs(own.y - y), touchesEvent ? radius : Infinity)
+  return lanes.some((lane) => Math.abs(lane.y - y) < least)
 }
 
 export function placeCauses(
