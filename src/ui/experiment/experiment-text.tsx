@@ -10,6 +10,7 @@ import {
   experimentStep,
   explanationHere,
   isRevealed,
+  passedViolationNs,
 } from '../store/experiment.ts'
 import { showEvent } from '../store/experiment-actions.ts'
 import { sceneHere } from '../store/session-experiments.ts'
@@ -84,6 +85,7 @@ export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolea
   const isDecided = useApp(isRevealed)
   const lines = useApp(listHere)
   const happened = useApp(countHappened)
+  const passedNs = useApp(passedViolationNs)
   const refused = useApp((s) => s.refused)
   const isPredicting = useApp((s) => s.presenting && !s.playing && here?.kind === 'change')
   const step = isDecided ? explanation?.steps.at(-1) : here
@@ -97,6 +99,11 @@ export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolea
       {label ? <p className="verdict-label">{label}</p> : null}
       <h2>{isAhead ? 'How does it end?' : unbroken(step.title)}</h2>
       {isAhead ? null : <Prose text={step.text} />}
+      {passedNs === undefined ? null : (
+        <p className="run-end">
+          This was so at {unbroken(moment(passedNs))}. The picture shows a later instant.
+        </p>
+      )}
       <Harms harms={harms} kind="violation" />
       <PlainFold plain={isDecided ? explanation.plain : undefined}>
         {unsettledNs ? (

@@ -113,6 +113,14 @@ export function isAtResult(state: AppState): boolean {
   return restsAtWitness || compareCursors(state.cursor, step.picture.to) >= 0
 }
 
+/** The instant that a violation's words describe, if the picture has passed it. A forbidden state may be over by then. */
+export function passedViolationNs(state: AppState): number | undefined {
+  const step = experimentStep(state)
+  if (step?.kind !== 'result' || explanationHere(state)?.label !== 'Violation') return undefined
+  const { time } = step.picture.to
+  return state.cursor.time > time ? time : undefined
+}
+
 /** Whether the panel shows the headline and the whole list. */
 export const isRevealed = (state: AppState): boolean =>
   isAtResult(state) || !!state.experiment?.isRevealed
