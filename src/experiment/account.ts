@@ -11,6 +11,7 @@ import type { Context } from './context.ts'
 import { byEntryAndWords, byMachineAndRule, isStatedIn } from './decisions.ts'
 import type { ComparisonRow, Verdict } from './explanation.ts'
 import { failureOf, newFailures } from './failures.ts'
+import { repeatsViolation } from './harms.ts'
 import { aboutValues, metricHeadline, violationWords } from './headline.ts'
 import { type LineKey, listOf, stoppedBy } from './list.ts'
 import {
@@ -131,7 +132,8 @@ function comparedWithBaseline(context: Context, subject: Pair): string {
   if (!entry) return 'From this instant on, the fault has nothing to act on.'
   if (change === 'none') {
     if (after.end < entry.record) return 'This comes before your change.'
-    const anyway = isGood(after) ? '' : 'This also happens without your change.'
+    const isTold = after.isWrong && repeatsViolation(context)
+    const anyway = isGood(after) || isTold ? '' : 'This also happens without your change.'
     return [anyway, missingWork(context)].join(' ').trim()
   }
   const hidesResult =

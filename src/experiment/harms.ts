@@ -40,6 +40,10 @@ function inheritedViolations(context: Context, prefix: number): Harm[] {
     }))
 }
 
+/** Whether a violation is named with the words “also without your change”. */
+export const repeatsViolation = (context: Context): boolean =>
+  inheritedViolations(context, NONE).some(({ when }) => when !== 'earlier')
+
 /** An intended refusal is no harm, the table has the user's own calls, and a violation tells of the wrong results. */
 function harmedOperations(context: Context, subject: TimedOperation | undefined): TimedOperation[] {
   const told = [subject, ...[...context.asked.values()].map(eitherOf)].map((each) => each?.index)

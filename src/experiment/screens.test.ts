@@ -18,6 +18,7 @@ async function screenOf(document, plan) {
     ...explanation,
     ...{ picture, text, causes, run },
     lines: screen.lines.filter(({ at }) => at < screen.prefix).map(({ sentence }) => sentence),
+    drawing,
     labels: () => drawing().views[0].drawn.map(({ item }) => item.label),
     openBars: run.model.unfolded.all
       .filter(({ type, at, end }) => type === 'span' && at < screen.prefix && end >= screen.prefix)
@@ -59,15 +60,18 @@ test('the other operations that wait are named, and waiting is no violation', as
   expect(harms).toMatchObject([{ kind: 'operation', sentence: 'C2’s read is not answered.' }])
 })
 
-test('a harm that the fault does not cause says so', async () => {
+test('a harm that the fault does not cause says so once', async () => {
   const before = { parameters: { merge: 'lww', removal: 'off' } }
-  const { title, text } = await changed(
+  const { title, text, harms } = await changed(
     'eventual-consistency',
     before,
     '25ms:isolate:B 52ms:heal:cable',
   )
   expect(title).toMatch(/the tea is lost/)
-  expect(text).toBe('This also happens without your change.')
+  expect(text).toBe('')
+  expect(harms).toEqual([
+    { kind: 'violation', sentence: 'C lacks tea, because a merge has discarded it.', count: 1 },
+  ])
 })
 
 test('a write that begins after the recovery is not given as the cost of a crash', async () => {
@@ -181,4 +185,69 @@ test('no stop lies between a violation and the result that names it', async () =
     'half-done-work@2~atomic=off~failAtMs=0!do=180.117095ms:crash:F!do=190.117095ms:reboot:F!t=1919520870!step=first-write!experiment=5.w2dn3p',
   )
   expect(steps.map(({ kind }) => kind)).toEqual(['change', 'result'])
+})
+
+test('each process that waits for a lost token is named once', async () => {
+  const before = { parameters: { algorithm: 'ring', entries: '1', n: '4' }, seed: 11 }
+  const { run } = await changed('mutual-exclusion', before, '0ns:lose:P1/token.1')
+  const { trace, work } = run.model
+  const waiting = work().operations.filter(({ state }) => state === 'waiting')
+  expect(waiting.length).toBeGreaterThan(2)
+  for (const { host, sentence } of waiting)
+    expect(sentence).toBe(`The token is lost, so ${trace.nameOf(host)} cannot enter`)
+})
+
+test('a partition’s number does not stand on a message that is lost much later', async () => {
+  const { drawing } = await linked(
+    'eventual-consistency@1~merge=lww~removal=off!do=25ms:isolate:B!do=51.765001ms:heal:cable!t=61281000!step=spread!experiment=4!print=edb3.6cac.29h83z',
+  )
+  const { numbers, views } = drawing()
+  const xOf = (wanted) => numbers.find(({ number }) => number === wanted)?.at[0] ?? 0
+  const [first] = views[0].drawn.filter(({ item }) => item.type === 'message')
+  expect(xOf(1)).toBeLessThan(first.rays[0][0][0])
+  expect(xOf(2)).toBeGreaterThan(first.rays[0][0][0])
+})
+
+test('between close lanes, a crash’s number stands on its own machine’s lane', async () => {
+  const { numbers } = (await changed('whole-system', {}, '2.48s:crash:P2')).drawing()
+  const { sketch, at } = numbers.find(({ number }) => number === 1)
+  const [nearest] = sketch.lanes.toSorted((a, b) => Math.abs(a.y - at[1]) - Math.abs(b.y - at[1]))
+  expect(nearest.name).toBe('P2')
+})
+
+test('requests that are sent one after another are not drawn as a fan', async () => {
+  const { labels } = await changed('whole-system', {}, '2.48s:crash:P2')
+  const commitment = labels().filter((each) => /^(PREPARE|YES|COMMIT|EXIT)$/.test(each))
+  expect(commitment.slice(-7).join(' ')).toBe('PREPARE YES PREPARE YES COMMIT EXIT COMMIT')
+})
+
+test('a replica is not said to know of a removal that has left no trace', async () => {
+  const { text } = await changed('eventual-consistency', {}, '', { tombstones: 'off' })
+  expect(text).toMatch(/A holds milk, because a merge has undone its removal\.$/)
+})
+
+test('a client that gets no view does not blame the primary for each timeout', async () => {
+  const { lines } = await changed('primary-backup', { seed: 2283 }, '13ms:crash:V 13ms:crash:S1')
+  expect(lines).toContain('C1 asks V who is primary, because its write is still not answered.')
+})
+
+test('a multicast that only a cut-off member delivers late names that member', async () => {
+  const before = { parameters: { letters: 2, lossPercent: 0, replicas: 4 } }
+  const faults = '21.55ms:isolate:R4 8.564848177s:heal:cable'
+  const { title } = await changed('ordered-multicast', before, faults)
+  expect(title).toBe('Every member delivers A1 in order, but R4 delivers it late')
+})
+
+test('a client that has set its clock is not said to lack the time', async () => {
+  const { title, harms } = await changed('clock-synchronization', {}, '60.0220006s:crash:S')
+  expect([title, ...harms.map(({ sentence }) => sentence)]).toEqual([
+    'C2 does not get the time, and its clock drifts on',
+    'C1 gets no further correction, and its clock drifts on.',
+  ])
+})
+
+test('the highest process does not win for want of an answer', async () => {
+  const before = { seed: 44, interventions: faultsIn('60ms:crash:P5') }
+  const { lines } = await changed('leader-election', before, '93ms:reboot:P5')
+  expect(lines).toContain('P5 wins, because it has no higher process to ask.')
 })

@@ -67,10 +67,12 @@ interface Reach {
   readonly conflict: Conflict | undefined
   /** The later messages that were numbered first, because this one had to be resent. */
   readonly overtakers: readonly string[]
+  readonly latecomers: readonly string[]
 }
 
 function fateOf(reach: Reach, hasStopped: boolean): Fate {
-  const { message, delivered, survivors, missing, isEverywhere, conflict, overtakers } = reach
+  const { message, delivered, survivors, missing, isEverywhere, conflict } = reach
+  const { overtakers, latecomers } = reach
   if (!isEverywhere && missing.length === survivors.length) {
     const isUnseen = delivered.length === 0
     const result = isUnseen ? 'never delivered' : `delivered only at ${named(delivered)}`
@@ -98,9 +100,20 @@ function fateOf(reach: Reach, hasStopped: boolean): Fate {
     )
   const all = `Every ${isEverywhere ? 'member' : 'survivor'} delivers ${message}`
   const later = fewOrCounted(overtakers, 'messages')
-  return overtakers.length > 0
-    ? done('delivered in order, but overtaken', `${all} in order, but after the later ${later}`)
-    : done('delivered in order', `${all} in order`)
+  if (overtakers.length > 0)
+    return done(
+      'delivered in order, but overtaken',
+      `${all} in order, but after the later ${later}`,
+    )
+  const late = `, but ${named(latecomers)} ${deliver(latecomers)} it late`
+  return done('delivered in order', `${all} in order${latecomers.length > 0 ? late : ''}`)
+}
+
+/** The survivors that deliver a message only after the group has re-formed, if another survivor did so before. */
+function latecomersOf(own: readonly Delivery[], reformations: readonly RecordIndex[]): string[] {
+  const reformed = reformations.findLast((at) => at < (own.at(-1)?.index ?? 0)) ?? 0
+  const late = own.filter(({ index }) => index > reformed)
+  return late.length < own.length ? late.map(({ host }) => host).sort() : []
 }
 
 /** Returns where the user asked for each message that was sent. */
@@ -241,7 +254,9 @@ function addMulticasts(group: Group, work: WorkDraft): void {
     )
     const overtakers = overtakersOf(group, numbers, entity, losses[0])
     const reach = { message, delivered, survivors, missing, isEverywhere, conflict, overtakers }
-    const fate = fateOf(reach, hasStopped && !isGone)
+    const bySurvivors = own.filter(({ host }) => survivors.includes(host))
+    const latecomers = latecomersOf(bySurvivors, reformations)
+    const fate = fateOf({ ...reach, latecomers }, hasStopped && !isGone)
     const left = stops.filter(({ host }) => !isGone && missing.includes(host))
     const isLost = fate.state === 'failed'
     const dead = deaths.filter(({ host }) => (isLost ? host === sender : !delivered.includes(host)))

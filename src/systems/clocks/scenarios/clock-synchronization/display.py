@@ -247,7 +247,8 @@ def first_delay():
 
 
 def await_time(c, cause):
-    c.awaits("a reply", f"{c.id} does not get the time, and its clock drifts on", cause=cause)
+    what = "gets no further correction" if settings(c.id) else "does not get the time"
+    c.awaits("a reply", f"{c.id} {what}, and its clock drifts on", cause=cause)
 
 
 @observer(Client, "start")

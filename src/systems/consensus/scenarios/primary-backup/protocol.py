@@ -170,7 +170,7 @@ class Client(Node):  # C1 writes 1, 2, 3, … to x, and C2 reads it.
             self.set_timer("timeout", RETRY_MS)
 
     def on_timeout(self):
-        self.because("asks V who is primary", f"{self.view[1]} has not replied in time")
+        self.because("asks V who is primary", f"its {self.op[2]} is still not answered")
         self.send(nodes(ViewServer), "ping", ready=None)
         self.set_timer("timeout", RETRY_MS)
 

@@ -122,7 +122,7 @@ def adds_survive():
     for r in states(Replica):
         for _, item in r.seen:
             if item not in r.cart and ("remove", item) not in r.seen:
-                return violation(f"{r.id} lacks {item}, which it knows was added")
+                return violation(f"{r.id} lacks {item}, because a merge has discarded it")
     return True
 
 def is_removed(item, state, seen):  # An addition that no removal has observed wins.
@@ -142,7 +142,7 @@ def removals_stay():
     for r in states(Replica):
         for item in r.cart:
             if is_removed(item, r.state, r.seen):
-                return violation(f"{r.id} holds {item}, which it knows was removed")
+                return violation(f"{r.id} holds {item}, because a merge has undone its removal")
     return True
 
 @eventually
