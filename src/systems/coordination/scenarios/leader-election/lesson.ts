@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       from: { ms: 80.1 },
       at: { ms: 85 },
       ...STAGE,
-      text: 'A process that answers holds an election of its own, unless it already has one under way. P4 answers P3 with OK, so P3 waits too. P4 has only P5 to ask. Its bar shows how long it will wait for an answer.',
+      text: 'A process that answers sends an ELECTION of its own to those above it, unless its election is already under way. P4 answers P3 with OK, so P3 waits too. P4 has only P5 to ask. Its bar shows how long it will wait for an answer.',
       highlight: ['ELECTION', 'OK'],
       show: { messages: ['P3: ELECTION', 'P4: ELECTION', 'OK'] },
       ties: [

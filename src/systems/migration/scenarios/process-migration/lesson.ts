@@ -176,7 +176,7 @@ export const lesson: Lesson = {
         from: FROZEN,
         to: AFTERWARDS,
         highlight: ['frozen*'],
-        ties: [{ sentence: 'That takes', at: RESUMED }],
+        ties: [{ sentence: 'The freeze lasts', at: RESUMED }],
         keywords: { frozen: 'frozen*' },
       },
       metric: 'freezeMs',

@@ -121,7 +121,7 @@ export const lesson: Lesson = {
         highlight: ['fails'],
         invariants: [],
         ties: [
-          { sentence: 'Each name', at: ended(6) },
+          { sentence: 'Each file’s', at: ended(6) },
           { sentence: 'Every script', at: ended(9) },
         ],
       },
