@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
 import { figureOf } from '../../../testing/lesson-run.ts'
@@ -15,4 +16,15 @@ test('pages that were never sent, or that a crash has lost, are not drawn as cop
   expect((await figureOf(run, 'rounds'))().rows).toMatchObject([
     { label: 'round 1, unfinished', parts: [{ value: 160 }] },
   ])
+})
+
+test('after the destination crashes, the bar of copying lasts until the source gives up', async () => {
+  const run = trial(libraryDocument('process-migration'), {
+    parameters: { addressSpaceKB: 256 },
+    interventions: [parseFault('1.056194812s:crash:New')],
+  })
+  const [ended] = recordsOf(run.trace, ['migrationEnded'])
+  const { rows } = (await figureOf(run, 'timeline'))()
+  expect(ended.time).toBeGreaterThan(1.5e9)
+  expect(rows.find(({ label }) => label === 'Copying').bars.at(-1).to).toBe(ended.time)
 })

@@ -23,6 +23,7 @@ function describeProgram(lesson: Lesson): void {
   const hosts = hostsOf(lesson, 'mover', 'taker')
   const schedule = new Schedule([...hosts, 'Copying'])
   const frozen = new Set<string>()
+  let source: string | undefined
   const set = (record: LessonRecord, text: string, tone: Tone): void => {
     lesson.status(record, record.host, text, tone)
     showTeam(lesson, record.index, record.host, tone)
@@ -59,8 +60,11 @@ function describeProgram(lesson: Lesson): void {
     else if (type === 'guestFrozen') set(record, 'frozen', 'timer')
     else if (type === 'moveInDoubt' && record.attempts === 0) set(record, 'in doubt', 'timer')
     else if (type === 'reboot') set(record, 'no program', 'muted')
-    else if (type === 'roundBegun') schedule.begin(record, 'Copying', roundName(record), 'request')
-    else schedule.end(record, 'Copying')
+    else if (type === 'roundBegun') {
+      source = host
+      schedule.begin(record, 'Copying', roundName(record), 'request')
+      // If the destination crashes, the source goes on trying until its transfer times out.
+    } else if (host === source) schedule.end(record, 'Copying')
     if (type === 'migrationEnded' && frozen.has(host)) {
       set(record, record.outcome === 'moved' ? 'copy deleted' : 'copy discarded', 'muted')
       lesson.mark(record, host, 'delete copy')
