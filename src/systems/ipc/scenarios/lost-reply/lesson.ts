@@ -64,7 +64,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: LOST,
       at: ARRIVED_AGAIN,
-      text: 'After a **timeout** of {switch:retransmitMs}, A sends request #1 again. S keeps no record of earlier requests.',
+      text: 'A’s **timeout** expires {switch:retransmitMs} after it sent request #1, so A sends it again. S keeps no record of earlier requests.',
       keywords: { timeout: 'timeout', 'request #1': 'ADD*' },
       highlight: ['timeout'],
       ask: 'unfiltered',
