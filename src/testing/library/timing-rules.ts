@@ -5,6 +5,7 @@ import { recordsOf } from '../../analysis/lesson/records.ts'
 import { shortTime } from '../../analysis/numbers.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { xAtTime } from '../../ui/lesson/sequence/time-axis.ts'
+import type { Box, Sketch } from '../../ui/lesson/sketch.ts'
 import type { Diagram, Drawn } from './drawn-diagram.ts'
 
 const arrowsOf = ({ drawn }: Diagram): Drawn[] => drawn.filter(({ rays }) => rays.length > 0)
@@ -57,6 +58,18 @@ function fansAreSentTogether(diagram: Diagram): string[] {
   })
 }
 
+/** A message of a burst that leaves after an earlier one has arrived, or has been lost, is drawn after its end. */
+function burstsOverlapOnlyInFlight(diagram: Diagram): string[] {
+  if (diagram.layout.axis) return []
+  const arrows = arrowsOf(diagram).filter(({ group }) => group.type === 'sheaf')
+  return arrows.flatMap(({ item, group, x }) =>
+    arrows
+      .filter((other) => other.group === group && other.item.end < item.at)
+      .filter(({ endXs }) => Math.max(...endXs) > x + 0.5)
+      .map(() => `${item.label} overlaps one that has ended before it leaves`),
+  )
+}
+
 /** Where each drawn item begins, and where each of its arrows ends. */
 function pointsInTime({ drawn, prefix }: Diagram): { at: number; x: number; item: Item }[] {
   return drawn.flatMap(({ item, x, endXs, source }) =>
@@ -67,12 +80,15 @@ function pointsInTime({ drawn, prefix }: Diagram): { at: number; x: number; item
   )
 }
 
+const phaseBandsOf = ({ shapes }: Sketch): Box[] =>
+  shapes.flatMap((shape) =>
+    shape.type === 'rect' && shape.box.y === 8 && shape.box.height === 24 ? shape.box : [],
+  )
+
 /** Nothing that precedes a phase is drawn under its band. */
 function phasesKeepTheirEdges(diagram: Diagram): string[] {
   const { model, prefix, sketch, layout } = diagram
-  const bands = sketch.shapes.flatMap((shape) =>
-    shape.type === 'rect' && shape.box.y === 8 && shape.box.height === 24 ? shape.box : [],
-  )
+  const bands = phaseBandsOf(sketch)
   const until = Math.min(Math.max(1, prefix), layout.until)
   const phase = model.phases.findLast(({ at }) => at < until)
   const [current] = bands
@@ -80,6 +96,42 @@ function phasesKeepTheirEdges(diagram: Diagram): string[] {
   return pointsInTime(diagram)
     .filter(({ at, x }) => at < phase.at && x > current.x + 0.5 && x > layout.grid.left + 8.5)
     .map(({ item }) => `${item.label} is drawn under “${phase.text}”, which begins later`)
+}
+
+/** No phase's band passes the cursor, or covers a wait that mostly follows the phase's end. */
+function phasesEndInTime({ model, sketch, layout, prefix }: Diagram): string[] {
+  const { timeOf } = layout.grid
+  const ends = phaseBandsOf(sketch).map(({ x, width }) => x + width)
+  const cursor = sketch.shapes.flatMap((shape) =>
+    shape.type === 'path' && shape.stroke === 'ink' && shape.weight === 2
+      ? Number(/^M([\d.]+) [\d.]+L\1 [\d.]+$/.exec(shape.d)?.[1] ?? Number.NaN) || []
+      : [],
+  )[0]
+  const overrun = (layout.waits ?? []).filter(({ since, at, x, width }) => {
+    const isEarly = ({ at: edge }: { at: number }): boolean =>
+      since < edge && 4 * (timeOf(edge) - timeOf(since)) < timeOf(at) - timeOf(since)
+    const covers = (band: Box): boolean => band.x < x - 4 && band.x + band.width > x + width / 2
+    return at < prefix && model.phases.some(isEarly) && phaseBandsOf(sketch).some(covers)
+  })
+  return [
+    // A band is at least 2 px wide.
+    ...(ends.some((end) => end > (cursor ?? end) + 2.5) ? ['a phase passes the cursor'] : []),
+    ...overrun.map(({ text }) => `a phase covers the wait of ${text} after its end`),
+  ]
+}
+
+/** A message that is sent after a mark on its receiver's lane does not leave from the mark's first half. */
+function messagesFollowMarks(diagram: Diagram): string[] {
+  const { axis, grid } = diagram.layout
+  const marks = diagram.drawn.filter(({ item }) => item.type === 'mark')
+  return arrowsOf(diagram).flatMap(({ item, group, x }) => {
+    if (axis || group.type !== 'single') return []
+    return marks
+      .filter((mark) => item.arrivals.some(({ to }) => to === mark.item.node))
+      .filter((mark) => grid.timeOf(mark.item.at) < grid.timeOf(item.at))
+      .filter(({ box }) => box && x < box.x + box.width / 2 - 0.5)
+      .map((mark) => `${item.label} seems to leave before ${mark.item.label}`)
+  })
 }
 
 /** Consecutive replies that different machines send to one receiver within a hundredth of their transit time leave one x. */
@@ -127,8 +179,7 @@ function longWaitsAreLabelled(diagram: Diagram): string[] {
   return records.flatMap((end, i) => {
     const start = records[i - 1] ?? end
     const pause = time(end) - time(start)
-    const isLong =
-      transits.length > 0 && pause > Math.max(20e6, total / 3, 20 * Math.max(...transits))
+    const isLong = pause > Math.max(20e6, total / 3, 20 * Math.max(...transits))
     const isWork = items.some((bar) => bar.tone === 'strong' && bar.at <= start && end <= bar.end)
     return isLong && start >= range.first && !isWork && !texts.includes(shortTime(pause))
       ? `a wait of ${shortTime(pause)} has no label`
@@ -199,7 +250,10 @@ export const TIMING_RULES: Readonly<Record<string, (diagram: Diagram) => string[
   countsHaveOneSender,
   sendersAreLabelled,
   fansAreSentTogether,
+  burstsOverlapOnlyInFlight,
   phasesKeepTheirEdges,
+  phasesEndInTime,
+  messagesFollowMarks,
   simultaneousRepliesAreAligned,
   longWaitsAreLabelled,
   barsOverlap,

@@ -60,7 +60,7 @@ const ENTRIES: Readonly<Record<string, Draw>> = {
   'Group or pool': (sketch) => sketch.rect(BOX, { fill: 'paper', stroke: 'group' }, 8),
   'Lane shared by several machines': (sketch) =>
     sketch.path('M4 12h80M4 16h80', { stroke: 'edge' }),
-  'A long wait, with its duration': (sketch) => {
+  'Time that passes between two drawn events': (sketch) => {
     shadeWait(sketch, { x: 18, y: 1, width: 52, height: 26 })
     sketch.text([44, 14], '50 ms', { ink: 'ink-2', anchor: 'middle' })
   },

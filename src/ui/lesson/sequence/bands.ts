@@ -63,12 +63,13 @@ export class Bands {
   private readonly spanLabels = new Map<number, number>()
   private readonly bars = new Map<number, Entry['item']>()
   private readonly barStarts: { readonly time: number; readonly x: number }[] = []
+  private readonly marks = new Map<number, { readonly time: number; readonly middle: number }>()
   private readonly lastOf = new Map<Group, Slot>()
   private latest: Entry['item'] | undefined
   private opened = 0
   private x: number
 
-  /** Otherwise the arrows of a sheaf stand side by side, even if each arrives before the next leaves. */
+  /** An explanation or a history also keeps labels clear of late arrows and of the signs of failures. */
   private readonly isStrict: boolean
 
   constructor(grid: Grid, style: Style, isStrict: boolean) {
@@ -128,6 +129,8 @@ export class Bands {
     this.add(entry, x, boxAround([x + width / 2, this.grid.y(band)], width, height))
     // Between close rows, a mark reaches into the gaps where the labels are.
     const reach = this.grid.isCompact && this.grid.pitch < 2 * height - 4 ? [-1, 0, 1] : [0]
+    if (entry.item.type === 'mark')
+      this.marks.set(band, { time: this.grid.timeOf(entry.item.at), middle: x + width / 2 })
     if (entry.item.type !== 'span')
       for (const by of reach) this.take(Math.max(0, band + by), x + width)
     else {
@@ -152,6 +155,7 @@ export class Bands {
     const earliest = Math.max(
       this.x + this.step,
       this.free(own),
+      ...ends.map((band) => this.afterMark(band, item.at)),
       this.endsBar(own, item.at) ? (this.spanLabels.get(own) ?? 0) : 0,
       ...gaps.map((gap) => this.free(gap) - advance(gap) / 2),
     )
@@ -196,11 +200,9 @@ export class Bands {
     let x = way.earliest
     if (previous && group.type === 'fan') x = previous.x
     const isLost = this.isStrict && item.arrivals.some(({ lost }) => lost)
+    // The arrows of a sheaf overlap only if their messages are in flight together.
     if (previous && group.type === 'sheaf')
-      x = Math.max(
-        this.isStrict ? this.x : 0,
-        this.free(own) + (isLost ? 2 * SIGN : 2 * HEAD + this.step),
-      )
+      x = Math.max(this.x, this.free(own) + (isLost ? 2 * SIGN : 2 * HEAD + this.step))
     if (previous) this.add(entry, x)
     else {
       const [width, height] = labelSize(entry, this.grid, size, wraps)
@@ -223,6 +225,12 @@ export class Bands {
     }
     this.leave(way, x)
     this.tick(item.at, x, x + slant / 2)
+  }
+
+  /** A message that is sent after a mark on its receiver's lane leaves beyond the mark's middle, or it would seem to come first. */
+  private afterMark(band: number, at: number): number {
+    const mark = this.marks.get(band)
+    return mark && mark.time < this.grid.timeOf(at) ? mark.middle : 0
   }
 
   /** A message that is sent as a bar ends leaves from the bar's end, and not from its label. */

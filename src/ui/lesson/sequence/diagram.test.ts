@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../../analysis/lesson/build.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { footnotesOf } from '../../../testing/audit/evidence.ts'
+import { slidesOf } from '../../../testing/library/slides.ts'
 import { exchange, trial } from '../../../testing/trial.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
@@ -110,4 +111,15 @@ test('a time axis begins with the range and ends with the elapsed time', () => {
   const run = callsOf(10, 14, { axis: 'time' })
   const elapsed = Number(((run.cursor.time - run.step.first.time) / 1e6).toPrecision(3))
   expect(textsOf(diagramsOf([run])[0])).toEqual(expect.arrayContaining(['+0 ms', `+${elapsed} ms`]))
+})
+
+test('retransmissions have a band for each timeout, unless the diagram is crowded', async () => {
+  const slides = await slidesOf(libraryDocument('remote-execution'))
+  const { runs } = slides.find(({ name }) => name === 'answer to crash')
+  const bandsAt = (width) =>
+    diagramsOf(runs, { width, height: 610 })
+      .flatMap(textsOf)
+      .filter((text) => text === '100 ms')
+  expect(bandsAt(930)).toHaveLength(4)
+  expect(bandsAt(480)).toHaveLength(0)
 })

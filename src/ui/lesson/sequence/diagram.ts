@@ -63,9 +63,10 @@ export function drawLanes(
 }
 
 /** Where a record falls among the events in view. */
-function xOf({ ticks, grid, axis, playhead }: Frame, record: number): number {
+function xOf(frame: Frame, record: number): number {
+  const { grid, axis, playhead } = frame
   if (axis) return xAtTime(axis, grid, grid.timeOf(record))
-  return Math.min(playhead, xAmong(ticks, grid, record) ?? playhead)
+  return Math.min(playhead, xAmong(frame, grid, record) ?? playhead)
 }
 
 /** `3 more machines are not shown`. */
@@ -113,6 +114,9 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
     earlier > 0 ? `The diagram begins after ${count(earlier, 'earlier event')}` : '',
     gaps.length > 0 ? 'The sign // marks events that are left out' : '',
     frame.axis ? '' : 'Events are in order, not to scale',
+    frame.waits?.some(({ at }) => at < moment.prefix)
+      ? 'A shaded band gives the time between two events that are shown, and the machines may be busy during it'
+      : '',
   ]
     .filter(Boolean)
     .map((note) => `${note}.`)
@@ -154,7 +158,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   )
   drawPhases(sketch, moment, begun, (record) => xOf(frame, record), [
     grid.left + (axis ? 8 : 0),
-    axis ? playhead : sketch.width - MARGIN,
+    playhead,
   ])
   const nameSides = drawPartitions(sketch, moment, layout, (record) => xOf(frame, record))
   if (frame.until >= moment.prefix)

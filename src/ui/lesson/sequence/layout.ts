@@ -58,6 +58,8 @@ const PAGES = [8, 4, 2]
 const SHORT_STEP = 48
 const MOST_ITEMS = 160
 const MOST_TO_SCALE = 400
+/** The bands of minor waits are not worth smaller type than this. */
+const WITH_EVERY_WAIT = COMPRESSED.filter(({ size }) => size >= 14)
 
 /** Without `items`, every lane counts as busy. */
 function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeAxis): Grid {
@@ -160,20 +162,26 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
   }
 }
 
-/** A range is folded only if it does not fit otherwise. After that, its marks give way to its messages. */
+/** A range that does not fit loses its minor waits, and is then folded. After that, its marks give way to its messages. */
 function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
   return remembered(moment, size, ['fit', range], () => {
     const whole = selectionOf(moment, range)
     const { rounds } = moment.show
     if (rounds) return fitRounds(moment, rounds, whole, (items) => gridOf(moment, size, items))
     const grid = gridOf(moment, size, whole.items)
+    const waits = whole.waits?.filter(({ isMinor }) => !isMinor) ?? []
+    if (waits.length !== whole.waits?.length && whole.items.length <= MOST_ITEMS) {
+      const density = WITH_EVERY_WAIT.find((each) => fitsIn(whole, grid, each))
+      if (density)
+        return { selection: whole, grid, omitted: 0, density: stretched(whole, grid, density) }
+    }
     const keyOf = (item: Item): string => whole.matchesOf(item).join()
     const fitted = (items: readonly Item[]): Fit | undefined => {
       const omitted = whole.items.length - items.length
       for (const densities of [COMPRESSED, [FLOOR]])
         for (const fewest of [0, 4, 2]) {
           const folding = { barriers: moment.model.phases, spans: true, fewest, keyOf }
-          const selection = { ...whole, items: fewest ? foldRepeats(items, folding) : items }
+          const selection = { ...whole, waits, items: fewest ? foldRepeats(items, folding) : items }
           if (selection.items.length > MOST_ITEMS) continue
           const density = densities.find((each) => fitsIn(selection, grid, each))
           if (density)

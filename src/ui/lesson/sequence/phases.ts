@@ -4,7 +4,7 @@ import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
-import type { Grid, Tick } from './grid.ts'
+import type { Grid, Spacing } from './grid.ts'
 
 const MOST_PHASES = 24
 const GAP = 4
@@ -13,26 +13,33 @@ const PADDING = 8
 /** `Phase 2` for `Phase 2: decision`. */
 const shortName = (text: string): string => text.split(':')[0] ?? ''
 
-/** Where a record falls: just before the next event, but after the last one. It is undefined if no event follows. */
-export function xAmong(ticks: readonly Tick[], grid: Grid, record: number): number | undefined {
+type Places = Pick<Spacing, 'ticks' | 'waits'>
+
+/**
+ * Where a record falls: just before the next event, but after the last one. Within the band of a wait, its time decides.
+ * It is undefined if no event follows.
+ */
+export function xAmong({ ticks, waits }: Places, grid: Grid, record: number): number | undefined {
+  const { timeOf } = grid
+  const wait = waits?.find(({ since, at }) => since < record && timeOf(record) < timeOf(at))
+  if (wait) {
+    const share = (timeOf(record) - timeOf(wait.since)) / (timeOf(wait.at) - timeOf(wait.since))
+    return wait.x + share * (wait.width - GAP)
+  }
   const passed = countWhile(ticks, ({ at }) => at < record)
   const [last, next] = [ticks[passed - 1], ticks[passed]]
   return last ? next && Math.max(last.x, next.x - GAP) : grid.left
 }
 
 /** How far right the band of the last phase must reach for its short name. The events end at `right`. */
-export function reachOfPhases(
-  ticks: readonly Tick[],
-  grid: Grid,
-  until: number,
-  right: number,
-): number {
+export function reachOfPhases(places: Places, grid: Grid, until: number, right: number): number {
   const phase = grid.phases[countWhile(grid.phases, ({ at }) => at < until) - 1]
   if (!phase?.text) return 0
-  return (xAmong(ticks, grid, phase.at) ?? right + GAP) + textWidth(shortName(phase.text), 12)
+  const x = xAmong(places, grid, phase.at) ?? right + GAP
+  return x + textWidth(shortName(phase.text), 12) + PADDING - GAP + 1
 }
 
-/** `end` is where the current phase's band ends. */
+/** The current phase's band ends at `end`, which is the cursor. */
 export function drawPhases(
   sketch: Sketch,
   { highlights }: Moment,
@@ -49,7 +56,7 @@ export function drawPhases(
     const isWanted = text !== '' && (i === 0 || matches.length > 0)
     if (label || isWanted)
       sketch.chip({ x, y: 8, width: Math.max(2, right - x), height: 24 }, label, 'muted', matches)
-    // On a time axis, a phase that has only just begun is named after its band.
+    // A phase that has only just begun is named after its band.
     const after = names.find((each) => textWidth(each, 13) <= sketch.width - right - 2 * PADDING)
     if (i === 0 && !label && after)
       sketch.text([right + PADDING, 20], after, { size: 13, bold: true, ink: 'ink-2' })

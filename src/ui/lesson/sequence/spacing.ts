@@ -109,7 +109,7 @@ export function spaceByOrder(
     brackets,
     breaks,
     waits: bands.waits,
-    width: Math.max(right, reachOfPhases(ticks, grid, until, right)) - grid.left,
+    width: Math.max(right, reachOfPhases(bands, grid, until, right)) - grid.left,
     textSize: style.size,
   }
 }

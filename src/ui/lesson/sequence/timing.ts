@@ -12,14 +12,20 @@ import type { Entry } from './groups.ts'
 
 /** A time in which nothing begins or ends in the diagram. */
 export interface Wait {
+  /** The record after which it begins. */
+  readonly since: number
   /** The record that ends it. */
   readonly at: number
   /** Its duration. */
   readonly text: string
+  /** It is a small share of the time that is drawn, so a crowded diagram leaves it out. */
+  readonly isMinor: boolean
 }
 
-/** A long wait exceeds a disk access, this many typical transit times, and this share of all the time that is drawn. */
-const LONG = { ns: 20e6, transits: 10, share: 0.25 }
+/** A long wait exceeds a disk access, and this many typical transit times. */
+const LONG = { ns: 20e6, transits: 10 }
+/** It also takes this share of all the time that is drawn, or is nearly as long as the usual timeout of 100 ms. */
+const NOTABLE = { share: 0.25, ns: 99e6 }
 /** Replies are simultaneous if they are at most this share of a transit time apart. */
 const SIMULTANEOUS = 0.05
 
@@ -45,14 +51,15 @@ export function longWaits(trace: Trace, items: readonly Item[], range: Range): W
     ({ type, at, end, power }) =>
       type !== 'span' || at >= range.first || (power && end < range.prefix),
   )
-  const typical = transits[transits.length >> 1]
-  if (!first || typical === undefined) return []
+  const typical = transits[transits.length >> 1] ?? 0
+  if (!first) return []
   const records = items
     .flatMap((item) => momentsOf(item).map(([at]) => at))
     .filter((at) => first.at <= at && at < range.prefix)
     .sort((a, b) => a - b)
   const total = time(records.at(-1) ?? first.at) - time(first.at)
-  const least = Math.max(LONG.ns, LONG.transits * typical, LONG.share * total)
+  const major = NOTABLE.share * total
+  const least = Math.max(LONG.ns, LONG.transits * typical, Math.min(major, NOTABLE.ns))
   return records.flatMap((at, i) => {
     const since = records[i - 1] ?? at
     const duration = time(at) - time(since)
@@ -64,7 +71,8 @@ export function longWaits(trace: Trace, items: readonly Item[], range: Range): W
       at <= bar.end &&
       bar.end !== NONE &&
       time(bar.end) - time(bar.at) <= 2 * duration
-    return duration < least || items.some(isWork) ? [] : { at, text: shortTime(duration) }
+    if (duration < least || items.some(isWork)) return []
+    return { since, at, text: shortTime(duration), isMinor: duration < major }
   })
 }
 
