@@ -130,18 +130,57 @@ function middleOf(fromNs: number, toNs: number): number {
 
 type Boundary = Pick<LaneEvent, 'record' | 'ns'>
 
+type Departure = Boundary & { readonly host: EntityId }
+
+/** The frame and the exchange to which an entity belongs. */
+const messageOf = ({ trace }: LessonModel, entity: EntityId): EntityId[] =>
+  [EntityType.frame, EntityType.exchange].map((type) => trace.within(entity, type))
+
+/** The frame whose arrival begins a write, or NONE if the write follows from something else. */
+function frameBehind({ trace }: LessonModel, open: RecordIndex): EntityId {
+  for (let at = trace.cause(open); at !== NONE; at = trace.cause(at)) {
+    if (trace.kind(at) === Kind.diskClose) break
+    const frame = trace.within(trace.entity(at), EntityType.frame)
+    if (frame !== NONE) return frame
+  }
+  return NONE
+}
+
+/** A message that makes its receiver write to a disk matters even if it is not drawn, as when a file is copied to a replica. */
+function hiddenDepartures(model: LessonModel): Departure[] {
+  const { trace, unfolded, setup } = model
+  if (setup.protocol) return []
+  const drawn = new Set(
+    unfolded.all.flatMap(({ type, entity }) =>
+      type === 'message' && entity !== NONE ? messageOf(model, entity) : [],
+    ),
+  )
+  drawn.delete(NONE)
+  return indexesOf(trace, 'diskOpen').flatMap((open) => {
+    if (trace.field(open, 'diskOpen', 'access') !== 'write') return []
+    const frame = frameBehind(model, open)
+    if (frame === NONE || messageOf(model, frame).some((each) => drawn.has(each))) return []
+    const record = trace.recordsOf(frame).find((at) => trace.kind(at) === Kind.frameDone)
+    if (record === undefined) return []
+    // A reply's frame belongs to the client's exchange, so its sender is the machine that queued it.
+    const queued = trace.recordsOf(frame).find((at) => trace.kind(at) === Kind.frameQueued)
+    const host = trace.within(trace.entity(trace.cause(queued ?? record)), EntityType.host)
+    return { host, record, ns: trace.time(record) }
+  })
+}
+
 /** When each message that a machine's lane draws has wholly left that machine, in order. */
-function departuresOf(model: LessonModel): Map<EntityId, (Boundary & { host: EntityId })[]> {
-  const { trace, unfolded } = model
-  const messageOf = (entity: EntityId): EntityId[] =>
-    [EntityType.frame, EntityType.exchange].map((type) => trace.within(entity, type))
+function departuresOf(model: LessonModel): Map<EntityId, Departure[]> {
+  const { trace, unfolded, setup } = model
+  // A protocol's message leaves when it is sent. Its `frameDone` record marks its last arrival.
+  if (setup.protocol) return new Map()
   const done = indexesOf(trace, 'frameDone').flatMap((record) =>
-    messageOf(trace.entity(record)).map((message) => ({ message, record })),
+    messageOf(model, trace.entity(record)).map((message) => ({ message, record })),
   )
   const byMessage = groupBy(done, ({ message }) => message)
   const departures = unfolded.all.flatMap(({ type, entity, at, node: { host } }) => {
     if (type !== 'message' || entity === NONE) return []
-    const message = messageOf(entity).find((each) => each !== NONE)
+    const message = messageOf(model, entity).find((each) => each !== NONE)
     const own = message === undefined ? [] : (byMessage.get(message) ?? [])
     const record = own.find((each) => each.record >= at)?.record
     return record === undefined ? [] : { host, record, ns: trace.time(record) }
@@ -179,7 +218,7 @@ function machinePoints(
   const { trace, setup, outages } = model
   if (action === 'isolate' && setup.hosts.length < 2) return []
   const events = laneEventsOf(model)
-  const byHost = groupBy(events, ({ host }) => host)
+  const byHost = groupBy([...events, ...hiddenDepartures(model)], ({ host }) => host)
   const ends = [0, round.fromNs, round.toNs, events.at(-1)?.ns ?? 0, ...edges]
   const departures = departuresOf(model)
   const hosts = setup.hosts.filter(({ entity }) => isMapped(model, entity))
