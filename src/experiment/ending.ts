@@ -7,7 +7,7 @@ import { NONE } from '../trace/record.ts'
 import type { ExplainedRun } from './explanation.ts'
 import { fateSentence, operationsOf, type Pair, type TimedOperation } from './operations.ts'
 
-/** `failed` means that work is given up cleanly. */
+/** `failed` means that work fails or is given up, but that nothing is wrong or lost. */
 export type EndResult = 'wrong' | 'blocked' | 'failed' | 'ok' | 'unknown'
 
 export interface Ending {

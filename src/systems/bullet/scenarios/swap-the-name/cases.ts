@@ -105,7 +105,7 @@ const OF_THE_FILE_SERVERS: WrittenCase[] = [
     id: 'only-copy',
     situation: 'F1, while it has the only copy of E1’s file',
     label: 'unreadable',
-    effect: 'harms',
+    effect: 'fails',
     title: 'The name refers to a file that nobody can fetch',
     text: 'The swap is **atomic**, but it does not replicate the file. F1 has not finished its copy to F2, so the new version cannot be read until F1 answers again.',
     domains: [silenceOf('F1')],
@@ -166,7 +166,7 @@ const OF_THE_DIRECTORY: WrittenCase[] = [
     id: 'directory-silent',
     situation: 'D1, before it commits the swap',
     label: 'v1, unavailable',
-    effect: 'harms',
+    effect: 'fails',
     title: 'The name keeps v1, but nobody can look it up',
     text: 'The **commit block** does not hold the swap, so the name still refers to v1. D1 is the only directory server, so readers cannot open the file, and E1 cannot learn the outcome.',
     domains: [
@@ -179,7 +179,7 @@ const OF_THE_DIRECTORY: WrittenCase[] = [
     id: 'directory-silent-later',
     situation: 'D1, once the swap is sure to commit',
     label: 'v2, unavailable',
-    effect: 'harms',
+    effect: 'fails',
     title: 'The name has v2, but nobody can look it up',
     text: 'One write of the **commit block** makes the swap durable. But D1 is the only directory server, so readers cannot open the file until it answers again.',
     domains: [

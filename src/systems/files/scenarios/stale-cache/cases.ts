@@ -50,7 +50,7 @@ const OF_THE_SERVER: WrittenCase[] = [
   },
   {
     id: 'server-silent-in-store',
-    situation: 'F, with version 1, before the last INVALIDATE',
+    situation: 'F, with version 1, until INVALIDATE has left',
     label: 'old copy in use',
     effect: 'harms',
     title: 'Version 1 is on the disk, but version 0 is still read',
@@ -63,7 +63,7 @@ const OF_THE_SERVER: WrittenCase[] = [
   },
   {
     id: 'server-silent-later',
-    situation: 'F, after the last INVALIDATE',
+    situation: 'F, once the last INVALIDATE has left',
     label: 'opens fail',
     effect: 'fails',
     title: 'W2 and W3 cannot open the file',

@@ -70,7 +70,7 @@ export const whatIf: WhatIf = {
       id: 'acks-cut-off',
       situation: 'A, between UPDATE #1 and the first ACK',
       label: 'fails, but applied',
-      effect: 'harms',
+      effect: 'fails',
       title: 'The Send fails, although replicas apply the update',
       text: 'No ACK gets through, so A retransmits, and then gives up. OK means that at least one replica has the update, but a failure does not mean that none has.',
       domains: [isolationOf('A', { after: sends('UPDATE*'), before: receives('ACK') })],

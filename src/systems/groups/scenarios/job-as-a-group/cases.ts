@@ -36,7 +36,7 @@ export const whatIf: WhatIf = {
       id: 'nobody-ends-it',
       situation: 'O, before DESTROY, with the job not suspended',
       label: 'left behind',
-      effect: 'harms',
+      effect: 'blocks',
       title: 'Nobody ends the job',
       text: 'Only O would send DESTROY, and no kernel watches O. The job’s processes outlive their search, and stay behind as **orphans**.',
       domains: [erasureOf('O', { before: sends('DESTROY') })],

@@ -49,7 +49,7 @@ const failsExecuted = (id: string, situation: string, ...domains: Domain[]): Wri
   id,
   situation,
   label: 'fails, but executed',
-  effect: 'harms',
+  effect: 'fails',
   title: 'The call fails, although S has executed it',
   text: 'A resends, hears nothing, and gives up. It cannot tell this from a request that never arrived. A failed call does not mean that nothing happened.',
   domains,

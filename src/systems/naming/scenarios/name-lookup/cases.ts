@@ -13,7 +13,7 @@ import {
   silenceOf,
   some,
 } from '../../../../document/case-parts.ts'
-import type { WhatIf } from '../../../../document/case-schema.ts'
+import type { WhatIf, WrittenCase } from '../../../../document/case-schema.ts'
 import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
 import { is } from '../../../../document/shorthand.ts'
 
@@ -27,6 +27,19 @@ const OPENS_SUCCEED = every('C1: *', { state: 'done' })
 const NAMES_LOST = some('O: *', { result: 'names lost' })
 const F1_OWNS = { before: receives('RELEASE') }
 const F2_OWNS = { after: receives('TAKE') }
+
+/** It is a harm because it violates `found-while-up`, which a partition does not. */
+const NAME_SERVER_DOWN: WrittenCase = {
+  id: 'name-server-down',
+  situation: 'N, once C1 has cached n0',
+  label: 'fails after a move',
+  effect: 'harms',
+  title: 'C1’s hint works only until n0 moves',
+  text: 'C1 opens n0 from its cache. After the move its hint is stale, and N’s server process is gone. The file is intact but cannot be found: N is a **single point of failure**.',
+  domains: [erasureOf('N')],
+  when: [is('scheme', 'central'), OPENS_FAIL, { occurs: MOVED }],
+  until: FAILED,
+}
 
 export const whatIf: WhatIf = {
   rounds: [
@@ -135,16 +148,13 @@ export const whatIf: WhatIf = {
       when: [OPENS_SUCCEED],
       until: OPENED_AFTER_MOVE,
     },
+    NAME_SERVER_DOWN,
     {
-      id: 'name-server-down',
-      situation: 'N, once C1 has cached n0',
-      label: 'fails after a move',
-      effect: 'harms',
-      title: 'C1’s hint works only until n0 moves',
-      text: 'C1 opens n0 from its cache. After the move its hint is stale, and N’s server process is gone or unreachable. The file is intact but cannot be found: N is a **single point of failure**.',
-      domains: [anyFaultOf('N')],
-      when: [is('scheme', 'central'), OPENS_FAIL, { occurs: MOVED }],
-      until: FAILED,
+      ...NAME_SERVER_DOWN,
+      id: 'name-server-cut-off',
+      effect: 'fails',
+      text: 'C1 opens n0 from its cache. After the move its hint is stale, and N is unreachable. The file is intact but cannot be found: N is a **single point of failure**.',
+      domains: [isolationOf('N')],
     },
     {
       id: 'name-server-not-needed',

@@ -108,7 +108,7 @@ export const whatIf: WhatIf = {
       id: 'partly-written',
       situation: 'A, between its first and third WRITE',
       label: 'partly written',
-      effect: 'harms',
+      effect: 'fails',
       title: 'The write fails halfway',
       text: 'Fewer than three replicas store v1, and nothing undoes that. **R + W > N** protects only a write that has reached a full quorum: B misses v1, although a read that asked S1 would return it.',
       domains: [anyFaultOf('A', { after: sends('WRITE*'), before: THIRD_WRITE })],

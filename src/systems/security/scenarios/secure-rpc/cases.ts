@@ -152,7 +152,7 @@ export const whatIf: WhatIf = {
       id: 'fails-paid',
       situation: 'A or S, just before a RESULT gets through',
       label: 'fails, but paid',
-      effect: 'harms',
+      effect: 'fails',
       title: 'The call fails, although S has paid',
       text: 'S pays, but no RESULT reaches A, which resends its CALL and gives up. As with any remote call, A cannot tell this from a call that never arrived.',
       domains: paid,
