@@ -110,6 +110,6 @@ test('the Timeline, the Wire and the map are saved as they are on screen', async
   await expect(page.locator('.map-window').first()).toBeAttached()
   await expect(page.locator('.map-status progress')).toHaveCount(0)
   const map = await expectSaved(page.locator('.map-drawing > svg'))
-  expect(map).toMatch(/What if it crashes\?.*>1\. /)
+  expect(map).toMatch(/What if a machine crashes\?.*>1\. /)
   expect(map).toMatch(/class="map-band"[^>]* fill="rgb/)
 })

@@ -119,7 +119,7 @@ test('in Present, keys reach the lesson’s cases and each fault, also after a r
   await expect(app.story).toContainText(caseOf('paxos', 'succeeds').situation)
   await expect(page.locator('.map-keys')).toHaveText('Shift ← →')
   await page.keyboard.press('Shift+ArrowRight')
-  await expect(app.story.getByRole('heading')).toHaveText('What if it restarts?')
+  await expect(app.story.getByRole('heading')).toHaveText('What if a machine restarts?')
   await complete(page)
   await page.keyboard.press('PageDown')
   const heading = await chosen(page).locator('.map-heading').textContent()
@@ -127,7 +127,7 @@ test('in Present, keys reach the lesson’s cases and each fault, also after a r
   await expect(page).toHaveURL(/!watch=/)
   await page.reload()
   await button(page, 'Back to the map').press('Enter')
-  await expect(app.story.getByRole('heading')).toHaveText('What if it restarts?')
+  await expect(app.story.getByRole('heading')).toHaveText('What if a machine restarts?')
   await expect(chosen(page).locator('.map-heading')).toHaveText(heading)
 })
 

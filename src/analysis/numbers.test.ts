@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { figuresIn, valueWords } from './numbers.ts'
+import { distinctTimes, figuresIn, valueWords } from './numbers.ts'
 
 test.each([
   ['A compile takes 3 s, the biggest', ['3 s']],
@@ -23,4 +23,9 @@ test.each([
   [1, '', '1'],
 ])('%d of the unit “%s” is %s', (value, unit, words) => {
   expect(valueWords(value, unit)).toBe(words)
+})
+
+test('two times get as many digits as tell them apart', () => {
+  expect(distinctTimes(104.62e6, 105.2e6)).toEqual(['104.6 ms', '105.2 ms'])
+  expect(distinctTimes(0, 4.1406e9)).toEqual(['0 ms', '4.14 s'])
 })

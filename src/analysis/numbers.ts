@@ -118,5 +118,17 @@ export function shortTime(ns: number): string {
   return ns >= 1e6 || ns === 0 ? `${brief(ns / 1e6)} ms` : `${brief(ns / 1e3)} µs`
 }
 
+/** Two times as `shortTime` has them, but with as many more digits as it takes to tell them apart. */
+export function distinctTimes(fromNs: number, toNs: number): [string, string] {
+  const inFull = (ns: number, digits: number): string => {
+    const [unit, name] = ns >= 1e9 ? [1e9, 's'] : ns >= 1e6 || ns === 0 ? [1e6, 'ms'] : [1e3, 'µs']
+    return `${Number((ns / unit).toPrecision(digits))} ${name}`
+  }
+  let [from, to] = [shortTime(fromNs), shortTime(toNs)]
+  for (let digits = 4; from === to && digits <= 15; digits++)
+    [from, to] = [inFull(fromNs, digits), inFull(toNs, digits)]
+  return [from, to]
+}
+
 /** A duration to three digits, for a sentence. */
 export const roughLength = (ns: number): string => length(Number(ns.toPrecision(3)))

@@ -9,6 +9,12 @@ import { linesOf } from '../search/results/what-if-list.ts'
 import { sweepResults } from '../testing/case-sweep/results.ts'
 import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
 
+const mapWith = (id, parameters, seed?) => {
+  const document = libraryDocument(id)
+  const inputs = { ...defaultInputs(document), parameters, ...(seed && { seed }) }
+  return faultMapOf(document, inputs, 'crash')
+}
+
 function mapAt(id, stepId, kind) {
   const document = libraryDocument(id)
   const run =
@@ -88,6 +94,55 @@ test('a green window begins only when the last message has left its machine', as
     [-1000, 1000].map((ns) => outcomeAt(map, point.fromNs + ns, 'G2')),
   )
   expect(around.map(({ result }) => result)).toEqual(['failed', 'ok'])
+})
+
+/** The case and result that the map shows at an instant, which must be those of a crash at that very instant. */
+async function shownAt(map, ms, target) {
+  const time = ms * 1e6
+  const index = map.points.findIndex(
+    ({ fault, fromNs, toNs }) => fault.target === target && fromNs <= time && time < toNs,
+  )
+  const shown = await tryPoint(map, index)
+  expect(await outcomeAt(map, time, target)).toMatchObject({
+    case: shown.case,
+    result: shown.result,
+  })
+  return [shown.case, shown.result]
+}
+
+test('a protocol’s window ends where a message is sent, and not where it arrives', async () => {
+  const peers = await mapWith('mutual-exclusion', { entries: '1' }, 63)
+  expect((await shownAt(peers, 12, 'P1'))[1]).toBe('ok')
+  expect((await shownAt(peers, 20, 'P2'))[1]).toBe('ok')
+  expect((await shownAt(peers, 8.5, 'P3'))[1]).toBe('failed')
+  const central = await mapWith('mutual-exclusion', { algorithm: 'central', entries: '1' }, 22)
+  expect((await shownAt(central, 6, 'P3'))[1]).toBe('blocked')
+  expect((await shownAt(central, 24, 'S'))[1]).toBe('ok')
+})
+
+test('a copy that is not drawn ends a window, and an unreachable file is no wrong result', async () => {
+  const map = await mapWith('swap-the-name', { editors: 1, servers: 1 })
+  for (const ms of [4115, 4130, 4140])
+    expect(await shownAt(map, ms, 'F1')).toEqual(['only-copy', 'failed'])
+  expect(await shownAt(map, 4141, 'F1')).toEqual(['copy-serves', 'ok'])
+  expect(await shownAt(map, 4100, 'D1')).toEqual(['directory-silent', 'failed'])
+}, 60_000)
+
+test('a call that is executed once and fails is failed, whichever machine crashes', async () => {
+  const map = await mapWith('lost-reply', { duplicateTable: 'off' })
+  for (const target of ['A', 'S']) expect((await shownAt(map, 50, target))[1]).toBe('failed')
+})
+
+test('a participant that crashes in doubt leaves the transaction blocked', async () => {
+  const map = await mapWith('two-phase-commit', { fanOut: 'parallel' })
+  expect(await shownAt(map, 96.3, 'P1')).toEqual(['others-commit', 'blocked'])
+})
+
+test('a wrong line without a case is headed by what is wrong', async () => {
+  const map = await mapAt('paxos', 'problem', 'crash')
+  const wrong = linesOf([], await progressOf(map, 'A1')).filter(({ result }) => result === 'wrong')
+  expect(wrong).not.toEqual([])
+  for (const { heading } of wrong) expect(heading).toMatch(/X.*Y|Y.*X/)
 })
 
 test('a participant is out of doubt as soon as the commit is on its disk', async () => {

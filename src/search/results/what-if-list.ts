@@ -20,7 +20,7 @@ export interface MapProgress {
 export interface MapLine {
   readonly number: number
   readonly key: string
-  /** The case's situation, or else the headline of the first window. */
+  /** The case's situation, or else what is wrong in the first window, or its headline. */
   readonly heading: string
   /** The word on its bands: the case's own, or else that of the result. */
   readonly label: string
@@ -36,9 +36,19 @@ export const RESULT_WORDS: Readonly<Record<EndResult, string>> = {
   unknown: 'result unknown',
 }
 
+/** What is wrong in a run, if its title does not say so. The title may then be a correct fact, which must not lead. */
+export const untoldWrong = ({ result, evidence }: FaultOutcome): string =>
+  result === 'wrong' ? evidence : ''
+
+const headlineOf = (outcome: FaultOutcome): string => untoldWrong(outcome) || outcome.title
+
+/** A line as one text, for a screen reader and for the key of a saved map. */
+export const lineText = ({ number, heading, result }: MapLine): string =>
+  `${number}. ${heading} (${RESULT_WORDS[result]})`
+
 /** Windows that read the same share a line, even if their operations differ in some detail. */
 const lineKey = ({ outcome }: MapWindow): string =>
-  outcome.case === null ? `${outcome.result} ${outcome.title}` : outcome.key
+  outcome.case === null ? `${outcome.result} ${headlineOf(outcome)}` : outcome.key
 
 export function linesOf(cases: readonly WrittenCase[], progress: MapProgress): MapLine[] {
   const windows = windowsOf(progress.points ?? [], progress.outcomes)
@@ -50,12 +60,13 @@ export function linesOf(cases: readonly WrittenCase[], progress: MapProgress): M
   return groups
     .sort((a, b) => a.index - b.index || a.fromNs - b.fromNs)
     .map(({ key, members, index }, i) => {
-      const { title, result } = (members[0] as MapWindow).outcome
+      const { outcome } = members[0] as MapWindow
+      const { result } = outcome
       const written = cases[index]
       // A case that speaks of no harm must not lend its word to a run that is wrong for another reason.
       const isTold = written && (result !== 'wrong' || written.effect === 'harms')
       const label = isTold ? written.label : RESULT_WORDS[result]
-      const heading = written?.situation ?? title
+      const heading = written?.situation ?? headlineOf(outcome)
       return { number: i + 1, key, heading, label, result, windows: members }
     })
 }

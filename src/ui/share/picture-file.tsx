@@ -1,6 +1,7 @@
 /** The picture on screen as a file that needs no style sheet. */
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
+import { lineText, RESULT_WORDS } from '../../search/results/what-if-list.ts'
 import { withCauses } from '../experiment/focus.ts'
 import { LessonSvg } from '../lesson/lesson-svg.tsx'
 import { loadLessonModel } from '../lesson/load-model.ts'
@@ -9,7 +10,7 @@ import { loadPlots } from '../screens/sweep-plots.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { tabHere } from '../store/on-screen.ts'
 import { isMapping, mapLines, showsMap } from '../store/what-if.ts'
-import { KIND_WORDS } from '../what-if/kinds.ts'
+import { KIND_QUESTIONS } from '../what-if/kinds.ts'
 import { copyOfScreen } from './screen-copy.ts'
 
 const SIZE = { width: 1000, height: 660 }
@@ -33,11 +34,12 @@ async function diagramOf(state: AppState, run: RunView): Promise<Element> {
 
 /** The list beside the map explains its numbers, so the file needs it too. */
 function mapOf(state: AppState): Element {
-  const key = mapLines(state).map(
-    ({ number, heading, label }) => `${number}. ${heading} (${label})`,
+  // A narrow band has no room for its word, so the key has that too.
+  const key = mapLines(state).map((line) =>
+    line.label === RESULT_WORDS[line.result] ? lineText(line) : `${lineText(line)}: ${line.label}`,
   )
   if (isMapping(state)) key.push('Some faults have not been tried yet.')
-  return copyOfScreen(`What if ${KIND_WORDS[state.whatIf.kind]}?`, key)
+  return copyOfScreen(KIND_QUESTIONS[state.whatIf.kind], key)
 }
 
 async function pictureOf(state: AppState, run: RunView): Promise<Element> {

@@ -13,7 +13,15 @@ import { isSameRun } from './changes.ts'
 import { explanationHere } from './experiment.ts'
 import { linkOf, readLink } from './link.ts'
 import { pageHere, questionHere } from './predictions.ts'
-import { isOwnBaseline, isWatching, mapChoice, mapJobOf, mapLines, showsMap } from './what-if.ts'
+import {
+  isOwnBaseline,
+  isWatching,
+  mapChoice,
+  mapJobOf,
+  mapLines,
+  otherRunNote,
+  showsMap,
+} from './what-if.ts'
 import { chooseKind, chooseWindow } from './what-if-actions.ts'
 
 async function fill(page) {
@@ -177,6 +185,9 @@ test.each(['paxos', 'eventual-consistency'])(
 test('the story resumes where the map was opened, also from a watched fault', async () => {
   const page = await opened('paxos')
   expect(pageHere(page.state())).not.toBe('problem')
+  expect(otherRunNote(page.state())).toMatch(
+    /^The map shows the run “.+”, not the run of your step/,
+  )
   for (const action of ['storyStep', 'watchChoice', 'openMap', 'watchChoice', 'resume'])
     await page.act((s) => s[action](1))
   expect([pageHere(page.state()), page.state().experiment]).toEqual(['problem', null])
@@ -189,6 +200,7 @@ test('the user’s own run is mapped as it is', async () => {
   const { inputs } = page.state()
   await page.act((s) => s.openMap())
   expect(mapJobOf(page.state()).inputs).toBe(inputs)
+  expect(otherRunNote(page.state())).toBe('')
 })
 
 test('a released link opens the map of its own run, although that has no cases', async () => {

@@ -51,6 +51,16 @@ export function roundToOpen(state: AppState): CaseRound | undefined {
   return rounds.find(isShown) ?? rounds[0]
 }
 
+/** Says which run the map shows, if it has left that of the step. Empty otherwise. */
+export function otherRunNote({ document, inputs, mapOrigin }: AppState): string {
+  if (!document || !inputs || !mapOrigin?.inputs) return ''
+  const round = roundOf(document, inputs)
+  if (!round || isSameRun(document, inputs, mapOrigin.inputs)) return ''
+  const title = document.runs?.find(({ id }) => id === round.run)?.title
+  const name = title ? `the run “${title}”` : 'the lesson’s default run'
+  return `The map shows ${name}, not the run of your step.`
+}
+
 const NO_LINES: readonly MapLine[] = []
 const lists = new WeakMap<MapProgress, readonly MapLine[]>()
 

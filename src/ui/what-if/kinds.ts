@@ -1,6 +1,14 @@
 import type { FaultKind } from '../../document/case-schema.ts'
 
-/** Each completes the question “What if …?”. */
+/** The map's heading. */
+export const KIND_QUESTIONS: Readonly<Record<FaultKind, string>> = {
+  crash: 'What if a machine crashes?',
+  reboot: 'What if a machine restarts?',
+  isolate: 'What if a machine is cut off?',
+  lose: 'What if a message is lost?',
+}
+
+/** The buttons' short forms, which follow the words “What if”. */
 export const KIND_WORDS: Readonly<Record<FaultKind, string>> = {
   crash: 'it crashes',
   reboot: 'it restarts',

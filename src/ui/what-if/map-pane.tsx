@@ -2,30 +2,41 @@
 
 import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
 import { literal, withoutMarks } from '../../analysis/marks.ts'
-import { shortTime } from '../../analysis/numbers.ts'
+import { distinctTimes, shortTime } from '../../analysis/numbers.ts'
 import type { MapWindow } from '../../search/results/what-if.ts'
-import { type MapLine, RESULT_WORDS } from '../../search/results/what-if-list.ts'
+import {
+  lineText,
+  type MapLine,
+  RESULT_WORDS,
+  untoldWrong,
+} from '../../search/results/what-if-list.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { isChangedHere, showsCode } from '../store/predictions.ts'
-import { mapChoice, mapLines } from '../store/what-if.ts'
+import { mapChoice, mapLines, otherRunNote } from '../store/what-if.ts'
 import { chooseWindow } from '../store/what-if-actions.ts'
 import { Prose } from '../story/prose.tsx'
-import { KIND_WORDS } from './kinds.ts'
+import { KIND_QUESTIONS } from './kinds.ts'
 import { LineNumber } from './window-marks.tsx'
 
 function describeWindow({ point: { machine, message }, fromNs, toNs }: MapWindow): string {
   return message
     ? `${message.label}, ${machine} to ${message.receiver}, at ${shortTime(fromNs)}`
-    : `${machine}, from ${shortTime(fromNs)} to ${shortTime(toNs)}`
+    : `${machine}, from ${distinctTimes(fromNs, toNs).join(' to ')}`
 }
 
 const asSentence = (words: string): string => (/[.?!]$/.test(words) ? words : `${words}.`)
 
 /** What stands under the chosen line: its case, and the fact behind its result if nothing else tells that. */
-function textOf({ outcome: { title, text, evidence, case: id } }: MapWindow): string {
+function textOf({ outcome }: MapWindow): string {
+  const { title, text, evidence, case: id } = outcome
+  // Without a case, the line's heading already says what is wrong.
+  if (untoldWrong(outcome))
+    return id === null
+      ? literal(asSentence(title))
+      : `**${literal(asSentence(evidence))}**\n\n${asSentence(title)} ${text}`
   const written = id === null ? [] : [`**${asSentence(title)}** ${text}`]
   return [...written, ...(evidence ? [literal(asSentence(evidence))] : [])].join('\n\n')
 }
@@ -122,9 +133,8 @@ function spokenChoice(state: AppState): string {
   const choice = mapChoice(state)
   if (!choice) return ''
   const { line, window } = choice
-  const heading = `${line.number}. ${line.heading} (${RESULT_WORDS[line.result]})`
   const place = window.outcome.case === null ? ` ${describeWindow(window)}.` : ''
-  return withoutMarks(`${heading}.${place} ${textOf(window)}`).replaceAll('**', '')
+  return withoutMarks(`${lineText(line)}.${place} ${textOf(window)}`).replaceAll('**', '')
 }
 
 const leaveLabel = (state: AppState): string =>
@@ -136,12 +146,14 @@ export function MapPane(): ReactElement {
   const lines = useApp(mapLines)
   const choice = useApp(mapChoice)
   const note = useApp(emptyNote)
+  const otherRun = useApp(otherRunNote)
   const spoken = useApp(spokenChoice)
   const leave = useApp(leaveLabel)
   return (
     <>
       <div className="step-text map-list">
-        <h2>What if {KIND_WORDS[kind]}?</h2>
+        <h2>{KIND_QUESTIONS[kind]}</h2>
+        {otherRun ? <p className="told">{otherRun}</p> : null}
         {note ? <p className="told">{note}</p> : null}
         <ol aria-label="Cases">
           {lines.map((line) => (
