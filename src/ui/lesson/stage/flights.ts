@@ -12,9 +12,9 @@ import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { NONE } from '../../../trace/record.ts'
 import { gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
-import { clamp, type Point } from '../sketch.ts'
+import { boxAround, clamp, overlap, type Point } from '../sketch.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
-import { forkOf, lengthOf } from './routes.ts'
+import { forkOf, lengthOf, travelled } from './routes.ts'
 
 /** One copy of a message, on its way to one receiver. */
 export interface Flight {
@@ -34,10 +34,26 @@ export interface Flight {
 }
 
 const MESSAGES_SEARCHED = 256
+const CROSS_ROOM = 56
 
 /** A message that reaches a machine which is down or refuses it gets nearly there. Any other loss is halfway. */
 const reachOf = (lost: string | undefined, fate: Fate | undefined): number =>
   !fate ? 1 : fate === 'refused' || lost === 'host down' ? 0.92 : 0.5
+
+/** A cross on a machine that the message only passes would seem to be that machine's, so the message stops before it. */
+function clearOfOthers(
+  { slots }: StageLayout,
+  route: readonly Point[],
+  reach: number,
+  ends: readonly PlacedMachine[],
+): number {
+  const others = slots.filter((slot) => !ends.some((end) => end.slot === slot))
+  for (let part = reach; part > 0.1; part -= 0.02) {
+    const room = boxAround(travelled(route, part).at(-1) as Point, CROSS_ROOM, CROSS_ROOM)
+    if (!others.some(({ body }) => overlap(body, room))) return part
+  }
+  return reach
+}
 
 /** The route of a frame up to the break in the cable that stops it at a record, if one is drawn. */
 function untilBreak(
@@ -78,12 +94,15 @@ function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
           ? 1
           : clamp((time - sent) / (trace.time(at) - sent || 1), 0, 1)
     const stopped = fate === 'cut off' && untilBreak(moment, layout, from, to, at)
-    const part = passed * (stopped ? 1 : reachOf(lost, fate))
+    const route = stopped || forkOf(layout, from, to, receivers)
+    const reach = stopped ? 1 : reachOf(lost, fate)
+    const part =
+      passed * (fate && !layout.bus ? clearOfOthers(layout, route, reach, [from, to]) : reach)
     return {
       item,
       to,
       arrival: at,
-      route: stopped || forkOf(layout, from, to, receivers),
+      route,
       part,
       fate: at < prefix ? fate : undefined,
     }

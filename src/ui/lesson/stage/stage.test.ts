@@ -7,7 +7,7 @@ import { LAYOUTS, MACHINE_SHAPES } from '../../../trace/stage-plan.ts'
 import { replacesCards } from '../../store/predictions.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
-import { centreOf, overlap } from '../sketch.ts'
+import { centreOf, grown, overlap } from '../sketch.ts'
 
 const PING = `
 class Peer(Node):
@@ -32,10 +32,10 @@ const load = (display) => loadDocument({ format: 1, protocol: PING + display }, 
 
 async function stageOf(document, interventions = [], parameters = {}) {
   const model = await loadLessonModel(trial(document, { interventions, parameters }))
-  return (ms, step = {}) => {
+  return (ms, step = {}, size = { width: 840, height: 600 }) => {
     const cursor = { time: ms * 1e6, ordinal: -1 }
     const whole = { first: { time: 0, ordinal: 0 }, to: cursor, figures: ['topology'], ...step }
-    return sceneOf([{ model, cursor }], whole, { width: 840, height: 600 })[0]
+    return sceneOf([{ model, cursor }], whole, size)[0]
   }
 }
 
@@ -79,6 +79,19 @@ test('a loss before the motion of a step is marked only if it is highlighted', a
   const played = { time: 25e6, ordinal: -1 }
   const steps = [{}, { played }, { played, highlight: ['lost'] }]
   expect(steps.map((step) => boxesOf(at(30, step), 'message').length)).toEqual([1, 0, 1])
+})
+
+test('the cross of a lost message keeps clear of a machine that it passes', async () => {
+  const cut = [{ time: 0, action: 'isolate', target: 'A3' }]
+  const at = await stageOf(libraryDocument('paxos'), cut)
+  for (const height of [260, 320, 400]) {
+    const stage = at(30, {}, { width: 920, height })
+    const passed = stage.sketch.targets.find(
+      ({ type, entity }) => type === 'machine' && entity === 'A2',
+    ).box
+    expect(stage.sketch.signs).not.toEqual([])
+    expect(stage.sketch.signs.filter((sign) => overlap(sign, grown(passed, 8)))).toEqual([])
+  }
 })
 
 test('a machine has an arrow to another only while its state names it', async () => {
