@@ -1,18 +1,25 @@
 // A link holds what its sender saw, whatever the sender did.
 import { expect, test } from 'vitest'
+import { FAULT_KINDS } from '../../document/case-schema.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { signed } from '../../share/signed.ts'
 import { testPage } from '../../testing/page.ts'
 import { sweepCases, sweepSize } from '../../testing/sweep-size.ts'
+import { triesAsShown } from '../../what-if/as-shown.ts'
+import { faultMapOf } from '../../what-if/fault-map.ts'
+import { ask } from '../act/asking.ts'
 import { whyStep, withCauses } from '../experiment/focus.ts'
 import { sceneOf } from '../lesson/scene.ts'
 import { pictureRuns } from '../screens/step-focus.ts'
 import { hasShell } from '../story/system-panels.tsx'
-import { tryByHand } from './by-hand.ts'
+import { isByHandHere, tryByHand } from './by-hand.ts'
 import { experimentStep, explanationHere } from './experiment.ts'
 import { linkOf, readLink } from './link.ts'
 import { runToCompare } from './on-screen.ts'
-import { isAnswerShown, stepHere } from './predictions.ts'
+import { hasTyped, isAnswerShown, stepHere } from './predictions.ts'
+import { resumeTour } from './session-experiments.ts'
+import { isWatching, mapJobOf, mapLines, showsMap } from './what-if.ts'
+import { chooseKind, chooseWindow } from './what-if-actions.ts'
 
 const ACTIONS_PER_SEED = 12
 /** Opening a link simulates the lesson's runs again, so only `test:full` does it after every action. */
@@ -37,6 +44,9 @@ function seen(state) {
     experiment: experimentStep(state),
     comparison: explanationHere(state)?.comparison,
     why: whyStep(state),
+    map: showsMap(state) && state.whatIf,
+    isWatching: isWatching(state),
+    isByHand: isByHandHere(state),
   }
 }
 
@@ -84,7 +94,54 @@ function actionsOf(store, pick) {
   }).filter(([, act]) => act)
 }
 
-async function checkLinks(id, seed) {
+/** Tries one fault of the map, as a worker would, and watches it. */
+async function watchOne({ store, state, act }, pick) {
+  const job = mapJobOf(state())
+  const map = await faultMapOf(job.document, job.inputs, job.kind)
+  if (map.points.length === 0) return
+  const index = pick([...map.points.keys()])
+  const outcomes = new Map([[index, await triesAsShown(map, job)(index)]])
+  store.setState({ faultMap: { points: map.points, outcomes, expected: null, failure: null } })
+  chooseWindow(store, mapLines(state())[0].windows[0])
+  await act((s) => s.watchChoice())
+}
+
+/** The actions that lead into and out of the user's own runs: operations, the shell, the map and “Watch it”. */
+function ownWorkOf(store, pick, page) {
+  const state = store.getState()
+  const { document, run } = state
+  if (showsMap(state))
+    return Object.entries({
+      watch: () => watchOne(page, pick),
+      watchAgain: () => watchOne(page, pick),
+      kind: () => chooseKind(store, pick(FAULT_KINDS)),
+      close: () => state.setPane('story'),
+    })
+  const offers = Object.entries(run.setup.offers ?? {}).flatMap(([machine, its]) =>
+    its.map((offer) => [machine, offer]),
+  )
+  const operate = () => {
+    const [machine, offer] = pick(offers)
+    ask(
+      store,
+      machine,
+      offer,
+      offer.args.map(({ usual }) => usual),
+    )
+  }
+  const shared = ['next', 'back', 'crash', 'parameter', 'undo', 'map']
+  return Object.entries({
+    ...Object.fromEntries(actionsOf(store, pick).filter(([name]) => shared.includes(name))),
+    byHand: document.switches.some(({ key }) => key === 'byHand') && (() => tryByHand(store)),
+    operation: isByHandHere(state) && operate,
+    operationAgain: isByHandHere(state) && operate,
+    type: hasShell(state) && (() => state.typeLine('W1', pick(['ls', 'echo hi > a', 'cat a']))),
+    resume: state.experiment && !hasTyped(state) && (() => state.resume()),
+    resumeTour: hasTyped(state) && (() => resumeTour(store)),
+  }).filter(([, act]) => act)
+}
+
+async function checkLinks(id, seed, choices = actionsOf) {
   let random = seed * 7919
   const pick = (list) => {
     random = (random * 48271) % 2147483647
@@ -94,9 +151,10 @@ async function checkLinks(id, seed) {
   await sender.open(libraryDocument(id))
   const done = []
   for (let i = 0; i < ACTIONS_PER_SEED; i++) {
-    const [name, action] = pick(actionsOf(sender.store, pick))
+    const [name, action] = pick(choices(sender.store, pick, sender))
     done.push(name)
-    await sender.act(action)
+    await action()
+    await sender.act(() => undefined)
     if (sender.state().refused !== null) return
     if ((i + 1) % ACTIONS_PER_LINK !== 0) continue
     const link = linkOf(sender.state())
@@ -115,7 +173,13 @@ const cases = Object.entries(SEEDS).flatMap(([id, seeds]) =>
   sweepCases(seeds).map((seed) => [id, seed]),
 )
 
-test.each(cases)('after random actions in %s (seed %i) the link shows the same', checkLinks)
+test.each(cases)('after random actions in %s (seed %i) the link shows the same', (id, seed) =>
+  checkLinks(id, seed),
+)
+
+test.each(cases)('after the user’s own work in %s (seed %i) the link shows the same', (id, seed) =>
+  checkLinks(id, seed, ownWorkOf),
+)
 
 /** The states of a page after `act`, and of another that has opened its link. */
 async function sharedAfter(id, act) {
