@@ -128,7 +128,7 @@ function middleOf(fromNs: number, toNs: number): number {
   return middle
 }
 
-type Boundary = Pick<LaneEvent, 'record' | 'ns'>
+type Boundary = Pick<LaneEvent, 'record' | 'ns'> & Partial<Pick<LaneEvent, 'event'>>
 
 type Departure = Boundary & { readonly host: EntityId }
 
@@ -236,7 +236,9 @@ function machinePoints(
       const [fromNs, opening] = instants[i] as [number, Boundary[]]
       const time = middleOf(fromNs, toNs)
       if (action === 'crash' && isDown(time)) return []
-      const from = opening.findLast(({ record }) => record !== NONE)?.record ?? NONE
+      // A bar is drawn from before the message that is sent with it, and shows the stretch's state from there on.
+      const first = opening.find(({ event }) => event === 'begins')
+      const from = (first ?? opening.findLast(({ record }) => record !== NONE))?.record ?? NONE
       const to = closing[0]?.record ?? NONE
       return [{ fault: { time, action, target }, machine, host, fromNs, toNs, from, to }]
     })

@@ -209,7 +209,12 @@ testStated('paxos', [
     /keeps its accepted value and its promise for ballot 12/,
   ],
   ['9ms:crash:P1', { seed: 6 }, /X is chosen although P1 crashes/, /adopts X/],
-  ['4ms:crash:P1', { seed: 6 }, /P1 crashes before it learns the result/, /^(?!.*accepts X)/s],
+  [
+    '4ms:crash:P1',
+    { seed: 6 },
+    /P1 crashes, and no value is chosen in its ballot/,
+    /^(?!.*accepts X)/s,
+  ],
   [
     '17.449ms:lose:A3/nack.4',
     DUEL,

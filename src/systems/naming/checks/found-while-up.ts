@@ -65,7 +65,7 @@ export const foundWhileUp: Checker = {
         if (faults.arePartitioned(entity, server, begun))
           known('partitioned', `a partition separated it from ${name}`)
         else if (timedOutFalsely(entity, server))
-          known('retries-exhausted', `every attempt to reach ${name} was lost or answered too late`)
+          known('retries-exhausted', 'every try of its last request was lost or answered too late')
         else if (from > (lastAttempt.get(entity) ?? begun))
           known('owner-changed', `${name} acquired it only during the last attempt`)
         else verdict.broken(`${failed}, although ${name} was running and owned it.`, index)

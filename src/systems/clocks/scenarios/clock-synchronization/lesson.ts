@@ -94,7 +94,7 @@ export const lesson: Lesson = {
       run: 'asymmetric',
       ...ERRORS,
       suggestions: [],
-      text: 'The path still takes 17 ms out and 3 ms back. Every poll leaves C1 and C2 ahead by {metric:first_error@asymmetric}, and no timestamp reveals it. A client knows only that a new setting is off by at most half the round trip. The whole round trip takes {metric:first_delay@asymmetric}.',
+      text: 'The path still takes 17 ms out and 3 ms back. Every poll leaves C1 and C2 ahead by {metric:first_error@asymmetric}, and no timestamp reveals it. A client knows only that a new setting is off by at most half the round-trip delay. Here that delay is {metric:first_delay@asymmetric}.',
       ties: [
         { sentence: 'Every poll', at: ANSWERED },
         { sentence: 'A client', at: { ...ANSWERED, nth: 3 } },

@@ -195,13 +195,9 @@ def last_proposed():
     return values[-1] if values else None
 
 
-def interrupt(p):
-    p.fails("interrupted", f"{p.id} crashes before it learns the result")
-
-
 @observer(Proposer, "start")
 def restarted(p, event):
-    interrupt(p)
+    p.fails("interrupted", f"{p.id} crashes before it learns the result")
 
 
 @observer(Proposer, "start", "propose")
@@ -251,7 +247,7 @@ def follow_votes(p, event):
     elif any(m["name"] == "accept" and m["sender"] == p.id for m in under_way):
         p.awaits("the votes", f"{p.id} crashes while its ACCEPT is on its way", cause=len(votes))
     else:
-        interrupt(p)
+        p.fails("interrupted", f"{p.id} crashes, and no value is chosen in its ballot")
 
 
 @observer(Acceptor, "on_accept")

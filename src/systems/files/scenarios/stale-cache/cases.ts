@@ -50,7 +50,7 @@ const OF_THE_SERVER: WrittenCase[] = [
   },
   {
     id: 'server-silent-in-store',
-    situation: 'F, with version 1, until INVALIDATE has left',
+    situation: 'F, with v1, until the last INVALIDATE has left',
     label: 'old copy in use',
     effect: 'harms',
     title: 'Version 1 is on the disk, but version 0 is still read',

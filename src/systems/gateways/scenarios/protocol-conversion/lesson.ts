@@ -127,7 +127,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'speed',
-      question: 'With a window of four, how much longer does the transfer take?',
+      question: 'With a window of four, how much longer does the slower line take?',
       run: 'slow',
       metric: 'transferMs',
       unit: 'ms',

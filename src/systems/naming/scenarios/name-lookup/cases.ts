@@ -28,7 +28,7 @@ const NAMES_LOST = some('O: *', { result: 'names lost' })
 const F1_OWNS = { before: receives('RELEASE') }
 const F2_OWNS = { after: receives('TAKE') }
 
-/** It is a harm because it violates `found-while-up`, which a partition does not. */
+/** It is a harm because it violates `found-while-up`, which excuses only requests that are lost on the way. */
 const NAME_SERVER_DOWN: WrittenCase = {
   id: 'name-server-down',
   situation: 'N, once C1 has cached n0',

@@ -211,7 +211,7 @@ export const lesson: Lesson = {
     picture: 'ask-cut',
     sources:
       'Datagrams and routing follow Boggs, Shoch, Taft and Metcalfe, “Pup: An Internetwork Architecture” (1980). The network and the circuit protocol are invented.',
-    text: 'Datagram gateways keep no state about a conversation, so it survives a failure if another route exists. A virtual circuit gives order and short headers, but fails with any line or gateway on its path.',
+    text: 'Datagram gateways keep no state about a conversation, so the conversation survives a failure if another route exists. A virtual circuit gives order and short headers, but fails with any line or gateway on its path.',
     today:
       'IP forwards datagrams, RIP descends from Pup’s routing protocol, and MPLS switches on labels.',
     omits:
