@@ -90,7 +90,7 @@ export const lesson: Lesson = {
       from: BEFORE_CRASH,
       at: READ,
       show: { ...DELIVERY, messages: [...REACTIVATION, 'CLAIM', 'PROBE'] },
-      text: 'A tries H1 six times, and only the first try is drawn. Then it tries H2. K says that the mailbox is AT H1, but H2’s six PROBEs go unanswered too. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
+      text: 'A tries H1 six times, and only the first try is drawn. Then it tries H2. K says that the mailbox is AT H1, but H2’s PROBE, also sent six times, goes unanswered too. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
       ties: [
         { sentence: 'K says', at: { ms: 3704 } },
         { sentence: 'So H2', at: REACTIVATED },
