@@ -35,10 +35,12 @@ function stateOf(
   }
 }
 
+const inSeconds = (ms: number): string => `${Number((ms / 1000).toPrecision(3))} s`
+
 /** A path passes through only one job of a node, so their times are not added up. */
 function timeOf(jobsMs: readonly number[]): string {
   const longest = jobsMs.reduce((a, b) => Math.max(a, b))
-  const time = `${Number((longest / 1000).toPrecision(3))} s`
+  const time = inSeconds(longest)
   if (jobsMs.length === 1) return time
   return jobsMs.every((ms) => ms === longest) ? `${time} each` : `up to ${time} each`
 }
@@ -66,10 +68,14 @@ export function describeGraph(lesson: Lesson): void {
     const { name, critical } = members[0] as GraphJob
     const time = timeOf(members.map(({ file }) => files[file]?.ms ?? 0))
     const label = members.length > 1 ? count(members.length, 'independent job') : baseName(name)
+    const totalMs = members.reduce((sum, { file }) => sum + (files[file]?.ms ?? 0), 0)
     return {
       id,
       label,
       note: critical ? `${time}, critical path` : time,
+      ...(members.length > 1 && {
+        alias: `${inSeconds(totalMs)}${critical ? ', critical path' : ' in total'}`,
+      }),
       tone: critical ? 'strong' : 'plain',
     } as const
   })
