@@ -9,13 +9,18 @@ const LESSON_ENTRIES = [
 ]
 
 /**
- * One file each for the gallery, the runtime and the lesson screen, with all that it imports. Automatic splitting
+ * One file each for the gallery, the runtime, the lesson screen and the explanations, with all that it imports. Automatic splitting
  * makes dozens of tiny files, and requests the last of them only when the run has finished.
  */
 export const codeSplitting: Rolldown.CodeSplittingOptions = {
   groups: [
-    { name: 'gallery', tags: ['$initial'], priority: 2 },
-    { name: 'runtime', test: (id) => id.endsWith('/src/ui/loading/runtime.ts'), priority: 1 },
-    { name: 'scenario', test: (id) => LESSON_ENTRIES.some((entry) => id.endsWith(entry)) },
+    { name: 'gallery', tags: ['$initial'], priority: 3 },
+    { name: 'runtime', test: (id) => id.endsWith('/src/ui/loading/runtime.ts'), priority: 2 },
+    {
+      name: 'scenario',
+      test: (id) => LESSON_ENTRIES.some((entry) => id.endsWith(entry)),
+      priority: 1,
+    },
+    { name: 'explaining', test: (id) => id.endsWith('/src/ui/experiment/explaining.ts') },
   ],
 }
