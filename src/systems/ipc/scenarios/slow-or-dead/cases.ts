@@ -78,7 +78,7 @@ export const whatIf: WhatIf = {
       text: 'After the restart, A’s packets carry a higher **boot number**. S sees it and kills the old job, which has had no effect yet. This is **reincarnation**. Only the new RUN takes effect.',
       domains: [restartOf('A', { after: sends('RUN') })],
       when: [KILLED, { never: EXECUTED_AGAIN }],
-      highlight: ['kills the orphan'],
+      highlight: ['S: Jobs executed'],
       until: EXECUTED,
     },
     {
