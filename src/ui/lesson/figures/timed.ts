@@ -1,7 +1,7 @@
 /** Figures with time across, to scale: Gantt charts and space-time diagrams. */
 
 import { type ScaleLinear, scaleLinear } from 'd3-scale'
-import type { Gantt, SpaceTime, Tone } from '../../../analysis/lesson/figure.ts'
+import type { Gantt, GanttBar, SpaceTime, Tone } from '../../../analysis/lesson/figure.ts'
 import { moment } from '../../../analysis/numbers.ts'
 import { areaOf, between } from '../../../analysis/wire/polygons.ts'
 import { countWhile } from '../../../trace/search.ts'
@@ -106,6 +106,20 @@ function caption({ sketch }: Canvas, bar: Box, text: string, tone: Tone): boolea
   return place !== undefined
 }
 
+const describeBars = (bars: readonly GanttBar[]): string =>
+  bars
+    .slice(-4)
+    .map(({ label, from }) => `${label} from ${moment(from)}`)
+    .join(', ') || 'nothing'
+
+/** The top and the height of a bar on the row at `y`. A strip and the bar under it share the row's thickness. */
+function extentOf(part: GanttBar['part'], y: number, thickness: number): Pick<Box, 'y' | 'height'> {
+  const [top, strip] = [y - thickness / 2, thickness * STRIP]
+  if (part === 'strip') return { y: top, height: strip }
+  if (part === 'under') return { y: top + strip + 2, height: thickness - strip - 2 }
+  return { y: top, height: thickness }
+}
+
 export function drawGantt(whole: Canvas, gantt: Gantt): void {
   const markers = (gantt.markers ?? []).filter(({ at }) => at >= gantt.from && at <= gantt.to)
   const canvas = belowMarkers(whole, markers)
@@ -143,12 +157,7 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
     const y = box.y + (i + 0.5) * pitch
     sketch.line([box.x + left, y], [box.x + box.width, y], { stroke: 'line' })
     const visible = row.bars.filter(({ from, to }) => from <= now && to >= gantt.from)
-    sketch.description += `${row.label}: ${
-      visible
-        .slice(-4)
-        .map(({ label, from }) => `${label} from ${moment(from)}`)
-        .join(', ') || 'nothing'
-    }. `
+    sketch.description += `${row.label}: ${describeBars(visible)}. `
     const starts = visible.map(({ from }) => from).sort((a, b) => a - b)
     // A bar ends at its true time, unless it has to leave a gap before the next one or the cursor.
     const rightOf = (to: number): number => {
@@ -162,10 +171,8 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
       matches: [label, alias].flatMap((each) => highlights.of(each, row.label)),
       place: {
         x: x(from),
-        y: y - thickness / 2 + (part === 'under' ? thickness * STRIP + 2 : 0),
         width: Math.max(3, rightOf(to) - x(from)),
-        height:
-          part === 'strip' ? thickness * STRIP : part ? thickness * (1 - STRIP) - 2 : thickness,
+        ...extentOf(part, y, thickness),
       },
     }))
   })
