@@ -17,6 +17,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { explanationHere, isAtResult } from '../store/experiment.ts'
 import { afterRun } from '../store/when-ready.ts'
 import { Done } from '../story/done.tsx'
+import { violationWords } from '../story/failures.ts'
 import type { CodeHandle } from './code-editor.tsx'
 import { Console } from './console.tsx'
 import { CounterexampleSteps } from './counterexample.tsx'
@@ -45,7 +46,8 @@ export function Verdict({ run, found }: Props): ReactNode {
   if (violation)
     return (
       <b data-tone="bad">
-        ✕ Violated: {capital(violation.label).replace(/\.$/, '')}.<small>{where}</small>
+        ✕ {violationWords(violation.kind)} {capital(violation.label).replace(/\.$/, '')}.
+        <small>{where}</small>
       </b>
     )
   if (run.summary?.error) return <b data-tone="bad">The code stops with an error.{where}</b>

@@ -6,9 +6,13 @@ export interface Failure {
   readonly reason: string
 }
 
+/** Waiting for ever breaks no rule, so it is not called a violation. */
+export const violationWords = (kind: InvariantStatus['kind']): string =>
+  kind === 'liveness' ? 'Goal not met:' : 'Violated:'
+
 function verdictOf({ state, kind }: InvariantStatus): string {
   if (state !== 'violated') return 'Assumption failed for'
-  return kind === 'liveness' ? 'Goal not met:' : 'Violated:'
+  return violationWords(kind)
 }
 
 /** The verdict comes first, because a label alone reads as a claim. A shared reason is given once. */
