@@ -124,6 +124,8 @@ export async function bundle(
     format: isWorker ? 'iife' : 'esm',
     codeSplitting: false,
     sourcemap: hasSourceMap && 'inline',
+    // A stack trace needs only positions. With the sources, the bundle alone would take 100 MB of heap.
+    sourcemapExcludeSources: true,
   })
   await build.close()
   renameSync(draft, target)
