@@ -12,7 +12,8 @@ export function shadeWait(sketch: Sketch, band: Box): void {
   const { x, y, width, height } = band
   sketch.rect(band, { fill: 'sunken' }, 0)
   sketch.path(`M${x} ${y}v${height}m${width} 0v${-height}`, {
-    stroke: 'line-strong',
+    // Not the lanes' colour, so that an edge is not taken for a lane.
+    stroke: 'ink-3',
     weight: 1,
     dashed: true,
   })
