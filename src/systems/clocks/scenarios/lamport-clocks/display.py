@@ -93,7 +93,7 @@ def with_cones(drawn):
     chosen = drawn["events"][PLACE]
 
     def cone(relation, shade, limit, inner, margin):
-        """On each lane its border lies just beyond the event whose message links it to the chosen one."""
+        """On each lane its border lies just beyond the event that a message links to the choice."""
         edge = []
         for process in nodes(Process):
             own = [e["at"] for e, its in related if e["lane"] == process and its == relation]

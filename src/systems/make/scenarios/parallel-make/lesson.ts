@@ -17,6 +17,12 @@ const jobsLeft = (after: number) => ({
   entity: 'M.master/jobs*',
   where: { after },
 })
+/** Every other object is built, and the last worker begins to save its own. */
+const STRAGGLER_SAVES = {
+  kind: 'sendOpen',
+  entity: 'P*.builder/send*',
+  after: { kind: 'jobDone', nth: 21 },
+}
 const EIGHT_WORKERS = { label: 'Use eight workers', set: { processors: 8 } }
 
 export const lesson: Lesson = {
@@ -54,7 +60,7 @@ export const lesson: Lesson = {
     step('biggest-last', 'A straggler holds up the build', {
       run: 'as-given',
       from: TWELFTH_JOB,
-      at: { ms: 30_000 },
+      at: STRAGGLER_SAVES,
       ...SCHEDULE,
       text: 'M hands out the jobs in the makefile’s order. The longest, big.o, comes late. The final job, which links the program, needs it, so the queue runs empty. Three workers stand idle while they wait for this **straggler**.',
       highlight: ['big.o', 'idle'],
