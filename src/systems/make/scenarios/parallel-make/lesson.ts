@@ -21,7 +21,7 @@ const jobsLeft = (after: number) => ({
 const STRAGGLER_SAVES = {
   kind: 'sendOpen',
   entity: 'P*.builder/send*',
-  after: { kind: 'jobDone', nth: 21 },
+  after: jobsLeft(2),
 }
 const EIGHT_WORKERS = { label: 'Use eight workers', set: { processors: 8 } }
 
