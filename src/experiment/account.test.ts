@@ -233,7 +233,7 @@ test('a client that is merely late loses no write', async () => {
 
 test('an interrupted operation is followed by its second attempt', async () => {
   expect(await told(plainly('paxos'), ['5ms:reboot:P1'])).toMatchObject({
-    title: 'P1 crashes before it learns the result',
+    title: 'P1 crashes, and no value is chosen in its ballot',
     text: 'After the restart: P1 learns that Y is chosen.',
   })
 })
