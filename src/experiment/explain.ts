@@ -7,11 +7,11 @@
  */
 
 import { summarised, withDecidedMessages } from '../analysis/lesson/subject.ts'
-import { explainCounterexample } from '../counterexample/steps.ts'
 import { isFromTerminal } from '../trace/run-inputs.ts'
 import { accountByHand, faultAccount, valueAccount } from './account.ts'
 import { explainIdle, isMadeByHand, withoutStory } from './by-hand.ts'
 import { type Context, contextOf } from './context.ts'
+import { explainCounterexample } from './counterexample/steps.ts'
 import { withEffect } from './effects.ts'
 import { type Experiment, type ExplainedRun, type Explanation, fromSteps } from './explanation.ts'
 import { failuresIn, isErrorFirst, necessaryFaults, newFailures } from './failures.ts'

@@ -4,13 +4,13 @@
  */
 
 import { handlerAt } from '../analysis/protocol/handlers.ts'
-import { failureWords } from '../counterexample/failure-words.ts'
-import { failureFrom, rootsOfFailure } from '../counterexample/roots.ts'
-import { sliceOf } from '../counterexample/slice.ts'
-import { handlerStop } from '../counterexample/stops.ts'
-import { quorumOf, suspectsOf } from '../counterexample/suspects.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Context } from './context.ts'
+import { failureWords } from './counterexample/failure-words.ts'
+import { failureFrom, rootsOfFailure } from './counterexample/roots.ts'
+import { sliceOf } from './counterexample/slice.ts'
+import { handlerStop } from './counterexample/stops.ts'
+import { quorumOf, suspectsOf } from './counterexample/suspects.ts'
 import { byMachineAndRule } from './decisions.ts'
 import { type Difference, differenceOf } from './difference.ts'
 import { eventsAt, nameOf, type PictureEvent, triggerBehind, triggerOfEvent } from './events.ts'

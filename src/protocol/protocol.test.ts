@@ -7,7 +7,7 @@ import { known } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
 import paxos from '../testing/fixtures/paxos.py?raw'
 import { trial } from '../testing/trial.ts'
-import { loadLessonModel } from '../ui/lesson/load-model.ts'
+import { loadLessonModel } from '../ui/picture/load-model.ts'
 
 const load = (input) => loadDocument(input, { hosts: HOST_LIMITS.file }, known())
 

@@ -17,16 +17,16 @@ import { offersIn } from './offers.ts'
 import type { Registry } from './registry.ts'
 import { watchWarnings } from './run-warnings.ts'
 import { describe } from './setup.ts'
-import type { Stage } from './stage.ts'
+import type { SimulatedSystem } from './simulated-system.ts'
 
-export function machineStage(
+export function machineSystem(
   sim: Simulation,
   run: EntityId,
   document: ScenarioDocument,
   bound: BoundScenario,
   seed: number,
   registry: Registry,
-): Stage {
+): SimulatedSystem {
   const checkers = checkersOf(registry, bound)
   const entities = checkEntities(sim, run, checkers)
   sim.fingerprintFromHere()

@@ -26,7 +26,7 @@ import type { RunSetup } from '../trace/setup.ts'
 import { checkEntities } from './folding.ts'
 import type { Registry } from './registry.ts'
 import { setupFingerprint } from './setup.ts'
-import type { Stage } from './stage.ts'
+import type { SimulatedSystem } from './simulated-system.ts'
 
 /** With these parameters, a file may fail that loads with its defaults. */
 export function protocolOf(
@@ -126,7 +126,7 @@ function summaryOf(
   { protocol, error }: Cluster,
   { remarks, printed }: Recorder,
   { byHand }: Faults,
-): ReturnType<Stage['summary']> {
+): ReturnType<SimulatedSystem['summary']> {
   const problems = { protocol: remarks?.problem, protocolDisplay: protocol.display.problem }
   const warnings = Object.entries(problems).flatMap(([place, says]) =>
     says ? [{ place, says }] : [],
@@ -165,13 +165,13 @@ function reportFailures(
   return report
 }
 
-export function protocolStage(
+export function protocolSystem(
   sim: Simulation,
   run: EntityId,
   bound: BoundScenario,
   { seed, interventions }: RunInputs,
   { common }: Registry,
-): Stage {
+): SimulatedSystem {
   const protocol = protocolOf(bound, sim.level === 'everything')
   const cluster = new Cluster(sim, protocol, seed)
   const verdicts = new Map<string, Verdict>()

@@ -25,11 +25,11 @@ import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import { SHELL_PROGRAM } from '../trace/terminal.ts'
 import { TraceWriter } from '../trace/writer.ts'
 import { contextOf, type Watching, watch } from './folding.ts'
-import { machineStage } from './machine-run.ts'
+import { machineSystem } from './machine-run.ts'
 import { settleNotJudged } from './not-judged.ts'
-import { protocolStage } from './protocol-run.ts'
+import { protocolSystem } from './protocol-run.ts'
 import type { Registry } from './registry.ts'
-import type { Stage } from './stage.ts'
+import type { SimulatedSystem } from './simulated-system.ts'
 import { watchTouches } from './touches.ts'
 import { withUnreached } from './unreached.ts'
 
@@ -89,22 +89,22 @@ export function* runInParts(
       : new TraceWriter(sink.chunk ? (chunk) => output.sink.chunk?.(chunk) : null)
   const sim = new Simulation(inputs.seed, options.level, writer, true)
   const run = sim.entity(EntityType.run, NONE, 'run')
-  const stage =
+  const system =
     bound.protocol === undefined
-      ? machineStage(sim, run, document, bound, inputs.seed, registry)
-      : protocolStage(sim, run, bound, inputs, registry)
-  const { setup, interventions } = stage
+      ? machineSystem(sim, run, document, bound, inputs.seed, registry)
+      : protocolSystem(sim, run, bound, inputs, registry)
+  const { setup, interventions } = system
   sink.setup?.(document.view?.stage ? { stage: document.view.stage, ...setup } : setup)
   const context = contextOf(sim, setup, bound.parameters, bound.warmUpNs)
-  const checkers = runsChecks(bound, options) ? stage.checkers : []
-  const watching = watch(sim, context, stage.metrics, checkers, stage.entities)
+  const checkers = runsChecks(bound, options) ? system.checkers : []
+  const watching = watch(sim, context, system.metrics, checkers, system.entities)
   const touches = options.touched === undefined ? null : watchTouches(sim, context, options.touched)
   options.observer?.(context)
   interventions.place(bound.interventions, scriptEnd(bound.interventions, inputs.interventions))
   interventions.place(inputs.interventions)
   sim.emit(Kind.runStart, run)
-  stage.begin(context)
-  const untilNs = options.untilNs ?? stage.untilNs
+  system.begin(context)
+  const untilNs = options.untilNs ?? system.untilNs
   const atMostNs = latestEnd(bound, inputs.interventions)
   const most = atMostNs === undefined ? {} : { atMostNs }
   const limits = { ...DEFAULT_LIMITS, ...options.limits, untilNs, ...most }
@@ -113,7 +113,7 @@ export function* runInParts(
   const isInteractive =
     untilNs === null && bound.processes.some(({ program }) => program === SHELL_PROGRAM)
   return yield* finish(
-    { sim, run, stage, writer, output, watching, touches, limits, pairs, isInteractive },
+    { sim, run, system, writer, output, watching, touches, limits, pairs, isInteractive },
     inputs,
   )
 }
@@ -121,7 +121,7 @@ export function* runInParts(
 interface Running {
   readonly sim: Simulation
   readonly run: EntityId
-  readonly stage: Stage
+  readonly system: SimulatedSystem
   readonly writer: TraceWriter | null
   readonly output: { sink: RunSink }
   readonly watching: Watching
@@ -153,29 +153,29 @@ function resumeFrom(running: Running, before: RunInputs): Resume {
       return null
     restoreFingerprint()
     running.output.sink = sink
-    running.stage.interventions.place(added)
+    running.system.interventions.place(added)
     return finish(running, inputs)
   }
 }
 
 function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummary> {
-  const { sim, run, stage, writer, watching, touches, limits } = running
+  const { sim, run, system, writer, watching, touches, limits } = running
   const { sink } = running.output
-  const { all, missing } = stage.interventions
+  const { all, missing } = system.interventions
   const heartbeat = (): void => sink.heartbeat?.(sim.now)
   const stopped = yield* withHeartbeat(inParts(sim, limits), heartbeat)
-  const reason = stage.end?.(stopped) ?? stopped
+  const reason = system.end?.(stopped) ?? stopped
   if (running.isInteractive && reason === EndReason.quiescent)
     sink.resumable?.(resumeFrom(running, inputs))
   sim.cause = NONE
   sim.emit(Kind.runEnd, run, reason)
   const metrics = watching.end(reason)
-  const notJudged = settleNotJudged(watching, stage.setup.checks, reason, sim.now)
+  const notJudged = settleNotJudged(watching, system.setup.checks, reason, sim.now)
   writer?.flush(sim.now, true, {
     checks: watching.notes,
-    dependencies: stage.dependencies ?? null,
-    timers: stage.timers,
-    stageStates: stage.stageStates,
+    dependencies: system.dependencies ?? null,
+    timers: system.timers,
+    stageStates: system.stageStates,
     // A shell's run goes on, and adds to the lists.
     work: {
       operations: [...(sim.work?.operations ?? [])],
@@ -183,7 +183,7 @@ function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummar
     },
   })
   const summary: RunSummary = {
-    fingerprint: `${stage.setup.setupFingerprint}·${sim.fingerprint}`,
+    fingerprint: `${system.setup.setupFingerprint}·${sim.fingerprint}`,
     simulatedNs: sim.now,
     events: sim.events,
     records: sim.records,
@@ -200,7 +200,7 @@ function* finish(running: Running, inputs: RunInputs): Generator<void, RunSummar
     ...(notJudged.length > 0 ? { notJudged } : {}),
     exercised: watching.exercised,
     didNotApply: [...missing].map((i) => written(all[i] as Intervention)),
-    ...stage.summary(
+    ...system.summary(
       { limits: watching.limits, metrics },
       reason === EndReason.time && limits.untilNs === null,
     ),

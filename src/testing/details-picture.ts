@@ -2,8 +2,8 @@
 import type { LessonRun } from '../analysis/lesson/description.ts'
 import { detailsOf } from '../analysis/lesson/details.ts'
 import type { Cursor } from '../trace/cursor.ts'
-import { loadLessonModel } from '../ui/lesson/load-model.ts'
-import { sceneOf } from '../ui/lesson/scene.ts'
+import { loadLessonModel } from '../ui/picture/load-model.ts'
+import { sceneOf } from '../ui/picture/scene.ts'
 
 export async function machinesInDetails(run: LessonRun, cursor: Cursor) {
   const model = detailsOf(await loadLessonModel(run))

@@ -4,7 +4,7 @@ import type { ScenarioDocument } from '../document/document.ts'
 import { ownInterventions } from '../document/placed-faults.ts'
 import type { ExplainedRun } from '../experiment/explanation.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
-import { loadLessonModel } from '../ui/lesson/load-model.ts'
+import { loadLessonModel } from '../ui/picture/load-model.ts'
 import { cachedTrial } from './library/cached-runs.ts'
 import { type Trial, trial } from './trial.ts'
 

@@ -8,10 +8,10 @@ import type { ExplainedRun } from '../experiment/explanation.ts'
 import type { FaultPoint } from '../experiment/fault-points.ts'
 import { sessionBaseline } from '../experiment/session-baseline.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
-import type { FaultOutcome, MapJob } from '../search/results/what-if.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import { type FaultMap, outcomeOf, runWith, withWords } from './fault-map.ts'
 import { recorded } from './recorded-run.ts'
+import type { FaultOutcome, MapJob } from './results/windows.ts'
 
 export function triesAsShown(
   map: FaultMap,

@@ -4,10 +4,10 @@ import { defaultInputs } from '../document/default-inputs.ts'
 import { namedInputs, runOfStep } from '../document/pictures.ts'
 import { wrongIn } from '../experiment/ending.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { windowsOf } from '../search/results/what-if.ts'
-import { linesOf } from '../search/results/what-if-list.ts'
 import { sweepResults } from '../testing/case-sweep/results.ts'
 import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
+import { linesOf } from './results/window-list.ts'
+import { windowsOf } from './results/windows.ts'
 
 const mapWith = (id, parameters, seed?) => {
   const document = libraryDocument(id)

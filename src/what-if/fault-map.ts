@@ -15,9 +15,9 @@ import {
 } from '../experiment/fault-points.ts'
 import { differs, operationsOf, pairsOf } from '../experiment/operations.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
-import type { FaultOutcome } from '../search/results/what-if.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 import { recorded } from './recorded-run.ts'
+import type { FaultOutcome } from './results/windows.ts'
 
 export interface FaultMap {
   readonly document: ScenarioDocument

@@ -20,8 +20,8 @@ import {
   sumOfTallies,
   type Tally,
 } from '../search/results/check.ts'
-import type { FaultOutcome } from '../search/results/what-if.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
+import type { FaultOutcome } from '../what-if/results/windows.ts'
 import type {
   CheckRequest,
   FromSimulator,

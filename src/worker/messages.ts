@@ -5,10 +5,10 @@ import type { ScenarioDocument } from '../document/document.ts'
 import type { FaultPoint } from '../experiment/fault-points.ts'
 import type { AttemptQuestion, Verdict } from '../search/results/challenge.ts'
 import type { Counterexample, Tally } from '../search/results/check.ts'
-import type { FaultOutcome, MapJob } from '../search/results/what-if.ts'
 import type { Chunk, RecordingLevel } from '../trace/record.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
+import type { FaultOutcome, MapJob } from '../what-if/results/windows.ts'
 
 export type ToWorker =
   | {

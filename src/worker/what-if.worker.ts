@@ -2,9 +2,9 @@
 
 import { isInRound } from '../experiment/cases.ts'
 import type { FaultPoint } from '../experiment/fault-points.ts'
-import { nextPoints } from '../search/results/what-if.ts'
 import { triesAsShown } from '../what-if/as-shown.ts'
 import { faultMapOf } from '../what-if/fault-map.ts'
+import { nextPoints } from '../what-if/results/windows.ts'
 import type { FromMap, MapRequest } from './messages.ts'
 
 const post = (message: FromMap): void => self.postMessage(message)

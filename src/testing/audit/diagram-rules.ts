@@ -7,7 +7,7 @@ import { Kind } from '../../trace/kinds.ts'
 import { networkOfFrame } from '../../trace/networks.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import type { Box, Point } from '../../ui/lesson/sketch.ts'
+import type { Box, Point } from '../../ui/picture/sketch.ts'
 import type { Diagram, Drawn, Given, Rule } from './evidence.ts'
 
 /** Rounding, in px. */

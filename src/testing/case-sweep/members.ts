@@ -17,12 +17,12 @@ import { explain } from '../../experiment/explain.ts'
 import type { ExplainedRun, Explanation, ExplanationStep } from '../../experiment/explanation.ts'
 import type { FaultPoint } from '../../experiment/fault-points.ts'
 import { operationsOf } from '../../experiment/operations.ts'
-import { RUNS_MAX } from '../../search/results/what-if.ts'
 import { formatIntervention } from '../../share/interventions.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { NONE } from '../../trace/record.ts'
-import { highlightProblem } from '../../ui/lesson/unmatched-highlights.ts'
+import { highlightProblem } from '../../ui/picture/unmatched-highlights.ts'
 import { type FaultMap, faultMapOf, runWith } from '../../what-if/fault-map.ts'
+import { RUNS_MAX } from '../../what-if/results/windows.ts'
 
 /** One fault of a round. */
 export interface Member {

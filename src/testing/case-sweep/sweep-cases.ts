@@ -4,8 +4,8 @@ import type { CaseRound } from '../../document/case-schema.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
-import { RUNS_MAX } from '../../search/results/what-if.ts'
 import { groupBy } from '../../trace/group-by.ts'
+import { RUNS_MAX } from '../../what-if/results/windows.ts'
 import { caseText, faultsText, roundText } from './listing.ts'
 import {
   caseProblem,

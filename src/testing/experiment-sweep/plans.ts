@@ -18,7 +18,7 @@ import { type LinkState, USUAL_VIEW } from '../../share/state.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import { NS_PER_MS } from '../../trace/time-units.ts'
-import { stepOfPicture } from '../../ui/lesson/composition.ts'
+import { stepOfPicture } from '../../ui/picture/composition.ts'
 import { explainedRun } from '../experiments.ts'
 
 export interface Place {

@@ -6,7 +6,7 @@ import { runRequests } from '../../runner/run-requests.ts'
 import { derivedMetrics } from '../../search/derive.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSummary } from '../../trace/setup.ts'
-import { sweepFigure } from '../../ui/lesson/figures/sweep-figure.ts'
+import { sweepFigure } from '../../ui/picture/figures/sweep-figure.ts'
 import { type Trial, trial } from '../trial.ts'
 
 let latest = { id: '', byDocument: new WeakMap<ScenarioDocument, Map<string, unknown>>() }

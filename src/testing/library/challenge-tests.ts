@@ -5,7 +5,7 @@ import { budgetProblems, startOf } from '../../search/results/challenge.ts'
 import { encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { loadLessonModel } from '../../ui/lesson/load-model.ts'
+import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { command } from '../command.ts'
 import { cachedTrial } from './cached-runs.ts'
 

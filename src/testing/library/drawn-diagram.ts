@@ -1,12 +1,12 @@
 /** Reads the sequence diagrams of a picture, for the rules that judge them. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
-import { forLayout, type Moment, momentOf, type PictureRun } from '../../ui/lesson/moment.ts'
-import type { Panel } from '../../ui/lesson/scene.ts'
-import { withFixedRows } from '../../ui/lesson/sequence/fixed-rows.ts'
-import type { Slot } from '../../ui/lesson/sequence/grid.ts'
-import { type Layout, layoutOf } from '../../ui/lesson/sequence/layout.ts'
-import type { Point, Sketch, Target } from '../../ui/lesson/sketch.ts'
+import { forLayout, type Moment, momentOf, type PictureRun } from '../../ui/picture/moment.ts'
+import type { Panel } from '../../ui/picture/scene.ts'
+import { withFixedRows } from '../../ui/picture/sequence/fixed-rows.ts'
+import type { Slot } from '../../ui/picture/sequence/grid.ts'
+import { type Layout, layoutOf } from '../../ui/picture/sequence/layout.ts'
+import type { Point, Sketch, Target } from '../../ui/picture/sketch.ts'
 import { pointsOf } from '../audit/labels.ts'
 
 export interface Drawn extends Slot {

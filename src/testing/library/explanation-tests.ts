@@ -10,7 +10,7 @@ import { explain } from '../../experiment/explain.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
-import { loadLessonModel } from '../../ui/lesson/load-model.ts'
+import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { cachedBeginning } from './cached-runs.ts'
 
 const EVENTS_MAX = 1500

@@ -1,6 +1,6 @@
 /** The words, runs and pictures of one lesson of the library, for tests of what it states. */
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { type Panel, sceneOf } from '../../ui/lesson/scene.ts'
+import { type Panel, sceneOf } from '../../ui/picture/scene.ts'
 import { type Trial, trial } from '../trial.ts'
 import { inputsOf, SLIDE_SIZES, type Slide, slidesOf } from './slides.ts'
 

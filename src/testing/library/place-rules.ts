@@ -1,7 +1,7 @@
 /** What must keep its place, its order and its size through a lesson's slides, in Present at 1280×720. */
-import { withoutExtraFigure } from '../../ui/lesson/composition.ts'
-import { type Panel, scaleFor, sceneOf } from '../../ui/lesson/scene.ts'
-import { overlap } from '../../ui/lesson/sketch.ts'
+import { withoutExtraFigure } from '../../ui/picture/composition.ts'
+import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
+import { overlap } from '../../ui/picture/sketch.ts'
 import { timelineScale, timelineScenes } from '../../ui/timeline/scene.ts'
 import { SLIDE_SIZES, type Slide } from './slides.ts'
 

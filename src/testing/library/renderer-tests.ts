@@ -1,8 +1,8 @@
 // The rules of docs/pictures.md hold in every lesson, also after random faults. A run is shared by all rules.
 import { expect, test } from 'vitest'
-import { scaleFor, sceneOf } from '../../ui/lesson/scene.ts'
-import { drawFailure } from '../../ui/lesson/sequence/arrows.ts'
-import { Sketch } from '../../ui/lesson/sketch.ts'
+import { scaleFor, sceneOf } from '../../ui/picture/scene.ts'
+import { drawFailure } from '../../ui/picture/sequence/arrows.ts'
+import { Sketch } from '../../ui/picture/sketch.ts'
 import { diagramsOf } from './drawn-diagram.ts'
 import { sampledRuns } from './sampled-runs.ts'
 import {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { EVERYONE, nowAt } from '../../analysis/lesson/figure.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { sceneOf } from '../../ui/lesson/scene.ts'
+import { sceneOf } from '../../ui/picture/scene.ts'
 import { cachedTrial } from './cached-runs.ts'
 import { inputsOf, SLIDE_SIZES, slidesOf } from './slides.ts'
 

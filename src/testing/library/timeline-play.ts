@@ -3,7 +3,7 @@ import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import { roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
-import type { PictureRun } from '../../ui/lesson/moment.ts'
+import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type TimelinePanel, timelineScenes } from '../../ui/timeline/scene.ts'
 
 const SIZE = { width: 995, height: 440 }

@@ -4,8 +4,8 @@ import type { Item } from '../../analysis/lesson/model.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { shortTime } from '../../analysis/numbers.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { xAtTime } from '../../ui/lesson/sequence/time-axis.ts'
-import type { Box, Sketch } from '../../ui/lesson/sketch.ts'
+import { xAtTime } from '../../ui/picture/sequence/time-axis.ts'
+import type { Box, Sketch } from '../../ui/picture/sketch.ts'
 import type { Diagram, Drawn } from './drawn-diagram.ts'
 
 const arrowsOf = ({ drawn }: Diagram): Drawn[] => drawn.filter(({ rays }) => rays.length > 0)

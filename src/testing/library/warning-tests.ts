@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { inputsToInspect, lessonWarnings, runsToInspect } from '../../experiment/warnings/lesson.ts'
-import { loadLessonModel } from '../../ui/lesson/load-model.ts'
+import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { cachedTrial } from './cached-runs.ts'
 
 export function testWarnings(document: ScenarioDocument): void {

@@ -8,7 +8,7 @@ import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { pick } from '../../search/random/sampling.ts'
 import { EntityType } from '../../trace/entities.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
-import { loadLessonModel } from '../../ui/lesson/load-model.ts'
+import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { trial } from '../trial.ts'
 import { examplesByKind, sentencesOf } from './kinds.ts'
 

@@ -9,10 +9,10 @@ import { NONE } from '../../trace/record.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'
 import { sentAt } from '../dialogs/shown-messages.ts'
-import { instantsOnLane } from '../lesson/figures/event-instants.ts'
-import type { PictureRun } from '../lesson/moment.ts'
-import type { Panel } from '../lesson/scene.ts'
-import { clamp, type Point } from '../lesson/sketch.ts'
+import { instantsOnLane } from '../picture/figures/event-instants.ts'
+import type { PictureRun } from '../picture/moment.ts'
+import type { Panel } from '../picture/scene.ts'
+import { clamp, type Point } from '../picture/sketch.ts'
 
 const REACH = 14
 /** Beyond the last event, this distance doubles the time since the message was sent. */

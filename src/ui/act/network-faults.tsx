@@ -11,7 +11,7 @@ import {
 import { disconnectChoice } from '../../analysis/fault-menu-protocol.ts'
 import { targetProblem } from '../../document/base-schemas.ts'
 import { networksOf } from '../../trace/networks.ts'
-import { lessonModelOf } from '../lesson/load-model.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'
 import { mayUse } from '../store/predictions.ts'

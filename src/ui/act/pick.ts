@@ -3,7 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { sentAt } from '../dialogs/shown-messages.ts'
-import type { Picked } from '../lesson/targets.tsx'
+import type { Picked } from '../picture/targets.tsx'
 import type { Store } from '../store/app-state.ts'
 import { isByHandHere, openMenu, presentOf } from '../store/by-hand.ts'
 import { showEvent } from '../store/experiment-actions.ts'

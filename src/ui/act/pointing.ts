@@ -4,9 +4,9 @@ import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { indexesOf } from '../../analysis/lesson/records.ts'
 import type { Offer } from '../../trace/calls.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
-import type { PictureRun } from '../lesson/moment.ts'
-import type { Panel } from '../lesson/scene.ts'
-import type { Point } from '../lesson/sketch.ts'
+import type { PictureRun } from '../picture/moment.ts'
+import type { Panel } from '../picture/scene.ts'
+import type { Point } from '../picture/sketch.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import {
   delayFurther,

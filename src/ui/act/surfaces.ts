@@ -2,9 +2,9 @@
 import { scaleLinear } from 'd3-scale'
 import { eventBefore } from '../../analysis/lesson/lane-events.ts'
 import type { RecordIndex } from '../../trace/record.ts'
-import { instantsOnLane } from '../lesson/figures/event-instants.ts'
-import type { PictureRun } from '../lesson/moment.ts'
-import type { Panel } from '../lesson/scene.ts'
+import { instantsOnLane } from '../picture/figures/event-instants.ts'
+import type { PictureRun } from '../picture/moment.ts'
+import type { Panel } from '../picture/scene.ts'
 import type { TimelineScene } from '../timeline/scene.ts'
 
 export interface Lane {

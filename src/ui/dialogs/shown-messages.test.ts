@@ -4,7 +4,7 @@ import { stepCursors } from '../../analysis/story-steps.ts'
 import { namedInputs, runOfStep } from '../../document/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { explainedRun } from '../../testing/experiments.ts'
-import { stepOfPicture } from '../lesson/composition.ts'
+import { stepOfPicture } from '../picture/composition.ts'
 import { sentAt, shownMessages } from './shown-messages.ts'
 
 test.each(['rpc-stubs', 'snapshots'])(

@@ -8,7 +8,7 @@ import type { Cursor } from '../../trace/cursor.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { momentOf, type PictureRun } from '../lesson/moment.ts'
+import { momentOf, type PictureRun } from '../picture/moment.ts'
 
 const MOST_MESSAGES = 30
 const RECEIVERS_NAMED = 3

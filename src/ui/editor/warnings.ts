@@ -13,9 +13,9 @@ import {
   runsToInspect,
 } from '../../experiment/warnings/lesson.ts'
 import { type RunInputs, written } from '../../trace/run-inputs.ts'
-import { stepOfPicture } from '../lesson/composition.ts'
-import { loadLessonModel } from '../lesson/load-model.ts'
-import { highlightProblem } from '../lesson/unmatched-highlights.ts'
+import { stepOfPicture } from '../picture/composition.ts'
+import { loadLessonModel } from '../picture/load-model.ts'
+import { highlightProblem } from '../picture/unmatched-highlights.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { storyOf } from '../store/predictions.ts'
 import { endedWords } from '../transport/end-reason.ts'

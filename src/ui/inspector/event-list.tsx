@@ -7,7 +7,7 @@ import { CHANGE, fieldInfo } from '../../trace/fields.ts'
 import { kindInfo } from '../../trace/kinds.ts'
 import { LAYERS, type Layer, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { lessonModelOf } from '../lesson/load-model.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import './inspector.css'
 

@@ -14,7 +14,7 @@ import { NONE } from '../../trace/record.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { BriefFaults } from '../dialogs/fault-dialog.tsx'
-import { lessonModelOf } from '../lesson/load-model.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
 import {
   type SelectedRun,
   useApp,

@@ -1,8 +1,8 @@
 /** Puts any named figure of the run in place of the step's picture. */
 import type { ReactElement } from 'react'
 import { SelectField } from '../controls/fields.tsx'
-import { lessonModelOf } from '../lesson/load-model.ts'
-import { useLessonModel } from '../lesson/use-lesson-model.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
+import { useLessonModel } from '../picture/use-lesson-model.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 
 const LABELS: Readonly<Record<string, string>> = {

@@ -3,9 +3,9 @@ import type { ReactElement } from 'react'
 import type { Plot as PlotFigure } from '../../analysis/lesson/figure.ts'
 import type { Spread } from '../../lab/spread.ts'
 import { useWidth } from '../controls/use-width.ts'
-import { drawPlot, legendHeight } from '../lesson/figures/plot.ts'
-import { Shapes } from '../lesson/shapes.tsx'
-import { Sketch } from '../lesson/sketch.ts'
+import { drawPlot, legendHeight } from '../picture/figures/plot.ts'
+import { Shapes } from '../picture/shapes.tsx'
+import { Sketch } from '../picture/sketch.ts'
 import './plot.css'
 
 export interface PlotAxis {

@@ -2,7 +2,7 @@
 import { type ReactElement, useMemo } from 'react'
 import { hasEndedNormally } from '../../experiment/warnings/lesson.ts'
 import { stageWarnings } from '../../experiment/warnings/stage.ts'
-import { useLessonModel } from '../lesson/use-lesson-model.ts'
+import { useLessonModel } from '../picture/use-lesson-model.ts'
 import type { RunView } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
 

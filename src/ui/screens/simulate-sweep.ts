@@ -4,7 +4,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { planPlot, plotRequests } from '../../lab/plot-plan.ts'
 import { keyOf, type RunResult, type RunResults } from '../../lab/run-request.ts'
 import { type PoolJob, runAll } from '../../worker/client-pool.ts'
-import { sweepFigure } from '../lesson/figures/sweep-figure.ts'
+import { sweepFigure } from '../picture/figures/sweep-figure.ts'
 
 /** Plots of different metrics over the same runs simulate them once. A signal belongs to one document. */
 const started = new WeakMap<AbortSignal, Map<string, Promise<RunResults>>>()

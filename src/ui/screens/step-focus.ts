@@ -5,9 +5,9 @@ import { compareCursors } from '../../analysis/steps.ts'
 import { pictureOfStep } from '../../document/annotated-runs.ts'
 import { comparedPicture, figuresOf, isComposed, type Picture } from '../../document/pictures.ts'
 import { experimentFocus } from '../experiment/focus.ts'
-import { stepOfPicture, withSecondRun } from '../lesson/composition.ts'
-import { lessonModelOf } from '../lesson/load-model.ts'
-import type { PictureRun, PictureStep } from '../lesson/moment.ts'
+import { stepOfPicture, withSecondRun } from '../picture/composition.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { PictureRun, PictureStep } from '../picture/moment.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import {
   currentStep,

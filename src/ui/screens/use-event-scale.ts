@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { eventScale } from '../lesson/event-scale.ts'
+import { eventScale } from '../picture/event-scale.ts'
 import { useAppStore } from '../store/context.ts'
 
 /** Gives the store the events of the run that is drawn. Moves wait for them. */

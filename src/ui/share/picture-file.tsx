@@ -1,10 +1,10 @@
 /** The picture on screen as a file that needs no style sheet. */
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { lineText, RESULT_WORDS } from '../../search/results/what-if-list.ts'
+import { lineText, RESULT_WORDS } from '../../what-if/results/window-list.ts'
 import { withCauses } from '../experiment/focus.ts'
-import { LessonSvg } from '../lesson/lesson-svg.tsx'
-import { loadLessonModel } from '../lesson/load-model.ts'
+import { LessonSvg } from '../picture/lesson-svg.tsx'
+import { loadLessonModel } from '../picture/load-model.ts'
 import { figuresHere, pictureRuns, secondRunOf } from '../screens/step-focus.ts'
 import { loadPlots } from '../screens/sweep-plots.ts'
 import type { AppState, RunView } from '../store/app-state.ts'

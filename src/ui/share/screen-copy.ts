@@ -1,5 +1,5 @@
 /** Copies the drawings on screen into one SVG. The Timeline, the Wire and the map keep their layout in the page, not in the store. */
-import { FONT, textWidth } from '../lesson/text.ts'
+import { FONT, textWidth } from '../picture/text.ts'
 
 const SVG = 'http://www.w3.org/2000/svg'
 /** The Timeline's overview and the copy of its axis are controls, and are left out. */

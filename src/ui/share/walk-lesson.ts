@@ -1,5 +1,5 @@
-import { eventScale } from '../lesson/event-scale.ts'
-import { loadLessonModel } from '../lesson/load-model.ts'
+import { eventScale } from '../picture/event-scale.ts'
+import { loadLessonModel } from '../picture/load-model.ts'
 import { secondRunOf } from '../screens/step-focus.ts'
 import type { AppState, Opening, RunView, Store } from '../store/app-state.ts'
 import { endOf, finishApproach } from '../store/lesson-playback.ts'

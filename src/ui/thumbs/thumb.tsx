@@ -1,8 +1,8 @@
 /** The pictures of the gallery's cards. Each loads when it comes near the screen. */
 import { films } from 'virtual:library'
 import { type ReactElement, type RefObject, useEffect, useRef, useState } from 'react'
-import { Shapes } from '../lesson/shapes.tsx'
-import type { Shape } from '../lesson/sketch.ts'
+import { Shapes } from '../picture/shapes.tsx'
+import type { Shape } from '../picture/sketch.ts'
 import { type Film, FRAME_MS } from './film.ts'
 
 /** The last frame stays for this many more. */

@@ -13,9 +13,9 @@ import {
   workOf,
 } from '../../analysis/timeline/track.ts'
 import { groupBy } from '../../trace/group-by.ts'
-import type { Box, Sketch } from '../lesson/sketch.ts'
-import { textWidth } from '../lesson/text.ts'
-import { TONES } from '../lesson/tones.ts'
+import type { Box, Sketch } from '../picture/sketch.ts'
+import { textWidth } from '../picture/text.ts'
+import { TONES } from '../picture/tones.ts'
 import type { Now } from './layers.ts'
 import type { Plot } from './plot.ts'
 

@@ -6,7 +6,7 @@ import { count } from '../../analysis/numbers.ts'
 import { laneTracks, messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 
 import { countBefore, spansIn } from '../../analysis/timeline/track.ts'
-import { fits } from '../lesson/text.ts'
+import { fits } from '../picture/text.ts'
 import { inOrder, labelBeside, labelInside } from './bar-labels.ts'
 import { type Bar, drawHistogram, drawStack, stackOf } from './bars.ts'
 import { drawMessages } from './messages.ts'

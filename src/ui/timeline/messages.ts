@@ -6,7 +6,7 @@ import { moment as timeText } from '../../analysis/numbers.ts'
 import type { Span } from '../../analysis/timeline/track.ts'
 import { cached } from '../../analysis/timeline/track.ts'
 import { groupBy } from '../../trace/group-by.ts'
-import { forLayout, type Moment } from '../lesson/moment.ts'
+import { forLayout, type Moment } from '../picture/moment.ts'
 import {
   drawFailure,
   drawFailures,
@@ -14,10 +14,10 @@ import {
   pathOf,
   type Ray,
   SHORTEST_ARROW,
-} from '../lesson/sequence/arrows.ts'
-import { crosses } from '../lesson/sequence/grid.ts'
-import { touches } from '../lesson/sequence/labels.ts'
-import { hasPassed, placesAtTip } from '../lesson/sequence/moving-label.ts'
+} from '../picture/sequence/arrows.ts'
+import { crosses } from '../picture/sequence/grid.ts'
+import { touches } from '../picture/sequence/labels.ts'
+import { hasPassed, placesAtTip } from '../picture/sequence/moving-label.ts'
 import {
   along,
   type Box,
@@ -28,8 +28,8 @@ import {
   overlap,
   type Point,
   type Sketch,
-} from '../lesson/sketch.ts'
-import { TONES } from '../lesson/tones.ts'
+} from '../picture/sketch.ts'
+import { TONES } from '../picture/tones.ts'
 import { hasBegun, type Now } from './layers.ts'
 import { findPlace, LABEL_HEIGHT, type Label, type Plot, writeLabel } from './plot.ts'
 import type { Row } from './rows.ts'

@@ -3,7 +3,7 @@ import { scaleLinear } from 'd3-scale'
 import { roughLength } from '../../analysis/numbers.ts'
 import type { Look, TimeRange } from '../../analysis/timeline/track.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Moment } from '../lesson/moment.ts'
+import type { Moment } from '../picture/moment.ts'
 import {
   along,
   type Box,
@@ -12,8 +12,8 @@ import {
   overlap,
   type Point,
   type Sketch,
-} from '../lesson/sketch.ts'
-import { textWidth } from '../lesson/text.ts'
+} from '../picture/sketch.ts'
+import { textWidth } from '../picture/text.ts'
 import { Layers, type Now } from './layers.ts'
 import type { Scale } from './scale.ts'
 

@@ -5,8 +5,8 @@ import { roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { countBefore, spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
 import { countBelow } from '../../trace/search.ts'
-import type { Moment, PictureStep } from '../lesson/moment.ts'
-import { clamp } from '../lesson/sketch.ts'
+import type { Moment, PictureStep } from '../picture/moment.ts'
+import { clamp } from '../picture/sketch.ts'
 import { MOST_MESSAGES } from './rows.ts'
 
 /** A step without a range shows at least this many events. */

@@ -10,9 +10,9 @@ import { isTrack, runTracks } from '../../analysis/timeline/run-tracks.ts'
 import { type Span, spansIn, type TimeRange, type Track } from '../../analysis/timeline/track.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
-import type { Moment } from '../lesson/moment.ts'
-import { nodesOf } from '../lesson/sequence/lanes.ts'
-import { clamp } from '../lesson/sketch.ts'
+import type { Moment } from '../picture/moment.ts'
+import { nodesOf } from '../picture/sequence/lanes.ts'
+import { clamp } from '../picture/sketch.ts'
 import { type Stack, stackOf } from './bars.ts'
 
 /** Among the unfolded names, this one stands for the machines and events that a step leaves out. */

@@ -2,8 +2,8 @@
 import { type ScaleLinear, scaleLinear } from 'd3-scale'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { type Span, spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
-import type { Moment } from '../lesson/moment.ts'
-import { clamp } from '../lesson/sketch.ts'
+import type { Moment } from '../picture/moment.ts'
+import { clamp } from '../picture/sketch.ts'
 import { MOST_MESSAGES, type Row } from './rows.ts'
 
 export type Scale = ScaleLinear<number, number>

@@ -6,7 +6,7 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { slidesOf } from '../../testing/library/slides.ts'
 import { exchange, records, room, trial } from '../../testing/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
-import { loadLessonModel } from '../lesson/load-model.ts'
+import { loadLessonModel } from '../picture/load-model.ts'
 import { timelineScenes } from './scene.ts'
 import { transformed } from './zoom.ts'
 

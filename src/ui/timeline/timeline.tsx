@@ -8,8 +8,8 @@ import {
   useState,
 } from 'react'
 import { useSize } from '../controls/use-size.ts'
-import { keepLast } from '../lesson/last-scene.ts'
-import type { PictureProps } from '../lesson/lesson-svg.tsx'
+import { keepLast } from '../picture/last-scene.ts'
+import type { PictureProps } from '../picture/lesson-svg.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { lastTime } from '../store/on-screen.ts'
 import { Overview } from './overview.tsx'

@@ -1,7 +1,7 @@
 /** Tells the inspector which bar the selection is, also when the selection comes from a link. */
 import { useCallback, useLayoutEffect, useRef } from 'react'
-import type { PictureProps } from '../lesson/lesson-svg.tsx'
-import type { Picked } from '../lesson/targets.tsx'
+import type { PictureProps } from '../picture/lesson-svg.tsx'
+import type { Picked } from '../picture/targets.tsx'
 import { useAppStore } from '../store/context.ts'
 import type { TimelineScene } from './scene.ts'
 

@@ -2,14 +2,14 @@
 
 import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
 import { NONE } from '../../trace/record.ts'
-import type { Moment } from '../lesson/moment.ts'
-import type { Size } from '../lesson/scene.ts'
-import { endOf } from '../lesson/sequence/arrows.ts'
-import type { Grid } from '../lesson/sequence/grid.ts'
-import { type Lanes, laneName, nodesOf, placed } from '../lesson/sequence/lanes.ts'
-import { MARGIN } from '../lesson/sequence/layout.ts'
-import { type Box, clamp } from '../lesson/sketch.ts'
-import { widest } from '../lesson/text.ts'
+import type { Moment } from '../picture/moment.ts'
+import type { Size } from '../picture/scene.ts'
+import { endOf } from '../picture/sequence/arrows.ts'
+import type { Grid } from '../picture/sequence/grid.ts'
+import { type Lanes, laneName, nodesOf, placed } from '../picture/sequence/lanes.ts'
+import { MARGIN } from '../picture/sequence/layout.ts'
+import { type Box, clamp } from '../picture/sketch.ts'
+import { widest } from '../picture/text.ts'
 
 export const BAND_HEIGHT = 24
 /** From a lane to its band. It clears the lane's marks and the heads of arriving arrows. */

@@ -3,13 +3,13 @@
 import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
 import { literal, withoutMarks } from '../../analysis/marks.ts'
 import { distinctTimes, shortTime } from '../../analysis/numbers.ts'
-import type { MapWindow } from '../../search/results/what-if.ts'
 import {
   lineText,
   type MapLine,
   RESULT_WORDS,
   untoldWrong,
-} from '../../search/results/what-if-list.ts'
+} from '../../what-if/results/window-list.ts'
+import type { MapWindow } from '../../what-if/results/windows.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import type { AppState } from '../store/app-state.ts'

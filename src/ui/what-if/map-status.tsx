@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react'
 import { count, grouped } from '../../analysis/numbers.ts'
-import type { MapProgress } from '../../search/results/what-if-list.ts'
+import type { MapProgress } from '../../what-if/results/window-list.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp } from '../store/context.ts'
 import type { MapRuns } from './map-runs.ts'

@@ -2,10 +2,10 @@
 
 import type { ReactElement } from 'react'
 import type { EndResult } from '../../experiment/ending.ts'
-import type { MapWindow } from '../../search/results/what-if.ts'
-import { type MapLine, RESULT_WORDS } from '../../search/results/what-if-list.ts'
-import { centreOf, grown, type Point } from '../lesson/sketch.ts'
-import { FONT, textWidth } from '../lesson/text.ts'
+import { type MapLine, RESULT_WORDS } from '../../what-if/results/window-list.ts'
+import type { MapWindow } from '../../what-if/results/windows.ts'
+import { centreOf, grown, type Point } from '../picture/sketch.ts'
+import { FONT, textWidth } from '../picture/text.ts'
 import { NARROWEST } from './banded-grid.ts'
 import type { PlacedWindow } from './window-places.ts'
 

@@ -1,11 +1,11 @@
 /** Where the windows lie on the map's Diagram: a band under a lane, or a number on a message's arrow. */
 
-import type { MapWindow } from '../../search/results/what-if.ts'
-import type { MapLine } from '../../search/results/what-if-list.ts'
 import { groupBy } from '../../trace/group-by.ts'
-import { crosses, type Line, laneY, linesOf } from '../lesson/sequence/grid.ts'
-import { touches } from '../lesson/sequence/labels.ts'
-import { along, type Box, boxAround, centreOf, overlap, type Point } from '../lesson/sketch.ts'
+import type { MapLine } from '../../what-if/results/window-list.ts'
+import type { MapWindow } from '../../what-if/results/windows.ts'
+import { crosses, type Line, laneY, linesOf } from '../picture/sequence/grid.ts'
+import { touches } from '../picture/sequence/labels.ts'
+import { along, type Box, boxAround, centreOf, overlap, type Point } from '../picture/sketch.ts'
 import { BAND_HEIGHT, NARROWEST } from './banded-grid.ts'
 import type { MapDiagram } from './map-diagram.ts'
 

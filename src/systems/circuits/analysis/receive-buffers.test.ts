@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { SLIDE_SIZES, slidesOf } from '../../../testing/library/slides.ts'
-import { sceneOf } from '../../../ui/lesson/scene.ts'
+import { sceneOf } from '../../../ui/picture/scene.ts'
 import { circuitOrMessages } from '../scenarios/circuit-or-messages/document.ts'
 
 test('a slow reader has three full buffers, and no vacant cell is drawn beside them', async () => {

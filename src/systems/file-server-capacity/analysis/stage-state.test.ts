@@ -3,7 +3,7 @@ import { chipText } from '../../../analysis/lesson/figure.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { trial } from '../../../testing/trial.ts'
-import { loadLessonModel } from '../../../ui/lesson/load-model.ts'
+import { loadLessonModel } from '../../../ui/picture/load-model.ts'
 
 test.each([
   ['its READ is lost', 300, ['idle', 'idle']],

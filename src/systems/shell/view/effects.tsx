@@ -1,8 +1,8 @@
 /** What the selected command or transaction consists of, with links into the sequence diagram and to the lessons. */
 
 import { type ReactElement, useMemo } from 'react'
-import { useLessonModel } from '../../../ui/lesson/use-lesson-model.ts'
 import { cardsOf } from '../../../ui/loading/library.ts'
+import { useLessonModel } from '../../../ui/picture/use-lesson-model.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useAppStore } from '../../../ui/store/context.ts'
 import { linkTo } from '../../../ui/store/plain-links.ts'

@@ -2,7 +2,7 @@ import { chipText } from '../../../analysis/lesson/figure.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { networksOf } from '../../../trace/networks.ts'
-import type { PictureRun } from '../../../ui/lesson/moment.ts'
+import type { PictureRun } from '../../../ui/picture/moment.ts'
 
 const RECENT_ITEMS = 40
 

@@ -6,7 +6,7 @@ import type { ScenarioDocument } from '../../../document/document.ts'
 import { LIMITS } from '../../../document/limits.ts'
 import { namedInputs, type Picture } from '../../../document/pictures.ts'
 import { library } from '../../../registry/catalogue.ts'
-import type { PictureRun } from '../../../ui/lesson/moment.ts'
+import type { PictureRun } from '../../../ui/picture/moment.ts'
 import { cachedTrial } from '../../library/cached-runs.ts'
 import { slidesOf } from '../../library/slides.ts'
 import {

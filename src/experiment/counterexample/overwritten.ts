@@ -1,7 +1,7 @@
 /** Finds the writes that an assignment or a restart replaces. A slice misses them, because nothing reads them. */
-import type { Write } from '../analysis/protocol/dependencies.ts'
-import type { Fault } from '../experiment/faults.ts'
-import type { Trace } from '../trace/trace.ts'
+import type { Write } from '../../analysis/protocol/dependencies.ts'
+import type { Trace } from '../../trace/trace.ts'
+import type { Fault } from '../faults.ts'
 
 export const lossesAt = (trace: Trace, { at }: Fault): Write[] =>
   trace.notes?.dependencies?.writes.filter(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nextPoints, RUNS_MAX, windowsOf } from './what-if.ts'
+import { nextPoints, RUNS_MAX, windowsOf } from './windows.ts'
 
 const pointsOf = (count) =>
   Array.from({ length: count }, (_, i) => ({ host: 1, fromNs: i, toNs: i + 1 }))

@@ -4,7 +4,7 @@ import type { WrittenCase } from '../../document/case-schema.ts'
 import type { EndResult } from '../../experiment/ending.ts'
 import type { FaultPoint } from '../../experiment/fault-points.ts'
 import { groupBy } from '../../trace/group-by.ts'
-import { type FaultOutcome, type MapWindow, windowsOf } from './what-if.ts'
+import { type FaultOutcome, type MapWindow, windowsOf } from './windows.ts'
 
 /** What the workers have found so far. */
 export interface MapProgress {

@@ -5,15 +5,20 @@
  * For example, two leaders rest on many votes. Most take the usual branch, so the stop is the one vote that a server
  * grants just after its restart.
  */
-import { sentMessage } from '../analysis/protocol/code-trace.ts'
-import type { Write } from '../analysis/protocol/dependencies.ts'
-import { type Handler, handlerAt, handlersOf, lastChange } from '../analysis/protocol/handlers.ts'
-import type { Context } from '../experiment/context.ts'
-import type { Fault } from '../experiment/faults.ts'
-import { isCallHandler } from '../trace/calls.ts'
-import { groupBy } from '../trace/group-by.ts'
-import { NONE, type RecordIndex } from '../trace/record.ts'
-import type { Trace } from '../trace/trace.ts'
+import { sentMessage } from '../../analysis/protocol/code-trace.ts'
+import type { Write } from '../../analysis/protocol/dependencies.ts'
+import {
+  type Handler,
+  handlerAt,
+  handlersOf,
+  lastChange,
+} from '../../analysis/protocol/handlers.ts'
+import { isCallHandler } from '../../trace/calls.ts'
+import { groupBy } from '../../trace/group-by.ts'
+import { NONE, type RecordIndex } from '../../trace/record.ts'
+import type { Trace } from '../../trace/trace.ts'
+import type { Context } from '../context.ts'
+import type { Fault } from '../faults.ts'
 import { erasedBy } from './overwritten.ts'
 import { type Effect, isWrite, pathOf, readsOf, recordOf, type Slice, unusualIn } from './slice.ts'
 import type { Stuck } from './stuck.ts'

@@ -8,7 +8,7 @@ import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import type { StageState } from '../trace/stage-plan.ts'
 import type { TimerSpan } from '../trace/timers.ts'
 
-export interface Stage {
+export interface SimulatedSystem {
   readonly setup: RunSetup
   readonly checkers: readonly Checker[]
   /** Of the checkers, by id. */

@@ -1,10 +1,10 @@
 /** Follows a violation back through the writes that were read and the messages that were sent: its dynamic slice. */
-import type { LessonModel } from '../analysis/lesson/model.ts'
-import { sentMessage } from '../analysis/protocol/code-trace.ts'
-import { type Write, writesReadAt } from '../analysis/protocol/dependencies.ts'
-import { type Handler, handlersOf } from '../analysis/protocol/handlers.ts'
-import type { Context } from '../experiment/context.ts'
-import type { RecordIndex } from '../trace/record.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { sentMessage } from '../../analysis/protocol/code-trace.ts'
+import { type Write, writesReadAt } from '../../analysis/protocol/dependencies.ts'
+import { type Handler, handlersOf } from '../../analysis/protocol/handlers.ts'
+import type { RecordIndex } from '../../trace/record.ts'
+import type { Context } from '../context.ts'
 
 /** A write, or the record at which a message is sent. */
 export type Effect = Write | RecordIndex

@@ -1,9 +1,9 @@
 /** Names a failed invariant, and says why it has failed. */
-import type { InvariantStatus } from '../analysis/invariants.ts'
-import { inPictureWords } from '../analysis/lesson/picture-words.ts'
-import { capital } from '../analysis/names.ts'
-import type { Context } from '../experiment/context.ts'
-import type { Words } from '../experiment/sentences.ts'
+import type { InvariantStatus } from '../../analysis/invariants.ts'
+import { inPictureWords } from '../../analysis/lesson/picture-words.ts'
+import { capital } from '../../analysis/names.ts'
+import type { Context } from '../context.ts'
+import type { Words } from '../sentences.ts'
 
 const AT_THE_END = 'At the end of the run: '
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { explanationOf } from '../cli/explain.ts'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
-import { known } from '../runner/known.ts'
-import { defaultInputs } from '../runner/run.ts'
-import { parseFault } from '../search/mutants.ts'
-import kafka from '../testing/fixtures/kafka-high-watermark.py?raw'
+import { explanationOf } from '../../cli/explain.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { known } from '../../runner/known.ts'
+import { defaultInputs } from '../../runner/run.ts'
+import { parseFault } from '../../search/mutants.ts'
+import kafka from '../../testing/fixtures/kafka-high-watermark.py?raw'
 
 async function told(protocol, faults = [], inputs = {}) {
   const { document, sentence } = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known())

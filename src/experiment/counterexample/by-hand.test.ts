@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { explanationOf } from '../cli/explain.ts'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
-import { libraryDocument } from '../registry/catalogue.ts'
-import { known } from '../runner/known.ts'
-import { defaultInputs } from '../runner/run.ts'
-import { parseFault } from '../search/mutants.ts'
+import { explanationOf } from '../../cli/explain.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { known } from '../../runner/known.ts'
+import { defaultInputs } from '../../runner/run.ts'
+import { parseFault } from '../../search/mutants.ts'
 
 const load = (protocol) => loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known()).document
 async function told(document, entries, parameters = {}) {
