@@ -51,6 +51,7 @@ const page = {
     'zustand/*',
     'virtual:*',
     'uqr',
+    '@floating-ui/react',
     '@dagrejs/dagre',
     'minisearch',
     'stemmer',
