@@ -1,8 +1,8 @@
 import { defineConfig } from '@playwright/test'
-import { installedBrowser } from './scripts/browser.mjs'
-import { BROWSER_FLAGS, SANDBOX } from './scripts/browser-flags.mjs'
-import { generateRegistry } from './scripts/registry.mjs'
-import { runsTier } from './scripts/tiers.mjs'
+import { installedBrowser } from './scripts/lib/browser.mjs'
+import { BROWSER_FLAGS, SANDBOX } from './scripts/lib/browser-flags.mjs'
+import { generateRegistry } from './scripts/lib/registry.mjs'
+import { runsTier } from './scripts/lib/tiers.mjs'
 
 generateRegistry()
 

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs'
 import { type Browser, chromium } from '@playwright/test'
 import { preview } from 'vite'
-import { findBrowser } from '../scripts/browser.mjs'
-import { BROWSER_FLAGS, SANDBOX } from '../scripts/browser-flags.mjs'
+import { findBrowser } from '../scripts/lib/browser.mjs'
+import { BROWSER_FLAGS, SANDBOX } from '../scripts/lib/browser-flags.mjs'
 
 /** `measure` gets the address of each folder. */
 export async function withBrowser(

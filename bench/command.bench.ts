@@ -7,7 +7,7 @@ const ROUNDS = 11
 const COMMAND = 'dist-cli/one-machine.mjs'
 
 export default function command() {
-  const build = `import('./scripts/project.mjs').then((m) => m.buildCommand('${COMMAND}'))`
+  const build = `import('./scripts/lib/project.mjs').then((m) => m.buildCommand('${COMMAND}'))`
   execFileSync(process.execPath, ['-e', build])
   const cases = [
     ['-e', '0'],

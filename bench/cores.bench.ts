@@ -19,7 +19,7 @@ const PROTOCOLS = [
 
 export default function cores(): void {
   if (availableParallelism() < 2) throw new Error('This benchmark needs two cores.')
-  const build = `import('./scripts/project.mjs').then((m) => m.buildCommand('${COMMAND}'))`
+  const build = `import('./scripts/lib/project.mjs').then((m) => m.buildCommand('${COMMAND}'))`
   execFileSync(process.execPath, ['-e', build])
   const released = releasedCommand(RELEASE)
   for (const [name, file, runs, gain] of PROTOCOLS) {

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium } from '@playwright/test'
 import { build, preview } from 'vite'
-import { findBrowser } from './browser.mjs'
-import { BROWSER_FLAGS } from './browser-flags.mjs'
-import { root } from './project.mjs'
+import { findBrowser } from './lib/browser.mjs'
+import { BROWSER_FLAGS } from './lib/browser-flags.mjs'
+import { root } from './lib/project.mjs'
 
 const FRAME_MS = 250
 const MOST_FRAMES = 240

@@ -1,6 +1,6 @@
 // npm run baseline [-- scenario …]: rewrites the baseline of the named scenarios, or of all, and prints what changed.
 import { pathToFileURL } from 'node:url'
-import { bundle } from './project.mjs'
+import { bundle } from './lib/project.mjs'
 
 const entry = await bundle('src/testing/release/compare.ts', ['src'])
 const { baselineIds, compare } = await import(pathToFileURL(entry).href)

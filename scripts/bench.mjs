@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism, cpus, totalmem, type } from 'node:os'
 import { join } from 'node:path'
-import { bundle, root } from './project.mjs'
+import { bundle, root } from './lib/project.mjs'
 
 /** @typedef {[name: string, figure: string]} Row */
 

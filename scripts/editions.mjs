@@ -1,7 +1,7 @@
 // npm run editions: stores the library's protocols as they are now, so that links to edited copies keep opening.
 // With --check, as before a build, it changes nothing and fails if one is not stored.
 import { pathToFileURL } from 'node:url'
-import { bundle, root } from './project.mjs'
+import { bundle, root } from './lib/project.mjs'
 
 process.chdir(root)
 const entry = await bundle('src/testing/release/record/editions.ts', ['src'])

@@ -1,7 +1,7 @@
 // Runs the tests that cover the whole library, for the named scenarios or systems only.
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { ensureInstalled, root, runTool } from './project.mjs'
+import { ensureInstalled, root, runTool } from './lib/project.mjs'
 
 const REFERENCE = 'src/testing/reference'
 const LIBRARY = ['/library.test.ts', 'src/testing/release', 'src/lab/plot-plan']

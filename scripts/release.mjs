@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { bundle, npmCommand, root, run } from './project.mjs'
+import { bundle, npmCommand, root, run } from './lib/project.mjs'
 
 /** @param {string} path */
 const read = (path) => readFileSync(join(root, path), 'utf8')

@@ -5,10 +5,10 @@ import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { chromium } from '@playwright/test'
 import { build, preview } from 'vite'
-import { findBrowser } from './browser.mjs'
-import { BROWSER_FLAGS } from './browser-flags.mjs'
-import { shootManual } from './manual-pictures.mjs'
-import { bundle, root } from './project.mjs'
+import { findBrowser } from './lib/browser.mjs'
+import { BROWSER_FLAGS } from './lib/browser-flags.mjs'
+import { shootManual } from './lib/manual-pictures.mjs'
+import { bundle, root } from './lib/project.mjs'
 
 const FLAGS = [
   'present',

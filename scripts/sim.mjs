@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { bundle, root } from './project.mjs'
+import { bundle, root } from './lib/project.mjs'
 
 if (process.argv[2] === '--version') {
   console.log(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version)

@@ -1,6 +1,6 @@
 // npm run sweep -- …: every scenario with faults drawn from many seeds.
 import { pathToFileURL } from 'node:url'
-import { bundle, root } from './project.mjs'
+import { bundle, root } from './lib/project.mjs'
 
 process.setSourceMapsEnabled(true)
 const file = await bundle('src/cli/sweep.ts', ['src'])

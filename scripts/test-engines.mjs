@@ -1,7 +1,7 @@
 // npm run test:engines -- [--no-build] [firefox] [webkit]: see docs/testing.md.
 import { pathToFileURL } from 'node:url'
 import { build } from 'vite'
-import { bundle, root } from './project.mjs'
+import { bundle, root } from './lib/project.mjs'
 
 const ENGINES = ['firefox', 'webkit']
 const names = process.argv.slice(2).filter((name) => name !== '--no-build')

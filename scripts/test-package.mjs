@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
-import { findBrowser } from './browser.mjs'
-import { BROWSER_FLAGS, SANDBOX } from './browser-flags.mjs'
-import { bundle, ensureInstalled, npmCommand, root } from './project.mjs'
+import { findBrowser } from './lib/browser.mjs'
+import { BROWSER_FLAGS, SANDBOX } from './lib/browser-flags.mjs'
+import { bundle, ensureInstalled, npmCommand, root } from './lib/project.mjs'
 
 assert(ensureInstalled())
 const playwright = await import('@playwright/test')

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { root } from './project.mjs'
+import { root } from './lib/project.mjs'
 
 /** A run, a display filter, and the protocol and summary of the first packet that matches. */
 const CASES = [

@@ -4,9 +4,9 @@ import { spawn } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
-import { findBrowser, launchProblem } from './browser.mjs'
-import { changedFiles, testsFor } from './changed.mjs'
-import { cache, ensureInstalled, root, toolCommand } from './project.mjs'
+import { findBrowser, launchProblem } from './lib/browser.mjs'
+import { changedFiles, testsFor } from './lib/changed.mjs'
+import { cache, ensureInstalled, root, toolCommand } from './lib/project.mjs'
 import {
   browserFailures,
   browserTimes,
@@ -14,11 +14,11 @@ import {
   timeTable,
   unitFailures,
   unitTimes,
-} from './reports.mjs'
+} from './lib/reports.mjs'
 
 const reports = { unit: join(cache, 'unit.json'), browser: join(cache, 'browser.json') }
 const total = { passed: 0, failed: 0 }
-/** @type {import('./reports.mjs').FileTime[]} */
+/** @type {import('./lib/reports.mjs').FileTime[]} */
 const times = []
 /** @type {string[]} */
 const failures = []

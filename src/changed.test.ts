@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { testsFor } from '../scripts/changed.mjs'
-import { readSources } from '../scripts/file-graph.mjs'
+import { testsFor } from '../scripts/lib/changed.mjs'
+import { readSources } from '../scripts/lib/file-graph.mjs'
 
 const sources = readSources()
 // These paths are examples, so this file does not need them.
@@ -56,7 +56,7 @@ test('a helper of the browser tests selects the files that import it', () => {
   expect(specs).not.toContain('e2e/themes.spec.ts')
 })
 
-test.each(['package.json', 'vite.config.ts', 'scripts/registry.mjs'])(
+test.each(['package.json', 'vite.config.ts', 'scripts/lib/registry.mjs'])(
   '%s selects everything',
   (file) => expect(selected(file)).toEqual({ unit: [[]], browser: [[]] }),
 )

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { read } from '../scripts/pages.mjs'
+import { read } from '../scripts/lib/pages.mjs'
 import { findRecord } from './analysis/matching.ts'
 import { HOST_LIMITS, loadDocument } from './document/load.ts'
 import { exchange, trial } from './testing/trial.ts'

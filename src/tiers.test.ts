@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { QUICK, runsFile, SLOW } from '../scripts/tiers.mjs'
+import { QUICK, runsFile, SLOW } from '../scripts/lib/tiers.mjs'
 
 const tests = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .map((file) => file.replaceAll('\\', '/'))

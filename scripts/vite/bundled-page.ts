@@ -13,7 +13,7 @@ import {
   type ResolvedConfig,
   type Rolldown,
 } from 'vite'
-import { stampOf } from '../project.mjs'
+import { stampOf } from '../lib/project.mjs'
 import { WORKER_IMPORT, workerModule } from './bundled-worker.ts'
 import { writeAtomically } from './evaluated.ts'
 

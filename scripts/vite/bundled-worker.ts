@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
-import { bundle } from '../project.mjs'
+import { bundle } from '../lib/project.mjs'
 import { fromSources } from './evaluated.ts'
 
 export const WORKERS = ['simulation', 'what-if']

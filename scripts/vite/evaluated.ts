@@ -5,7 +5,7 @@ import { constants, setPriority } from 'node:os'
 import { relative } from 'node:path'
 import { promisify } from 'node:util'
 import { normalizePath, type Plugin } from 'vite'
-import { bundle, root } from '../project.mjs'
+import { bundle, root } from '../lib/project.mjs'
 
 /** The files that such data can depend on. The import rules keep the simulation from importing src/ui. */
 const SOURCE = /^src\/(?!ui\/).*(?<!\.test)\.(ts|json|py)$/

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Film, LEAD } from '../../src/ui/thumbs/film.ts'
-import { cache } from '../project.mjs'
+import { cache } from '../lib/project.mjs'
 import { bundleOf, outputOf, writeAtomically } from './evaluated.ts'
 import type { Library } from './print-library.ts'
 

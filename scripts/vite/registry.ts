@@ -1,6 +1,6 @@
 import { sep } from 'node:path'
 import type { Plugin } from 'vite'
-import { generateRegistry } from '../registry.mjs'
+import { generateRegistry } from '../lib/registry.mjs'
 
 /** Writes the lists of systems before anything imports them, and again when a system changes under the server. */
 export function registry(): Plugin {

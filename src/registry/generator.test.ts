@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { generateRegistry } from '../../scripts/registry.mjs'
+import { generateRegistry } from '../../scripts/lib/registry.mjs'
 
 function generated(files) {
   const source = mkdtempSync(join(tmpdir(), 'registry-'))

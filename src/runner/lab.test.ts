@@ -1,6 +1,6 @@
 /** Every enforced row is within its tolerance and depends on the presets. */
 import { beforeAll, describe, expect, test } from 'vitest'
-import { cell, tableOf, updated } from '../../scripts/pages.mjs'
+import { cell, tableOf, updated } from '../../scripts/lib/pages.mjs'
 import { brief, figure } from '../analysis/numbers.ts'
 import { CATEGORIES, CATEGORY_IDS, isRecalled, provenanceLabel } from '../analysis/provenance.ts'
 import { bindDocument } from '../document/bind.ts'

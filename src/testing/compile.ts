@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished } from 'vitest'
-import { root, toolCommand } from '../../scripts/project.mjs'
+import { root, toolCommand } from '../../scripts/lib/project.mjs'
 
 /** Compiles `source` as a file beside `folder`. A line that must be refused ends in a comment with its error code. */
 export function expectCompileErrors(folder: string, source: string): void {

@@ -1,5 +1,5 @@
 /** Which folder may import which, types included. src/tidy.test.ts denies everything else. */
-import { readSystems } from '../../scripts/systems.mjs'
+import { readSystems } from '../../scripts/lib/systems.mjs'
 
 interface Rule {
   /** Folders, or files without their extension, besides the folder itself. A star matches one name. */

@@ -1,6 +1,6 @@
 /** The README and the lesson say how the benchmark's phases and traffic differ from those of Howard et al. */
 import { expect, test } from 'vitest'
-import { tableOf, updated } from '../../../scripts/pages.mjs'
+import { tableOf, updated } from '../../../scripts/lib/pages.mjs'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { trial } from '../../testing/trial.ts'

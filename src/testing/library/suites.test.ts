@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { readSystems } from '../../../scripts/systems.mjs'
+import { readSystems } from '../../../scripts/lib/systems.mjs'
 
 const withScenarios = readSystems().filter(({ scenarios }) => scenarios.length > 0)
 

@@ -77,7 +77,10 @@ function sweep({ name, document }: Subject, bug: Variant, runs: number, seeds: n
 /** The arguments that make the manual's table. */
 const OF_MANUAL = ['--only', 'bugs', ...PLANTED.map((name) => `${name}-bugs`)]
 
-export function main(argv: string[], writeTable: (table: string) => void): number {
+export function main(
+  argv: string[],
+  write: (page: string, block: string, text: string) => void,
+): number {
   const writes = argv.includes('--write')
   if (writes && argv.length > 1) throw new Error('--write takes no other arguments.')
   const { values, positionals } = parseArgs({
@@ -115,6 +118,6 @@ export function main(argv: string[], writeTable: (table: string) => void): numbe
       if (!isRight) status = 1
     }
   }
-  if (writes && status === 0) writeTable(`${rows.join('\n')}\n`)
+  if (writes && status === 0) write('docs/testing.md', 'planted bugs', `${rows.join('\n')}\n`)
   return status
 }

@@ -1,6 +1,6 @@
 /** The manual's tables of fields, operations and faults, generated from the schema of a scenario document. */
 
-import { cell, tableOf } from '../../../scripts/pages.mjs'
+import { cell, tableOf } from '../../../scripts/lib/pages.mjs'
 import { type Certainty, CODES } from '../../analysis/provenance.ts'
 import * as words from '../../document/base-schemas.ts'
 import * as cases from '../../document/case-schema.ts'

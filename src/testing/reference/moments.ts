@@ -1,6 +1,6 @@
 /** Links to each scenario's key moment. */
 import { expect } from 'vitest'
-import { tableOf } from '../../../scripts/pages.mjs'
+import { tableOf } from '../../../scripts/lib/pages.mjs'
 import { stepCursors } from '../../analysis/story-steps.ts'
 import { activeSteps } from '../../document/active-steps.ts'
 import type { StoryStep } from '../../document/document.ts'

@@ -1,5 +1,5 @@
 /** Reference tables of records, from their declarations. */
-import { cell, tableOf } from '../../../scripts/pages.mjs'
+import { cell, tableOf } from '../../../scripts/lib/pages.mjs'
 import type { RecordField } from '../../trace/declaration.ts'
 import { CHANGES } from '../../trace/fields.ts'
 import { fieldsOf, Kind, type KindName, kindInfo } from '../../trace/kinds.ts'

@@ -1,8 +1,8 @@
 // The generated reference matches the code. `npm run docs` rewrites it.
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { read, tableOf, updated } from '../../../scripts/pages.mjs'
-import { readSystems } from '../../../scripts/systems.mjs'
+import { read, tableOf, updated } from '../../../scripts/lib/pages.mjs'
+import { readSystems } from '../../../scripts/lib/systems.mjs'
 import { entries } from '../../registry/catalogue.ts'
 import { scenarios as scenariosOf } from '../../registry/generated/scenarios.ts'
 import { ALL_METRICS } from '../../registry/metrics.ts'

@@ -1,6 +1,6 @@
 /** Reference tables of programs, checks and metrics. */
 import { readdirSync } from 'node:fs'
-import { cell, read, tableOf } from '../../../scripts/pages.mjs'
+import { cell, read, tableOf } from '../../../scripts/lib/pages.mjs'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { ArgumentSpec } from '../../kernel/process/argument-specs.ts'
 import type { ProgramDefinition } from '../../kernel/process/program-definition.ts'

@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url'
  * @typedef {Record<string, [expected: string, isValid: (value: unknown) => boolean]>} Keys
  */
 
-export const SOURCE = fileURLToPath(new URL('../src', import.meta.url))
+export const SOURCE = fileURLToPath(new URL('../../src', import.meta.url))
 
 /** @param {unknown} value */
 const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value)

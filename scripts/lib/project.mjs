@@ -16,7 +16,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { generateRegistry } from './registry.mjs'
 import { missingInstall, nodeProblem } from './requirements.mjs'
 
-export const root = fileURLToPath(new URL('..', import.meta.url))
+export const root = fileURLToPath(new URL('../..', import.meta.url))
 export const cache = join(root, 'node_modules/.cache/one-machine')
 
 /**
@@ -214,7 +214,7 @@ export const rawImports = {
  */
 export function stampOf(folders, pattern, files) {
   const hash = createHash('sha256')
-  const named = [...files, 'package-lock.json', 'scripts/project.mjs'].map((file) =>
+  const named = [...files, 'package-lock.json', 'scripts/lib/project.mjs'].map((file) =>
     resolve(root, file),
   )
   for (const file of [...folders.flatMap((folder) => filesUnder(folder, pattern)), ...named]) {

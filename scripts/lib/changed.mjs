@@ -131,7 +131,7 @@ export function testsFor(files, sources = readSources()) {
     ...files,
     ...pages.flatMap((page) => testsOfPage(sources, page)),
     // project.mjs names the command's entry, but most of its users never build it.
-    ...dependents(sources, [...shared, ...readers], (file) => file !== 'scripts/project.mjs'),
+    ...dependents(sources, [...shared, ...readers], (file) => file !== 'scripts/lib/project.mjs'),
     ...tests,
   ])
   /** @type {(folder: string, filter: string[]) => string[][]} */
