@@ -9,7 +9,6 @@ import { NONE } from '../../trace/record.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'
 import { sentAt } from '../dialogs/shown-messages.ts'
-import { instantsOnLane } from '../picture/figures/event-instants.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import type { Panel } from '../picture/scene.ts'
 import { clamp, type Point } from '../picture/sketch.ts'
@@ -32,7 +31,7 @@ function arrowheadOf(run: PictureRun, panel: Panel, record: number, tip: Point):
   const frame = trace.within(item.entity, EntityType.frame)
   const sent = sentAt(trace, frame)
   if (!sent || arrival.to.host === NONE) return null
-  const instants = [...panel.sketch.instants, ...instantsOnLane(run, panel.sketch, arrival.to.name)]
+  const instants = panel.sketch.timeScaleOf?.(run, arrival.to.name).instants ?? []
   if (instants.length === 0) return null
   const own = { x: tip[0], time: trace.time(record) }
   const later = instants

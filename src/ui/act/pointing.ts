@@ -4,6 +4,7 @@ import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { indexesOf } from '../../analysis/lesson/records.ts'
 import type { Offer } from '../../trace/calls.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
+import type { Lane } from '../picture/lanes.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import type { Panel } from '../picture/scene.ts'
 import type { Point } from '../picture/sketch.ts'
@@ -20,7 +21,6 @@ import type { PlaceMenu } from '../store/place-menu.ts'
 import { mayUse, userFaults } from '../store/predictions.ts'
 import { type Arrowhead, arrowheadAt } from './arrowheads.ts'
 import { ask, offersNaming } from './asking.ts'
-import type { Lane } from './surfaces.ts'
 
 const REACH = 13
 /** An entry can also be held by the label to the right of its handle. */

@@ -1,9 +1,9 @@
 /** Follows one mouse, finger or pen at a time over a picture, and tells a click from a drag and a long press. */
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
+import type { Lane } from '../picture/lanes.ts'
 import { pointIn } from '../picture/pointer.ts'
 import type { Point } from '../picture/sketch.ts'
 import type { Pointing } from './pointing.ts'
-import type { Lane } from './surfaces.ts'
 
 /** A shorter drag is a click. */
 const LEAST_DRAG = 8

@@ -1,6 +1,8 @@
 /** A display list. Layout code draws into it without a DOM; shapes.tsx turns it into SVG. */
 import type { Tone } from '../../analysis/lesson/figure.ts'
+import type { PictureRun } from './moment.ts'
 import { fitText, monoWidth, textWidth } from './text.ts'
+import type { TimeScale } from './time-scale.ts'
 import { inkOf, TONES } from './tones.ts'
 
 export type Point = readonly [x: number, y: number]
@@ -119,12 +121,16 @@ export class Sketch {
   readonly targets: Target[] = []
   /** Where each arrow ends, by the record of its arrival or loss. */
   readonly tips = new Map<number, Point>()
-  /** Where time runs to the right: the places of known times, or else those of a figure's events. */
-  instants: readonly { readonly x: number; readonly time: number; readonly at?: number }[] = []
-  /** Whether time is proportional to the distance between the `instants`. */
-  isToScale = false
-  /** The lines on which the user can act, by the name of their machine or process. */
-  lanes: readonly { readonly name: string; readonly y: number; readonly left: number }[] = []
+  /** The lines along which time runs to the right. The user can act on those that belong to a machine. */
+  lanes: readonly {
+    /** It tells the lanes of one sketch apart. */
+    readonly name: string
+    readonly machine: string | undefined
+    readonly y: number
+    readonly left: number
+  }[] = []
+  /** It is given the whole run, because a step may hide events that an instant must not cut short. */
+  timeScaleOf?: (run: PictureRun, lane: string) => TimeScale
   /** `depth` is how far an event reaches below its lane. */
   laneEvents: readonly {
     readonly x: number

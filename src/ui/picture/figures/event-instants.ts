@@ -3,8 +3,7 @@ import { nowAt } from '../../../analysis/lesson/figure.ts'
 import { countWhile } from '../../../trace/search.ts'
 import type { PictureRun } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
-
-type Instant = Sketch['instants'][number] & { readonly at: number }
+import { type Instant, orderedScale, type TimeScale } from '../time-scale.ts'
 
 /** Finding a record draws the figure several times, so the results are kept. */
 const firstShown = new WeakMap<PictureRun['model'], Map<string, number | undefined>>()
@@ -14,7 +13,7 @@ export function instantsOnLane(
   { model, step }: Pick<PictureRun, 'model' | 'step'>,
   sketch: Sketch,
   lane: string,
-): Instant[] {
+): Required<Instant>[] {
   const known = firstShown.get(model) ?? new Map<string, number | undefined>()
   firstShown.set(model, known)
   const { trace, events, figures } = model
@@ -37,4 +36,16 @@ export function instantsOnLane(
         : [{ x, time: trace.time(at), at: trace.firstAt(trace.time(at) + 1) - 1 }]
     })
     .sort((a, b) => a.x - b.x)
+}
+
+/** A figure orders the events of each lane, but need not order those of different lanes. */
+export function timeScaleOfEvents(run: PictureRun, sketch: Sketch, lane: string): TimeScale {
+  const own = instantsOnLane(run, sketch, lane)
+  const xOf: TimeScale['xOf'] = (record) => own.find(({ at }) => at >= record)?.x
+  return orderedScale(run, own, xOf, (x, next) => {
+    const earlier = sketch.lanes
+      .flatMap(({ name }) => instantsOnLane(run, sketch, name))
+      .filter(({ time }) => time < next.time)
+    return Math.max(0, ...[...own, ...earlier].flatMap((each) => (each.x <= x ? each.time : [])))
+  })
 }

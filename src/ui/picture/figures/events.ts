@@ -22,6 +22,7 @@ import {
   routesOf,
   straight,
 } from './edges.ts'
+import { timeScaleOfEvents } from './event-instants.ts'
 import { type Canvas, drawRowLabel } from './parts.ts'
 
 const CIRCLE = 26
@@ -88,7 +89,13 @@ export function drawEvents(canvas: Canvas, figure: Events): void {
     depth: box.height / 2 - 1,
     shownAt: canvas.time,
   }))
-  sketch.lanes = lanes.map((name, i) => ({ name, y: frame.y(i), left }))
+  sketch.lanes = lanes.map((name, i) => ({
+    name,
+    machine: canvas.live.machineOf(name)?.name,
+    y: frame.y(i),
+    left,
+  }))
+  sketch.timeScaleOf = (run, lane) => timeScaleOfEvents(run, sketch, lane)
   const borders = drawCuts(canvas, figure, frame)
   for (const [i, lane] of lanes.entries()) {
     sketch.line([left, frame.y(i)], [right, frame.y(i)], { stroke: 'edge', weight: 1.5 })

@@ -16,6 +16,7 @@ import {
   pathThrough,
 } from '../sketch.ts'
 import { fits, textWidth, widest } from '../text.ts'
+import { proportionalScale } from '../time-scale.ts'
 import { TONES } from '../tones.ts'
 import { labelPoint, type Region } from './label-point.ts'
 import {
@@ -222,9 +223,15 @@ export function drawSpaceTime(
     clusters.map(({ label }) => label),
   )
   const x = drawTimeAxis(canvas, from, to, left)
-  sketch.isToScale = true
-  sketch.instants = [from, to].map((time) => ({ x: x(time), time }))
-  sketch.lanes = stations.map(({ label, metre }) => ({ name: label, y: y(metre), left: x(from) }))
+  sketch.lanes = stations.map(({ label, metre }) => ({
+    name: label,
+    machine: canvas.live.machineOf(label)?.name,
+    y: y(metre),
+    left: x(from),
+  }))
+  const ends = [from, to].map((time) => ({ x: x(time), time }))
+  sketch.timeScaleOf = () =>
+    proportionalScale(ends, (_, time) => (time >= from && time <= to ? x(time) : undefined))
   sketch.pointAt = (machine, _, time) => {
     const station = stations.find(({ label }) => canvas.live.machineOf(label)?.name === machine)
     return station && time >= from && time <= to ? [x(time), y(station.metre)] : undefined

@@ -19,6 +19,7 @@ import { drawPartitions } from './partitions.ts'
 import { drawPhases, xAmong } from './phases.ts'
 import { playheadOf } from './playhead.ts'
 import { drawTimeAxis, timeText, xAtTime } from './time-axis.ts'
+import { timeScaleOfDiagram } from './time-scale.ts'
 import { drawWaits } from './waits.ts'
 
 interface Frame extends Layout {
@@ -178,15 +179,13 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   nameSides()
   nameWaits()
   drawHistoryControls(sketch, moment, layout, back)
-  sketch.isToScale = !!axis
-  sketch.lanes = grid.all.flatMap(([node, ...others], i) =>
-    node && !node.isTrack && others.every(({ host }) => host === node.host)
-      ? { name: node.name, y: grid.y(2 * i), left: grid.left }
-      : [],
-  )
-  sketch.instants = axis
-    ? [axis.from, axis.from + axis.duration].map((time) => ({ x: xAtTime(axis, grid, time), time }))
-    : layout.ticks.map(({ x, at }) => ({ x, at, time: grid.timeOf(at) }))
+  const { trace } = moment.model
+  sketch.lanes = grid.all.flatMap(([node, ...others], i) => {
+    if (!node || node.isTrack || others.some(({ host }) => host !== node.host)) return []
+    const machine = node.host < trace.entityCount ? trace.nameOf(node.host) : undefined
+    return { name: node.name, machine, y: grid.y(2 * i), left: grid.left }
+  })
+  sketch.timeScaleOf = (run, lane) => timeScaleOfDiagram(run, sketch, layout, lane)
   sketch.pointAt = (machine, record) => {
     const lane = grid.all.findIndex((nodes) => nodes.some(({ id }) => id === machine))
     const isInView = record <= frame.until && record >= (frame.scroll?.from ?? 0)

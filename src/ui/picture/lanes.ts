@@ -1,0 +1,50 @@
+/** The lanes on which the user can act, in the coordinates of the whole picture. */
+import type { RecordIndex } from '../../trace/record.ts'
+import type { PictureRun } from './moment.ts'
+import type { Panel } from './scene.ts'
+
+export interface Lane {
+  readonly machine: string
+  readonly y: number
+  /** How far its marks reach below it. */
+  readonly depth: number
+  /** The same for the event at a place that `xOf` has given, where events differ in size. */
+  depthAt?(x: number): number
+  /** Where it can be pointed at. In a diagram that includes its name. */
+  readonly left: number
+  readonly right: number
+  /** Null stands for the present, which is beyond the last event that is drawn. */
+  timeAt(x: number): number | null
+  /** The place of an instant, and of the record that follows it. */
+  xOf(record: RecordIndex, time: number): number | undefined
+}
+
+export const LANE_DEPTH = 12
+
+function lanesOfPanel(run: PictureRun, { sketch, scale, ...panel }: Panel): Lane[] {
+  const placed = (x: number): number => panel.x + x * scale
+  return sketch.lanes.flatMap(({ name, machine, y, left }): Lane | [] => {
+    const { timeScaleOf, laneEvents, width } = sketch
+    if (machine === undefined || !timeScaleOf) return []
+    return {
+      machine,
+      y: panel.y + y * scale,
+      depth: LANE_DEPTH * scale,
+      depthAt: (x) =>
+        scale *
+        (laneEvents.find((each) => each.lane === name && placed(each.x) === x)?.depth ??
+          LANE_DEPTH),
+      left: panel.x,
+      right: placed(width),
+      timeAt: (x) =>
+        x < placed(left) ? null : timeScaleOf(run, name).timeAt((x - panel.x) / scale, machine),
+      xOf: (record, time) => {
+        const x = timeScaleOf(run, name).xOf(record, time)
+        return x === undefined ? undefined : placed(x)
+      },
+    }
+  })
+}
+
+export const lanesOfDiagram = (run: PictureRun, panels: readonly Panel[]): Lane[] =>
+  panels.flatMap((panel) => (panel.comparedRun === 1 ? lanesOfPanel(run, panel) : []))
