@@ -209,6 +209,28 @@ function clustersOf(
   }))
 }
 
+function addLanes(
+  canvas: Canvas,
+  { from, to, stations }: Pick<SpaceTime, 'from' | 'to' | 'stations'>,
+  x: (time: number) => number,
+  y: (metre: number) => number,
+): void {
+  const { sketch } = canvas
+  sketch.lanes = stations.map(({ label, metre }) => ({
+    name: label,
+    machine: canvas.live.machineOf(label)?.name,
+    y: y(metre),
+    left: x(from),
+  }))
+  const ends = [from, to].map((time) => ({ x: x(time), time }))
+  sketch.timeScaleOf = () =>
+    proportionalScale(ends, (_, time) => (time >= from && time <= to ? x(time) : undefined))
+  sketch.pointAt = (machine, _, time) => {
+    const station = stations.find(({ label }) => canvas.live.machineOf(label)?.name === machine)
+    return station && time >= from && time <= to ? [x(time), y(station.metre)] : undefined
+  }
+}
+
 export function drawSpaceTime(
   canvas: Canvas,
   { from, to, metres, stations, signals, marks }: SpaceTime,
@@ -223,19 +245,7 @@ export function drawSpaceTime(
     clusters.map(({ label }) => label),
   )
   const x = drawTimeAxis(canvas, from, to, left)
-  sketch.lanes = stations.map(({ label, metre }) => ({
-    name: label,
-    machine: canvas.live.machineOf(label)?.name,
-    y: y(metre),
-    left: x(from),
-  }))
-  const ends = [from, to].map((time) => ({ x: x(time), time }))
-  sketch.timeScaleOf = () =>
-    proportionalScale(ends, (_, time) => (time >= from && time <= to ? x(time) : undefined))
-  sketch.pointAt = (machine, _, time) => {
-    const station = stations.find(({ label }) => canvas.live.machineOf(label)?.name === machine)
-    return station && time >= from && time <= to ? [x(time), y(station.metre)] : undefined
-  }
+  addLanes(canvas, { from, to, stations }, x, y)
   const regions = new Map<string, { corners: Region; tone: Tone; size: number }>()
   const collisions: Region[] = []
   for (const { polygon, label, tone } of signals) {
