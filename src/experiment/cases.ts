@@ -22,7 +22,7 @@ import {
   type FaultPoint,
   faultPointsOf,
   isMapped,
-  laneEventsOf,
+  mappedEventsOf,
   type Stretch,
   stretchOf,
 } from './fault-points.ts'
@@ -74,13 +74,13 @@ function isInDomain(model: LessonModel, round: Stretch, domain: Domain, strike: 
       : domain.faults.some((each) => each === fault.action) && isNamed(domain.machines, machine)
   if (!hasRole) return false
   const hasPassed = ({ event, label, nth = 1 }: LaneEventName): boolean => {
-    const found = laneEventsOf(model)
+    const found = mappedEventsOf(model)
       .filter((each) => each.host === host && each.event === event)
-      .filter((each) => round.fromNs <= each.ns && each.ns <= round.toNs)
+      .filter((each) => round.fromNs <= each.time && each.time <= round.toNs)
       .filter((each) => hasLabel(model, [label], each.label))
       .at(nth > 0 ? nth - 1 : nth)
     // A fault follows all events of its instant, and a message follows its own sending.
-    return found !== undefined && (message ? found.record <= from : found.ns <= fault.time)
+    return found !== undefined && (message ? found.at <= from : found.time <= fault.time)
   }
   const { after, before } = domain
   return (!after || hasPassed(after)) && !(before && hasPassed(before))

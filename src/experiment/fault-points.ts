@@ -3,27 +3,19 @@
  * stands for the whole stretch between two of them. A loss is tried for each arrow.
  */
 import { faultMenuOf } from '../analysis/fault-menu.ts'
-import type { Item, LessonModel, LessonNode } from '../analysis/lesson/model.ts'
+import { type LaneEvent, laneEventsOf } from '../analysis/lesson/lane-events.ts'
+import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
 import { summarised } from '../analysis/lesson/subject.ts'
 import { machineName } from '../analysis/lesson/work.ts'
 import { rangeStart } from '../analysis/story-steps.ts'
-import type { CaseRound, FaultKind, LaneEventName } from '../document/case-schema.ts'
+import type { CaseRound, FaultKind } from '../document/case-schema.ts'
 import { EntityType } from '../trace/entities.ts'
-import { DISK_STATES, Field } from '../trace/fields.ts'
 import { groupBy } from '../trace/group-by.ts'
 import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import { countWhile } from '../trace/search.ts'
-
-export interface LaneEvent {
-  readonly event: LaneEventName['event']
-  readonly label: string
-  readonly host: EntityId
-  readonly record: RecordIndex
-  readonly ns: number
-}
 
 export interface FaultPoint {
   readonly fault: Intervention
@@ -44,77 +36,21 @@ export interface Stretch {
   readonly toNs: number
 }
 
-const eventsByModel = new WeakMap<LessonModel, readonly LaneEvent[]>()
-
-function eventsOfItem({ trace }: LessonModel, item: Item): LaneEvent[] {
-  const at = (event: LaneEvent['event'], node: LessonNode, record: RecordIndex): LaneEvent[] => {
-    if (record >= trace.length) return []
-    // A lane that is no machine's, such as “Disk 1”, draws the events of the machine on which they happen.
-    const host =
-      node.host === NONE ? trace.within(trace.entity(record), EntityType.host) : node.host
-    return [{ event, label: item.label, host, record, ns: trace.time(record) }]
-  }
-  if (item.node.isTrack) return []
-  if (item.type === 'mark') return at('begins', item.node, item.at)
-  if (item.type === 'span')
-    return [...at('begins', item.node, item.at), ...at('ends', item.node, item.end)]
-  const deliveries = item.arrivals.filter(({ lost }) => !lost)
-  return [
-    ...at('sends', item.node, item.at),
-    ...deliveries.flatMap((arrival) => at('receives', arrival.to, arrival.at)),
-  ]
-}
-
-/** A forced write is drawn where it begins, but survives a crash only from its end on. */
-function finishedWrites({ trace }: LessonModel): LaneEvent[] {
-  return indexesOf(trace, 'diskClose').flatMap((record): LaneEvent[] => {
-    const disk = trace.entity(record)
-    const open = trace.recordsOf(disk, 0, record).findLast((at) => trace.kind(at) === Kind.diskOpen)
-    const isWrite = open !== undefined && trace.field(open, 'diskOpen', 'access') === 'write'
-    if (!isWrite || trace.field(record, 'diskClose', 'outcome') !== 'done') return []
-    const host = trace.within(disk, EntityType.host)
-    return [{ event: 'writes', label: trace.localName(disk), host, record, ns: trace.time(record) }]
-  })
-}
-
-/** Where a disk has a lane of its own, torn writes matter. A crash tears a block only while the head passes over it. */
-function overwrites({ trace, unfolded }: LessonModel): LaneEvent[] {
-  return unfolded.all.flatMap(({ type, node, at: open }): LaneEvent[] => {
-    const isAccess = type === 'span' && node.host === NONE && trace.kind(open) === Kind.diskOpen
-    if (!isAccess || trace.field(open, 'diskOpen', 'access') !== 'write') return []
-    const disk = trace.entity(open)
-    const host = trace.within(disk, EntityType.host)
-    const record = trace
-      .recordsOf(disk, open, Math.min(trace.closeOf(open), trace.length))
-      .find((at) => DISK_STATES[trace.value(disk, Field.diskState, at + 1) ?? 0] === 'transferring')
-    if (record === undefined) return []
-    return [{ event: 'begins', label: 'overwriting', host, record, ns: trace.time(record) }]
-  })
-}
-
-/** Everything that the history draws on a lane, and the end of each disk write, in order. */
-export function laneEventsOf(model: LessonModel): readonly LaneEvent[] {
-  const events =
-    eventsByModel.get(model) ??
-    summarised(model, undefined)
-      .unfolded.all.flatMap((item) => eventsOfItem(model, item))
-      .concat(overwrites(model), finishedWrites(model))
-      .sort((a, b) => a.record - b.record)
-  eventsByModel.set(model, events)
-  return events
-}
+/** The events that the map draws. Where a lesson has summaries, they take the place of its messages. */
+export const mappedEventsOf = (model: LessonModel): readonly LaneEvent[] =>
+  laneEventsOf(summarised(model, undefined))
 
 /** Whether the history has a lane or an event of a machine, so that the map tries its faults. */
 export const isMapped = (model: LessonModel, host: EntityId): boolean =>
   model.lanes.some((lane) => lane.host === host) ||
-  laneEventsOf(model).some((event) => event.host === host)
+  mappedEventsOf(model).some((event) => event.host === host)
 
 /** A round's times. Without a round, they are those of the whole history. */
 export function stretchOf(model: LessonModel, round?: CaseRound): Stretch {
   const { trace } = model
   return {
     fromNs: rangeStart(trace, round?.from)?.time ?? 0,
-    toNs: rangeStart(trace, round?.to)?.time ?? laneEventsOf(model).at(-1)?.ns ?? 0,
+    toNs: rangeStart(trace, round?.to)?.time ?? mappedEventsOf(model).at(-1)?.time ?? 0,
   }
 }
 
@@ -128,7 +64,7 @@ function middleOf(fromNs: number, toNs: number): number {
   return middle
 }
 
-type Boundary = Pick<LaneEvent, 'record' | 'ns'> & Partial<Pick<LaneEvent, 'event'>>
+type Boundary = Pick<LaneEvent, 'at' | 'time'> & Partial<Pick<LaneEvent, 'event'>>
 
 type Departure = Boundary & { readonly host: EntityId }
 
@@ -165,7 +101,7 @@ function hiddenDepartures(model: LessonModel): Departure[] {
     // A reply's frame belongs to the client's exchange, so its sender is the machine that queued it.
     const queued = trace.recordsOf(frame).find((at) => trace.kind(at) === Kind.frameQueued)
     const host = trace.within(trace.entity(trace.cause(queued ?? record)), EntityType.host)
-    return { host, record, ns: trace.time(record) }
+    return { host, at: record, time: trace.time(record) }
   })
 }
 
@@ -183,9 +119,9 @@ function departuresOf(model: LessonModel): Map<EntityId, Departure[]> {
     const message = messageOf(model, entity).find((each) => each !== NONE)
     const own = message === undefined ? [] : (byMessage.get(message) ?? [])
     const record = own.find((each) => each.record >= at)?.record
-    return record === undefined ? [] : { host, record, ns: trace.time(record) }
+    return record === undefined ? [] : { host, at: record, time: trace.time(record) }
   })
-  departures.sort((a, b) => a.record - b.record)
+  departures.sort((a, b) => a.at - b.at)
   return groupBy(departures, ({ host }) => host)
 }
 
@@ -201,10 +137,10 @@ function withDepartures(
   for (const [i, point] of points.entries()) {
     const previous = points[i - 1]
     if (previous?.toNs !== point.fromNs || ends.includes(point.fromNs)) continue
-    const left = departures[countWhile(departures, ({ ns }) => ns <= point.fault.time) - 1]
-    if (!left || left.ns <= point.fromNs) continue
-    points[i - 1] = { ...previous, toNs: left.ns, to: left.record }
-    points[i] = { ...point, fromNs: left.ns, from: left.record }
+    const left = departures[countWhile(departures, ({ time }) => time <= point.fault.time) - 1]
+    if (!left || left.time <= point.fromNs) continue
+    points[i - 1] = { ...previous, toNs: left.time, to: left.at }
+    points[i] = { ...point, fromNs: left.time, from: left.at }
   }
   return points
 }
@@ -217,17 +153,17 @@ function machinePoints(
 ): FaultPoint[] {
   const { trace, setup, outages } = model
   if (action === 'isolate' && setup.hosts.length < 2) return []
-  const events = laneEventsOf(model)
+  const events = mappedEventsOf(model)
   const byHost = groupBy([...events, ...hiddenDepartures(model)], ({ host }) => host)
-  const ends = [0, round.fromNs, round.toNs, events.at(-1)?.ns ?? 0, ...edges]
+  const ends = [0, round.fromNs, round.toNs, events.at(-1)?.time ?? 0, ...edges]
   const departures = departuresOf(model)
   const hosts = setup.hosts.filter(({ entity }) => isMapped(model, entity))
   return hosts.flatMap(({ entity: host, name: target }) => {
     const boundaries: Boundary[] = [
       ...(byHost.get(host) ?? []),
-      ...ends.map((ns) => ({ ns, record: NONE })),
+      ...ends.map((time) => ({ time, at: NONE })),
     ]
-    const instants = [...groupBy(boundaries, ({ ns }) => ns)].sort(([a], [b]) => a - b)
+    const instants = [...groupBy(boundaries, ({ time }) => time)].sort(([a], [b]) => a - b)
     const own = outages.filter((outage) => outage.host === host)
     const isDown = (ns: number): boolean =>
       own.some(({ at, end }) => trace.time(at) <= ns && (end === NONE || ns < trace.time(end)))
@@ -238,8 +174,8 @@ function machinePoints(
       if (action === 'crash' && isDown(time)) return []
       // A bar is drawn from before the message that is sent with it, and shows the stretch's state from there on.
       const first = opening.find(({ event }) => event === 'begins')
-      const from = (first ?? opening.findLast(({ record }) => record !== NONE))?.record ?? NONE
-      const to = closing[0]?.record ?? NONE
+      const from = (first ?? opening.findLast(({ at }) => at !== NONE))?.at ?? NONE
+      const to = closing[0]?.at ?? NONE
       return [{ fault: { time, action, target }, machine, host, fromNs, toNs, from, to }]
     })
     return withDepartures(points, departures.get(host) ?? [], ends)

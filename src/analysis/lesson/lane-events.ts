@@ -1,18 +1,31 @@
-/** Names an instant on a machine's lane by the event that it follows, as in “after sending YES”. */
+/** The events on each machine's lane. They divide the map into stretches, and name an instant, as in “after sending YES”. */
 import { EntityType } from '../../trace/entities.ts'
+import { DISK_STATES, Field } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import type { Item, LessonModel } from './model.ts'
+import type { Item, LessonModel, LessonNode } from './model.ts'
+import { indexesOf } from './records.ts'
 
 export interface LaneEvent {
+  readonly event: 'sends' | 'receives' | 'begins' | 'ends' | 'writes'
+  readonly label: string
   readonly at: RecordIndex
   readonly host: EntityId
   readonly time: number
   /** When it is complete. A crash before then would cut a frame or a write short. */
   readonly done: number
-  /** Describes the event, in a form that can follow the word “after” in a sentence. */
+  /** Describes the event, in a form that can follow the word “after”. Empty unless the machine's own lane has a label there. */
   readonly words: string
+}
+
+function instantOf(
+  trace: Trace,
+  host: EntityId,
+  at: RecordIndex,
+): Omit<LaneEvent, 'event' | 'label'> {
+  const time = trace.time(at)
+  return { at, host, time, done: time, words: '' }
 }
 
 function sentBy(trace: Trace, { entity, at }: Item): number {
@@ -34,32 +47,79 @@ function writtenBy(trace: Trace, at: RecordIndex): number {
 }
 
 function eventsOf(trace: Trace, item: Item): LaneEvent[] {
-  const { type, label, node, at, arrivals } = item
-  const event = (at: RecordIndex, host: EntityId, words: string): LaneEvent => {
-    const time = trace.time(at)
-    return { at, host, words, time, done: time }
+  const { type, label, node, at, end, arrivals } = item
+  const on = (
+    lane: LessonNode,
+    event: LaneEvent['event'],
+    at: RecordIndex,
+    words = '',
+    done?: number,
+  ): LaneEvent[] => {
+    if (at >= trace.length) return []
+    // A lane that is no machine's, such as “Disk 1”, draws the events of the machine on which they happen.
+    const host = lane.host === NONE ? trace.within(trace.entity(at), EntityType.host) : lane.host
+    const instant = instantOf(trace, host, at)
+    const isNamed = label !== '' && lane.host !== NONE
+    return [{ ...instant, event, label, words: isNamed ? words : '', done: done ?? instant.time }]
   }
-  if (!label || node.isTrack) return []
+  if (node.isTrack) return []
   if (type !== 'message')
-    return [{ ...event(at, node.host, `“${label}”`), done: writtenBy(trace, at) }]
+    return [
+      ...on(node, 'begins', at, `“${label}”`, writtenBy(trace, at)),
+      ...(type === 'span' ? on(node, 'ends', end) : []),
+    ]
   return [
-    { ...event(at, node.host, `sending ${label}`), done: sentBy(trace, item) },
+    ...on(node, 'sends', at, `sending ${label}`, sentBy(trace, item)),
     ...arrivals.flatMap(({ at, to, lost }) =>
-      lost || at >= trace.length ? [] : event(at, to.host, `receiving ${label}`),
+      lost ? [] : on(to, 'receives', at, `receiving ${label}`),
     ),
   ]
 }
 
+/** A forced write is drawn where it begins, but survives a crash only from its end on. */
+function finishedWrites({ trace }: LessonModel): LaneEvent[] {
+  return indexesOf(trace, 'diskClose').flatMap((record): LaneEvent[] => {
+    const disk = trace.entity(record)
+    const open = trace.recordsOf(disk, 0, record).findLast((at) => trace.kind(at) === Kind.diskOpen)
+    const isWrite = open !== undefined && trace.field(open, 'diskOpen', 'access') === 'write'
+    if (!isWrite || trace.field(record, 'diskClose', 'outcome') !== 'done') return []
+    const host = trace.within(disk, EntityType.host)
+    return [{ ...instantOf(trace, host, record), event: 'writes', label: trace.localName(disk) }]
+  })
+}
+
+/** Where a disk has a lane of its own, torn writes matter. A crash tears a block only while the head passes over it. */
+function overwrites({ trace, unfolded }: LessonModel): LaneEvent[] {
+  return unfolded.all.flatMap(({ type, node, at: open }): LaneEvent[] => {
+    const isAccess = type === 'span' && node.host === NONE && trace.kind(open) === Kind.diskOpen
+    if (!isAccess || trace.field(open, 'diskOpen', 'access') !== 'write') return []
+    const disk = trace.entity(open)
+    const host = trace.within(disk, EntityType.host)
+    const record = trace
+      .recordsOf(disk, open, Math.min(trace.closeOf(open), trace.length))
+      .find((at) => DISK_STATES[trace.value(disk, Field.diskState, at + 1) ?? 0] === 'transferring')
+    if (record === undefined) return []
+    return [{ ...instantOf(trace, host, record), event: 'begins', label: 'overwriting' }]
+  })
+}
+
 const known = new WeakMap<LessonModel, readonly LaneEvent[]>()
 
-/** Those of all machines, in order. */
-export function laneEvents(model: LessonModel): readonly LaneEvent[] {
+/** Everything that is drawn on the lanes of all machines, and the end of each disk write, in order. */
+export function laneEventsOf(model: LessonModel): readonly LaneEvent[] {
   const events =
     known.get(model) ??
-    model.unfolded.all.flatMap((item) => eventsOf(model.trace, item)).sort((a, b) => a.at - b.at)
+    model.unfolded.all
+      .flatMap((item) => eventsOf(model.trace, item))
+      .concat(overwrites(model), finishedWrites(model))
+      .sort((a, b) => a.at - b.at)
   known.set(model, events)
   return events
 }
+
+/** The events that have words, and so can name an instant. */
+export const namedEventsOf = (model: LessonModel): LaneEvent[] =>
+  laneEventsOf(model).filter(({ words }) => words !== '')
 
 export function eventBefore(
   model: LessonModel,
@@ -67,7 +127,9 @@ export function eventBefore(
   time: number,
 ): LaneEvent | undefined {
   const host = model.trace.find(machine)
-  return laneEvents(model).findLast((each) => each.host === host && each.time <= time)
+  return laneEventsOf(model).findLast(
+    (each) => each.words !== '' && each.host === host && each.time <= time,
+  )
 }
 
 export function instantWords(model: LessonModel, machine: string, time: number): string {

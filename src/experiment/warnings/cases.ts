@@ -7,7 +7,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { shown } from '../../document/refusal.ts'
 import type { Warning } from '../../trace/setup.ts'
 import { hasLabel } from '../cases.ts'
-import { laneEventsOf, stretchOf } from '../fault-points.ts'
+import { mappedEventsOf, stretchOf } from '../fault-points.ts'
 import { matchesAny, unmatched } from './unmatched.ts'
 
 const LACKS: Readonly<Record<LaneEventName['event'], string>> = {
@@ -41,7 +41,7 @@ function domainWarnings(models: readonly LessonModel[], domain: Domain, place: s
   ]
   const ofEvents = events.flatMap(({ event, label }) => {
     const labelsIn = (model: LessonModel): string[] => [
-      ...new Set(laneEventsOf(model).flatMap((each) => (each.event === event ? each.label : []))),
+      ...new Set(mappedEventsOf(model).flatMap((each) => (each.event === event ? each.label : []))),
     ]
     return models.some((model) => labelsIn(model).some((each) => hasLabel(model, [label], each)))
       ? []

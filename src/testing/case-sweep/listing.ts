@@ -6,7 +6,7 @@ import { runOfStep } from '../../document/pictures.ts'
 import { isInRound } from '../../experiment/cases.ts'
 import { contextOf } from '../../experiment/context.ts'
 import type { ExplanationStep } from '../../experiment/explanation.ts'
-import { laneEventsOf } from '../../experiment/fault-points.ts'
+import { mappedEventsOf } from '../../experiment/fault-points.ts'
 import { differs, eitherOf, operationsOf, pairsOf } from '../../experiment/operations.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { NS_PER_MS } from '../../trace/time-units.ts'
@@ -24,12 +24,12 @@ const capped = (lines: readonly string[], most = LINES_MAX): string[] =>
 /** The lane events that domains can name, and the operations without a fault. */
 export function roundText({ round, map }: Member): string[] {
   const { model } = map.baseline
-  const events = laneEventsOf(model).filter(
-    ({ ns }) => isInRound(ns, map.round) || ns === map.round.toNs,
+  const events = mappedEventsOf(model).filter(
+    ({ time }) => isInRound(time, map.round) || time === map.round.toNs,
   )
   const lanes = [...groupBy(events, ({ host }) => host)].map(([host, own]) => {
     const words = own.map(
-      ({ ns, event, label }) => `${(ns / NS_PER_MS).toFixed(2)} ${event} “${label}”`,
+      ({ time, event, label }) => `${(time / NS_PER_MS).toFixed(2)} ${event} “${label}”`,
     )
     return `${model.trace.nameOf(host)}: ${capped(words, 60).join(', ')}`
   })
@@ -42,8 +42,8 @@ export function roundText({ round, map }: Member): string[] {
 function placeText({ point, map }: Member): string {
   if (point.message)
     return `“${point.message.label}” from ${point.machine} to ${point.message.receiver}`
-  const event = laneEventsOf(map.baseline.model).findLast(
-    ({ host, ns }) => host === point.host && ns <= point.fromNs,
+  const event = mappedEventsOf(map.baseline.model).findLast(
+    ({ host, time }) => host === point.host && time <= point.fromNs,
   )
   return `${point.machine} ${event ? `after it ${event.event} “${event.label}”` : 'at first'}`
 }

@@ -1,7 +1,7 @@
 /** Compares what a lesson declares in `byHand` with its runs: when it is ready, and which parameters apply. */
 import { expect, test } from 'vitest'
 import { nowAt } from '../../analysis/lesson/figure.ts'
-import { laneEvents } from '../../analysis/lesson/lane-events.ts'
+import { namedEventsOf } from '../../analysis/lesson/lane-events.ts'
 import { applicableParameters } from '../../document/by-hand.ts'
 import type { Parameter, ScenarioDocument } from '../../document/document.ts'
 import { BadInput } from '../../engine/assert.ts'
@@ -59,7 +59,7 @@ async function appearance(
 ): Promise<string | null> {
   try {
     const { model, summary } = await explainedOnce(document, experiment)
-    const events = laneEvents(model).map(({ time, words }) => ({ time, words }))
+    const events = namedEventsOf(model).map(({ time, words }) => ({ time, words }))
     const now = nowAt(model.trace.length, events.at(-1)?.time ?? 0)
     return JSON.stringify([
       events,

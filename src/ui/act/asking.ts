@@ -1,6 +1,6 @@
 /** Asks a machine for an operation, with the arguments that the user gave last. */
 import type { StoreApi } from 'zustand/vanilla'
-import { laneEvents } from '../../analysis/lesson/lane-events.ts'
+import { namedEventsOf } from '../../analysis/lesson/lane-events.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { downSentence, type Offer, type Offers, offersOf, parseCall } from '../../trace/calls.ts'
 import { lineProblem } from '../../trace/terminal.ts'
@@ -42,7 +42,7 @@ function justAfter(state: AppState, machine: string, time: number): number {
   if (!model || !isByHandHere(state) || state.staysAfterChange) return time
   const host = model.trace.find(machine)
   const times = [
-    ...laneEvents(model).filter((each) => each.host === host),
+    ...namedEventsOf(model).filter((each) => each.host === host),
     ...userFaults(state).filter(({ target }) => target === machine),
   ].map((each) => each.time)
   const gaps = times.filter((each) => each > time).map((each) => (each - time) / 2)

@@ -3,7 +3,7 @@ import { type KeyboardEvent, type ReactElement, useLayoutEffect, useState } from
 import { actWords } from '../../analysis/describe-intervention.ts'
 import { faultMenu } from '../../analysis/fault-menu.ts'
 import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
-import { instantWords, laneEvents } from '../../analysis/lesson/lane-events.ts'
+import { instantWords, namedEventsOf } from '../../analysis/lesson/lane-events.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { machineName } from '../../analysis/lesson/work.ts'
 import { formatTime } from '../../share/interventions.ts'
@@ -57,7 +57,7 @@ function Steps({ menu, model }: Props): ReactElement {
   const state = store.getState()
   const host = model.trace.find(menu.entity)
   const stops = [
-    ...laneEvents(model).flatMap((each) => (each.host === host ? each.done : [])),
+    ...namedEventsOf(model).flatMap((each) => (each.host === host ? each.done : [])),
     ...userFaults(state).flatMap((each) => (entityOf(each) === menu.entity ? each.time : [])),
     ...[0, presentOf(state)],
   ]

@@ -1,6 +1,6 @@
 /** Keeps each entry of a run by hand after what it followed, when a parameter changes how long things take. */
 import type { StoreApi } from 'zustand/vanilla'
-import { laneEvents } from '../../analysis/lesson/lane-events.ts'
+import { namedEventsOf } from '../../analysis/lesson/lane-events.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { waitsAt } from '../../analysis/lesson/waiting.ts'
 import { count } from '../../analysis/numbers.ts'
@@ -23,7 +23,7 @@ function timesOf(model: LessonModel): Record<'events' | 'ends', Map<string, numb
       seen.set(name, (seen.get(name) ?? 0) + 1).get(name) ?? 0
     return new Map(all.map(([name, time]) => [`${name} ${ordinal(name)}`, time]))
   }
-  const events = laneEvents(model).flatMap(({ host, words, time, done }) => [
+  const events = namedEventsOf(model).flatMap(({ host, words, time, done }) => [
     [`${trace.nameOf(host)} begins ${words}`, time] as const,
     [`${trace.nameOf(host)} ends ${words}`, done] as const,
   ])
