@@ -102,7 +102,7 @@ export const writtenCase = objectOf({
   label: required(text(24), 'The result in a word or two, on the map’s band.'),
   effect: required(
     oneOf(['succeeds', 'fails', 'harms', 'blocks']),
-    'The work succeeds, fails cleanly, or is harmed: blocked, lost or wrong. `blocks` is for a wait that no operation shows. Only these last two describe a run with a new violation.',
+    'The work succeeds, fails cleanly, or is harmed: blocked, lost or wrong. `blocks` is for a wait that no operation shows. Only these last two describe a run with a new violation, unless `when` asks for that violation.',
   ),
   title: required(label, 'The headline.'),
   text: required(sentence, 'The lesson’s rule, in at most forty words.'),

@@ -157,6 +157,14 @@ export function lastEventOf(context: Context, { when, until }: WrittenCase): Rec
   return Math.max(named, ...when.map((each) => firstEventOf(context, each)))
 }
 
+/** Whether a case allows for a check's violation, by its effect or because one of its conditions asks for it. */
+const allowsFor = ({ effect, when }: WrittenCase, check: string): boolean =>
+  effect === 'harms' ||
+  effect === 'blocks' ||
+  when.some(
+    (each) => 'occurs' in each && each.occurs.kind === 'violation' && each.occurs.entity === check,
+  )
+
 export interface Candidate {
   /** With the names of the struck machine or message. */
   readonly written: WrittenCase
@@ -175,10 +183,10 @@ export function candidatesOf(context: Context): Candidate[] {
   const stretch = stretchOf(model, round)
   const strike = strikeOf(context, model, stretch)
   if (!strike) return []
-  const isViolated = newFailures(context).some(({ state }) => state === 'violated')
+  const violated = newFailures(context).filter(({ state }) => state === 'violated')
   return casesAround(document, model, stretch, strike).map((written) => {
     const unmet: Candidate['unmet'][number][] = written.when.filter((each) => !holds(context, each))
-    if (isViolated && !['harms', 'blocks'].includes(written.effect)) unmet.push('violation')
+    if (violated.some(({ id }) => !allowsFor(written, id))) unmet.push('violation')
     if (written.until && findRecord(run.model.trace, written.until) === NONE) unmet.push('until')
     return { written, unmet }
   })

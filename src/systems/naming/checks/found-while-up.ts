@@ -33,8 +33,10 @@ function falseTimeouts(
   }
 }
 
+/** An open that fails tells the client nothing false, and so this is a goal and not a rule of safety. */
 export const foundWhileUp: Checker = {
   id: 'found-while-up',
+  kind: 'liveness',
   label: 'names on a running server resolve',
   says: 'A name can be opened while its server is running and reachable.',
   start(context, verdict) {
@@ -48,12 +50,14 @@ export const foundWhileUp: Checker = {
     context.on('nameSought', ({ entity, time }) => {
       lastAttempt.set(entity, time)
       if (!since.has(entity)) since.set(entity, time)
+      verdict.met(false)
     })
     context.on('nameOpened', ({ entity, entry, outcome, index }) => {
       if (outcome === 'hintFailed') return
       const begun = since.get(entity) ?? 0
       since.delete(entity)
       verdict.exercised()
+      verdict.met(since.size === 0)
       if (outcome === 'opened') return
       const failed = `${context.nameOf(entity)} could not open n${entry}`
       const known = (limit: string, why: string): void =>

@@ -27,17 +27,17 @@ const OPENS_SUCCEED = every('C1: *', { state: 'done' })
 const NAMES_LOST = some('O: *', { result: 'names lost' })
 const F1_OWNS = { before: receives('RELEASE') }
 const F2_OWNS = { after: receives('TAKE') }
+const NAME_SERVER_NEEDED = [is('scheme', 'central'), OPENS_FAIL, { occurs: MOVED }]
 
-/** It is a harm because it violates `found-while-up`, which excuses only requests that are lost on the way. */
 const NAME_SERVER_DOWN: WrittenCase = {
   id: 'name-server-down',
   situation: 'N, once C1 has cached n0',
   label: 'fails after a move',
-  effect: 'harms',
+  effect: 'fails',
   title: 'C1’s hint works only until n0 moves',
   text: 'C1 opens n0 from its cache. After the move its hint is stale, and N’s server process is gone. The file is intact but cannot be found: N is a **single point of failure**.',
   domains: [erasureOf('N')],
-  when: [is('scheme', 'central'), OPENS_FAIL, { occurs: MOVED }],
+  when: [...NAME_SERVER_NEEDED, { occurs: { kind: 'violation', entity: 'found-while-up' } }],
   until: FAILED,
 }
 
@@ -152,9 +152,9 @@ export const whatIf: WhatIf = {
     {
       ...NAME_SERVER_DOWN,
       id: 'name-server-cut-off',
-      effect: 'fails',
       text: 'C1 opens n0 from its cache. After the move its hint is stale, and N is unreachable. The file is intact but cannot be found: N is a **single point of failure**.',
       domains: [isolationOf('N')],
+      when: NAME_SERVER_NEEDED,
     },
     {
       id: 'name-server-not-needed',
