@@ -27,17 +27,19 @@ function whenOf(
 const recordsOf = ({ start, end }: TimedOperation): RecordIndex[] =>
   end === NONE ? [start, end] : [end]
 
-/** A new violation is the headline's business, and so it is not repeated here. */
-function inheritedViolations(context: Context, prefix: number): Harm[] {
+/** The violations that the baseline has too. A new one is the headline's business. */
+export function inheritedIn(context: Context): ReturnType<typeof failuresIn> {
   const reported = new Set(newFailures(context).map(({ id }) => id))
-  return violationsIn(context)
-    .filter(({ id }) => !reported.has(id))
-    .map(({ label, sentence, record }) => ({
-      kind: 'violation',
-      sentence: sentence ? inPictureWords(context.run.model, sentence) : `${capital(label)}.`,
-      count: 1,
-      when: whenOf(context, [record ?? 0], prefix),
-    }))
+  return violationsIn(context).filter(({ id }) => !reported.has(id))
+}
+
+function inheritedViolations(context: Context, prefix: number): Harm[] {
+  return inheritedIn(context).map(({ label, sentence, record }) => ({
+    kind: 'violation',
+    sentence: sentence ? inPictureWords(context.run.model, sentence) : `${capital(label)}.`,
+    count: 1,
+    when: whenOf(context, [record ?? 0], prefix),
+  }))
 }
 
 /** Whether a violation is named with the words “also without your change”. */

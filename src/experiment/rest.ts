@@ -3,6 +3,7 @@ import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Operation } from '../trace/work.ts'
 import type { Context } from './context.ts'
 import { newFailures } from './failures.ts'
+import { inheritedIn } from './harms.ts'
 import { differs, takesOtherTime } from './operations.ts'
 import type { Account } from './result.ts'
 
@@ -50,7 +51,7 @@ function waitsAt(
  * has added something later. Otherwise it goes on through what the change has set off, until the workload begins its next
  * operation: the points of the list, the operations that the change has held up, the machines' waits, and the messages that are then in flight.
  */
-export function restOf(context: Context, account: Account, witness: RecordIndex): RecordIndex {
+function restAfterChange(context: Context, account: Account, witness: RecordIndex): RecordIndex {
   const { run, baseline, pairs } = context
   const { points, verdict, settled = 0, awaitsUser } = account
   const isUnmet = verdict === 'violation' && newFailures(context)[0]?.kind === 'liveness'
@@ -70,4 +71,12 @@ export function restOf(context: Context, account: Account, witness: RecordIndex)
   const waits = waitsAt(context, account.operation, listed).filter((end) => end < next)
   const last = latestOf([listed, ...heldUp, ...waits])
   return latestOf([last, ...arrivalsAfter(context, last).filter((at) => at < next)])
+}
+
+/** If a fault leaves the run with a violation that it has anyway, the result names it, and so playback goes on until it occurs. */
+export function restOf(context: Context, account: Account, witness: RecordIndex): RecordIndex {
+  const rest = restAfterChange(context, account, witness)
+  const isFault = context.entries.length > 0 && context.asked.size === 0
+  if (!isFault || account.awaitsUser || account.verdict === 'violation') return rest
+  return latestOf([rest, ...inheritedIn(context).map(({ record }) => record ?? 0)])
 }

@@ -40,13 +40,14 @@ async function changed(id, before, faults, values = {}) {
   return screenOf(document, { baseline, picture: { to: { time: 0, ordinal: 0 } }, inputs })
 }
 
-test('a violation that the baseline has too is named, with no label of sameness', async () => {
+test('a violation that the baseline has too is named and shown, with no label of sameness', async () => {
   const interventions = faultsIn('0ns:isolate:A3,P2')
   const before = { parameters: { quorum: 1 }, seed: 6, interventions }
-  const { label, harms } = await changed('paxos', before, '5ms:crash:A1')
+  const { label, harms, picture, run } = await changed('paxos', before, '5ms:crash:A1')
+  expect(picture.to.time).toBe(run.summary.violations[0].time)
   expect(label).toBeUndefined()
   expect(harms).toMatchObject([
-    { kind: 'violation', sentence: 'Both X and Y are chosen.', when: 'later' },
+    { kind: 'violation', sentence: 'Both X and Y are chosen.', when: undefined },
   ])
 })
 
