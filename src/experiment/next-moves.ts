@@ -6,9 +6,12 @@ import { EntityType } from '../trace/entities.ts'
 import { NONE } from '../trace/record.ts'
 import { type Intervention, written } from '../trace/run-inputs.ts'
 import { NS_PER_US } from '../trace/time-units.ts'
+import { isMadeByHand } from './by-hand.ts'
 import type { Context } from './context.ts'
 import type { NextMove } from './explanation.ts'
 import { addedTo, type Fault } from './faults.ts'
+import { stoppedBy } from './list.ts'
+import { differs } from './operations.ts'
 import { asTitle, messageName } from './sentences.ts'
 
 const MOST_MOVES = 2
@@ -21,6 +24,29 @@ function repairMove({ faults }: Context, { intervention, at }: Fault, time: numb
   if (!repair || isRepaired) return []
   const { repairLabel, words } = ACTION_TABLE[repair.action]
   return [{ label: repairLabel?.(repair.target) ?? words, intervention: repair }]
+}
+
+/**
+ * A repair at the result cannot save work that has been given up. This one comes before that: just after the first message
+ * that the fault stops, so that the next attempt finds it repaired, or else halfway to the first failure.
+ */
+function earlierRepair(context: Context, fault: Fault, time: number): NextMove[] {
+  const { trace } = context.run.model
+  const struckNs = fault.intervention.time
+  const failures = context.pairs
+    .filter(differs)
+    .flatMap(({ after }) =>
+      after?.state === 'failed' && after.endNs > struckNs ? after.endNs : [],
+    )
+  const failedNs = failures.reduce((first, ns) => Math.min(first, ns), Infinity)
+  if (failedNs > time || isMadeByHand(context)) return []
+  const halfwayNs = Math.floor((struckNs + failedNs) / 2)
+  const [stopped] = stoppedBy(context, fault)
+  const repairNs = Math.min(halfwayNs, stopped ? trace.time(stopped.at) + 1 : Infinity)
+  return repairMove(context, fault, repairNs).map((move) => ({
+    ...move,
+    label: `${move.label} earlier`,
+  }))
 }
 
 function releaseOf({ intervention: replaces, item }: Fault, time: number): NextMove[] {
@@ -106,8 +132,10 @@ export function nextMovesOf(context: Context, time: number): NextMove[] {
   const isOver =
     time >= context.run.summary.simulatedNs && context.run.summary.endReason !== 'quiescent'
   const faults = context.faults.filter(({ intervention }) => intervention.time <= time).reverse()
+  const latest = faults.find(({ isChange }) => isChange)
   const moves = faults.flatMap((fault) => [
     ...(isOver ? [] : repairMove(context, fault, time + 1)),
+    ...(fault === latest ? earlierRepair(context, fault, time) : []),
     ...(fault.isChange ? [...releaseOf(fault, time + 1), ...repeatOf(context, fault)] : []),
   ])
   return [...new Map(moves.map((move) => [move.label, move])).values()].slice(0, MOST_MOVES)
