@@ -6,7 +6,7 @@ import { wrongIn } from '../experiment/ending.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { sweepResults } from '../testing/case-sweep/results.ts'
 import { faultMapOf, outcomeOf, runWith, tryPoint } from './fault-map.ts'
-import { linesOf } from './results/window-list.ts'
+import { instantsNote, isOfOneInstant, linesOf } from './results/window-list.ts'
 import { windowsOf } from './results/windows.ts'
 
 const mapWith = (id, parameters, seed?) => {
@@ -159,4 +159,37 @@ test('no window that precedes the build reaches beyond its beginning', async () 
   const { model } = map.baseline
   const begunNs = model.trace.time(model.work().operations[0].start)
   expect(map.points.filter(({ fromNs, toNs }) => fromNs < begunNs && begunNs < toNs)).toEqual([])
+})
+
+test('a title that another machine’s event makes false is said to describe one instant', async () => {
+  const map = await mapWith('mutual-exclusion', { algorithm: 'central', entries: '1' }, 22)
+  const lines = linesOf([], await progressOf(map, 'P1'))
+  const window = lines
+    .flatMap(({ windows }) => windows)
+    .find(({ fromNs, toNs }) => fromNs < 13e6 && 13e6 < toNs)
+  expect((await outcomeAt(map, 13e6, 'P1')).title).not.toBe(window.outcome.title)
+  expect((await outcomeAt(map, window.point.fault.time, 'P1')).title).toBe(window.outcome.title)
+  expect(isOfOneInstant(window)).toBe(true)
+  expect(instantsNote(lines)).toContain('the instant that was tried')
+})
+
+test('written cases hold for their whole windows, and need no note', async () => {
+  const map = await mapWith('two-phase-commit', { fanOut: 'parallel' })
+  const lines = linesOf(map.document.whatIf.cases, await progressOf(map, 'P1'))
+  expect(lines.length).toBeGreaterThan(1)
+  expect(instantsNote(lines)).toBe('')
+})
+
+test('an open that fails without the name server is failed, whether that crashes or is cut off', async () => {
+  const document = libraryDocument('name-lookup')
+  const central = await faultMapOf(document, namedInputs(document, 'server'), 'crash')
+  const without = { ...central, document: { ...document, whatIf: undefined } }
+  for (const [action, id] of [
+    ['crash', 'name-server-down'],
+    ['isolate', 'name-server-cut-off'],
+  ]) {
+    const run = await runWith(central, { time: 200e6, action, target: 'N' })
+    expect(outcomeOf(central, run)).toMatchObject({ case: id, result: 'failed' })
+    expect(outcomeOf(without, run)).toMatchObject({ case: null, result: 'failed' })
+  }
 })

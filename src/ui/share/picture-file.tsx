@@ -1,7 +1,7 @@
 /** The picture on screen as a file that needs no style sheet. */
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { lineText, RESULT_WORDS } from '../../what-if/results/window-list.ts'
+import { instantsNote, lineText, RESULT_WORDS } from '../../what-if/results/window-list.ts'
 import { withCauses } from '../experiment/focus.ts'
 import { LessonSvg } from '../picture/lesson-svg.tsx'
 import { loadLessonModel } from '../picture/load-model.ts'
@@ -38,6 +38,8 @@ function mapOf(state: AppState): Element {
   const key = mapLines(state).map((line) =>
     line.label === RESULT_WORDS[line.result] ? lineText(line) : `${lineText(line)}: ${line.label}`,
   )
+  const note = instantsNote(mapLines(state))
+  if (note) key.push(note)
   if (isMapping(state)) key.push('Some faults have not been tried yet.')
   return copyOfScreen(KIND_QUESTIONS[state.whatIf.kind], key)
 }

@@ -4,6 +4,7 @@ import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
 import { literal, withoutMarks } from '../../analysis/marks.ts'
 import { distinctTimes, shortTime } from '../../analysis/numbers.ts'
 import {
+  instantsNote,
   lineText,
   type MapLine,
   RESULT_WORDS,
@@ -19,7 +20,7 @@ import { mapChoice, mapLines, otherRunNote } from '../store/what-if.ts'
 import { chooseWindow } from '../store/what-if-actions.ts'
 import { Prose } from '../story/prose.tsx'
 import { KIND_QUESTIONS } from './kinds.ts'
-import { LineNumber } from './window-marks.tsx'
+import { LineNumber, triedAt } from './window-marks.tsx'
 
 function describeWindow({ point: { machine, message }, fromNs, toNs }: MapWindow): string {
   return message
@@ -113,6 +114,7 @@ function Line({
         <div className="map-case">
           {textOf(chosen) ? <Prose text={textOf(chosen)} /> : null}
           <Windows line={line} chosen={chosen} />
+          {triedAt(chosen) ? <p className="map-windows">{triedAt(chosen)}</p> : null}
           <Button look="solid" onClick={movingFocus(watchChoice)}>
             Watch it
           </Button>
@@ -134,7 +136,9 @@ function spokenChoice(state: AppState): string {
   if (!choice) return ''
   const { line, window } = choice
   const place = window.outcome.case === null ? ` ${describeWindow(window)}.` : ''
-  return withoutMarks(`${lineText(line)}.${place} ${textOf(window)}`).replaceAll('**', '')
+  return withoutMarks(
+    `${lineText(line)}.${place} ${textOf(window)} ${triedAt(window)}`.trim(),
+  ).replaceAll('**', '')
 }
 
 const leaveLabel = (state: AppState): string =>
@@ -155,6 +159,7 @@ export function MapPane(): ReactElement {
         <h2>{KIND_QUESTIONS[kind]}</h2>
         {otherRun ? <p className="told">{otherRun}</p> : null}
         {note ? <p className="told">{note}</p> : null}
+        {instantsNote(lines) ? <p className="map-note">{instantsNote(lines)}</p> : null}
         <ol aria-label="Cases">
           {lines.map((line) => (
             <Line

@@ -1,8 +1,9 @@
 /** Draws the windows. Each result has its own colour, and its own shape around the number. */
 
 import type { ReactElement } from 'react'
+import { moment } from '../../analysis/numbers.ts'
 import type { EndResult } from '../../experiment/ending.ts'
-import { type MapLine, RESULT_WORDS } from '../../what-if/results/window-list.ts'
+import { isOfOneInstant, type MapLine, RESULT_WORDS } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
 import { centreOf, grown, type Point } from '../picture/sketch.ts'
 import { FONT, textWidth } from '../picture/text.ts'
@@ -32,6 +33,10 @@ function Badge({ line, at }: { readonly line: MapLine; readonly at: Point }): Re
     </g>
   )
 }
+
+/** Names the instant that a window's words describe, or is empty if they hold for all of it. */
+export const triedAt = (window: MapWindow): string =>
+  isOfOneInstant(window) ? `The fault was tried at ${moment(window.point.fault.time)}.` : ''
 
 export function LineNumber({ line }: { readonly line: MapLine }): ReactElement {
   return (
@@ -86,7 +91,9 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
         data-target={window.point.fault.target}
         onClick={() => onChoose(window)}
       >
-        <title>{`${line.number}. ${window.outcome.title} (${RESULT_WORDS[line.result]})`}</title>
+        <title>
+          {`${line.number}. ${window.outcome.title} (${RESULT_WORDS[line.result]}) ${triedAt(window)}`.trim()}
+        </title>
         {window.point.message ? <Badge line={line} at={centreOf(box)} /> : <Band {...placed} />}
       </g>
     )

@@ -46,6 +46,18 @@ const headlineOf = (outcome: FaultOutcome): string => untoldWrong(outcome) || ou
 export const lineText = ({ number, heading, result }: MapLine): string =>
   `${number}. ${heading} (${RESULT_WORDS[result]})`
 
+/** A case is written for its whole window, and a loss has only one instant. Any other sentence comes from one run. */
+export const isOfOneInstant = ({ point, outcome }: MapWindow): boolean =>
+  !point.message && (outcome.case === null || outcome.evidence !== '')
+
+/** Stands with the list if a line's heading may be false elsewhere in its windows. Empty otherwise. */
+export const instantsNote = (lines: readonly MapLine[]): string =>
+  lines.some(({ windows }) =>
+    windows.some(({ point, outcome }) => !point.message && outcome.case === null),
+  )
+    ? 'A line describes the instant that was tried. The rest of its window may differ.'
+    : ''
+
 /** Windows that read the same share a line, even if their operations differ in some detail. */
 const lineKey = ({ outcome }: MapWindow): string =>
   outcome.case === null ? `${outcome.result} ${headlineOf(outcome)}` : outcome.key
