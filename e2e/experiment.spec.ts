@@ -70,7 +70,7 @@ test('a fault plays to its result, whose verdict waits for the picture, and the 
   await expect(page.locator('.cause-marks text').last()).toHaveText(`${await causes.count()}`)
 
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  await button(app, 'Restart P2').click()
+  await button(app, /^Restart P2$/).click()
   await expect(app.story).toContainText('Your faults (2)')
   await app.settled()
   await button(app, 'Undo').click()
@@ -104,7 +104,7 @@ for (const [mode, width, height] of [
     expect(await app.tooWide()).toBe(0)
     if (mode !== 'phone') {
       expect(await text.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0)
-      await expect(button(app, 'Restart P2')).toBeInViewport({ ratio: 0.99 })
+      await expect(button(app, /^Restart P2$/)).toBeInViewport({ ratio: 0.99 })
     }
     expect(await app.findings()).toEqual([])
     await press(app, 'PageUp')

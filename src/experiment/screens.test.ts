@@ -1,7 +1,9 @@
 // What stands under a headline, and where its picture rests. Each screen also passes the audit.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../registry/catalogue.ts'
+import { formatIntervention } from '../share/interventions.ts'
 import { decodeLink } from '../share/link.ts'
+import { drawingOf } from '../testing/experiment-sweep/drawing.ts'
 import { examine } from '../testing/experiment-sweep/examine.ts'
 import { linkedPlan, withFaults } from '../testing/experiment-sweep/plans.ts'
 import { problemsOf } from '../testing/experiment-sweep/problems.ts'
@@ -251,4 +253,46 @@ test('the highest process does not win for want of an answer', async () => {
   const before = { seed: 44, interventions: faultsIn('60ms:crash:P5') }
   const { lines } = await changed('leader-election', before, '93ms:reboot:P5')
   expect(lines).toContain('P5 wins, because it has no higher process to ask.')
+})
+
+test.each([
+  [
+    'pending-lost',
+    'process-migration',
+    {},
+    '5.446273486s:lose:C.client/send120/REPLY-PENDING.1',
+    'result',
+  ],
+  ['ping-lost', 'primary-backup', {}, '21ms:lose:S1/ping.1', 'decision'],
+  ['ping-lost', 'primary-backup', { seed: 2283 }, '22ms:lose:S2/ping.1', 'decision'],
+])(
+  'the case %s draws the lost message beside what it leads to',
+  async (name, id, before, fault, kind) => {
+    const { case: written, steps, run } = await changed(id, before, fault)
+    expect(written.id).toBe(name)
+    for (const step of [steps[0], steps.find((each) => each.kind === kind)]) {
+      const { drawn } = drawingOf(libraryDocument(id), run, step).views[0]
+      expect(drawn.filter(({ item }) => item.arrivals.some(({ lost }) => lost))).toHaveLength(1)
+    }
+  },
+)
+
+test.each([
+  ['lost-reply', '2.5ms:crash:S', 'Restart S', 'ADD 5 is executed once and returns 105'],
+  ['lost-reply', '2.5ms:isolate:S', 'Heal the partition', 'ADD 5 is executed once and returns 105'],
+  ['parallel-make', '10.354800618s:crash:F', 'Restart F', 'The build finishes'],
+])(
+  'if %s gives up after %s, an earlier repair is offered that saves the work',
+  async (id, fault, label, title) => {
+    const { next } = await changed(id, {}, fault)
+    expect(next.map((each) => each.label)).toEqual([label, `${label} earlier`])
+    const repair = formatIntervention(next[1].intervention)
+    expect((await changed(id, {}, `${fault} ${repair}`)).title).toBe(title)
+  },
+)
+
+test('work that only waits needs no earlier repair', async () => {
+  const before = { parameters: { fanOut: 'parallel' } }
+  const { next } = await changed('two-phase-commit', before, '93.919108ms:crash:C')
+  expect(next.map(({ label }) => label)).toEqual(['Restart C'])
 })
