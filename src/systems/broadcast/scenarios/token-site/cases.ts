@@ -115,7 +115,7 @@ export const whatIf: WhatIf = {
       label: 'sent again',
       effect: 'succeeds',
       title: '{sender} passes the token again',
-      text: 'This copy of the ACK was to give {receiver} the **token**. {sender} stays responsible until it hears that {receiver} has taken over, so it times out and resends the ACK. No reformation is needed.',
+      text: 'The lost copy of the ACK was to give {receiver} the **token**. {sender} stays responsible until it hears that {receiver} has taken over, so it times out and resends the ACK. No reformation is needed.',
       domains: [lossOf('ACK #1 *', { to: ['R2'] }), lossOf('ACK #2 *', { to: ['R3'] })],
       when: [ALL_DELIVERED, SAME_RING, decides('{sender} resends the token*')],
     },

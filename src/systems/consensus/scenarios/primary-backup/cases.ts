@@ -225,7 +225,7 @@ export const whatIf: WhatIf = {
       label: 'replaced',
       effect: 'succeeds',
       title: 'V replaces the running {sender}',
-      text: 'This was {sender}’s only PING between two of V’s checks. V takes the silence for a crash, and starts **view** 2 without {sender}. The suspicion is wrong, but safe: the other server has all the data.',
+      text: 'The lost PING was {sender}’s only one between two of V’s checks. V suspects a crash, and starts **view** 2 without {sender}. The suspicion is wrong, but safe: the other server has all the data.',
       domains: [lossOf('PING*', { from: ['S1', 'S2'] })],
       when: [ALL_ANSWERED, NEW_VIEW, decides('V makes * no ping from {sender} *')],
       until: REPLY_IN_NEW_VIEW,
