@@ -51,7 +51,7 @@ function waitsAt(
  * has added something later. Otherwise it goes on through what the change has set off, until the workload begins its next
  * operation: the points of the list, the operations that the change has held up, the machines' waits, and the messages that are then in flight.
  */
-function restAfterChange(context: Context, account: Account, witness: RecordIndex): RecordIndex {
+export function restOf(context: Context, account: Account, witness: RecordIndex): RecordIndex {
   const { run, baseline, pairs } = context
   const { points, verdict, settled = 0, awaitsUser } = account
   const isUnmet = verdict === 'violation' && newFailures(context)[0]?.kind === 'liveness'
@@ -73,10 +73,9 @@ function restAfterChange(context: Context, account: Account, witness: RecordInde
   return latestOf([last, ...arrivalsAfter(context, last).filter((at) => at < next)])
 }
 
-/** If a fault leaves the run with a violation that it has anyway, the result names it, and so playback goes on until it occurs. */
-export function restOf(context: Context, account: Account, witness: RecordIndex): RecordIndex {
-  const rest = restAfterChange(context, account, witness)
+/** The result of a fault names the violations that the run has anyway, and so playback goes on to the last of them. */
+export function inheritedOf(context: Context, { awaitsUser, verdict }: Account): RecordIndex {
   const isFault = context.entries.length > 0 && context.asked.size === 0
-  if (!isFault || account.awaitsUser || account.verdict === 'violation') return rest
-  return latestOf([rest, ...inheritedIn(context).map(({ record }) => record ?? 0)])
+  if (!isFault || awaitsUser || verdict === 'violation') return 0
+  return latestOf(inheritedIn(context).map(({ record }) => record ?? 0))
 }

@@ -21,7 +21,7 @@ import { delayOf, differs, type TimedOperation, takesOtherTime } from './operati
 import { type Authored, authoredResult } from './outcomes.ts'
 import { pictureFor, promptAfter } from './picture.ts'
 import { numbered, type Point } from './points.ts'
-import { latestOf, restOf, witnessOf } from './rest.ts'
+import { inheritedOf, latestOf, restOf, witnessOf } from './rest.ts'
 import { sameStepOf } from './same-step.ts'
 import type { Words } from './sentences.ts'
 import { stopsBefore } from './steps.ts'
@@ -97,7 +97,9 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
   const { points, verdict, operation } = account
   const hasWitness = authored !== undefined && authored.witness !== NONE
   const witness = witnessOf(context, account)
-  const rest = hasWitness ? witness : restOf(context, account, witness)
+  // A written outcome's picture must stay at the instant that its words describe.
+  const inherited = authored ? 0 : inheritedOf(context, account)
+  const rest = hasWitness ? witness : latestOf([restOf(context, account, witness), inherited])
   const isAboutAmounts =
     !hasWitness &&
     (plain.isMeasured || (authored && points.length === 0 && verdict !== 'violation'))
