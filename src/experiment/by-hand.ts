@@ -1,6 +1,5 @@
 /** A run by hand is no variation of the lesson's run. It has no baseline, and the story's outcomes are not about it. */
 
-import type { LessonModel } from '../analysis/lesson/model.ts'
 import type { Subject } from '../analysis/lesson/subject.ts'
 import { BEGIN } from '../analysis/steps.ts'
 import type { ScenarioDocument } from '../document/document.ts'
@@ -24,10 +23,14 @@ const keyFigures = (document: ScenarioDocument): readonly string[] =>
 
 const MOST_LANES = 7
 
-/** The user acts on the machines' cards and lanes, so they stay, unless two figures or many machines need the room. */
-export const showByHand = ({ cards }: LessonModel, figures: readonly string[]): Subject => ({
-  cards: figures.length < 2 || figures.includes('sequence'),
-  ...(cards.length <= MOST_LANES && { keepsLanes: true }),
+/**
+ * The user acts on the machines and their lanes, so they stay, unless two figures or many machines need the room.
+ * Nothing here depends on what the user has done.
+ */
+export const showByHand = ({ document, run }: Experiment): Subject => ({
+  cards: (document.view?.figuresByHand ?? []).filter((name) => name !== 'sequence').length < 2,
+  seating: { fills: false, machines: [], isStandard: true },
+  ...(run.model.cards.length <= MOST_LANES && { keepsLanes: true }),
 })
 
 /** Removes the baseline and the outcomes from a run by hand. A teacher's lesson that consists of calls keeps both. */
@@ -100,6 +103,6 @@ export function explainIdle(context: Context): Explanation | null {
     `Ask for an operation with the buttons above the picture. Click a machine’s line to act at that point, or an arrow to drop or delay it.${drags}`
   const witness = faults.at(-1)?.at ?? 0
   const figures = context.document.view?.figuresByHand ?? ['sequence']
-  const picture = { to: cursorAfter(context, witness), figures, show: showByHand(model, figures) }
+  const picture = { to: cursorAfter(context, witness), figures, show: showByHand(context) }
   return fromSteps([{ kind: 'result', title, text, picture, causes: [] }], witness, 'no effect')
 }

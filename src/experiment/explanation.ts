@@ -11,7 +11,7 @@
  * - A **case** is one that the author has written for all faults in a window of the “What if?” map.
  */
 import type { LessonModel } from '../analysis/lesson/model.ts'
-import type { Subject } from '../analysis/lesson/subject.ts'
+import type { Seating, Subject } from '../analysis/lesson/subject.ts'
 import type { WrittenCase } from '../document/case-schema.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import type { Cursor } from '../trace/cursor.ts'
@@ -43,13 +43,17 @@ export interface ExplanationPicture {
   readonly variables?: readonly string[] | undefined
 }
 
+export interface StartingPicture extends ExplanationPicture {
+  readonly seating?: Seating | undefined
+}
+
 export interface Experiment {
   readonly document: ScenarioDocument
   readonly run: ExplainedRun
   /** The run before the change, which is the difference between their inputs. */
   readonly baseline?: ExplainedRun | null | undefined
   /** The picture of the step at which the change was made. Its cursors lie in the baseline. */
-  readonly picture?: ExplanationPicture | null | undefined
+  readonly picture?: StartingPicture | null | undefined
   /** The runs that `omissionsOf` asks for. Without them, every fault is named. */
   readonly omissions?: readonly ExplainedRun[] | undefined
   /** Whether a protocol's code is in view, so that a violation is told by its handlers and their lines. */

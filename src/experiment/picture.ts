@@ -18,6 +18,7 @@ import type { Operation } from '../trace/work.ts'
 import { isMadeByHand, showByHand } from './by-hand.ts'
 import type { Context } from './context.ts'
 import type { ExplanationPicture } from './explanation.ts'
+import { parameterChanges } from './headline.ts'
 import type { Point } from './points.ts'
 
 const PROMPT_AWAITED_NS = 2e8
@@ -133,11 +134,29 @@ export function pictureFor(
     ...(needsMessages && { messages: ['*'] }),
     ...(model.setup.protocol && { labels: 'values' }),
     ...withFaults(context, outcome?.show ?? {}, figures),
-    ...(isMadeByHand(context) && showByHand(model, figures)),
+    ...(isMadeByHand(context) && showByHand(context)),
     additions: points.flatMap(({ additions = [] }) => additions),
     history: { entries: struck, end: until, goesOn: context.subject === undefined },
   }
   return { first: justBefore(model, first), to, figures, show, highlight: outcome?.highlight ?? [] }
+}
+
+/**
+ * Keeps the machines where they stood at the step that the experiment began from. A figure that an author has chosen for
+ * the result is never folded away, because the author's text refers to it.
+ */
+export function withSeating(context: Context, picture: ExplanationPicture): ExplanationPicture {
+  const given = context.picture?.seating
+  if (!given) return picture
+  const isOnlyStage = picture.figures?.join() === 'topology'
+  const figures = isOnlyStage && picture.show?.history ? ['sequence'] : picture.figures
+  const seating = {
+    ...given,
+    fills: given.fills && figures?.join() === 'sequence' && picture.show?.cards !== false,
+    // Another value may change the machines and their networks.
+    origin: parameterChanges(context).length === 0 ? given.origin : undefined,
+  }
+  return { ...picture, figures, show: { ...picture.show, seating } }
 }
 
 /** A command's last output is followed by the prompt, without which the command would seem to run still. */

@@ -19,7 +19,7 @@ import { outcomeWords } from './headline.ts'
 import { movedFault, nextMovesOf } from './next-moves.ts'
 import { delayOf, differs, type TimedOperation, takesOtherTime } from './operations.ts'
 import { type Authored, authoredResult } from './outcomes.ts'
-import { pictureFor, promptAfter } from './picture.ts'
+import { pictureFor, promptAfter, withSeating } from './picture.ts'
 import { numbered, type Point } from './points.ts'
 import { inheritedOf, latestOf, restOf, witnessOf } from './rest.ts'
 import { sameStepOf } from './same-step.ts'
@@ -105,9 +105,11 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
     (plain.isMeasured || (authored && points.length === 0 && verdict !== 'violation'))
   const step = isAboutAmounts ? sameStepOf(context) : null
   const to = cursorAfter(context, promptAfter(trace, rest))
-  const picture =
+  const picture = withSeating(
+    context,
     (step && (authored || showsDelay(context, step, operation)) && step) ||
-    pictureFor(context, points, to, authored?.outcome, operation)
+      pictureFor(context, points, to, authored?.outcome, operation),
+  )
   const shown = Math.min(witness, Math.max(0, trace.prefix(picture.to) - 1))
   const result: ExplanationStep = {
     kind: 'result',

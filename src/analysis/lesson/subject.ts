@@ -1,4 +1,5 @@
 /** Reduces a run's model to the machines and messages that a step is about. */
+import type { Cursor } from '../../trace/cursor.ts'
 import { identityMatcher } from '../matching.ts'
 import { bySending } from './by-sending.ts'
 import { Highlights } from './highlights.ts'
@@ -27,6 +28,24 @@ export interface History {
   readonly opened?: readonly string[]
 }
 
+/** All that decides where the machines stand. It is fixed before the user's first action, so that no action moves them. */
+export interface Seating {
+  /** The stage has the whole picture, and the history is folded away until the user opens it. */
+  readonly fills: boolean
+  /** The machines that stay on the stage even if the run no longer involves them. */
+  readonly machines: readonly string[]
+  /** The picture that the experiment began from. It is a function so that the keys of caches, which are JSON, omit it. */
+  readonly origin?: (() => Origin) | undefined
+  /** A run by hand has no origin, so its cards have a standard size. */
+  readonly isStandard?: boolean
+}
+
+interface Origin {
+  readonly model: LessonModel
+  readonly cursor: Cursor
+  readonly step: { readonly to: Cursor }
+}
+
 /** A mark, or with an `end` a bar, that only an explanation draws. */
 export interface Addition extends Pick<Item, 'at' | 'label' | 'tone'> {
   readonly end?: number
@@ -53,6 +72,8 @@ export interface Subject {
   readonly additions?: readonly Addition[]
   /** Idle machines have lanes too. Not a field of steps. */
   readonly keepsLanes?: boolean
+  /** Not a field of steps. */
+  readonly seating?: Seating
 }
 
 const reduced = new WeakMap<LessonModel, Map<string, LessonModel>>()

@@ -3,7 +3,7 @@ import type { Item } from '../../analysis/lesson/model.ts'
 import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
 import { compareCursors } from '../../analysis/steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { atStepEnd, legibleHeight } from '../../ui/picture/legible-height.ts'
+import { atStepEnd, legibleSize } from '../../ui/picture/legible-height.ts'
 import { forLayout, momentOf, type PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, type Size, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { withFixedRows } from '../../ui/picture/sequence/fixed-rows.ts'
@@ -85,7 +85,7 @@ function framesBefore(end: AppState, { from, to }: Approach): AppState[] {
 
 function pictureProblems(frames: readonly AppState[], box: Size): string[] {
   const known = new Map<string, string>()
-  const height = legibleHeight(atStepEnd(pictureRuns(frames[0] as AppState)), box)
+  const { height } = legibleSize(atStepEnd(pictureRuns(frames[0] as AppState)), box)
   return frames.flatMap((frame) => {
     const runs = pictureRuns(frame)
     const zoom = scaleFor({ ...box, height })

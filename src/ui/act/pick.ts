@@ -17,7 +17,11 @@ function pan(store: StoreApi<Store>, distance: number): void {
 export function pick(store: StoreApi<Store>, model: LessonModel, picked: Picked): void {
   const state = store.getState()
   const { type, entity, record, comparedRun, wantsMenu, bar, anchor, isOnLane } = picked
-  if (type === 'fold') return store.setState({ unfolded: [...state.unfolded, entity], menu: null })
+  if (type === 'fold') {
+    const others = state.unfolded.filter((name) => name !== entity)
+    const unfolded = state.unfolded.includes(entity) ? others : [...others, entity]
+    return store.setState({ unfolded, menu: null })
+  }
   if (type === 'choice')
     return store.setState({ chosenEvent: entity === state.chosenEvent ? null : entity })
   if (type === 'scroll')

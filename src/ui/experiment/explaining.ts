@@ -9,13 +9,13 @@ import { activeSteps } from '../../document/active-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { figuresOf, runKey, TAKEAWAY, takeawayPicture } from '../../document/pictures.ts'
 import { omissionsOf } from '../../experiment/explain.ts'
-import type { ExplainedRun, ExplanationPicture } from '../../experiment/explanation.ts'
+import type { ExplainedRun, StartingPicture } from '../../experiment/explanation.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { loadFailure } from '../loading/load-failure.ts'
-import { stepOfPicture } from '../picture/composition.ts'
 import { lessonModelOf, loadLessonModel } from '../picture/load-model.ts'
 import { momentOf } from '../picture/moment.ts'
+import { startingPicture } from '../picture/stage/seating.ts'
 import { stepFocus } from '../screens/step-focus.ts'
 import type { AppState, Experiment, RunView, Store } from '../store/app-state.ts'
 import { experimentIndex, explanationHere, isAtResult, needsCaption } from '../store/experiment.ts'
@@ -31,14 +31,14 @@ function pictureOfPage(
   document: ScenarioDocument,
   page: string | undefined,
   { model, inputs }: ExplainedRun,
-): ExplanationPicture {
+): StartingPicture {
   const steps = [...activeSteps(document, inputs.parameters), ...document.story]
   const picture =
     page === TAKEAWAY ? takeawayPicture(document) : steps.find(({ id }) => id === page)
   const to = picture && stepCursors(model.trace, [picture])[0]
   const end = { time: model.trace.simulatedNs, ordinal: -1 }
   return to
-    ? stepOfPicture(document, picture, model, to)
+    ? startingPicture(document, picture, model, to)
     : { to: end, figures: figuresOf(document, picture) }
 }
 

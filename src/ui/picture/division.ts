@@ -35,6 +35,16 @@ function sideBySide(box: Box, weights: readonly number[]): Box[] {
   })
 }
 
+/** In a run by hand without cards, the first of two figures is the stage, and so its half never changes. */
+export function halvesOf(box: Box, extra: number): Box[] {
+  if (box.width >= NARROW) return sideBySide(box, [1, 1])
+  const height = (box.height - extra) / 2
+  return [
+    { ...box, height },
+    { ...box, y: box.y + height, height: box.height - height },
+  ]
+}
+
 /** The scale of the smallest figure, or 0 if a diagram would be crowded. */
 function legibility(parts: readonly Box[], runs: readonly Shown[], isUsual: boolean): number {
   const scales = runs.flatMap(({ moment, finalFigures }) =>

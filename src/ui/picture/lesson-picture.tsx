@@ -2,7 +2,7 @@
 import { type ReactElement, useLayoutEffect, useRef, useState } from 'react'
 import { useSize } from '../controls/use-size.ts'
 import { keepLast } from './last-scene.ts'
-import { atStepEnd, legibleHeight } from './legible-height.ts'
+import { atStepEnd, legibleSize } from './legible-height.ts'
 import { LessonSvg, type PictureProps } from './lesson-svg.tsx'
 import { AT_REST, type Size, scaleFor, type View } from './scene.ts'
 import { useGestures } from './use-view.ts'
@@ -32,8 +32,8 @@ export function LessonPicture({
   const measured = useSize(ref)
   useGestures(ref, view, onView)
   const box = fixed ?? measured
-  const [heightOf] = useState(() => keepLast(legibleHeight))
-  const size = scrolls ? { ...box, height: heightOf(atStepEnd(props.runs), box) } : box
+  const [sizeOf] = useState(() => keepLast(legibleSize))
+  const size = scrolls ? sizeOf(atStepEnd(props.runs), box) : box
   const scale = isStrip ? scaleFor({ ...size, height: size.height * STRIPS }) : props.scale
   const overflows = size.height > box.height
   const figures = props.runs.map(({ step }) => step?.figures).join()

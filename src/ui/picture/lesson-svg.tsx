@@ -3,8 +3,9 @@
 import { memo, type ReactElement, type ReactNode, type RefObject, useState } from 'react'
 import { CauseMarks } from './cause-marks.tsx'
 import { keepLast } from './last-scene.ts'
+import { unzoomed } from './legible-height.ts'
 import type { PictureRun, PictureStep } from './moment.ts'
-import { AT_REST, type Panel, type Size, scaleFor, sceneOf, type View } from './scene.ts'
+import { AT_REST, type Panel, type PictureSize, scaleFor, sceneOf, type View } from './scene.ts'
 import { Shapes } from './shapes.tsx'
 import { type Picked, type PictureSelection, Targets } from './targets.tsx'
 import { useSliding } from './use-sliding.ts'
@@ -35,15 +36,16 @@ export function LessonSvg({
   size,
   view,
   scale = scaleFor(size),
-}: PictureProps & { readonly size: Size; readonly view?: View }): ReactElement {
+}: PictureProps & { readonly size: PictureSize; readonly view?: View }): ReactElement {
   const [layOut] = useState(() => keepLast(sceneOf))
-  const [width, height] = [size.width / scale, size.height / scale]
+  const inner = unzoomed(size, scale)
+  const { width, height } = inner
   const unknown = runs
     .flatMap(({ model, step: own = step }) =>
       (own?.figures ?? []).filter((name) => !model.figures.has(name)),
     )
     .find((name) => !/^(sequence|topology|plot:.*)$/.test(name))
-  const panels = layOut(runs, step, { width, height }, { ...(view ?? AT_REST), event })
+  const panels = layOut(runs, step, inner, { ...(view ?? AT_REST), event })
   const ref = useSliding(runs, panels, JSON.stringify([size, view]))
   const draw = (panel: Panel, key: number): ReactElement => (
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: an SVG group is not interactive

@@ -1,27 +1,30 @@
 /** Divides the picture among runs, machines and diagrams. A pure function of its arguments. */
 
-import { type Figure, type FigureSource, nowAt } from '../../analysis/lesson/figure.ts'
-import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { positionAt } from '../../analysis/lesson/position.ts'
-import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
-import { divide, type Figures, figureAsStage, type Shown } from './division.ts'
-import { withChosenEvent } from './figures/chosen-event.ts'
+import { type Content, contentOf } from './content.ts'
+import { divide, figureAsStage, halvesOf } from './division.ts'
 import { fitFigure } from './figures/figure.ts'
 import { onSharedAxes } from './figures/shared-axes.ts'
-import { heightOf, type Section, sectionsOf } from './machines/sections.ts'
-import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'
+import { heightOf, type Section } from './machines/sections.ts'
+import { cardsOf, DIAGRAM_CHROME, machinesRoom } from './machines-room.ts'
+import type { Moment, PictureRun, PictureStep } from './moment.ts'
 import { remembered } from './remembered.ts'
 import { drawSequence } from './sequence/diagram.ts'
 import { PAN_PER_ITEM } from './sequence/history-controls.ts'
 import { LANE_PITCH } from './sequence/lanes.ts'
 import { magnification } from './sequence/magnify.ts'
 import { type Box, clamp, Sketch } from './sketch.ts'
-import { type StageRoom, stageRoom } from './stage/room.ts'
+import type { StageRoom } from './stage/room.ts'
+import { drawHistoryButton, hasHistoryButton } from './stage/seating.ts'
 import { drawStage } from './stage/stage.ts'
 
 export interface Size {
   readonly width: number
   readonly height: number
+}
+
+export interface PictureSize extends Size {
+  /** The part of the height that a phone adds for the figures alone. */
+  readonly extra?: number
 }
 
 /** How the user has zoomed, and panned into the past (px). */
@@ -45,91 +48,9 @@ export interface Panel {
 const TITLE = 26
 /** The largest scale of a figure beside a stage, whose type it must not outshout. */
 const BESIDE_STAGE = 1.5
-/** What a diagram needs besides its lanes. */
-const DIAGRAM_CHROME = 60
-/** The lanes of an explanation have numbers and signs between them. */
-const EXPLAINED_PITCH = 60
-export const PHONE_WIDTH = 480
-/** On a phone, several figures are stacked, and leave the machines only this height. */
-const MACHINES_OVER_STACK = 130
-/** A session keeps room for a row of tiles, because they show what runs where. */
-const SESSION_MACHINES = 150
-
 /** Text grows with the picture and shrinks only a little. */
 export function scaleFor({ width, height }: Size): number {
   return clamp(Math.min(width / 840, height / 600), 0.9, 3)
-}
-
-function figureAt(
-  source: FigureSource,
-  { model, prefix, time, step }: Moment,
-  { zoom, pan, event }: View,
-  width: number,
-): Figure {
-  const ask = (prefix: number, time: number, until: number): Figure => {
-    const figure = source(nowAt(prefix, time, until))
-    return figure.type === 'events' ? withChosenEvent(figure, event) : figure
-  }
-  const figure = ask(prefix, time, Math.max(time, step?.time ?? 0))
-  if (!('from' in figure) || (zoom <= 1 && pan === 0)) return figure
-  const length = (figure.to - figure.from) / Math.max(1, zoom)
-  const to = Math.min(time, Math.max(length, time - (pan / width) * length))
-  const earlier = ask(Math.min(prefix, model.trace.firstAt(to + 1)), to, to)
-  return 'from' in earlier ? { ...earlier, from: Math.max(earlier.from, to - length), to } : figure
-}
-
-/** What one run's picture consists of, before it has a place. */
-interface Content extends Shown {
-  readonly title: string | undefined
-  /** The machines that have a place among the cards. */
-  readonly placed: LessonModel | undefined
-  /** The machines fill the picture if there is none. */
-  readonly figures: Figures
-  /** The end of the step, and what tells its figures from others there. */
-  readonly end: Moment
-  readonly key: unknown
-}
-
-function contentOf(
-  run: PictureRun,
-  given: PictureStep | undefined,
-  view: View,
-  width: number,
-): Content {
-  const step = run.step ?? given
-  const model = withSubject(summarised(run.model, step?.show), step?.show)
-  const moment = momentOf({ ...run, model }, step)
-  const names = (step?.figures?.length ? step.figures : [model.defaultFigure]).filter(
-    (name) => name !== 'topology',
-  )
-  const figuresAt = (at: Moment): Figures =>
-    names.map((name) => {
-      const source = model.figures.get(name)
-      return run.plots?.get(name) ?? (source ? figureAt(source, at, view, width) : null)
-    })
-  const figures = figuresAt(moment)
-  const { prefix, time } = step
-    ? { prefix: model.trace.prefix(step.until ?? step.to), time: (step.until ?? step.to).time }
-    : moment
-  const end =
-    prefix === moment.prefix && time === moment.time
-      ? moment
-      : {
-          ...moment,
-          prefix,
-          time,
-          position: positionAt(model, step?.until ?? step?.to ?? run.cursor),
-        }
-  const key = [names, prefix, time, view, [...(run.plots?.values() ?? [])]]
-  const finalFigures =
-    end === moment ? figures : remembered(moment, { width, height: 0 }, key, () => figuresAt(end))
-  const growing = figures.map((figure, i) => {
-    const final = finalFigures[i]
-    const hasColumns = figure?.type === 'table' || figure?.type === 'slots'
-    return hasColumns && final?.type === figure.type ? { ...figure, final } : figure
-  })
-  const placed = step?.placed && withSubject(run.model, { machines: step.placed })
-  return { title: run.title, placed, moment, figures: growing, finalFigures, end, key }
 }
 
 /** On the way to its step, a figure is no larger than it will be there. */
@@ -161,21 +82,6 @@ function scaleLimit(
   )
 }
 
-function machinesOf(
-  { moment: { model, show }, figures, placed }: Content,
-  { width, height }: Size,
-): Section[] {
-  if (show.cards === false) return []
-  const pitch = show.rounds || show.history ? EXPLAINED_PITCH : LANE_PITCH
-  const forLanes = DIAGRAM_CHROME + pitch * clamp(model.lanes.length, 3, 8)
-  const least = Math.max(height * 0.36, model.sections.length > 0 ? SESSION_MACHINES : 0)
-  const share = figures.length === 0 ? height : clamp(height - forLanes, least, height * 0.56)
-  const most =
-    width < PHONE_WIDTH && figures.length > 1 ? Math.min(share, MACHINES_OVER_STACK) : share
-  const space = { width, height: most, fills: figures.length === 0 }
-  return sectionsOf(model, space, show.network, width < PHONE_WIDTH ? undefined : placed)
-}
-
 function scaleOfPart(moment: Moment, part: Box, view: View, isDiagram: boolean): number {
   const most = part.height / (DIAGRAM_CHROME + 2 * LANE_PITCH)
   const isRoomy = part.width > 800 && part.height > 150 * moment.model.lanes.length
@@ -198,8 +104,7 @@ function addStage({ moment }: Content, { layout, stage, history }: StageRoom, ad
 }
 
 /** Returns the room that is left for the figures. */
-function addCards(content: Content, box: Box, add: AddPanel): Box {
-  const sections = machinesOf(content, box)
+function addCards(content: Content, sections: readonly Section[], box: Box, add: AddPanel): Box {
   const spare = box.height - heightOf(sections)
   const fills = content.figures.length === 0
   let y = box.y + (fills ? Math.max(0, spare) / 2 : 0)
@@ -216,7 +121,7 @@ function addCards(content: Content, box: Box, add: AddPanel): Box {
 function panelsOf(
   content: Content,
   other: Content | undefined,
-  box: Box,
+  box: Box & PictureSize,
   comparedRun: 1 | 2,
   view: View,
 ): Panel[] {
@@ -246,11 +151,15 @@ function panelsOf(
     ...content,
     moment: { ...content.end, duration: moment.duration, peer: moment.peer },
   }
-  const rest = { ...box, y, height }
-  const hasFigureStage = moment.show.history && figures.length === 2 && figures[0] && !figures[1]
+  const rest = { x: box.x, y, width: box.width, height }
+  const { history, seating, cards } = moment.show
+  const hasFigureStage =
+    history && !seating?.isStandard && figures.length === 2 && figures[0] && !figures[1]
   const parts =
-    hasFigureStage &&
-    remembered(final.moment, rest, [content.key, rest], () => figureAsStage(rest, final))
+    seating?.isStandard && cards === false && figures.length === 2
+      ? halvesOf(rest, box.extra ?? 0)
+      : hasFigureStage &&
+        remembered(final.moment, rest, [content.key, rest], () => figureAsStage(rest, final))
   if (hasFigureStage && !parts)
     return panelsOf(
       { ...content, figures: [null], finalFigures: [null] },
@@ -259,16 +168,20 @@ function panelsOf(
       comparedRun,
       view,
     )
-  const room = stageRoom(final, rest)
+  const room = machinesRoom(final, rest, box.extra ?? 0)
+  const isCards = Array.isArray(room)
   const addMachines = (): Box =>
-    room ? addStage(content, room, add) : addCards(content, rest, add)
+    isCards ? addCards(content, room, rest, add) : addStage(content, room, add)
   const boxes = parts || divide(addMachines(), final, other && { ...other, moment: other.end })
+  const machines = panels.findLast(({ sketch }) => sketch.isStage)?.sketch
+  if (machines && hasHistoryButton(moment.show) && moment.figures?.includes('sequence'))
+    drawHistoryButton(machines, moment.show, isCards ? [] : room.layout.slots)
   for (const [i, part] of boxes.entries()) {
     const figure = figures[i]
     const scale = scaleOfPart(moment, part, view, !figure)
     if (figure) {
       const least = Math.min(parts ? 0.8 : 1, scale)
-      const most = Math.min(room ? BESIDE_STAGE : 2, scaleLimit(content, other, i, part, least))
+      const most = Math.min(isCards ? 2 : BESIDE_STAGE, scaleLimit(content, other, i, part, least))
       const fitted = fitFigure(moment, figure, part, least, most)
       add(figure.title, part, fitted.scale, fitted.sketch)
     } else addDiagram(part, scale)
@@ -278,7 +191,7 @@ function panelsOf(
 
 /** Stacked runs are easier to compare; side by side leaves room for every lane and row. */
 function fitsStacked(content: Content, width: number, height: number): boolean {
-  const machines = heightOf(machinesOf(content, { width, height }))
+  const machines = heightOf(cardsOf(content, { width, height }))
   return (
     TITLE + machines + DIAGRAM_CHROME + LANE_PITCH * content.moment.model.lanes.length <= height
   )
@@ -287,7 +200,7 @@ function fitsStacked(content: Content, width: number, height: number): boolean {
 export function sceneOf(
   runs: readonly PictureRun[],
   step: PictureStep | undefined,
-  { width, height }: Size,
+  { width, height, extra = 0 }: PictureSize,
   view = AT_REST,
 ): Panel[] {
   const contents = runs.map((run) => contentOf(run, step, view, width))
@@ -303,7 +216,7 @@ export function sceneOf(
       : contents.every((each) => fitsStacked(each, width, height / runs.length)))
   return contents.flatMap((content, i) => {
     const box = isStacked
-      ? { x: 0, y: (i * height) / runs.length, width, height: height / runs.length }
+      ? { x: 0, y: (i * height) / runs.length, width, height: height / runs.length, extra }
       : { x: (i * width) / runs.length, y: 0, width: width / runs.length, height }
     const moment =
       runs.length > 1 && duration > 0

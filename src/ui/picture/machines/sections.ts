@@ -5,6 +5,7 @@ import { type NetworkSetup, networksOf } from '../../../trace/networks.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { drawNetwork } from './network.ts'
+import { networkIn, placementFor, topologyFor } from './other-run.ts'
 import { placeOnBus, type Room } from './placement.ts'
 import { drawTopology } from './topology.ts'
 import { placeTopology, type Topology } from './topology-placement.ts'
@@ -13,6 +14,7 @@ export interface Section {
   readonly name: string
   readonly height: number
   readonly scale: number
+  /** The moment may be one of another run with the same machines. */
   draw(sketch: Sketch, moment: Moment): void
 }
 
@@ -49,6 +51,15 @@ function restrict(model: LessonModel, networks: readonly NetworkSetup[]): Lesson
       ),
     ),
   }
+}
+
+function halvesOf(model: LessonModel): readonly [LessonModel, LessonModel] {
+  const networks = networksOf(model.setup)
+  const both =
+    halves.get(model) ??
+    ([restrict(model, networks.slice(0, 1)), restrict(model, networks.slice(1))] as const)
+  halves.set(model, both)
+  return both
 }
 
 function magnified<T extends Pick<Topology, 'cards' | 'height' | 'isWhole'>>(
@@ -90,13 +101,23 @@ function row(
   return {
     ...size,
     name: 'Machines',
-    draw: (sketch, moment) => drawNetwork(sketch, { ...moment, model }, layout, network),
+    draw: (sketch, moment) =>
+      drawNetwork(
+        sketch,
+        moment,
+        placementFor(moment.model, layout),
+        networkIn(moment.model, network),
+      ),
   }
 }
 
 function graph(name: string, model: LessonModel, space: Space): Section {
   const { layout, ...size } = magnified(model, space, (each) => placeTopology(model, each))
-  return { ...size, name, draw: (sketch, moment) => drawTopology(sketch, moment, layout) }
+  return {
+    ...size,
+    name,
+    draw: (sketch, moment) => drawTopology(sketch, moment, topologyFor(moment.model, layout)),
+  }
 }
 
 function sectionsFor(
@@ -117,13 +138,15 @@ function sectionsFor(
     return [row(model, space, only, placed)]
   if (main.kind !== 'bus' || main.attachments.length <= MACHINES_IN_GRAPH)
     return [graph('Machines', model, space)]
-  const both = halves.get(model) ?? ([restrict(model, [main]), restrict(model, others)] as const)
-  halves.set(model, both)
+  const both = halvesOf(model)
   const below = graph('Other networks', both[1], {
     ...space,
     height: Math.max(120, space.height * 0.4),
   })
-  return [row(both[0], { ...space, height: space.height - below.height }, main), below]
+  const above = row(both[0], { ...space, height: space.height - below.height }, main)
+  const draw: Section['draw'] = (sketch, moment) =>
+    above.draw(sketch, { ...moment, model: halvesOf(moment.model)[0] })
+  return [{ ...above, draw }, below]
 }
 
 /** The layout does not depend on the instant, so it is kept while a run plays. */

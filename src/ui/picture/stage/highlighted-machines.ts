@@ -1,5 +1,5 @@
-/** Finds the machines that a stage would leave out although a step highlights their state. */
-import { nowAt } from '../../../analysis/lesson/figure.ts'
+/** Finds the machines that a stage would leave out although a step names them or highlights their state. */
+import { chipText, nowAt } from '../../../analysis/lesson/figure.ts'
 import { textsOfFigure, thingsOfCard } from '../../../analysis/lesson/keyword-tone.ts'
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
@@ -23,11 +23,7 @@ function patternsOfMachine(moment: Moment, node: LessonNode): string[] {
  * The machines that match a highlight which no message, figure or machine on the stage matches. `asked` are those that the step
  * names otherwise. The state is that at the step's end, so that no machine appears during the step.
  */
-export function onlyHoldersOfHighlights(
-  now: Moment,
-  plan: StagePlan,
-  asked: readonly string[],
-): string[] {
+function onlyHoldersOfHighlights(now: Moment, plan: StagePlan, asked: readonly string[]): string[] {
   const { model, step, highlights, highlighted } = forLayout(now)
   const mayOmit = plan.machines.some(({ optional, background }) => optional || background)
   if (!step || !mayOmit || highlights.patterns.length === 0) return []
@@ -53,4 +49,29 @@ export function onlyHoldersOfHighlights(
     .filter((node) => !drawn.includes(node))
     .filter((node) => patternsOfMachine(end, node).some(isMissing))
     .map(({ name }) => name)
+}
+
+/** The machines that a step asks for, which are on the stage even if the run does not involve them. */
+export function namedMachines(moment: Moment, plan: StagePlan): string[] {
+  const { model, show, highlights } = moment
+  const { whole = model } = model
+  // A step also names the machines that it highlights, alone, by their initial state or as a group.
+  const highlighted = [
+    ...whole.cards.filter(
+      ({ name, rows }) =>
+        highlights.ofName(name).length > 0 ||
+        rows
+          .flatMap(({ history: [first] }) => (first?.at === 0 ? first.chips : []))
+          .some((chip) => highlights.of(chipText(chip), name).length > 0),
+    ),
+    ...whole.groups.flatMap(({ label, members }) =>
+      highlights.of(label).length > 0 ? members : [],
+    ),
+  ]
+  const asked = [
+    ...(show.seating?.machines ?? []),
+    ...(show.machines ?? []),
+    ...highlighted.map(({ name }) => name),
+  ]
+  return [...asked, ...onlyHoldersOfHighlights(moment, plan, asked)]
 }

@@ -20,9 +20,6 @@ const LEAST_SCALE = 0.55
 /** A stage beside its history narrows to this part of the width before it gives way to cards. */
 const LEAST_SHARE = 0.36
 
-/** In an experiment, a stage beside its history has at most this part, so that a whole round is in view. */
-const EXPERIMENT_SHARE = 0.42
-
 export const shareOf = ({ share = 0.5 }: StagePlan): number => share
 
 export interface StageRoom {
@@ -89,9 +86,7 @@ export function stageRoom(shown: Shown, box: Box): StageRoom | undefined {
     return undefined
   if (lacksNetwork(plan, shown)) return undefined
   const mayNarrow = plan.history === 'right' && box.width >= NARROW
-  const narrowed = { ...plan, share: Math.min(shareOf(plan), EXPERIMENT_SHARE) }
   return (
-    (mayNarrow && show.history ? roomFor(narrowed, shown, box) : undefined) ??
     roomFor(plan, shown, box) ??
     (mayNarrow ? roomFor({ ...plan, share: LEAST_SHARE }, shown, box) : undefined)
   )

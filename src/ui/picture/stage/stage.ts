@@ -2,7 +2,6 @@
 
 import { signalsAt } from '../../../analysis/lesson/cable.ts'
 import { describeItem } from '../../../analysis/lesson/events.ts'
-import { chipText } from '../../../analysis/lesson/figure.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
@@ -22,7 +21,7 @@ import {
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { drawGroups } from './groups.ts'
-import { onlyHoldersOfHighlights } from './highlighted-machines.ts'
+import { namedMachines } from './highlighted-machines.ts'
 import { TYPE } from './kit.ts'
 import { layOutStage, type StageLayout } from './layout.ts'
 import { drawLines } from './lines.ts'
@@ -40,24 +39,9 @@ const layouts = new WeakMap<LessonModel, Map<string, StageLayout>>()
 
 /** The layout does not depend on the instant, so it is kept while a run plays. */
 export function stageLayout(moment: Moment, plan: StagePlan, { width, height }: Size): StageLayout {
-  const { model, show, highlights } = moment
-  const { whole = model } = model
+  const { whole = moment.model } = moment.model
   const known = layouts.get(whole) ?? new Map<string, StageLayout>()
-  // A step also names the machines that it highlights, alone, by their initial state or as a group.
-  const highlighted = [
-    ...whole.cards.filter(
-      ({ name, rows }) =>
-        highlights.ofName(name).length > 0 ||
-        rows
-          .flatMap(({ history: [first] }) => (first?.at === 0 ? first.chips : []))
-          .some((chip) => highlights.of(chipText(chip), name).length > 0),
-    ),
-    ...whole.groups.flatMap(({ label, members }) =>
-      highlights.of(label).length > 0 ? members : [],
-    ),
-  ]
-  const asked = [...(show.machines ?? []), ...highlighted.map(({ name }) => name)]
-  const named = [...asked, ...onlyHoldersOfHighlights(moment, plan, asked)]
+  const named = namedMachines(moment, plan)
   const key = JSON.stringify([width, height, named])
   const layout =
     known.get(key) ?? layOutStage(plan, actorsOf(whole, plan, named), { width, height })

@@ -1,0 +1,146 @@
+/** Makes seeded faults and operations as a user would, and finds the machines that they move on the screen. */
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { BEGIN } from '../../analysis/steps.ts'
+import { stepCursors } from '../../analysis/story-steps.ts'
+import { activeSteps } from '../../document/active-steps.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { stepPicture } from '../../document/pictures.ts'
+import { RandomStream } from '../../engine/random.ts'
+import { explain } from '../../experiment/explain.ts'
+import type { ExplainedRun, StartingPicture } from '../../experiment/explanation.ts'
+import { pick } from '../../search/random/sampling.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
+import { NS_PER_MS } from '../../trace/time-units.ts'
+import { atStepEnd, legibleSize, unzoomed } from '../../ui/picture/legible-height.ts'
+import type { PictureRun } from '../../ui/picture/moment.ts'
+import { type Size, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
+import { startingPicture } from '../../ui/picture/stage/seating.ts'
+import { withFaults } from '../experiment-sweep/plans.ts'
+import { explainedOnce, explainedRun } from '../experiments.ts'
+import { sweepSize } from '../sweep-size.ts'
+import { drawCalls } from './random-calls.ts'
+import { inputsOf, SLIDE_SIZES } from './slides.ts'
+
+const PHONE = { width: 390, height: 340 }
+export const SIZES: readonly Size[] = [SLIDE_SIZES[0], PHONE]
+
+export interface Frame {
+  readonly name: string
+  readonly run: PictureRun
+}
+
+/** The box of each machine on the stage or among the cards, in px on the screen. */
+export function machineBoxes(run: PictureRun, box: Size): Map<string, string> {
+  const size = legibleSize(atStepEnd([run]), box)
+  const zoom = scaleFor(size)
+  const panels = sceneOf([run], undefined, unzoomed(size, zoom))
+  const staged = panels.filter(({ sketch }) => sketch.isStage)
+  return new Map(
+    (staged[0] ? staged : panels.slice(0, 1)).flatMap(({ x, y, scale, sketch }) =>
+      sketch.targets
+        .filter(({ type }) => type === 'machine')
+        .map(({ entity, box: own }) => [
+          entity,
+          [x + own.x * scale, y + own.y * scale, own.width * scale, own.height * scale]
+            .map((each) => Math.round(each * zoom))
+            .join(),
+        ]),
+    ),
+  )
+}
+
+/** Compares each frame with the first. Machines may make room for one that is added. */
+export function movesIn([first, ...others]: readonly Frame[], sizes = SIZES): string[] {
+  return sizes.flatMap((size) => {
+    const usual = machineBoxes(first.run, size)
+    return others
+      .flatMap(({ name, run }) => {
+        const boxes = machineBoxes(run, size)
+        const isAdded = boxes.size > usual.size
+        const [machine, box] =
+          [...usual].find(
+            ([each, own]) => !boxes.has(each) || (!isAdded && boxes.get(each) !== own),
+          ) ?? []
+        return machine
+          ? `At ${size.width} px, ${machine} moves from ${box} (${first.name}) to ${boxes.get(machine)} (${name}).`
+          : []
+      })
+      .slice(0, 1)
+  })
+}
+
+/** The first and the last step of an experiment. All its steps have the picture of one of them. */
+async function framesOf(
+  document: ScenarioDocument,
+  baseline: ExplainedRun,
+  picture: StartingPicture,
+  actions: readonly Intervention[],
+): Promise<Frame[]> {
+  const run = await explainedOnce(document, withFaults(baseline, actions))
+  const { steps } = explain({ document, run, baseline, picture, showsCode: false })
+  const told = actions.map(({ time, action, target, text = '' }) =>
+    `${time}ns:${action}:${target} ${text}`.trim(),
+  )
+  return [...new Set([steps[0], steps.at(-1)])].map(({ kind, picture: step }) => ({
+    name: `${kind} of ${told.join(', ') || 'the empty run'}: ${step.figures}`,
+    run: { model: run.model, cursor: step.to, step },
+  }))
+}
+
+function drawFault(random: RandomStream, machines: readonly string[], time: number): Intervention {
+  // A single machine has nothing to be cut off from.
+  const action = pick(random, ['crash', 'reboot', ...(machines[1] ? ['isolate', 'lose'] : [])])
+  return { time, action, target: action === 'lose' ? '*' : pick(random, machines) }
+}
+
+const hostsOf = ({ setup }: LessonModel): string[] => setup.hosts.map(({ name }) => name)
+
+/** A fault at a step, and then a second one. Undo returns to a picture that has been compared already. */
+export async function movesFromSteps(document: ScenarioDocument): Promise<string[]> {
+  const random = new RandomStream(1, document.id)
+  const pictures = activeSteps(document)
+    .map((step) => ({ id: step.id, ...stepPicture(document, step) }))
+    .filter(({ show, compare }) => show?.cards !== false && !compare)
+  const moves: string[] = []
+  for (let i = 0; i < sweepSize(5) && pictures.length > 0; i++) {
+    const [page] = pictures.splice(random.below(pictures.length), 1)
+    const baseline = await explainedRun(document, inputsOf(document, page.run))
+    const { model } = baseline
+    const [to] = stepCursors(model.trace, [page])
+    const step = startingPicture(document, page, model, to)
+    const start = { name: `${page.id}: ${step.figures}`, run: { model, cursor: to, step } }
+    const drawn = machineBoxes(start.run, SIZES[0])
+    const machines = hostsOf(model).filter((name) => drawn.has(name))
+    const faults = [0, NS_PER_MS].map((ns) => drawFault(random, machines, Math.round(to.time) + ns))
+    const frames = [
+      ...(await framesOf(document, baseline, step, faults.slice(0, 1))),
+      ...(await framesOf(document, baseline, step, faults)),
+    ]
+    moves.push(...movesIn([start, ...frames]))
+  }
+  return moves
+}
+
+/** The empty run, one operation, several, and then a fault among them. */
+export async function movesByHand(document: ScenarioDocument): Promise<string[]> {
+  const baseline = await explainedRun(document, { parameters: { byHand: 'on' } })
+  const { model } = baseline
+  const readyNs = (document.byHand?.readyMs ?? 0) * NS_PER_MS
+  const moves: string[] = []
+  for (let seed = 1; seed <= sweepSize(5); seed++) {
+    const calls = drawCalls(model.setup.offers, seed).map((each) => ({
+      ...each,
+      time: readyNs + each.time,
+    }))
+    const fault = drawFault(
+      new RandomStream(seed, document.id),
+      hostsOf(model),
+      calls.at(-1).time + NS_PER_MS,
+    )
+    const frames: Frame[] = []
+    for (const actions of [[], calls.slice(0, 1), calls, [...calls, fault]])
+      frames.push(...(await framesOf(document, baseline, { to: BEGIN }, actions)))
+    moves.push(...movesIn(frames))
+  }
+  return moves
+}

@@ -1,0 +1,83 @@
+/** Finds the machines and figures that a run's picture shows at its cursor. */
+import { type Figure, type FigureSource, nowAt } from '../../analysis/lesson/figure.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { positionAt } from '../../analysis/lesson/position.ts'
+import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
+import type { Figures, Shown } from './division.ts'
+import { withChosenEvent } from './figures/chosen-event.ts'
+import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'
+import { remembered } from './remembered.ts'
+import type { View } from './scene.ts'
+import { isHistoryFolded } from './stage/seating.ts'
+
+function figureAt(
+  source: FigureSource,
+  { model, prefix, time, step }: Moment,
+  { zoom, pan, event }: View,
+  width: number,
+): Figure {
+  const ask = (prefix: number, time: number, until: number): Figure => {
+    const figure = source(nowAt(prefix, time, until))
+    return figure.type === 'events' ? withChosenEvent(figure, event) : figure
+  }
+  const figure = ask(prefix, time, Math.max(time, step?.time ?? 0))
+  if (!('from' in figure) || (zoom <= 1 && pan === 0)) return figure
+  const length = (figure.to - figure.from) / Math.max(1, zoom)
+  const to = Math.min(time, Math.max(length, time - (pan / width) * length))
+  const earlier = ask(Math.min(prefix, model.trace.firstAt(to + 1)), to, to)
+  return 'from' in earlier ? { ...earlier, from: Math.max(earlier.from, to - length), to } : figure
+}
+
+/** What one run's picture consists of, before it has a place. */
+export interface Content extends Shown {
+  readonly title: string | undefined
+  /** The machines that have a place among the cards. */
+  readonly placed: LessonModel | undefined
+  /** The machines fill the picture if there is none. */
+  readonly figures: Figures
+  /** The end of the step, and what tells its figures from others there. */
+  readonly end: Moment
+  readonly key: unknown
+}
+
+export function contentOf(
+  run: PictureRun,
+  given: PictureStep | undefined,
+  view: View,
+  width: number,
+): Content {
+  const step = run.step ?? given
+  const model = withSubject(summarised(run.model, step?.show), step?.show)
+  const moment = momentOf({ ...run, model }, step)
+  const names = (step?.figures?.length ? step.figures : [model.defaultFigure]).filter(
+    (name) => name !== 'topology' && !(name === 'sequence' && isHistoryFolded(step?.show)),
+  )
+  const figuresAt = (at: Moment): Figures =>
+    names.map((name) => {
+      const source = model.figures.get(name)
+      return run.plots?.get(name) ?? (source ? figureAt(source, at, view, width) : null)
+    })
+  const figures = figuresAt(moment)
+  const { prefix, time } = step
+    ? { prefix: model.trace.prefix(step.until ?? step.to), time: (step.until ?? step.to).time }
+    : moment
+  const end =
+    prefix === moment.prefix && time === moment.time
+      ? moment
+      : {
+          ...moment,
+          prefix,
+          time,
+          position: positionAt(model, step?.until ?? step?.to ?? run.cursor),
+        }
+  const key = [names, prefix, time, view, [...(run.plots?.values() ?? [])]]
+  const finalFigures =
+    end === moment ? figures : remembered(moment, { width, height: 0 }, key, () => figuresAt(end))
+  const growing = figures.map((figure, i) => {
+    const final = finalFigures[i]
+    const hasColumns = figure?.type === 'table' || figure?.type === 'slots'
+    return hasColumns && final?.type === figure.type ? { ...figure, final } : figure
+  })
+  const placed = step?.placed && withSubject(run.model, { machines: step.placed })
+  return { title: run.title, placed, moment, figures: growing, finalFigures, end, key }
+}

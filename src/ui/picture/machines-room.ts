@@ -1,0 +1,84 @@
+/**
+ * Gives the machines their part of a run's picture, as a stage or as cards. In an experiment they take the part that they had
+ * at its step, and in a run by hand a standard one, so that no action moves them.
+ */
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { type Content, contentOf } from './content.ts'
+import { withStandardCards } from './machines/other-run.ts'
+import { type Section, sectionsOf } from './machines/sections.ts'
+import type { Size } from './scene.ts'
+import { LANE_PITCH } from './sequence/lanes.ts'
+import { type Box, clamp } from './sketch.ts'
+import { type StageRoom, stageRoom } from './stage/room.ts'
+import { stageLayout } from './stage/stage.ts'
+
+/** What a diagram needs besides its lanes. */
+export const DIAGRAM_CHROME = 60
+/** The lanes of an explanation have numbers and signs between them. */
+const EXPLAINED_PITCH = 60
+export const PHONE_WIDTH = 480
+/** On a phone, several figures are stacked, and leave the machines only this height. */
+const MACHINES_OVER_STACK = 130
+/** A session keeps room for a row of tiles, because they show what runs where. */
+const SESSION_MACHINES = 150
+
+export function cardsOf(
+  { moment: { model, show }, figures, placed }: Content,
+  { width, height }: Size,
+): Section[] {
+  if (show.cards === false) return []
+  const pitch = show.rounds || show.history || show.seating ? EXPLAINED_PITCH : LANE_PITCH
+  const forLanes = DIAGRAM_CHROME + pitch * clamp(model.lanes.length, 3, 8)
+  const least = Math.max(height * 0.36, model.sections.length > 0 ? SESSION_MACHINES : 0)
+  const share = figures.length === 0 ? height : clamp(height - forLanes, least, height * 0.56)
+  const most =
+    width < PHONE_WIDTH && figures.length > 1 ? Math.min(share, MACHINES_OVER_STACK) : share
+  const space = { width, height: most, fills: figures.length === 0 }
+  return sectionsOf(model, space, show.network, width < PHONE_WIDTH ? undefined : placed)
+}
+
+const hasAll = (model: LessonModel, { cards }: LessonModel): boolean =>
+  cards.every(({ id }) => model.cards.some((each) => each.id === id))
+
+/** The picture that an experiment began from, if it has the machines beside a history or alone, as the experiment does. */
+export function originOf(
+  { moment: { show }, figures }: Content,
+  width: number,
+): Content | undefined {
+  const run = show.seating?.origin?.()
+  const origin = run && contentOf(run, undefined, { zoom: 1, pan: 0 }, width)
+  const isAlike = (origin?.figures.length === 0) === (figures.length === 0)
+  return isAlike && origin?.moment.show.cards !== false ? origin : undefined
+}
+
+/** The content that the cards are sized for. Nothing in it depends on the user's actions. */
+function sizingOf(content: Content, origin: Content | undefined, { width }: Size): Content {
+  const { moment, figures } = content
+  const { seating, network } = moment.show
+  const { whole = moment.model } = moment.model
+  const placed = origin && ((width >= PHONE_WIDTH && origin.placed) || origin.moment.model)
+  if (origin && placed && hasAll(placed, whole)) return origin
+  const model = seating?.isStandard ? withStandardCards(whole) : seating?.origin?.().model
+  if (!model || !hasAll(model, whole)) return content
+  return {
+    ...content,
+    placed: undefined,
+    moment: { ...moment, model, show: { ...moment.show, network: network !== false } },
+    figures: figures.slice(0, 1),
+  }
+}
+
+/** `content` is at the end of its step. The machines are laid out as if `box` were `extra` lower. */
+export function machinesRoom(content: Content, box: Box, extra: number): StageRoom | Section[] {
+  if (content.moment.show.cards === false) return []
+  const steady = { ...box, height: box.height - extra }
+  const origin = originOf(content, box.width)
+  const room = stageRoom(origin ?? content, steady)
+  if (!room) return cardsOf(sizingOf(content, origin, box), steady)
+  const { layout, stage, history } = room
+  return {
+    stage,
+    layout: origin ? stageLayout(content.moment, content.moment.model.stage ?? layout.plan, stage) : layout,
+    history: { ...history, height: history.height + extra },
+  }
+}

@@ -1,0 +1,62 @@
+/** Carries the stage of a step into the experiments that begin there, so that no action moves a machine. */
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { type Subject, summarised, withSubject } from '../../../analysis/lesson/subject.ts'
+import type { ScenarioDocument } from '../../../document/document.ts'
+import type { Picture } from '../../../document/pictures.ts'
+import type { StartingPicture } from '../../../experiment/explanation.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
+import { stepOfPicture } from '../composition.ts'
+import { momentOf, type PictureRun } from '../moment.ts'
+import { type Box, grown, overlap, type Sketch } from '../sketch.ts'
+import { namedMachines } from './highlighted-machines.ts'
+import { actorsOf, type Slot } from './slots.ts'
+
+/** The name of the fold that holds the history, where the stage has the whole picture. */
+export const HISTORY_FOLD = 'history'
+
+const BUTTON = { width: 112, height: 24 }
+const MARGIN = 6
+
+/** The picture of a step, as the explanation of an experiment needs it. */
+export function startingPicture(
+  document: ScenarioDocument,
+  picture: Picture,
+  model: LessonModel,
+  to: Cursor,
+): StartingPicture {
+  const step = stepOfPicture(document, picture, model, to)
+  const run = { model, cursor: to, step }
+  const fills = !!model.stage && step.figures?.join() === 'topology' && !picture.compare
+  return { ...step, seating: { fills, machines: guestsOf(run), origin: () => run } }
+}
+
+/** Those machines on the stage that another run might leave out. */
+function guestsOf({ model, cursor, step }: PictureRun): string[] {
+  const { stage: plan } = model
+  if (!plan) return []
+  const shown = withSubject(summarised(model, step?.show), step?.show)
+  return actorsOf(model, plan, namedMachines(momentOf({ model: shown, cursor }, step), plan))
+    .filter(({ set }) => set.optional || set.background)
+    .flatMap(({ nodes }) => nodes.map(({ name }) => name))
+}
+
+/** Compared runs have no history of their own, and so nothing to fold. */
+export const hasHistoryButton = ({ seating, history }: Subject = {}): boolean =>
+  !!seating?.fills && !!history
+
+export const isHistoryFolded = (show: Subject = {}): boolean =>
+  hasHistoryButton(show) && !show.history?.opened?.includes(HISTORY_FOLD)
+
+/** The button that opens or folds the history. It stands in a corner that no machine and no other button takes. */
+export function drawHistoryButton(sketch: Sketch, show: Subject, slots: readonly Slot[]): void {
+  const corners = [sketch.height - BUTTON.height - MARGIN, MARGIN].flatMap((y) =>
+    [sketch.width - BUTTON.width - MARGIN, MARGIN].map((x) => ({ x, y, ...BUTTON })),
+  )
+  const taken = [...slots, ...sketch.targets.filter(({ type }) => type !== 'message')]
+  const box =
+    corners.find((corner) => !taken.some((each) => overlap(grown(corner, 2), each.box))) ??
+    (corners[0] as Box)
+  const label = isHistoryFolded(show) ? 'Show history' : 'Hide history'
+  sketch.chip(box, label, 'plain')
+  sketch.targets.push({ type: 'fold', entity: HISTORY_FOLD, label, description: label, box })
+}
