@@ -78,7 +78,9 @@ export function machinesRoom(content: Content, box: Box, extra: number): StageRo
   const { layout, stage, history } = room
   return {
     stage,
-    layout: origin ? stageLayout(content.moment, content.moment.model.stage ?? layout.plan, stage) : layout,
+    layout: origin
+      ? stageLayout(content.moment, content.moment.model.stage ?? layout.plan, stage)
+      : layout,
     history: { ...history, height: history.height + extra },
   }
 }

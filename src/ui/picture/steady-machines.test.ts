@@ -1,7 +1,8 @@
 // An action does not move or resize the machines, so a second click in the same place hits the same machine.
 import { describe, expect, test } from 'vitest'
-import { library } from '../../registry/catalogue.ts'
-import { movesByHand, movesFromSteps } from '../../testing/library/machine-moves.ts'
+import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { explainedOnce } from '../../testing/experiments.ts'
+import { movesByHand, movesFromSteps, movesIn, SIZES } from '../../testing/library/machine-moves.ts'
 
 describe.each(library.map((document) => [document.id, document]))('%s', (_, document) => {
   test('no fault moves a machine of the step', { timeout: 120_000 }, async () => {
@@ -11,4 +12,23 @@ describe.each(library.map((document) => [document.id, document]))('%s', (_, docu
     test('no operation or fault moves a machine of the empty run', async () => {
       expect(await movesByHand(document)).toEqual([])
     })
+})
+
+test('no command or fault moves a machine of the typed session', { timeout: 120_000 }, async () => {
+  const typed = (ms, target, text) => ({ time: ms * 1e6, action: 'type', target, text })
+  const actions = [
+    typed(100, 'W1', 'ls'),
+    typed(400, 'W2', 'begin; echo two >> note'),
+    { time: 700e6, action: 'crash', target: 'P2' },
+    typed(900, 'W1', 'make'),
+  ]
+  const frames = []
+  for (const [i, { time, text }] of actions.entries()) {
+    const interventions = actions.slice(0, i + 1)
+    const { model } = await explainedOnce(libraryDocument('whole-system'), { interventions })
+    const cursor = { time: time + 200e6, ordinal: -1 }
+    const step = { to: cursor, figures: [model.sections.at(-1).figure] }
+    frames.push({ name: `${text ?? 'a crash'} ${step.figures}`, run: { model, cursor, step } })
+  }
+  expect(movesIn(frames, [...SIZES, { width: 1006, height: 480 }])).toEqual([])
 })
