@@ -1,10 +1,10 @@
 /** What the benchmarks of faults and operations share. */
 import type { Locator, Page } from '@playwright/test'
 
-/** Time spent in the dialog before the click. */
+/** Time spent in the menu before the click. */
 export const READING_MS = 700
 
-/** Opens the dialog of a machine's operations and faults. */
+/** Opens the menu of a machine's operations and faults. */
 export async function chooseMachine(page: Page, machine: string): Promise<Locator> {
   await page.keyboard.press('x')
   const dialog = page.getByRole('dialog')

@@ -1,3 +1,4 @@
+import { choose, openMenuByButton } from './menu.ts'
 import { AppPage, expect, test } from './page.ts'
 import { libraryDocument } from './product.ts'
 
@@ -46,13 +47,8 @@ async function embed(page) {
 }
 
 async function crashCoordinator(app) {
-  await app.page.getByRole('button', { name: 'Inject a fault…' }).click()
-  const dialog = app.page.getByRole('dialog', { name: 'What if' })
-  await dialog.getByRole('button', { name: /^C / }).click()
-  await dialog
-    .getByRole('button', { name: /^Crash/ })
-    .first()
-    .click()
+  await openMenuByButton(app.page, 'C')
+  await choose(app.page, 'Crash it')
   await app.settled()
 }
 
@@ -290,11 +286,14 @@ test('an embedded challenge offers only its faults, and reports the solution', a
   const received = await embed(page)
   const frame = page.frameLocator('iframe')
   await expect(frame.getByText('Not solved').first()).toBeVisible()
-  await button(frame, 'Inject a fault…').click()
-  const dialog = frame.getByRole('dialog', { name: 'What if' })
-  await dialog.getByRole('button', { name: /^C / }).click()
+  const dialog = await openMenuByButton(frame, 'C')
   await expect(dialog.getByRole('button', { name: /^Crash/ })).toBeVisible()
-  await expect(dialog.getByRole('button', { name: /Pause|Slow|Partition/ })).toHaveCount(0)
+  for (const next of ['More faults…', /^Back$/]) {
+    await expect(dialog.getByRole('button', { name: /Pause|Slow|Partition|Isolate/ })).toHaveCount(
+      0,
+    )
+    await choose(frame, next)
+  }
   await dialog.getByRole('button', { name: /^Crash/ }).click()
   await received('solved').toMatchObject([{ faultsUsed: 1, link: expect.stringContaining('#s=') }])
 })

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { choose, openList } from './menu.ts'
 import { AppPage, expect, test } from './page.ts'
 import { defaultInputs, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
 
@@ -52,7 +53,8 @@ test('a teacher’s own file opens, runs and can be linked to @fast', async ({ a
 test('a partition must be within the cable', async ({ app }) => {
   await app.openLesson('message-exchange')
   await app.tab('Wire')
-  const dialog = await app.faultDialog()
+  await openList(app.page)
+  const dialog = await choose(app.page, 'Network faults…')
   const metre = dialog.getByRole('textbox', { name: 'Cut the cable at' })
   const cut = dialog.getByRole('button', { name: 'Cut the cable', exact: true })
   for (const typed of ['', 'here', '-1', 'NaN', '1e400', '999999']) {

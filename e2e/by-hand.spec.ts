@@ -1,4 +1,5 @@
 // Questions that a user stages with operations of their own.
+import { choose, openList, openMenu, openMenuByButton } from './menu.ts'
 import { chooseMore, expect, test } from './page.ts'
 import { defaultInputs, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
 
@@ -13,32 +14,11 @@ async function begin(app, lesson) {
   await app.settled()
 }
 
-async function menuOf(app, machine) {
-  await app.story.getByRole('button', { name: 'Operation or fault…' }).click()
-  const dialog = app.page.getByRole('dialog')
-  await dialog
-    .getByRole('group', { name: 'Machines' })
-    .getByRole('button', { name: new RegExp(`^${machine}\\b`) })
-    .click()
-  return dialog
-}
-
 async function ask(app, machine, name, argument?) {
-  const dialog = await menuOf(app, machine)
+  const dialog = await openMenuByButton(app.page, machine)
   if (argument) await dialog.getByRole('form', { name }).getByRole('textbox').fill(argument)
   await dialog.getByRole('button', { name }).click()
   await app.settled()
-}
-
-async function menuOfMessage(app, name) {
-  await app.page.keyboard.press('x')
-  const dialog = app.page.getByRole('dialog')
-  await dialog
-    .getByRole('group', { name: 'Messages' })
-    .getByRole('button', { name })
-    .first()
-    .press('Enter')
-  return dialog
 }
 
 /** Opens a link that names no step. Each call is its time in ms, its machine and its text. */
@@ -103,10 +83,8 @@ test('who wins if the coordinator of eight crashes, and P5 notices first?', asyn
 }) => {
   await openWith(app, 'leader-election', { processes: '8' })
   await ask(app, 'P8', 'Crash it')
-  const dialog = await menuOf(app, 'P8')
-  await dialog.getByRole('button', { name: 'Hold an election' }).click()
-  await expect(dialog).toContainText('P8 has crashed')
-  await dialog.getByRole('button', { name: 'Choose another machine or message' }).click()
+  const dialog = await openMenuByButton(app.page, 'P8')
+  await expect(dialog.locator('.act')).toHaveText(['Restart it', 'More faults…', 'Details'])
   await page.keyboard.press('Escape')
   await ask(app, 'P5', 'Hold an election')
   await expect(heading(app)).toHaveText('P7 wins the election')
@@ -116,7 +94,7 @@ test('who wins if the coordinator of eight crashes, and P5 notices first?', asyn
 test('what does a read return after a late copy of an earlier write?', async ({ app }) => {
   await openWith(app, 'lost-reply', { duplicateTable: 'off' }, [[5, 'A', 'set 10']])
   await app.page.keyboard.press('End')
-  const dialog = await menuOfMessage(app, /^SET/)
+  const dialog = await openMenu(app.page, /^SET/)
   await dialog.getByLabel('Delay it by').fill('300')
   await app.page.keyboard.press('Enter')
   await app.settled()
@@ -137,7 +115,7 @@ test('may a reply be delivered before the multicast that it answers?', async ({ 
     [15, 'P2', 'multicast Y'],
   ])
   await page.keyboard.press('End')
-  const dialog = await menuOfMessage(app, /from P1/)
+  const dialog = await openMenu(app.page, /from P1/)
   await dialog.getByLabel('For the receiver').selectOption('P3')
   await dialog.getByLabel('Delay it by').fill('40')
   expect(await app.barriers()).toEqual([])
@@ -193,12 +171,13 @@ test('two ticked machines give a partition or a broken link, and the partition i
 }) => {
   await begin(app, 'lamport-clocks')
   for (const choice of [/^Break .* from P2 to P1/, 'Partition P1 and P2 from P3']) {
-    const dialog = await app.faultDialog()
+    await openList(page)
+    const dialog = await choose(page, 'Network faults…')
     for (const name of ['P1', 'P2']) await dialog.getByRole('checkbox', { name }).check()
     await dialog.getByRole('button', { name: choice }).click()
     await app.settled()
   }
-  await (await app.faultDialog()).getByRole('button', { name: 'Heal the partition' }).click()
+  await (await openList(page)).getByRole('button', { name: 'Heal the partition' }).click()
   await expect(page).toHaveURL(/disconnect:P2@P1.*isolate:P3.*heal:/)
 })
 
@@ -259,7 +238,7 @@ test('an event is chosen by click or key, and names its concurrent events', asyn
 test('liveness is not judged until a held message is released', async ({ app }) => {
   await openWith(app, 'mutual-exclusion', { algorithm: 'central' }, [[0, 'P1', 'request']])
   await app.page.keyboard.press('End')
-  const dialog = await menuOfMessage(app, /^REQUEST/i)
+  const dialog = await openMenu(app.page, /^REQUEST/i)
   await dialog.getByRole('button', { name: 'Hold it until you release it' }).click()
   await app.settled()
   await app.page.keyboard.press('End')

@@ -1,3 +1,4 @@
+import { choose, openMenu } from './menu.ts'
 import { expect, test } from './page.ts'
 import { decodeLink } from './product.ts'
 
@@ -9,10 +10,10 @@ test('a station has no processor, but its backoff can be chosen', async ({ app, 
     .getByRole('button', { name: /^Station S1/ })
     .first()
     .click()
-  await app.inspector.getByRole('button', { name: 'Other faults…' }).click()
-  const dialog = page.getByRole('dialog')
+  const dialog = await choose(page, 'More faults…')
   const slots = dialog.getByLabel(/Choose the slots of S1’s next backoff/)
   await expect(dialog).toContainText('is a load generator and has no processor')
+  await choose(page, /^Back$/)
   await slots.fill('2')
   await expect(dialog.getByText('Write a number from 0 to 1.')).toBeVisible()
   await slots.fill('0')
@@ -38,7 +39,7 @@ test('greyed once a station does not back off any more', async ({ app }) => {
   await app.open()
   await app.fixture('ethernet-collision')
   await page.keyboard.press('End')
-  const dialog = await app.faultDialog()
-  await dialog.getByRole('button', { name: /^S1 / }).click()
+  await openMenu(page, 'S1')
+  const dialog = await choose(page, 'More faults…')
   await expect(dialog.getByText(/S1 does not back off after this moment/)).toBeVisible()
 })

@@ -1,4 +1,5 @@
 // Experiments: the user's own faults and parameters, played to their result and explained.
+import { choose, openMenu } from './menu.ts'
 import { type AppPage, expect, test } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
@@ -19,10 +20,8 @@ async function openDecision(app: AppPage) {
 }
 
 async function crash(app: AppPage, machine: string) {
-  await app.faultDialog()
-  const dialog = app.page.getByRole('dialog')
-  await dialog.getByRole('button', { name: new RegExp(`^${machine} `) }).click()
-  await dialog.getByRole('button', { name: 'Crash it' }).click()
+  await openMenu(app.page, machine)
+  await choose(app.page, 'Crash it')
 }
 
 test('a question offers its suggestion with the answer', async ({ app }) => {
@@ -122,8 +121,7 @@ test('a message of the picture is dropped by keyboard, and the link shows the sa
   page,
 }) => {
   await openDecision(app)
-  const dialog = await app.faultDialog()
-  await dialog.getByRole('button', { name: /^YES from P2 to C/ }).press('Enter')
+  const dialog = await openMenu(page, /^YES from P2 to C/)
   await expect(dialog.getByRole('button', { name: 'Drop it' })).toBeFocused()
   await page.keyboard.press('Enter')
   await app.unfoldAccount()

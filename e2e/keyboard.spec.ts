@@ -1,3 +1,4 @@
+import { menuIn, openList } from './menu.ts'
 import { expect, test } from './page.ts'
 
 test('a whole scenario by keyboard alone: from the gallery through every step, both predictions answered', async ({
@@ -41,7 +42,7 @@ test('a dialog left with Esc hears no more keys, and gives the keyboard its plac
   await expect(page.getByRole('dialog', { name: 'Share this instant' })).toBeVisible()
   // Sent together, as fast fingers do.
   await Promise.all([page.keyboard.press('Escape'), page.keyboard.press('x')])
-  await expect(page.getByRole('dialog', { name: 'What if' })).toBeVisible()
+  await expect(menuIn(page)).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('button', { name: 'Play' })).toBeFocused()
   // As a browser may that asks nobody first.
@@ -51,13 +52,13 @@ test('a dialog left with Esc hears no more keys, and gives the keyboard its plac
   await expect(page.getByRole('dialog', { includeHidden: true })).toHaveCount(0)
 })
 
-test('what if: a machine chosen with Enter, and what is done to it with the next one', async ({
+test('Enter chooses a machine from the list, and the next Enter its first fault', async ({
   app,
 }) => {
   const { page } = app
   await app.open()
   await app.fixture('message-exchange')
-  const dialog = await app.faultDialog()
+  const dialog = await openList(page)
   await expect(dialog.getByRole('button', { name: /^A / })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(dialog.getByRole('button', { name: 'Crash it' })).toBeFocused()
@@ -80,7 +81,7 @@ test('the list of keys is read from its beginning', async ({ app }) => {
 test('undoing a fault by keyboard keeps the focus in the story', async ({ app }) => {
   await app.open()
   await app.fixture('message-exchange')
-  const dialog = await app.faultDialog()
+  const dialog = await openList(app.page)
   await dialog.getByRole('button', { name: /^A / }).press('Enter')
   await dialog.getByRole('button', { name: /^Crash/ }).press('Enter')
   await app.story.getByRole('button', { name: 'Undo' }).press('Enter')

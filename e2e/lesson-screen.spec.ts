@@ -1,6 +1,7 @@
 // The Lesson view around its picture. The wording is read from the document.
 
 import { onlyInFull } from '../src/testing/sweep-size.ts'
+import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 import { activeSteps, lectures, libraryDocument } from './product.ts'
 
@@ -114,11 +115,13 @@ test('a message that has already arrived can be explained and dropped', async ({
   await openAt(app, 'instant')
   const vote = app.picture.locator('[data-type="message"]', { hasText: 'YES' }).first()
   await vote.press('Enter')
+  await choose(page, 'Details')
   await app.inspector.getByRole('button', { name: 'Why?' }).click()
   await expect(app.story.getByRole('list', { name: 'Causes' })).toContainText('PREPARE')
   await page.keyboard.press('Escape')
   await expect(app.inspector).toContainText(/YES from P\d to C/)
-  await page.getByRole('button', { name: 'Drop it' }).click()
+  await app.inspector.getByRole('button', { name: 'Choose a fault…' }).click()
+  await choose(page, 'Drop it')
   await app.settled()
   await expect(app.story).toContainText('Your experiment')
   await app.unfoldAccount()
@@ -163,6 +166,7 @@ test('a large presentation is full screen, stays awake and takes clicks where th
   await expect.poll(held).toEqual([true, true])
   expect(await page.getByRole('main').boundingBox()).toMatchObject({ width: 1920, height: 1080 })
   await machine(page, 'P2').click()
+  await choose(page, 'Details')
   await expect(app.inspector.getByRole('heading')).toContainText('P2')
   await page.getByRole('button', { name: 'Close' }).click()
   await page.keyboard.press('Escape')

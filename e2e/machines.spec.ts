@@ -1,3 +1,4 @@
+import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 import { decodeLink, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
 
@@ -43,5 +44,6 @@ test('hidden state opens from the keyboard, and a machine in it can be selected'
   await expect(marker).toBeFocused()
   await page.keyboard.press('Enter')
   await list.getByRole('button', { name: / P3,/ }).press('Enter')
+  await choose(page, 'Details')
   await expect(app.inspector.getByRole('heading', { name: /P3/ })).toBeVisible()
 })

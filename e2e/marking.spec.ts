@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Route } from '@playwright/test'
 import { strToU8, zipSync } from 'fflate'
+import { choose, openMenuByButton } from './menu.ts'
 import { AppPage, expect, test } from './page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
@@ -20,13 +21,8 @@ async function solve(browser, baseURL, link, position) {
   await expect(app.story).toContainText('Not solved')
   await expect(button(page, 'Show me')).toHaveCount(0)
   await page.getByLabel('Position in the run').fill(String(position))
-  await button(page, 'Inject a fault…').click()
-  const dialog = page.getByRole('dialog', { name: 'What if' })
-  await dialog.getByRole('button', { name: /^C / }).click()
-  await dialog
-    .getByRole('button', { name: /^Crash/ })
-    .first()
-    .click()
+  await openMenuByButton(page, 'C')
+  await choose(page, 'Crash it')
   await expect(app.story).toContainText('✓ Solved')
   const solution = await sharedLink(page)
   await page.context().close()

@@ -1,3 +1,4 @@
+import { menuIn } from './menu.ts'
 import { expect, test } from './page.ts'
 
 // Each size is looked through for findings in the theme that it is used with most.
@@ -52,11 +53,13 @@ test('the story follows the parameters @fast', async ({ app }) => {
   expect(await last()).toMatch(/At 10 MHz an exchange on one machine takes 0\.77 ms/)
 })
 
-test('what if asks how much, by keyboard alone, and the link keeps it', async ({ app }) => {
+test('a fault asks how much, by keyboard alone, and the link keeps it', async ({ app }) => {
   const { page } = app
   await app.openLesson('message-exchange')
   await page.keyboard.press('ArrowDown')
-  const dialog = await app.faultDialog()
+  await page.keyboard.press('Enter')
+  const dialog = menuIn(page)
+  await dialog.getByRole('button', { name: 'More faults…' }).press('Enter')
   const field = dialog.getByRole('textbox', { name: /Slow it down to/ })
   for (let i = 0; i < 20; i++) {
     if (await field.evaluate((node) => node === document.activeElement)) break

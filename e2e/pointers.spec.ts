@@ -1,7 +1,7 @@
 // Fingers, pens and several pointers at once, and menus where only a part of the page is visible.
 import type { Page } from '@playwright/test'
 import { expect, test } from './page.ts'
-import { ask, begin, button, drag, expectEntries, laneOf, menuOf, middle } from './pointing.ts'
+import { ask, begin, button, drag, expectEntries, laneOf, menuOf } from './pointing.ts'
 
 test.use({ viewport: { width: 1024, height: 768 } })
 
@@ -118,17 +118,6 @@ test('a stylus that leaves before its click opens the lane’s menu', async ({ a
   for (const type of ['pointerdown', 'pointerup', 'pointerleave', 'click'])
     await svg.dispatchEvent(type, eventAt(place, 'pen'))
   await expect(menuOf(app)).toHaveAccessibleName(/^P2/)
-})
-
-test('a long press opens a machine’s menu in a story', async ({ app }) => {
-  await app.openLesson('two-phase-commit')
-  const card = button(app.picture, /^Coordinator C/)
-  const event = eventAt(middle(await card.boundingBox()), 'touch')
-  await card.dispatchEvent('pointerdown', event)
-  await expect(menuOf(app)).toBeVisible()
-  for (const type of ['pointerup', 'click']) await card.dispatchEvent(type, event)
-  await button(menuOf(app), 'Crash it').click()
-  await expectEntries(app, 'crash:C')
 })
 
 test('a menu stays within the visible part of a zoomed page, and scrolls to its end', async ({

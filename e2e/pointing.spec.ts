@@ -1,4 +1,5 @@
 // Operations and faults that are placed by pointing at the picture, with motion on.
+import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 import {
   ask,
@@ -210,13 +211,15 @@ test('Chord offers a server that is not in the ring only to join it', async ({ a
   await expect(button(bar(app), /Join/)).toHaveCount(0)
 })
 
-test('a partition takes two or three actions, and replaces the one before', async ({ app }) => {
+test('a partition runs below the lane at first, and replaces the one before', async ({ app }) => {
   await begin(app, 'raft-log')
   await ask(app, 'C1: Write')
   await button(app.picture, 'Act on S1').click()
+  await choose(app.page, 'More faults…')
   await button(menuOf(app), 'Partition S1 and C1 from S2, S3 and C2').click()
   await app.settled()
   await button(app.picture, 'Act on S2').click()
+  await choose(app.page, 'More faults…')
   await menuOf(app).getByRole('checkbox', { name: 'C1' }).check()
   await button(menuOf(app), 'Partition S2 and C1 from S1, S3 and C2 instead').click()
   await expectEntries(app, 'call:C1:write 1', 'isolate:S1,C1', 'heal:cable', 'isolate:S2,C1')

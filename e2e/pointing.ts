@@ -1,8 +1,9 @@
 // Helpers for tests that act on the picture.
+import { menuIn } from './menu.ts'
 import { expect } from './page.ts'
 
 export const heading = (app) => app.story.getByRole('heading', { level: 2 })
-export const menuOf = (app) => app.page.locator('.place-menu')
+export const menuOf = (app) => menuIn(app.page)
 export const button = (root, name) => root.getByRole('button', { name })
 export const bar = (app) => app.page.getByRole('group', { name: 'Ask now' })
 export const middle = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 })

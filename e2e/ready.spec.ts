@@ -1,4 +1,5 @@
 // “Try your own” starts from a ready system, and takes an exercise's own data.
+import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 import { ask, bar, begin, button, laneOf, menuOf, textOf } from './pointing.ts'
 import { defaultInputs, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
@@ -35,6 +36,7 @@ test('a bank takes an opening balance, forgets a refusal, and names its client a
   await expect(page).toHaveURL(/do=1.2s:call:A/)
   await expect(refusal).toBeHidden()
   await button(app.picture, 'Act on F').click()
+  await choose(page, 'More faults…')
   await expect(menuOf(app).getByRole('checkbox', { name: 'Client' })).toBeVisible()
 })
 

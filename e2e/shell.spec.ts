@@ -1,3 +1,4 @@
+import { choose } from './menu.ts'
 import { AppPage, expect, test } from './page.ts'
 
 const terminal = (page, host) => page.getByRole('region', { name: `Terminal on ${host}` })
@@ -192,10 +193,7 @@ test('make survives two crashes, and its link replays the session', async ({
       .getByRole('button', { name: host === 'P' ? /P\d.*cc parse/ : /^(file server )?F1\b/i })
       .first()
       .click()
-    await app.inspector
-      .getByRole('button', { name: /^Crash/ })
-      .first()
-      .click()
+    await choose(page, /^Crash/)
     await app.settled()
   }
   await expect(output(page)).toContainText(/parse.c\s+\(retry\).*'calc' done/s)

@@ -82,10 +82,11 @@ for (const [id, names] of Object.entries(LESSONS))
       const message = await travellingMessage(app)
       const machines = app.picture.locator(MACHINES)
       await machines.first().click()
-      await expect(app.inspector.getByRole('heading').first()).toContainText(names[0])
+      await expect(menuOf(app)).toHaveAccessibleName(new RegExp(names[0]))
       await machines.first().press('ArrowRight')
       await page.keyboard.press('Enter')
-      await expect(app.inspector.getByRole('heading').first()).toContainText(names[1])
+      await expect(menuOf(app)).toHaveAccessibleName(new RegExp(names[1]))
+      await page.keyboard.press('Escape')
       await machines.first().click({ button: 'right' })
       await expect(button(menuOf(app), 'Crash it')).toBeVisible()
       for (const open of [() => message.click(), () => message.press('Enter')]) {
@@ -102,7 +103,7 @@ for (const [id, names] of Object.entries(LESSONS))
       const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'SVG').click()])
       const svg = readFileSync(await file.path(), 'utf8')
       // The cards, which replace a stage that has no room, do not have this mark.
-      const mark = 'Show all the state of the machines'
+      const mark = 'Show the state of the machines as text'
       expect(svg).toContain(mark)
       for (const name of names) expect(svg).toContain(`data-machine="${name}"`)
       expect(svg).not.toMatch(/var\(|(fill|stroke)=""/)

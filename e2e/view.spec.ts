@@ -1,4 +1,5 @@
 // The one view: its tabs, the inspector, the More menu, links and history.
+import { choose, menuIn } from './menu.ts'
 import { AppPage, expect, test } from './page.ts'
 import { defaultInputs, libraryDocument, runScenario } from './product.ts'
 
@@ -55,17 +56,20 @@ test('the inspector leads to causes, processes and faults, and Back undoes each'
   await next(app)
   await next(app)
   await card(app, /^Participant P2/).click()
+  await choose(page, 'Details')
   await expect(button(app.story, 'Next')).toBeInViewport({ ratio: 1 })
   await app.tab('Timeline')
   await app.inspector.getByText('Processes and disks').click()
   await button(app.inspector, 'participant').click()
-  await expect(button(app.inspector, 'Kill this process')).toBeVisible()
   expect(await app.findings()).toEqual([])
+  await button(app.inspector, 'Choose a fault…').click()
+  await expect(button(menuIn(page), 'Kill this process')).toBeVisible()
+  await page.keyboard.press('Escape')
   await button(app.inspector, 'Why?').click()
   await expect(app.story.getByRole('list', { name: 'Causes' })).toBeVisible()
   await page.goBack()
   await card(app, /^Participant P2/).click()
-  await button(app.inspector, 'Crash it').click()
+  await choose(page, 'Crash it')
   await expect(button(app.story, 'Resume the story')).toBeVisible()
   await app.more('Compare runs')
   await expect(app.picture).toContainText('Run 2: Without the fault')
@@ -86,6 +90,7 @@ test('a link shows what its sender saw @fast', async ({ app, page, browser, base
   await button(page, 'Zoom in').click()
   await app.picture.getByRole('button', { expanded: false }).first().click()
   await card(app, /^Participant P2/).click()
+  await choose(page, 'Details')
   await button(app.inspector, 'Why?').click()
   await app.settled()
   const seen = ({ page }) => page.getByRole('main').ariaSnapshot()
@@ -105,6 +110,7 @@ test('on a phone the tabs, the inspector and More fit', async ({ app, page }) =>
   await next(app)
   await app.tab('Timeline')
   await card(app, /P2/).click()
+  await choose(page, 'Details')
   for (const control of [button(app.inspector, 'Why?'), button(page, 'Wire'), button(page, 'Play')])
     await expect(control).toBeInViewport({ ratio: 1 })
   expect(await app.tooWide()).toBe(0)

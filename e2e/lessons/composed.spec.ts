@@ -1,4 +1,5 @@
 // A lesson whose steps stand over several runs: links, history, questions, trials and Annotate.
+import { choose, openMenuByButton } from '../menu.ts'
 import { expect, test } from '../page.ts'
 import { activeSteps, libraryDocument } from '../product.ts'
 import { LAPTOP, PICTURE } from './walk.ts'
@@ -102,13 +103,8 @@ test('a teacher compares two runs without writing JSON', async ({ app, page }) =
   await page.getByRole('button', { name: 'Start another run' }).click()
   await page.getByLabel('Title of run 1').fill('Healthy')
   await page.getByRole('slider').fill('4')
-  await page.getByRole('button', { name: 'Inject a fault…' }).click()
-  await page.getByRole('dialog').getByRole('button', { name: /\bF\b/ }).first().click()
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^Crash/ })
-    .first()
-    .click()
+  await openMenuByButton(page, 'F')
+  await choose(page, 'Crash it')
   await addStep('A machine crashes.')
   await page.getByText('Compose the picture').click()
   await page.getByLabel('Compare with').selectOption('Healthy')

@@ -1,7 +1,9 @@
 // Screenshots of every step of a lesson's experiments: each suggestion, and faults and a value that a seed chooses.
+
 import { appendFileSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test'
+import { choose, openList } from '../menu.ts'
 import { overflows, writeSheets } from './shots.ts'
 import { openLesson, settled, walkLesson } from './walk.ts'
 
@@ -78,8 +80,7 @@ async function reopen(page: Page, link: string) {
 /** Returns the fault in words, or null if this page has no such fault to offer. */
 async function inject(page: Page, kind: keyof typeof FAULTS, pick: Pick): Promise<string | null> {
   const [group, action] = FAULTS[kind]
-  await page.keyboard.press('x')
-  const dialog = page.getByRole('dialog', { name: 'What if' })
+  const dialog = await openList(page)
   await dialog.waitFor()
   const targets = await dialog.getByRole('group', { name: group }).getByRole('button').all()
   if (targets.length === 0) return null
@@ -87,6 +88,7 @@ async function inject(page: Page, kind: keyof typeof FAULTS, pick: Pick): Promis
   const name = await target.textContent()
   await target.click()
   const button = dialog.locator('.act[aria-disabled="false"]', { hasText: action })
+  if ((await button.count()) === 0) await choose(page, 'More faults…')
   if ((await button.count()) === 0) return null
   await button.first().click()
   return `${kind}: ${name}`

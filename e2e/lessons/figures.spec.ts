@@ -1,3 +1,4 @@
+import { choose, menuIn } from '../menu.ts'
 import { expect, test } from '../page.ts'
 import { encodeLink, libraryDocument, USUAL_VIEW } from '../product.ts'
 import { LAPTOP, PICTURE, settled } from './walk.ts'
@@ -42,7 +43,7 @@ test('a step that shows a sweep settles when the plot is drawn', async ({ app, p
   )
 })
 
-test('a figure’s machines and messages open the inspector, by mouse and by keyboard', async ({
+test('a figure’s machines and messages open their menus, by mouse and by keyboard', async ({
   app,
   page,
 }) => {
@@ -50,15 +51,16 @@ test('a figure’s machines and messages open the inspector, by mouse and by key
   const picture = page.locator(PICTURE)
   await picture.getByRole('button', { name: /^G1 sends \w+ to G2/ }).focus()
   await page.keyboard.press('Enter')
+  await choose(page, 'Details')
   await expect(app.inspector).toContainText('from G1')
   await page.keyboard.press('Escape')
   await picture.getByRole('button', { name: 'G3', exact: true }).click()
-  await expect(app.inspector).toContainText('G3')
-  await expect(app.inspector.getByRole('button', { name: 'Crash it' })).toBeVisible()
+  await expect(menuIn(page)).toHaveAccessibleName(/G3/)
+  await expect(menuIn(page).getByRole('button', { name: 'Crash it' })).toBeVisible()
 })
 
 test('a step invites a selection only if it has something to select', async ({ app, page }) => {
-  const invitation = page.getByText('You can also select any machine or message')
+  const invitation = page.getByText('You can also click any machine or message')
   await app.open(link)
   await settled(page)
   await expect(page.locator(PICTURE).getByRole('button')).toHaveCount(0)

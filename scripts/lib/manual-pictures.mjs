@@ -86,7 +86,7 @@ async function sharedLink(page) {
 /** @type {(page: Page, position: number) => Promise<string>} */
 async function crashCoordinator(page, position) {
   await page.getByLabel('Position in the run').fill(String(position))
-  await press(page, 'Inject a fault…')
+  await press(page, 'Choose a fault…')
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('button', { name: /^C / }).click()
   await dialog

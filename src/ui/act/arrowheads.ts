@@ -8,10 +8,10 @@ import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'
-import { sentAt } from '../dialogs/shown-messages.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import type { Panel } from '../picture/scene.ts'
 import { clamp, type Point } from '../picture/sketch.ts'
+import { sentAt } from './shown-messages.ts'
 
 const REACH = 14
 /** Beyond the last event, this distance doubles the time since the message was sent. */

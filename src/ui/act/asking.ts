@@ -8,6 +8,7 @@ import { NS_PER_US } from '../../trace/time-units.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import { finishEntry, isByHandHere, presentOf } from '../store/by-hand.ts'
+import { endHeldPlayback } from '../store/place-menu.ts'
 import { mayUse, userFaults } from '../store/predictions.ts'
 import { whenReady } from '../store/when-ready.ts'
 
@@ -49,7 +50,7 @@ function justAfter(state: AppState, machine: string, time: number): number {
   return times.includes(time) ? time + Math.floor(Math.min(NS_PER_US, ...gaps)) : time
 }
 
-function isDown({ run }: AppState, machine: string, time: number): boolean {
+export function isDown({ run }: AppState, machine: string, time: number): boolean {
   const model = lessonModelOf(run)
   const prefix = model?.trace.prefix({ time, ordinal: -1 }) ?? 0
   return !!model?.outages.some(
@@ -75,6 +76,7 @@ export function ask(
   const given = words.slice(0, needed + 1).map((word) => word.trim())
   const bad = offer.args[given.findIndex((word) => !/^\S+$/.test(word))]
   if (bad) return refuse(`Write one word for “${bad.name}”.`)
+  endHeldPlayback(store)
   whenReady(store, () => {
     finishEntry(store)
     const state = store.getState()

@@ -1,28 +1,30 @@
 /** The faults of a machine or a message at one instant. */
 
-import { type ReactElement, type ReactNode, useState } from 'react'
+import { type ReactElement, useState } from 'react'
 import { type FaultChoice, faultMenu, type Place } from '../../analysis/fault-menu.ts'
 import { machineNamer } from '../../analysis/lesson/work.ts'
 import { permits } from '../../search/results/challenge.ts'
 import { HELD_US } from '../../trace/calls.ts'
-import { ActWithAmount } from '../dialogs/act-with-amount.tsx'
-import { sentAt } from '../dialogs/shown-messages.ts'
+import { EntityType } from '../../trace/entities.ts'
+import { Field } from '../../trace/fields.ts'
+import { NONE } from '../../trace/record.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { isByHandHere } from '../store/by-hand.ts'
 import { useAppStore } from '../store/context.ts'
+import { endHeldPlayback } from '../store/place-menu.ts'
 import { challengeHere } from '../store/predictions.ts'
+import { ActWithAmount } from './act-with-amount.tsx'
+import { sentAt } from './shown-messages.ts'
 
 const AT_ONE_RECEIVER = ['lose', 'delay', 'duplicate', 'hold']
-/** A menu folds the others. */
-const COMMON = [...AT_ONE_RECEIVER, 'crash', 'reboot', 'isolate', 'reconnect', 'cut', 'heal', 'pin']
+/** The others are under “More faults…”. */
+const COMMON = ['lose', 'delay', 'duplicate', 'destroy', 'crash', 'isolate', 'cut', 'pin']
+
+export type MenuPlace = Place & { readonly isMessage: boolean }
 
 /** A fault on a message takes effect when that was sent. */
-export function placeOf(
-  run: RunView,
-  cursor: AppState['cursor'],
-  entity = '',
-): Place & { readonly isMessage: boolean } {
+export function placeOf(run: RunView, cursor: AppState['cursor'], entity = ''): MenuPlace {
   const { trace, setup } = run
   const nameOf = machineNamer(lessonModelOf(run))
   const sent = sentAt(trace, trace.find(entity))
@@ -46,12 +48,25 @@ interface Props {
   readonly place: Place
   readonly entity: string
   readonly receiver?: string | undefined
-  /** The rarer faults are folded. */
-  readonly isBrief?: boolean
-  readonly children?: ReactNode
+  /** Whether it lists the rarer faults and those without an effect, instead of the common ones and the repairs. */
+  readonly isMore: boolean
 }
 
-export function Faults({ place, entity, receiver: aim, isBrief, children }: Props): ReactElement {
+/** A machine that is down is offered its restart, and a slow one its speed. */
+function repairsOf({ trace, prefix }: Place, entity: string, all: FaultChoice[]): FaultChoice[] {
+  const id = trace.find(entity)
+  const host = id === NONE ? NONE : trace.within(id, EntityType.host)
+  const isDown = host !== NONE && trace.value(host, Field.power, prefix) === 0
+  return all.flatMap((choice) => {
+    const { intervention, vain, amount } = choice
+    if (vain !== null) return []
+    if (intervention.action === 'slow' && amount?.idle?.amount !== 100)
+      return { label: 'Restore its speed', vain, intervention: { ...intervention, amount: 100 } }
+    return [isDown && 'reboot', 'reconnect', 'heal'].includes(intervention.action) ? choice : []
+  })
+}
+
+export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactElement {
   const state = useAppStore().getState()
   const [chosen, choose] = useState(aim ?? '')
   const { choices = [], atOneReceiver = [] } = faultMenu(place, entity) ?? {}
@@ -67,16 +82,16 @@ export function Faults({ place, entity, receiver: aim, isBrief, children }: Prop
     return [{ label: 'Hold it until you release it', vain: own.vain, intervention: held }, own]
   })
   const all = permitted(state, aimed)
-  const isFirst = (choice: FaultChoice): boolean =>
-    all.find(({ intervention }) => intervention.action === choice.intervention.action) === choice
-  const first = all.filter(
-    (each) =>
-      !isBrief || (!each.vain && COMMON.includes(each.intervention.action) && isFirst(each)),
-  )
-  const rest = all.filter((each) => !first.includes(each))
+  const repairs = repairsOf(place, entity, all)
+  const isDown = repairs.some(({ intervention }) => intervention.action === 'reboot')
+  const isCommon = ({ vain, intervention: { action, amount } }: FaultChoice): boolean =>
+    !vain && !isDown && (COMMON.includes(action) || (action === 'hold' && amount === HELD_US))
+  const first = [...all.filter(isCommon), ...repairs]
+  const why = all.every(({ vain }) => vain) ? all[0]?.vain : null
   return (
     <>
-      <Acts choices={first} />
+      <Acts choices={isMore ? all.filter((each) => !first.includes(each)) : first} />
+      {why && !isMore ? <p>A fault has no effect: {why}.</p> : null}
       {atOneReceiver.length > 0 ? (
         <label className="field-line">
           For the receiver
@@ -89,19 +104,16 @@ export function Faults({ place, entity, receiver: aim, isBrief, children }: Prop
         </label>
       ) : null}
       {all.length === 0 && state.challenge ? <p>This challenge allows no fault here.</p> : null}
-      {children}
-      {rest.length > 0 ? (
-        <details open={first.length === 0}>
-          <summary>More faults</summary>
-          <Acts choices={rest} />
-        </details>
-      ) : null}
     </>
   )
 }
 
 export function Acts({ choices }: { readonly choices: readonly FaultChoice[] }): ReactElement {
-  const { intervene } = useAppStore().getState()
+  const store = useAppStore()
+  const act = ({ intervention, first }: FaultChoice): void => {
+    endHeldPlayback(store)
+    store.getState().intervene(intervention, undefined, first)
+  }
   return (
     <div className="acts">
       {choices.map((choice) =>
@@ -113,9 +125,7 @@ export function Acts({ choices }: { readonly choices: readonly FaultChoice[] }):
             type="button"
             className="act"
             aria-disabled={choice.vain !== null}
-            onClick={() =>
-              choice.vain === null && intervene(choice.intervention, undefined, choice.first)
-            }
+            onClick={() => choice.vain === null && act(choice)}
           >
             {choice.label}
             {choice.vain === null ? null : <small>no effect: {choice.vain}</small>}

@@ -10,8 +10,9 @@ import type { PictureRun } from '../picture/moment.ts'
 import type { Panel } from '../picture/scene.ts'
 import { clamp, type Point, pathThrough } from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'
-import { isByHandHere, presentOf } from '../store/by-hand.ts'
+import { isByHandHere } from '../store/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { instantOnScreen } from '../store/place-menu.ts'
 import { Pointing } from './pointing.ts'
 import { usePointer } from './use-pointer.ts'
 import './act.css'
@@ -32,7 +33,7 @@ export function LaneGestures({ svg, run, panels = [], lanes }: Props): ReactElem
   const pointing = new Pointing(store, run, panels, lanes)
   const { at, from = at, isDrag } = usePointer(svg, pointing, byHand) ?? {}
   const lane = from && pointing.laneAt(from)
-  const chosen = menu && lanes.find(({ machine }) => machine === menu.entity)
+  const chosen = menu?.isOnLane && lanes.find(({ machine }) => machine === menu.subject?.entity)
   const mark =
     chosen &&
     (menu.mark ?? chosen.xOf(model.trace.prefix({ time: menu.time, ordinal: -1 }), menu.time))
@@ -61,7 +62,7 @@ export function LaneGestures({ svg, run, panels = [], lanes }: Props): ReactElem
   }
   const addTo = (lane: Lane): void =>
     pointing.open(svg.current, lane, [lane.right - 10, lane.y], {
-      time: presentOf(store.getState()),
+      time: instantOnScreen(store.getState()),
     })
   return (
     <g className="lane-gestures" data-drags={byHand} data-points={!!at}>

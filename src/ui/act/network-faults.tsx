@@ -5,6 +5,7 @@ import {
   cableMenu,
   type FaultChoice,
   isolateChoice,
+  middleMetre,
   type Place,
   shownName,
 } from '../../analysis/fault-menu.ts'
@@ -13,9 +14,11 @@ import { targetProblem } from '../../document/base-schemas.ts'
 import { networksOf } from '../../trace/networks.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
-import { useAppStore } from '../store/context.ts'
+import { useApp, useAppStore } from '../store/context.ts'
 import { mayUse } from '../store/predictions.ts'
+import { readAmount } from './act-with-amount.tsx'
 import { Acts, permitted } from './faults.tsx'
+import { sidesOfPartition } from './partition-sides.ts'
 
 const NAMED = 8
 const sideWords = (place: Place, names: readonly string[]): string =>
@@ -54,7 +57,7 @@ function partitionOf(place: Place, state: AppState, side: readonly string[]): Fa
 interface Props {
   readonly place: Place
   /** It is ticked at first, and until another is, the partition runs below its lane. */
-  readonly machine?: string
+  readonly machine?: string | undefined
 }
 
 export function NetworkFaults({ place, machine = '' }: Props): ReactElement | null {
@@ -75,7 +78,7 @@ export function NetworkFaults({ place, machine = '' }: Props): ReactElement | nu
   const links =
     hasLinks && one.length === 2 ? [one.join(), one.join('@'), one.toReversed().join('@')] : []
   const purposes = [hasSides && 'one side of a partition', hasLinks && 'the two ends of a link']
-  const choices = (
+  return (
     <>
       <fieldset className="machine-choices">
         <legend>Choose {purposes.filter(Boolean).join(', or ')}</legend>
@@ -98,12 +101,24 @@ export function NetworkFaults({ place, machine = '' }: Props): ReactElement | nu
       <Acts choices={links.map((link) => disconnectChoice(place, link))} />
     </>
   )
-  return machine && names.length > NAMED ? (
-    <details>
-      <summary>Partition the network</summary>
-      {choices}
-    </details>
-  ) : (
-    choices
+}
+
+const CUT = 'Cut the cable'
+
+/** The cable is everybody's, so it can always be cut, at a metre that is typed. Any other network has its own menu. */
+export function CableCut({ place }: { readonly place: Place }): ReactElement | null {
+  const [network] = networksOf(place.setup)
+  const typed = useApp((s) => s.lastArguments[CUT])
+  const mayCut = useApp((s) => mayUse(s, 'cut')) && place.setup.hosts.length > 1
+  if (!mayCut || place.setup.protocol || network?.kind !== 'bus') return null
+  const usual = middleMetre(network)
+  const amount = { unit: 'm', usual, counts: 1, joined: 'at', most: network.metres }
+  const [cut] = cableMenu(place, usual).choices
+  const { value } = readAmount(typed ?? String(usual), 'cut', amount)
+  return (
+    <>
+      <Acts choices={cut ? [{ ...cut, label: CUT, amount }] : []} />
+      <p role="status">{value === null ? '' : sidesOfPartition(place, value)}</p>
+    </>
   )
 }

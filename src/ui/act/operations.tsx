@@ -11,7 +11,7 @@ import { lessonModelOf } from '../picture/load-model.ts'
 import { isByHandHere, presentOf } from '../store/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { mayUse } from '../store/predictions.ts'
-import { ask, isOffered, keepArgument, keyOf, offersNaming } from './asking.ts'
+import { ask, isDown, isOffered, keepArgument, keyOf, offersNaming } from './asking.ts'
 import { Acts } from './faults.tsx'
 import './act.css'
 
@@ -21,30 +21,33 @@ interface PlaceProps {
   readonly other?: string | undefined
 }
 
-/** A machine's operations and pending timers. With `other`, only the operations that name that machine. */
-export function Operations({ machine, time, other }: PlaceProps): ReactElement {
+/** A running machine's operations. With `other`, only those that name that machine. */
+export function Operations({ machine, time, other }: PlaceProps): ReactElement | null {
   const state = useAppStore().getState()
-  const { trace, setup } = state.run ?? {}
   const model = lessonModelOf(state.run)
   const offers = (
-    other ? offersNaming(state, machine, other) : offersOf(setup?.offers, machine)
+    other ? offersNaming(state, machine, other) : offersOf(state.run?.setup.offers, machine)
   ).filter((offer) => isOffered(model, machine, offer, time))
+  if (!mayUse(state, 'call') || (!other && isDown(state, machine, time))) return null
+  return (
+    <div className="acts operations">
+      {offers.map((offer) => (
+        <Operation key={offer.name} offers={[[machine, offer]]} {...{ model, time, other }} />
+      ))}
+    </div>
+  )
+}
+
+export function Timers({ machine, time }: PlaceProps): ReactElement {
+  const state = useAppStore().getState()
+  const trace = state.run?.trace
   const prefix = trace?.prefix({ time, ordinal: -1 }) ?? 0
   const timers = pendingTimers(trace?.notes?.timers, machine, prefix).map(({ name, dueNs }) => ({
     label: `Fire the timer “${name}”, which is due at ${moment(dueNs)}`,
     vain: null,
     intervention: { time, action: 'fire' as const, target: `${machine}/${name}` },
   }))
-  return (
-    <>
-      <div className="acts">
-        {(mayUse(state, 'call') ? offers : []).map((offer) => (
-          <Operation key={offer.name} offers={[[machine, offer]]} {...{ model, time, other }} />
-        ))}
-      </div>
-      <Acts choices={!other && mayUse(state, 'fire') ? timers : []} />
-    </>
-  )
+  return <Acts choices={mayUse(state, 'fire') ? timers : []} />
 }
 
 export function OperationBar(): ReactElement | null {

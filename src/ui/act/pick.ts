@@ -2,11 +2,14 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { sentAt } from '../dialogs/shown-messages.ts'
 import type { Picked } from '../picture/targets.tsx'
-import type { Store } from '../store/app-state.ts'
-import { isByHandHere, openMenu, presentOf } from '../store/by-hand.ts'
+import type { Mark, Store } from '../store/app-state.ts'
+import { isByHandHere } from '../store/by-hand.ts'
 import { showEvent } from '../store/experiment-actions.ts'
+import { endHeldPlayback } from '../store/place-menu.ts'
+import { showsCode } from '../store/predictions.ts'
+import { sentAt } from './shown-messages.ts'
+import { machineOf } from './subject.ts'
 
 function pan(store: StoreApi<Store>, distance: number): void {
   const zoom = store.getState().diagramZoom?.zoom ?? 1
@@ -33,27 +36,29 @@ export function pick(store: StoreApi<Store>, model: LessonModel, picked: Picked)
   if (topic && isOnLane && isByHandHere(state)) return
   if (topic && !(bar && topic === state.topic))
     return store.setState({ topic, timeRange: null, menu: null })
-  const isMessage = type === 'message' && sentAt(model.trace, model.trace.find(entity)) !== null
-  const isMachine = type === 'machine' && model.setup.hosts.some(({ name }) => name === entity)
-  const byHand = isByHandHere(state) && state.pane !== 'why' && state.pane !== 'run'
-  const hasMenu = comparedRun === 1 && (isMessage || (isMachine && (byHand || wantsMenu)))
-  if (hasMenu && !isOnLane) {
-    const item = model.unfolded.all.find(({ at, type }) => at === record && type === 'message')
-    const to = item?.arrivals.find(({ at }) => at === picked.arrival)?.to.host
-    openMenu(store, {
-      entity,
-      time: presentOf(state),
-      anchor: [anchor.left, anchor.bottom],
-      receiver: to === undefined ? undefined : model.trace.nameOf(to),
-    })
-  }
-  // By hand, the inspector would take the place of the answer.
-  if ((hasMenu || isOnLane) && byHand) return
-  state.select({
+  const subject: Mark = {
     entity,
     ...(record === undefined ? {} : { record }),
     ...(comparedRun === 2 ? { comparedRun } : {}),
-  })
-  if (wantsMenu && !hasMenu && !isOnLane) state.show('faults')
-  else state.setPane(['why', 'run'].includes(state.pane) ? state.pane : 'story')
+  }
+  // The lane has opened its machine's menu, whose Details then show the event that was clicked.
+  if (isOnLane && state.menu) return store.setState({ menu: { ...state.menu, details: subject } })
+  const isMessage = type === 'message' && sentAt(model.trace, model.trace.find(entity)) !== null
+  const isPart = ['machine', 'chip'].includes(type) && machineOf(model, entity) !== undefined
+  if (isOnLane) return
+  if (!(isMessage || isPart || type === 'network' || wantsMenu)) return showDetails(store, subject)
+  // The panel beside the code marks the line that has sent the message.
+  if (isMessage && showsCode(state)) state.select(subject)
+  const item = model.unfolded.all.find(({ at, type }) => at === record && type === 'message')
+  const to = item?.arrivals.find(({ at }) => at === picked.arrival)?.to.host
+  const receiver = to === undefined || comparedRun === 2 ? undefined : model.trace.nameOf(to)
+  state.openMenu({ subject, anchor, receiver })
+}
+
+/** The panes that describe the selection stay, and any other gives way to the inspector. */
+export function showDetails(store: StoreApi<Store>, selection: Mark): void {
+  endHeldPlayback(store)
+  const { pane, setPane } = store.getState()
+  store.setState({ selection, menu: null })
+  setPane(pane === 'why' || pane === 'run' ? pane : 'story')
 }

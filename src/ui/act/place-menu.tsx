@@ -1,31 +1,49 @@
-/** The menu of a place on a lane, or of an arrow. */
-import { type KeyboardEvent, type ReactElement, useLayoutEffect, useState } from 'react'
+/** The one menu of a machine or a message: its operations, faults and repairs, and the way to its details. */
+import {
+  type KeyboardEvent,
+  type ReactElement,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
 import { actWords } from '../../analysis/describe-intervention.ts'
-import { faultMenu } from '../../analysis/fault-menu.ts'
-import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
-import { instantWords, namedEventsOf } from '../../analysis/lesson/lane-events.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { machineName } from '../../analysis/lesson/work.ts'
-import { formatTime } from '../../share/interventions.ts'
+import { budgetWords } from '../../search/results/challenge.ts'
 import { Button } from '../controls/button.tsx'
-import { usePopup } from '../controls/use-popup.ts'
+import { Popup } from '../controls/popup.tsx'
+import { keyOf } from '../keyboard/keyboard.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { RunView } from '../store/app-state.ts'
-import { isByHandHere, presentOf } from '../store/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import type { PlaceMenu as Menu } from '../store/place-menu.ts'
-import { userFaults } from '../store/predictions.ts'
-import { readTime } from '../story/move-form.tsx'
-import { Faults, placeOf } from './faults.tsx'
-import { Heal, NetworkFaults } from './network-faults.tsx'
-import { Operations } from './operations.tsx'
+import { challengeHere, userFaults } from '../store/predictions.ts'
+import { Faults, type MenuPlace, placeOf } from './faults.tsx'
+import { MenuList } from './menu-list.tsx'
+import { CableCut, Heal, NetworkFaults } from './network-faults.tsx'
+import { Operations, Timers } from './operations.tsx'
+import { showDetails } from './pick.ts'
 import { entityOf } from './pointing.ts'
+import { machineOf, titleOf } from './subject.ts'
+import { TimeSteps } from './time-steps.tsx'
+import './place-menu.css'
 
-export function PlaceMenu(): ReactElement | null {
+/** The page's keys that work on the selection. In a menu they mean its subject. */
+const SELECTION_KEYS = ['w', ',', '.', 'Shift+ArrowLeft', 'Shift+ArrowRight']
+
+/** It stands in the picture's frame, where it looks for its machine. */
+export function PlaceMenu(): ReactElement {
   const menu = useApp((s) => s.menu)
   const run = useApp((s) => s.run)
   const model = lessonModelOf(run)
-  return menu && run && model ? <Popup key={`${menu.anchor}`} {...{ menu, run, model }} /> : null
+  const marker = useRef<HTMLSpanElement>(null)
+  const frame = marker.current?.parentElement
+  return (
+    <>
+      <span ref={marker} hidden />
+      {menu && run && model && frame ? <OpenMenu {...{ menu, run, model, frame }} /> : null}
+    </>
+  )
 }
 
 interface Props {
@@ -34,120 +52,129 @@ interface Props {
   readonly model: LessonModel
 }
 
-/** The arrow keys go through the choices, and along the lane. */
-function onKeyDown(event: KeyboardEvent<HTMLElement>, close: () => void): void {
-  const { key, target, currentTarget } = event
-  const all = [...currentTarget.querySelectorAll<HTMLElement>('.act, summary')].filter(
-    (each) => each.tagName === 'SUMMARY' || !each.closest('details:not([open])'),
-  )
-  const index = all.indexOf(target as HTMLElement)
-  const step = currentTarget.querySelector<HTMLElement>(`[aria-keyshortcuts="${CSS.escape(key)}"]`)
-  if (key === 'Escape') close()
-  else if ((target as Element).matches('input, select')) return
-  else if (key === 'ArrowDown') all[(index + 1) % all.length]?.focus()
-  else if (key === 'ArrowUp') all.at(Math.max(0, index) - 1)?.focus()
-  else if (step) step.click()
-  else return
-  event.preventDefault()
+function machineIn(frame: Element, entity = ''): DOMRect | undefined {
+  const shape = frame.querySelector(`[data-machine="${CSS.escape(entity)}"] > rect`)
+  return shape?.getBoundingClientRect()
 }
 
-/** Moves the menu's place to the neighbouring event of its lane, or to a time that is typed. */
-function Steps({ menu, model }: Props): ReactElement {
-  const store = useAppStore()
-  const state = store.getState()
-  const host = model.trace.find(menu.entity)
-  const stops = [
-    ...namedEventsOf(model).flatMap((each) => (each.host === host ? each.done : [])),
-    ...userFaults(state).flatMap((each) => (entityOf(each) === menu.entity ? each.time : [])),
-    ...[0, presentOf(state)],
-  ]
-    .filter((each) => isByHandHere(state) || each <= presentOf(state))
-    .sort((a, b) => a - b)
-  const [typed, setTyped] = useState<string | null>(null)
-  const precision = 10 ** Math.max(0, String(menu.time).length - 4)
-  const moveTo = (time = menu.time): void =>
-    store.setState({ menu: { ...menu, time, mark: undefined, entry: undefined } })
-  const step = (label: string, key: string, sign: string, time?: number): ReactElement => (
-    <Button
-      look="line"
-      aria-label={`${label} on this line`}
-      aria-keyshortcuts={key}
-      aria-disabled={time === undefined}
-      onClick={() => moveTo(time)}
-    >
-      {sign}
-    </Button>
-  )
-  const [earlier, later] = [stops.findLast((t) => t < menu.time), stops.find((t) => t > menu.time)]
-  return (
-    <>
-      {step('Earlier', 'ArrowLeft', '‹', earlier)}
-      <input
-        className="link-text"
-        aria-label="Time"
-        value={typed ?? formatTime(Math.round(menu.time / precision) * precision)}
-        aria-invalid={typed !== null && typeof readTime(typed) === 'string'}
-        onBlur={() => setTyped(null)}
-        onChange={({ target: { value } }) => {
-          const time = readTime(value)
-          setTyped(value)
-          if (typeof time === 'number') moveTo(time)
-        }}
-      />
-      {step('Later', 'ArrowRight', '›', later)}
-    </>
-  )
+function cornerOf(frame: Element): DOMRect {
+  const { right, top } = frame.getBoundingClientRect()
+  return new DOMRect(right, top + 8)
 }
 
-function Popup(props: Props): ReactElement {
-  const { menu, run, model } = props
-  const { entity, time, receiver, other } = menu
+/** An action may replace the drawing and its buttons, so the focus goes to the picture's frame, which stays. */
+function useFocusAfterAction(frame: HTMLElement): void {
   const store = useAppStore()
-  const state = store.getState()
-  const close = (): void => store.setState({ menu: null })
-  const ref = usePopup(...menu.anchor, close)
-  // An entry replaces the drawing and its buttons, so the focus goes to the picture's frame, which stays.
   useLayoutEffect(() => {
-    const [frame, { inputs }] = [ref.current?.parentElement, store.getState()]
+    const { inputs } = store.getState()
     return () => {
-      if (!frame?.contains(document.activeElement) || store.getState().inputs === inputs) return
+      if (!frame.contains(document.activeElement) || store.getState().inputs === inputs) return
       frame.tabIndex = -1
       frame.focus({ preventScroll: true })
     }
-  }, [ref, store])
-  const place = placeOf(run, { time, ordinal: -1 }, entity)
-  const { isMessage, trace } = place
-  const name = `${faultMenu(place, entity)?.title}${receiver ? ` at ${receiver}` : ''}`
-  const title = isMessage
-    ? withDiagramNames(model, trace.find(entity), name)
-    : `${machineName(model, trace.find(entity))}, ${instantWords(model, entity, time)}`
-  const entries = userFaults(state)
-    .filter((each) => !each.typedOn && entityOf(each) === entity)
-    .filter((each) => isMessage || each.time === time || each === menu.entry)
-  const inspect = (): void => store.setState({ selection: { entity }, menu: null, pane: 'story' })
+  }, [frame, store])
+}
+
+function OpenMenu({ frame, ...props }: Props & { readonly frame: HTMLElement }): ReactElement {
+  const { menu, run, model } = props
+  const { subject, time } = menu
+  const store = useAppStore()
+  const state = store.getState()
+  // The rarer faults belong to the subject for which they were opened, and likewise the way back to the list.
+  const [expanded, setExpanded] = useState<Pick<Menu, 'subject'> | null>(null)
+  const [listed, setListed] = useState<Menu['subject']>()
+  const isMore = expanded !== null && expanded.subject === subject
+  const isListed = listed !== undefined && listed === subject
+  const anchor = useMemo(() => {
+    const machine = isListed || !menu.anchor ? machineIn(frame, subject?.entity) : undefined
+    return machine ?? menu.anchor ?? cornerOf(frame)
+  }, [frame, menu.anchor, subject, isListed])
+  useFocusAfterAction(frame)
+  const place = placeOf(run, { time, ordinal: -1 }, subject?.entity)
+  const title = titleOf(model, place, menu)
+  const machine = subject && machineOf(model, subject.entity)
+  const challenge = challengeHere(state)
+  const show = (next: Menu['subject']): void => {
+    setListed(next ?? listed)
+    store.setState({ menu: { subject: next, time, anchor: menu.anchor } })
+  }
+  const back = (): void => (isMore ? setExpanded(null) : show(undefined))
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
+    const key = keyOf(event.nativeEvent)
+    if (subject && SELECTION_KEYS.includes(key)) return showDetails(store, menu.details ?? subject)
+    const button = event.currentTarget.querySelector<HTMLElement>(
+      `[aria-keyshortcuts="${CSS.escape(key)}"]`,
+    )
+    if (button) event.preventDefault()
+    button?.click()
+  }
+  const current = CSS.escape((listed ?? state.selection)?.entity ?? '')
+  const first = subject || isMore ? [] : [`[data-entity="${current}"]`]
+  const isPointedAt = subject && menu.anchor && !isListed && !expanded
   return (
-    <div
-      ref={ref}
-      popover="manual"
-      role="dialog"
-      aria-label={title}
-      className="popup place-menu"
-      tabIndex={-1}
-      onKeyDown={(event) => onKeyDown(event, close)}
+    <Popup
+      {...{ anchor, onKeyDown }}
+      label={title}
+      className="place-menu"
+      page={`${subject?.entity} ${isMore}`}
+      focus={isPointedAt && !isMore ? [] : [...first, '.act']}
+      onClose={() => store.setState({ menu: null })}
     >
       <header>
         <p aria-live="polite">
+          {isMore || isListed ? (
+            <Button look="icon" aria-label="Back" aria-keyshortcuts="Backspace" onClick={back}>
+              ‹
+            </Button>
+          ) : null}
           <b>{title}</b>
         </p>
-        {isMessage ? null : <Steps {...props} />}
+        {machine && menu.isOnLane ? <TimeSteps {...{ menu, model, machine }} /> : null}
       </header>
-      <Operations machine={entity} time={time} other={other} />
-      {isMessage || other ? null : <Heal place={place} />}
-      {other ? null : (
-        <Faults {...{ place, entity, receiver }} isBrief>
-          {isMessage ? null : <NetworkFaults place={place} machine={entity} />}
-        </Faults>
-      )}
+      {state.other && (!subject || subject.comparedRun === 2) ? (
+        <p>A fault goes into run 1.</p>
+      ) : null}
+      {subject || isMore ? null : <MenuList {...{ place, model }} onChoose={show} />}
+      <Choices key={subject?.entity} {...props} {...{ place, machine, isMore }} />
+      {challenge ? <p>Budget: {budgetWords(challenge)}</p> : null}
+      {isMore || menu.other ? null : <Links menu={menu} onMore={() => setExpanded({ subject })} />}
+    </Popup>
+  )
+}
+
+interface ChoicesProps extends Props {
+  readonly place: MenuPlace
+  readonly machine: string | undefined
+  /** Whether it is the page of the rarer faults. */
+  readonly isMore: boolean
+}
+
+function Choices({ menu, run, place, machine, isMore }: ChoicesProps): ReactElement {
+  const { subject, time, receiver, other } = menu
+  const state = useAppStore().getState()
+  const entity = subject?.entity
+  if (machine && other) return <Operations {...{ machine, time, other }} />
+  const faults =
+    entity === undefined ? null : <Faults key="faults" {...{ place, entity, receiver, isMore }} />
+  if (isMore)
+    return (
+      <>
+        {faults}
+        {machine ? <Timers {...{ machine, time }} /> : null}
+        {place.isMessage ? null : <NetworkFaults {...{ place, machine }} />}
+        {place.isMessage || machine ? null : <CableCut place={place} />}
+      </>
+    )
+  const entries = userFaults(state)
+    .filter((each) => !each.typedOn && entityOf(each) === entity)
+    .filter(
+      (each) => place.isMessage || each === menu.entry || (menu.isOnLane && each.time === time),
+    )
+  return (
+    <>
+      {machine ? <Operations {...{ machine, time }} /> : null}
+      {faults}
+      {machine || !subject ? <Heal place={place} /> : null}
       {entries.map((entry, i) => (
         <button
           // biome-ignore lint/suspicious/noArrayIndexKey: entries can be equal, and hold no state
@@ -156,14 +183,26 @@ function Popup(props: Props): ReactElement {
           className="act"
           onClick={() => state.removeIntervention(run.inputs.interventions.indexOf(entry))}
         >
-          Remove <small>{entry.text ?? actWords(trace, entry).split('**')[1]}</small>
+          Remove <small>{entry.text ?? actWords(run.trace, entry).split('**')[1]}</small>
         </button>
       ))}
-      {state.selection ? null : (
-        <Button look="quiet" onClick={inspect}>
-          Inspect it
-        </Button>
-      )}
+    </>
+  )
+}
+
+function Links({ menu, onMore }: { readonly menu: Menu; onMore(): void }): ReactElement {
+  const store = useAppStore()
+  const { subject, details = subject } = menu
+  return (
+    <div className="menu-section">
+      <button type="button" className="act" onClick={onMore}>
+        {subject ? 'More faults…' : 'Network faults…'}
+      </button>
+      {details ? (
+        <button type="button" className="act" onClick={() => showDetails(store, details)}>
+          Details
+        </button>
+      ) : null}
     </div>
   )
 }

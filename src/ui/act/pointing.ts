@@ -13,7 +13,6 @@ import {
   delayFurther,
   editIntervention,
   isByHandHere,
-  openMenu,
   presentOf,
   readyTimeOf,
 } from '../store/by-hand.ts'
@@ -122,7 +121,13 @@ export class Pointing {
 
   open(svg: SVGSVGElement | null, lane: Lane, at: Point, more: Partial<PlaceMenu>): void {
     const { x, y } = new DOMPoint(...at).matrixTransform(svg?.getScreenCTM() ?? undefined)
-    const time = this.timeAt(lane, at[0])
-    openMenu(this.store, { entity: lane.machine, time, anchor: [x, y], mark: at[0], ...more })
+    // Beyond the last event, the menu acts at the instant on screen.
+    const time = lane.timeAt(at[0]) === null ? {} : { time: this.timeAt(lane, at[0]) }
+    // It opens below the lane, so that the lane's events stay in view.
+    const anchor = new DOMRect(x - REACH / 2, y + REACH, REACH, 0)
+    const subject = { entity: lane.machine }
+    this.store
+      .getState()
+      .openMenu({ subject, anchor, isOnLane: true, mark: at[0], ...time, ...more })
   }
 }

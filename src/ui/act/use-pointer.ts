@@ -1,4 +1,4 @@
-/** Follows one mouse, finger or pen at a time over a picture, and tells a click from a drag and a long press. */
+/** Follows one mouse, finger or pen at a time over a picture, and tells a click from a drag. */
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
 import type { Lane } from '../picture/lanes.ts'
 import { pointIn } from '../picture/pointer.ts'
@@ -7,7 +7,6 @@ import type { Pointing } from './pointing.ts'
 
 /** A shorter drag is a click. */
 const LEAST_DRAG = 8
-const LONG_PRESS_MS = 700
 
 interface Pointer {
   readonly at: Point
@@ -44,7 +43,6 @@ class Gestures {
   private readonly ignored = new Set<number>()
   /** Browsers send a click even after a drag, and a finger or pen has left the picture by then. */
   private nextClick: 'opens' | 'ignored' | 'usual' = 'usual'
-  private longPress: number | undefined
 
   constructor(svg: SVGSVGElement, surface: Gestures['surface'], show: Gestures['show']) {
     this.svg = svg
@@ -64,11 +62,9 @@ class Gestures {
     for (const type of ['pointerup', 'pointercancel'] as const)
       addEventListener(type, (event) => this.onRelease(event), { signal, capture: true })
     addEventListener('keydown', (event) => this.onKey(event), { signal, capture: true })
-    signal.addEventListener('abort', () => clearTimeout(this.longPress))
   }
 
   private end(): void {
-    clearTimeout(this.longPress)
     this.press = null
     this.show(null)
   }
@@ -102,26 +98,11 @@ class Gestures {
     if (canDrag && (byHand || pointing.entryAt(at) || pointing.headAt(at))) event.preventDefault()
     this.press = { id, type, from: at, canDrag, isDrag: false }
     this.show(canDrag ? { at, from: at } : null)
-    if (type !== 'mouse' && !canDrag) this.awaitLongPress(event)
-  }
-
-  /** iOS sends no `contextmenu` for a long press, which is how a finger opens a machine's menu in a story. */
-  private awaitLongPress({ target, clientX, clientY }: PointerEvent): void {
-    const machine = (target as Element).closest('[data-type="machine"]')
-    if (!machine) return
-    const menu = new MouseEvent('contextmenu', {
-      bubbles: true,
-      cancelable: true,
-      clientX,
-      clientY,
-    })
-    this.longPress = window.setTimeout(() => machine.dispatchEvent(menu), LONG_PRESS_MS)
   }
 
   private follow(press: Press, event: PointerEvent): Point {
     const at = pointIn(this.svg, event)
     press.isDrag ||= Math.hypot(at[0] - press.from[0], at[1] - press.from[1]) > LEAST_DRAG
-    if (press.isDrag) clearTimeout(this.longPress)
     return at
   }
 

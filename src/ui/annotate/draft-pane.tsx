@@ -9,6 +9,7 @@ import {
   TEXT_LIMITS,
 } from '../../document/annotation-schema.ts'
 import { LIMITS } from '../../document/limits.ts'
+import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { SelectField, TextField } from '../controls/fields.tsx'
 import { MoveButtons, PickList } from '../controls/ordered-list.tsx'
@@ -67,7 +68,7 @@ export function DraftPane(): ReactElement | null {
       {challenge ? (
         <>
           <ChallengeForm challenge={challenge} onChange={(value) => edit({ challenge: value })} />
-          <InjectFault />
+          <MenuButton look="line" />
         </>
       ) : (
         <Steps draft={draft} edit={edit} />
@@ -82,15 +83,6 @@ export function DraftPane(): ReactElement | null {
         </Button>
       </div>
     </div>
-  )
-}
-
-function InjectFault(): ReactElement {
-  const show = useApp((s) => s.show)
-  return (
-    <Button look="line" onClick={() => show('faults')}>
-      Inject a fault…
-    </Button>
   )
 }
 
@@ -137,7 +129,7 @@ function Steps({ draft, edit }: Props): ReactElement {
         <Button look="solid" onClick={add}>
           Add a step here
         </Button>
-        <InjectFault />
+        <MenuButton look="line" />
       </div>
       <PickList
         label="Steps"

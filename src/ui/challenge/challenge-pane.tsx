@@ -6,6 +6,7 @@ import type { Challenge } from '../../document/challenge-schema.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { type Attempt, budgetWords, judge, startOf } from '../../search/results/challenge.ts'
+import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { NumberField } from '../controls/fields.tsx'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
@@ -44,7 +45,7 @@ export function ChallengePane(): ReactElement | null {
   const isExplained = useApp((s) => explanationHere(s) !== null)
   const isWithheld = useApp(withholdsVerdict)
   if (!document || !challenge) return null
-  const { show, change, toStart } = getState()
+  const { change, toStart } = getState()
   const restart = (): void => {
     change(startOf(document, challenge))
     toStart()
@@ -64,9 +65,7 @@ export function ChallengePane(): ReactElement | null {
       </div>
       <VerdictBox document={document} challenge={challenge} />
       <div className="form-row">
-        <Button look="solid" onClick={() => show('faults')}>
-          Inject a fault…
-        </Button>
+        <MenuButton look="solid" />
         <Button look="line" onClick={restart}>
           Start over
         </Button>

@@ -4,7 +4,6 @@ import { DialogFailure } from '../loading/boundary.tsx'
 import { part } from '../loading/part.tsx'
 import { loadPlot } from '../loading/parts.ts'
 import { useApp } from '../store/context.ts'
-import { FaultDialog } from './fault-dialog.tsx'
 import { HelpDialog } from './help.tsx'
 
 const ShareDialog = part(
@@ -33,5 +32,5 @@ export function Dialogs(): ReactElement | null {
   if (!isScenario || dialog === null) return null
   if (dialog === 'makefile') return <Makefile />
   if (dialog.startsWith('plot:')) return <PlotDialog id={dialog.slice('plot:'.length)} />
-  return dialog === 'share' ? <ShareDialog /> : <FaultDialog />
+  return <ShareDialog />
 }

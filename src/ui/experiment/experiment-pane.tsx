@@ -3,6 +3,7 @@
 import type { ReactElement } from 'react'
 import { TAKEAWAY, takeawayPicture } from '../../document/pictures.ts'
 import { isByHand } from '../../trace/calls.ts'
+import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { part } from '../loading/part.tsx'
@@ -19,7 +20,7 @@ import { isInSession } from '../store/typing.ts'
 import { isWatching } from '../store/what-if.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
-import { FaultButton, MapButton } from '../story/pane-buttons.tsx'
+import { MapButton } from '../story/pane-buttons.tsx'
 import { Results } from '../story/results.tsx'
 import { ExperimentText, experimentProgress } from './experiment-text.tsx'
 import { KeptValues } from './kept-values.tsx'
@@ -171,7 +172,7 @@ function GoOn(): ReactElement {
             keepTriedValues(store),
           )
         : null}
-      {isSession ? <FaultButton /> : null}
+      {isSession ? <MenuButton /> : null}
     </div>
   )
 }

@@ -1,16 +1,8 @@
 /** Story text whose glossary terms open their definition. */
-import {
-  Fragment,
-  type ReactElement,
-  type ReactNode,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react'
+import { Fragment, type ReactElement, type ReactNode, useMemo, useState } from 'react'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
 import { Bold } from '../controls/bold.tsx'
-import { keepInView } from '../controls/keep-in-view.ts'
+import { useFloatingBox } from '../controls/use-floating-box.ts'
 import { attachPunctuation, type Piece, termFinder } from './find-terms.ts'
 import { type Inks, withInks } from './keyword-pieces.ts'
 import { useGlossary } from './use-glossary.ts'
@@ -98,8 +90,6 @@ function Term({
   )
 }
 
-const GAP = 8
-
 function Popover({
   anchor,
   entry,
@@ -107,18 +97,15 @@ function Popover({
   readonly anchor: HTMLElement
   readonly entry: GlossaryEntry
 }): ReactElement {
-  const ref = useRef<HTMLSpanElement>(null)
-  useLayoutEffect(() => {
-    const box = ref.current as HTMLElement
-    box.showPopover?.()
-    return keepInView(box, (visible) => {
-      const { left, top, bottom } = anchor.getBoundingClientRect()
-      const fitsBelow = bottom + box.offsetHeight + 2 * GAP <= visible.bottom
-      return [left, fitsBelow ? bottom + GAP : top - box.offsetHeight - GAP]
-    })
-  }, [anchor])
+  const { refs, floatingStyles } = useFloatingBox(anchor, ['bottom-start', 'top-start'])
   return (
-    <span ref={ref} className="glossary-popover" popover="manual" role="note">
+    <span
+      ref={refs.setFloating}
+      style={floatingStyles}
+      className="glossary-popover"
+      popover="manual"
+      role="note"
+    >
       <dfn>{entry.term}</dfn> {entry.definition}
     </span>
   )

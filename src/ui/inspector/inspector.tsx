@@ -1,6 +1,7 @@
-/** The selection's facts, its causes and its faults. */
+/** The details of the selection: its facts and its causes. */
 
 import type { ReactElement } from 'react'
+import { faultMenu } from '../../analysis/fault-menu.ts'
 import { inspect } from '../../analysis/inspect.ts'
 import type { Fact, Inspection } from '../../analysis/inspection.ts'
 import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
@@ -11,9 +12,9 @@ import { length, moment } from '../../analysis/numbers.ts'
 import type { Span } from '../../analysis/timeline/track.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
+import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
-import { BriefFaults } from '../dialogs/fault-dialog.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
 import {
   type SelectedRun,
@@ -67,6 +68,7 @@ export function Inspector({
   const inspection = withMessageLabels(lessonModelOf(run), () =>
     inspect({ ...run, prefix, time: cursor.time }, selection.entity, selection.record),
   )
+  const hasFaults = faultMenu({ ...run, prefix, time: cursor.time }, selection.entity) !== null
   return (
     <section className="inspector" aria-label="Inspector" data-floating={isFloating}>
       <header>
@@ -90,7 +92,7 @@ export function Inspector({
           <button type="button" className="act" onClick={() => setPane('why')}>
             Why?
           </button>
-          <BriefFaults />
+          {hasFaults ? <MenuButton look="line" subject={selection} /> : null}
           <Parts here={here} name={selection.entity} />
           <MoreFacts shown={bar ? 0 : FIRST_FACTS} inspection={inspection} prefix={prefix} />
           <CostCard costs={inspection.costs} />

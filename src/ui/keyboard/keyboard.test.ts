@@ -44,11 +44,15 @@ test('of a dark screen any key of the map brings the picture back, and does noth
   expect(state().blank).toBe(true)
 })
 
-test('what a run that plays is asked is asked of the instant at which it was asked', () => {
+test('X opens the list at the instant on screen, and another key of the page dismisses it', () => {
   const store = opened()
-  store.getState().play(true)
-  press(store, { key: 'x', preventDefault: () => undefined, target: null } as never)
-  expect(store.getState()).toMatchObject({ dialog: 'faults', playing: false })
+  const key = (key: string) =>
+    press(store, { key, preventDefault: () => undefined, target: null } as never)
+  store.setState({ stepsLocated: true, waiting: [], cursor: { time: 3000, ordinal: -1 } })
+  key('x')
+  expect(store.getState().menu).toEqual({ time: 3000 })
+  key(']')
+  expect(store.getState()).toMatchObject({ menu: null, rate: 2 })
 })
 
 test.each([

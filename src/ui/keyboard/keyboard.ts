@@ -112,9 +112,9 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['Enter'],
     shown: ['Enter'],
-    does: 'faults of the selection',
+    does: 'open the menu of the selection',
     always: true,
-    act: (s) => s.selection !== null && s.show('faults'),
+    act: (s) => s.selection !== null && s.openMenu({ subject: s.selection }),
   },
   {
     keys: ['1', '2', '3', '4', '5', '6'],
@@ -162,8 +162,8 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['x'],
     shown: ['X'],
-    does: 'inject a fault',
-    act: (s) => s.show('faults'),
+    does: 'list the machines and messages, and open their menus of operations and faults',
+    act: (s) => s.openMenu({}),
   },
   {
     keys: ['i'],
@@ -279,7 +279,10 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
   // A held key stops at a question and at the takeaway.
   if (event.repeat && (state.openQuestion !== null || state.finished) && GO_ON.includes(meant))
     return event.preventDefault()
-  if (entry.act(state, meant) !== false) event.preventDefault()
+  if (entry.act(state, meant) === false) return
+  event.preventDefault()
+  // Like a press beside it, a key of the page dismisses the menu.
+  if (state.menu && store.getState().menu === state.menu) store.setState({ menu: null })
 }
 
 /** Keys for the page as a whole. */

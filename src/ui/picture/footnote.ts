@@ -12,10 +12,16 @@ interface Footnote {
   readonly printed?: string
 }
 
+/** An “i” in a circle promises text to read, whereas three dots would promise a menu. */
+export function drawInformationSign(sketch: Sketch, [x, y]: Point): void {
+  sketch.rect(boxAround([x, y], 14, 14), { fill: 'surface', stroke: 'ink-3', weight: 1.2 }, 7)
+  sketch.rect(boxAround([x, y - 3.3], 2, 2), { fill: 'ink-2' }, 1)
+  sketch.rect(boxAround([x, y + 1.6], 1.8, 5.2), { fill: 'ink-2' }, 0)
+}
+
 export function drawFootnote(sketch: Sketch, [x, y]: Point, footnote: Footnote): void {
   if (footnote.list.length === 0) return
   const box = boxAround([x, y], FOOTNOTE_WIDTH, 14)
-  sketch.rect(box, { fill: 'sunken' }, 7)
-  for (const dx of [-6, 0, 6]) sketch.rect(boxAround([x + dx, y], 3, 3), { fill: 'ink-3' }, 1.5)
+  drawInformationSign(sketch, [x, y])
   sketch.targets.push({ ...footnote, type: 'more', description: `Show ${footnote.label}`, box })
 }

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react'
 import { createPortal } from 'react-dom'
 import { isolated } from '../../trace/text-direction.ts'
-import { usePopup } from '../controls/use-popup.ts'
+import { Popup } from '../controls/popup.tsx'
 import type { Target } from './sketch.ts'
 
 interface Props {
@@ -13,19 +13,12 @@ interface Props {
 }
 
 export function HiddenList({ target, anchor, onChoose, onClose }: Props): ReactElement {
-  const ref = usePopup(anchor.left, anchor.bottom, onClose)
   return createPortal(
-    <div
-      ref={ref}
-      popover="manual"
-      role="dialog"
-      aria-label={target.label}
-      className="popup lesson-hidden"
-      tabIndex={-1}
-      onKeyDown={(event) => {
-        event.stopPropagation()
-        if (event.key === 'Escape') onClose()
-      }}
+    <Popup
+      {...{ anchor, onClose }}
+      label={target.label}
+      className="lesson-hidden"
+      onKeyDown={(event) => event.stopPropagation()}
     >
       <strong>{isolated(target.label)}</strong>
       <ul>
@@ -45,7 +38,7 @@ export function HiddenList({ target, anchor, onChoose, onClose }: Props): ReactE
       <button type="button" onClick={onClose}>
         Close
       </button>
-    </div>,
+    </Popup>,
     document.body,
   )
 }

@@ -40,6 +40,8 @@ interface Props {
 }
 
 const SMALLEST_TARGET = 27
+/** A menu stays this far from the point at which a line was clicked. */
+const REACH = 12
 
 function areaOf({ type, box }: Target): Box {
   if (type === 'chip') return boxAround(centreOf(box), box.width + 4, box.height + 4)
@@ -87,8 +89,8 @@ function pickedOf(panel: Panel, target: Target, element: SVGElement, event?: Mou
     ...identity,
     comparedRun: panel.comparedRun,
     anchor:
-      event?.clientX && !list
-        ? new DOMRect(event.clientX, event.clientY)
+      event?.clientX && !list && !['machine', 'chip'].includes(target.type)
+        ? new DOMRect(event.clientX - REACH, event.clientY - REACH, 2 * REACH, 2 * REACH)
         : (element.lastElementChild ?? element).getBoundingClientRect(),
     wantsMenu: event?.type === 'contextmenu',
     arrival: target.arrival ?? arrivalAt(panel, target, event),

@@ -14,6 +14,7 @@ import { moment } from '../../analysis/numbers.ts'
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import { failureOf } from '../../analysis/protocol/failure.ts'
 import { NONE } from '../../trace/record.ts'
+import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { OpenFile, StorageAlert, saveFile, useFileShortcuts } from '../editor/draft-files.tsx'
 import { useDrafts } from '../editor/drafts.ts'
@@ -204,7 +205,7 @@ function Results({
 
 function SelectedMessage({ goTo }: Pick<CodeHandle, 'goTo'>): ReactElement | null {
   const store = useAppStore()
-  const { select, show, setPane } = store.getState()
+  const { select, setPane } = store.getState()
   // After a move, the code shows the current handler again.
   useEffect(
     () =>
@@ -229,9 +230,7 @@ function SelectedMessage({ goTo }: Pick<CodeHandle, 'goTo'>): ReactElement | nul
       </p>
       {fields ? <code>{fields}</code> : <p>It has no fields.</p>}
       <div>
-        <Button look="line" onClick={() => show('faults')}>
-          Inject a fault
-        </Button>
+        <MenuButton look="line" subject={selection} />
         <Button look="line" onClick={() => setPane('why')}>
           Why this event?
         </Button>

@@ -53,6 +53,7 @@ export interface AppActions {
   setTheme(theme: Theme): void
   present(on: boolean): void
   show(dialog: AppState['dialog']): void
+  openMenu(menu: Partial<NonNullable<AppState['menu']>>): void
   notify(notice: Notice | null): void
   setTab(tab: Tab): void
   setRate(rate: number): void

@@ -272,7 +272,7 @@ export interface AppState {
   /** The cursor stays where an operation or fault is added, instead of playing on to its result. */
   readonly staysAfterChange: boolean
   /** `plot:` and the name of one of the scenario’s own plots. */
-  readonly dialog: 'share' | 'keys' | 'faults' | 'makefile' | 'lecture' | `plot:${string}` | null
+  readonly dialog: 'share' | 'keys' | 'makefile' | 'lecture' | `plot:${string}` | null
   /** The dropped makefile's text; null: the document's. */
   readonly makefile: string | null
   /** What the side panel shows. */

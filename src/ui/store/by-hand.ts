@@ -18,7 +18,6 @@ import { returnToPage, showExperimentStep, showResult } from './experiment-actio
 import { keepingExperiment } from './left-experiment.ts'
 import { finishApproach } from './lesson-playback.ts'
 import { NOTHING_SELECTED } from './on-screen.ts'
-import type { PlaceMenu } from './place-menu.ts'
 import { hasTyped, pageHere, userFaults } from './predictions.ts'
 import { endReplay } from './replay.ts'
 import { mainInputs } from './step-runs.ts'
@@ -48,12 +47,6 @@ export const readyTimeOf = ({ document, inputs, experiment }: AppState): number 
 export function presentOf(state: AppState): number {
   const { time } = (isByHandHere(state) && state.approach?.to) || state.cursor
   return Math.max(Math.round(time), readyTimeOf(state))
-}
-
-/** A menu refers to the picture as it is, so playback stops. */
-export function openMenu(store: StoreApi<Store>, menu: PlaceMenu): void {
-  finishEntry(store)
-  store.setState({ menu, playing: false, approach: null })
 }
 
 export function tryByHand(store: StoreApi<Store>): void {

@@ -38,7 +38,7 @@ export function injectFault(
   const interventions = sortedByTime([...(kept ?? []), ...(first ? [first] : []), fault, ...later])
   // The address would lose all of them.
   if (fitsLink(kept ?? []) && !fitsLink(interventions)) {
-    store.setState({ dialog: null, menu: null })
+    store.setState({ menu: null })
     return store.getState().notify({
       sentence: `A link holds ${LIMITS.interventions} operations and faults. Remove one before you add another.`,
     })

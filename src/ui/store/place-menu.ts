@@ -1,12 +1,22 @@
+/** The one menu of operations and faults. Playback holds while it is open. */
+import type { StoreApi } from 'zustand/vanilla'
 import type { Intervention } from '../../trace/run-inputs.ts'
+import type { AppState, Mark, Store } from './app-state.ts'
+import { readyTimeOf } from './by-hand.ts'
+import { awaitsExplanation } from './experiment.ts'
+import { isRunComplete } from './on-screen.ts'
+import { whenReady } from './when-ready.ts'
 
-/** The place in the picture whose menu is open. */
 export interface PlaceMenu {
-  /** A machine or a message. */
-  readonly entity: string
+  /** A machine, a message or a part of either. Without one, the menu lists the machines and messages. */
+  readonly subject?: Mark | undefined
+  /** What Details shows, if that is an event of the subject. */
+  readonly details?: Mark
   readonly time: number
-  /** In the window's coordinates. */
-  readonly anchor: readonly [x: number, y: number]
+  /** What it opens beside, in the window's coordinates. Without it, the menu finds its machine in the picture. */
+  readonly anchor?: DOMRect | undefined
+  /** Whether the user has pointed at an instant on a lane. */
+  readonly isOnLane?: boolean
   /** Where the lane was pointed at, in the picture's coordinates. */
   readonly mark?: number | undefined
   /** The user's entry at that place. */
@@ -15,4 +25,24 @@ export interface PlaceMenu {
   readonly other?: string
   /** The machine whose arrow of a multicast it is. */
   readonly receiver?: string | undefined
+}
+
+export const instantOnScreen = (state: AppState): number =>
+  Math.max(Math.round(state.cursor.time), readyTimeOf(state))
+
+/** By default a menu acts at the instant on screen. */
+export function openMenu(store: StoreApi<Store>, menu: Partial<PlaceMenu>): void {
+  const open = (): void => {
+    const state = store.getState()
+    if (state.run) store.setState({ menu: { time: instantOnScreen(state), ...menu } })
+  }
+  // A run that is still to arrive will move the cursor, and with it the instant of the menu.
+  const state = store.getState()
+  if (state.waiting[0] || !isRunComplete(state) || awaitsExplanation(state)) whenReady(store, open)
+  else open()
+}
+
+/** An action of the menu starts from the picture that the user sees, and not from the end of the held playback. */
+export function endHeldPlayback(store: StoreApi<Store>): void {
+  if (store.getState().menu) store.setState({ playing: false, approach: null })
 }

@@ -15,7 +15,8 @@ export function startPlayback(store: StoreApi<Store>): () => void {
   }
   document.addEventListener('visibilitychange', onHidden)
   const stop = beforeFrame((now) => {
-    if (!store.getState().playing) {
+    const { playing, menu } = store.getState()
+    if (!playing || menu) {
       last = null
       return
     }

@@ -7,7 +7,6 @@ import { fitTimeline, zoomTimeline } from '../timeline/zoom.ts'
 import { finishDraft } from './annotating.ts'
 import type { AppActions } from './app-actions.ts'
 import type { AppState, FindScenario, Store } from './app-state.ts'
-import { finishEntry } from './by-hand.ts'
 import { comparedRuns } from './compared-runs.ts'
 import { expectLesson } from './expect-lesson.ts'
 import { awaitsExplanation, isExplaining } from './experiment.ts'
@@ -16,6 +15,7 @@ import { initialState } from './initial-state.ts'
 import { lessonActions } from './lesson-actions.ts'
 import { rememberPresenting, writePreference } from './memory.ts'
 import { navigationActions } from './navigation.ts'
+import { openMenu } from './place-menu.ts'
 import { questionHere, syncQuestion } from './predictions.ts'
 import { Runs } from './runs.ts'
 import { runToPrepare } from './step-runs.ts'
@@ -33,12 +33,13 @@ type ViewActions = Pick<
   | 'setTheme'
   | 'present'
   | 'show'
+  | 'openMenu'
   | 'notify'
   | 'setSingleKeys'
   | 'setBlank'
 >
 
-const CLOSES_MENU = ['cursor', 'tab', 'dialog', 'presenting', 'topic', 'figure', 'blank'] as const
+const CLOSES_MENU = ['tab', 'dialog', 'presenting', 'topic', 'figure', 'blank'] as const
 
 function viewActions(store: StoreApi<Store>): ViewActions {
   return {
@@ -61,11 +62,11 @@ function viewActions(store: StoreApi<Store>): ViewActions {
     },
     show: (dialog) => {
       if (dialog === 'share' && !finishDraft(store)) return
-      if (dialog === 'faults') finishEntry(store)
       // A dialog refers to the instant at which it was opened, so playback stops.
       const along = dialog === null ? { makefile: null } : { playing: false, approach: null }
       store.setState({ dialog, ...along })
     },
+    openMenu: (menu) => openMenu(store, menu),
     notify: (notice) => store.setState({ notice }),
     setSingleKeys: (singleKeys) => {
       writePreference('single-keys', singleKeys ? 'on' : 'off')
@@ -131,7 +132,7 @@ function loadExplaining(store: StoreApi<Store>): void {
       const experiment = { ...state.experiment, explanation: null }
       store.setState({ experiment, notice: loadFailure('The explanation') })
     }
-    if (code || !(isExplaining(state) || state.dialog === 'faults' || isIdle(state))) return
+    if (code || !(isExplaining(state) || state.menu || isIdle(state))) return
     code = 'loading'
     import('../experiment/explaining.ts').then(
       ({ explainRuns }) => explainRuns(store),

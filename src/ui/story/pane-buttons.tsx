@@ -1,6 +1,6 @@
 /** The last row of the story column: the ways to an experiment, or back from another pane. */
 import type { ComponentProps, ReactElement } from 'react'
-import { isByHand } from '../../trace/calls.ts'
+import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { loadWhatIf } from '../loading/parts.ts'
@@ -11,23 +11,6 @@ import { hasStory, isChangedHere, showsCode } from '../store/predictions.ts'
 import { isInSession } from '../store/typing.ts'
 import { isWatching, offersMap } from '../store/what-if.ts'
 import { whenReady } from '../store/when-ready.ts'
-
-function faultLabel(state: AppState): string {
-  const { inputs, experiment } = state
-  if (!inputs || !experiment || showsCode(state)) return 'Inject a fault…'
-  if (isByHand(inputs.parameters)) return 'Operation or fault…'
-  const hasFault = inputs.interventions.length > experiment.baseline.interventions.length
-  return hasFault ? 'Inject another fault…' : 'Inject a fault…'
-}
-
-export function FaultButton(props: ComponentProps<typeof Button>): ReactElement {
-  const show = useApp((s) => s.show)
-  return (
-    <Button {...props} onClick={() => show('faults')}>
-      {useApp(faultLabel)}
-    </Button>
-  )
-}
 
 /** Whether the experiment's panel has its own button that returns to the map. */
 export const panelLeadsToMap = (state: AppState): boolean =>
@@ -70,7 +53,7 @@ export function PaneButtons(): ReactElement | null {
   const isStory = useApp(hasStory) && !isSession
   const isChanged = useApp(isChangedHere)
   const isWatched = useApp(panelLeadsToMap)
-  // The row has room for four buttons, and Try it offers the fault dialog too.
+  // The row has room for four buttons, and Try it offers the list of faults too.
   const leadsToOwn = useApp(offersByHand) && !isChanged
   if (pane === 'what-if') return null
   if (pane !== 'story')
@@ -91,7 +74,7 @@ export function PaneButtons(): ReactElement | null {
         </Button>
       ) : null}
       {isWatched ? null : <MapButton />}
-      {isStory && (leadsToOwn ? <ByHandButton /> : <FaultButton />)}
+      {isStory && (leadsToOwn ? <ByHandButton /> : <MenuButton />)}
       <Button onClick={() => setPane('parameters')}>Parameters</Button>
     </div>
   )

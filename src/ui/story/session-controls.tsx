@@ -1,6 +1,7 @@
 /** The one row of controls of a typed session. Nothing in it moves when a line or a fault is added. */
 import type { ReactElement } from 'react'
 import { isTyped } from '../../trace/run-inputs.ts'
+import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { hasTyped, userFaults } from '../store/predictions.ts'
@@ -13,7 +14,7 @@ import './session-controls.css'
 
 export function SessionControls(): ReactElement {
   const store = useAppStore()
-  const { applySuggestion, undo, setPane, show } = store.getState()
+  const { applySuggestion, undo, setPane } = store.getState()
   const offered = useSuggestions()
   const scene = useApp(sceneHere)
   const pane = useApp((s) => s.pane)
@@ -39,11 +40,7 @@ export function SessionControls(): ReactElement {
             {each.label}
           </Button>
         ))}
-        {offered.some((each) => 'scene' in each) ? null : (
-          <Button look="line" onClick={() => show('faults')}>
-            Inject a fault…
-          </Button>
-        )}
+        {offered.some((each) => 'scene' in each) ? null : <MenuButton look="line" />}
       </div>
       <div className="session-status">
         <InvariantList failedOnly />

@@ -3,6 +3,7 @@
 import type { ReactElement } from 'react'
 import type { Suggestion } from '../../document/document.ts'
 import { holds, valuesOf } from '../../document/parameters.ts'
+import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -60,8 +61,6 @@ export function StepSuggestions(): ReactElement | null {
 }
 
 export function TryIt(): ReactElement | null {
-  const store = useAppStore()
-  const { show } = store.getState()
   const document = useApp((s) => s.run && s.document)
   const left = useApp((s) => s.leftExperiment)
   if (!document) return null
@@ -73,12 +72,10 @@ export function TryIt(): ReactElement | null {
         </Button>
       ) : null}
       <SuggestionButtons />
-      <Button look="line" onClick={() => show('faults')}>
-        Inject a fault…
-      </Button>
+      <MenuButton look="line" />
       <ByHandButton look="line" />
       <Makefiles />
-      <small>You can also select any machine or message.</small>
+      <small>You can also click any machine or message.</small>
     </div>
   )
 }

@@ -2,6 +2,7 @@
 
 import type { ReactElement } from 'react'
 import { shortTime } from '../../analysis/numbers.ts'
+import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { shownCursor } from '../experiment/focus.ts'
 import type { AppState } from '../store/app-state.ts'
@@ -9,7 +10,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { endOf, RATES, scaleOf, stopAt } from '../store/lesson-playback.ts'
 import { hasStory, showsCode } from '../store/predictions.ts'
 import { isInSession } from '../store/typing.ts'
-import { FaultButton, MapButton } from '../story/pane-buttons.tsx'
+import { MapButton } from '../story/pane-buttons.tsx'
 import { Glyph } from '../theme/glyphs.tsx'
 import { FaultMarks } from './fault-marks.tsx'
 
@@ -45,7 +46,7 @@ export function LessonBar(): ReactElement {
         </Button>
       ) : null}
       {offersMap ? <MapButton /> : null}
-      {offersFault ? <FaultButton className="wide-only" /> : null}
+      {offersFault ? <MenuButton className="wide-only" /> : null}
       <Button className="wide-only" onClick={() => setRate(nextRate)}>
         Speed {rate}×
       </Button>

@@ -1,7 +1,9 @@
 /** One machine: its name, its status, its rows of state and its chips. */
+
 import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
 import { NONE } from '../../../trace/record.ts'
+import { drawInformationSign } from '../footnote.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, centreOf, type Listed, type Sketch } from '../sketch.ts'
 import { fits } from '../text.ts'
@@ -172,7 +174,8 @@ function drawFull(sketch: Sketch, box: Box, view: CardView): void {
   const isPartial = hidden > 0 || isShortened
   if (isPartial) {
     const left = lines.length - kept.length
-    drawChip(sketch, more, left > 0 && left < 10 ? `+${left}` : '…', 'muted', [], 8)
+    if (left > 0 && left < 10) drawChip(sketch, more, `+${left}`, 'muted', [], 8)
+    else drawInformationSign(sketch, [more.x + more.width / 2, more.y + more.height / 2])
     const description = `Show all the state of ${title}`
     sketch.targets.push({
       type: 'more',

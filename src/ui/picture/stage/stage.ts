@@ -5,6 +5,7 @@ import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
+import { drawInformationSign } from '../footnote.ts'
 import { cardView } from '../machines/card-view.ts'
 import { networkTitle, patternsOf } from '../machines/topology.ts'
 import { drawSignals, nameSignals } from '../machines/traffic.ts'
@@ -116,15 +117,13 @@ function drawStateMark(sketch: Sketch, { slots }: StageLayout, list: readonly Li
   const box =
     corners.find((corner) => !slots.some((slot) => overlap(grown(corner, 6), slot.extent))) ??
     (corners[0] as Box)
-  const [x, y] = centreOf(box)
-  for (const dx of [-8, -2, 4])
-    sketch.rect({ x: x + dx, y: y - 2, width: 4, height: 4 }, { fill: 'edge' }, 2)
+  drawInformationSign(sketch, centreOf(box))
   const label = 'The state of the machines'
   sketch.targets.push({
     type: 'more',
     entity: '/machines',
     label,
-    description: 'Show all the state of the machines',
+    description: 'Show the state of the machines as text',
     box,
     list,
   })

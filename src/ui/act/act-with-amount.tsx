@@ -4,8 +4,9 @@ import type { ChosenAmount, FaultChoice } from '../../analysis/fault-menu.ts'
 import { grouped } from '../../analysis/numbers.ts'
 import { ACTION_TABLE } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
-import { keepArgument } from '../act/asking.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { endHeldPlayback } from '../store/place-menu.ts'
+import { keepArgument } from './asking.ts'
 
 interface Props {
   readonly choice: FaultChoice
@@ -44,7 +45,9 @@ export function ActWithAmount({ choice, amount }: Props): ReactElement {
   const { value, problem } = readAmount(typed, choice.intervention.action, amount)
   const act = (event: FormEvent): void => {
     event.preventDefault()
-    if (value !== null) store.getState().intervene({ ...choice.intervention, amount: value })
+    if (value === null) return
+    endHeldPlayback(store)
+    store.getState().intervene({ ...choice.intervention, amount: value })
   }
   return (
     <form className="act-much" onSubmit={act} noValidate>

@@ -1,0 +1,22 @@
+import type { ComponentProps, ReactElement } from 'react'
+import { Button } from '../controls/button.tsx'
+import type { Mark } from '../store/app-state.ts'
+import { useApp } from '../store/context.ts'
+
+type Props = ComponentProps<typeof Button> & { readonly subject?: Mark | undefined }
+
+/** Opens the menu of `subject`, or else the list of machines and messages, as `X` does. */
+export function MenuButton({ subject, ...props }: Props): ReactElement {
+  const openMenu = useApp((s) => s.openMenu)
+  return (
+    <Button
+      {...props}
+      aria-haspopup="dialog"
+      onClick={({ currentTarget }) =>
+        openMenu({ subject, anchor: currentTarget.getBoundingClientRect() })
+      }
+    >
+      Choose a fault…
+    </Button>
+  )
+}

@@ -1,0 +1,69 @@
+/** The machines and messages as a list, which leads to their menus without a pointer. */
+import type { ReactElement } from 'react'
+import { faultMenu, type Place, shownName } from '../../analysis/fault-menu.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { latest } from '../../analysis/lesson/sorted.ts'
+import { moment } from '../../analysis/numbers.ts'
+import { FRAME_ACTIONS } from '../../search/results/challenge.ts'
+import { withCauses } from '../experiment/focus.ts'
+import { pictureRuns } from '../screens/step-focus.ts'
+import type { Mark } from '../store/app-state.ts'
+import { useAppStore } from '../store/context.ts'
+import { challengeHere, mayUse } from '../store/predictions.ts'
+import { permitted } from './faults.tsx'
+import { shownMessages } from './shown-messages.ts'
+
+interface Props {
+  readonly place: Place
+  readonly model: LessonModel
+  onChoose(subject: Mark): void
+}
+
+export function MenuList({ place, model, onChoose }: Props): ReactElement {
+  const store = useAppStore()
+  const state = store.getState()
+  const challenge = challengeHere(state)
+  const hosts = place.setup.hosts.filter(
+    ({ name }) => !challenge || permitted(state, faultMenu(place, name)?.choices).length > 0,
+  )
+  const mayStrike = FRAME_ACTIONS.some((action) => mayUse(state, action))
+  const [picture] = mayStrike ? withCauses(state, pictureRuns(state)) : []
+  const messages = picture ? shownMessages(picture) : []
+  const item = (label: string, note: string | undefined, mark: Mark): ReactElement => (
+    <button
+      type="button"
+      key={`${mark.entity} ${mark.record}`}
+      className="act"
+      data-entity={mark.entity}
+      onClick={() => onChoose(mark)}
+    >
+      {label} <small>{note}</small>
+    </button>
+  )
+  const play = (): void => {
+    store.setState({ menu: null })
+    state.play(true)
+  }
+  return (
+    <>
+      <div className="acts" role="group" aria-label="Machines">
+        {hosts.map(({ name, entity, roleLabel }) => {
+          const roles = model.cards.find((card) => card.host === entity)?.roles ?? []
+          const role = latest(roles, place.prefix)?.text ?? roleLabel
+          return item(shownName(place, name), role, { entity: name })
+        })}
+      </div>
+      <div className="acts menu-section" role="group" aria-label="Messages">
+        {messages.map(({ label, time, ...mark }) => item(label, moment(time), mark))}
+      </div>
+      {challenge && mayStrike && messages.length === 0 ? (
+        <div className="menu-section">
+          <p>For a fault on a message, play the run first. Then click the message.</p>
+          <button type="button" className="act" onClick={play}>
+            Play the run
+          </button>
+        </div>
+      ) : null}
+    </>
+  )
+}

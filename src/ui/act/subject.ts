@@ -1,0 +1,36 @@
+/** What a menu is about, in the picture's words. */
+import { faultMenu, type Place } from '../../analysis/fault-menu.ts'
+import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
+import { instantWords } from '../../analysis/lesson/lane-events.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { latest } from '../../analysis/lesson/sorted.ts'
+import { machineName } from '../../analysis/lesson/work.ts'
+import { capital } from '../../analysis/names.ts'
+import { moment } from '../../analysis/numbers.ts'
+import { EntityType } from '../../trace/entities.ts'
+import { NONE } from '../../trace/record.ts'
+import type { PlaceMenu } from '../store/place-menu.ts'
+
+/** The machine that the entity is, or whose process it is. */
+export function machineOf({ trace }: LessonModel, name: string): string | undefined {
+  const entity = trace.find(name)
+  const type = entity === NONE ? undefined : trace.typeOf(entity)
+  return type === EntityType.host || type === EntityType.process
+    ? trace.nameOf(trace.within(entity, EntityType.host))
+    : undefined
+}
+
+export function titleOf(model: LessonModel, place: Place, menu: PlaceMenu): string {
+  const { subject, receiver, isOnLane, time } = menu
+  if (!subject) return `Machines and messages at ${moment(time)}`
+  const { entity } = subject
+  const id = model.trace.find(entity)
+  if (machineOf(model, entity) !== entity) {
+    const title = faultMenu(place, entity)?.title ?? entity
+    return withDiagramNames(model, id, `${title}${receiver ? ` at ${receiver}` : ''}`)
+  }
+  const name = machineName(model, id)
+  if (isOnLane) return `${name}, ${instantWords(model, entity, time)}`
+  const role = latest(model.cards.find(({ id }) => id === entity)?.roles ?? [], place.prefix)?.text
+  return role && name === entity ? `${capital(role)} ${name}` : name
+}
