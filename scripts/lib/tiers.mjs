@@ -11,6 +11,7 @@ export const SLOW = [
   'cli/mark.',
   'cli/what-if.',
   'experiment/',
+  'films.',
   'hardware/ethernet/edge-oracle.',
   'hardware/ethernet/oracle-access.',
   'kernel/migration/frozen-',

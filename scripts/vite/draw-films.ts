@@ -1,4 +1,5 @@
-/** Prints the gallery's pictures with the given ids as JSON. Each is a real run, drawn by the lessons' renderer. */
+/** The process that draws the gallery's pictures for films.ts. Each is a real run, drawn by the lessons' renderer. */
+import type { LessonModel } from '../../src/analysis/lesson/model.ts'
 import { withSubject } from '../../src/analysis/lesson/subject.ts'
 import { BEGIN } from '../../src/analysis/steps.ts'
 import { stepCursors } from '../../src/analysis/story-steps.ts'
@@ -6,8 +7,8 @@ import { activeSteps, stepIndex } from '../../src/document/active-steps.ts'
 import type { ScenarioDocument } from '../../src/document/document.ts'
 import type { KeyMoment } from '../../src/document/library-entry.ts'
 import { namedInputs, stepPicture, TAKEAWAY, takeawayPicture } from '../../src/document/pictures.ts'
-import { entries } from '../../src/registry/catalogue.ts'
 import { defaultInputs, runScenario } from '../../src/runner/run.ts'
+import type { RunInputs } from '../../src/trace/run-inputs.ts'
 import type { RunSetup } from '../../src/trace/setup.ts'
 import { Trace } from '../../src/trace/trace.ts'
 import { stepOfPicture } from '../../src/ui/picture/composition.ts'
@@ -22,19 +23,7 @@ const FRAMES_PER_MESSAGE = 18
 
 type KeyPicture = PictureRun & { readonly step: PictureStep }
 
-async function keyPicture(
-  document: ScenarioDocument,
-  moment: Omit<KeyMoment, 'says'>,
-): Promise<KeyPicture> {
-  const { parameters = {}, interventions = [] } = moment
-  const step = activeSteps(document, parameters)[stepIndex(document, moment.step, parameters)]
-  const picture =
-    moment.step === TAKEAWAY ? takeawayPicture(document) : step && stepPicture(document, step)
-  if (!picture)
-    throw new Error(`${document.id} has no step “${moment.step}” to draw for the gallery.`)
-  const inputs = picture.run
-    ? namedInputs(document, picture.run)
-    : { ...defaultInputs(document), parameters, interventions }
+function modelOf(document: ScenarioDocument, inputs: RunInputs): Promise<LessonModel> {
   const trace = new Trace()
   let setup: RunSetup | undefined
   runScenario(
@@ -48,8 +37,29 @@ async function keyPicture(
       chunk: (chunk) => trace.append(chunk),
     },
   )
-  const model = await loadLessonModel({ trace, setup: setup as RunSetup, inputs })
-  const cursor = stepCursors(trace, [picture])[0] ?? BEGIN
+  return loadLessonModel({ trace, setup: setup as RunSetup, inputs })
+}
+
+/** The gallery's first two pictures show the same long run. */
+let latest: { readonly key: string; readonly model: LessonModel } | undefined
+
+async function keyPicture(
+  document: ScenarioDocument,
+  moment: Omit<KeyMoment, 'says'>,
+): Promise<KeyPicture> {
+  const { parameters = {}, interventions = [] } = moment
+  const step = activeSteps(document, parameters)[stepIndex(document, moment.step, parameters)]
+  const picture =
+    moment.step === TAKEAWAY ? takeawayPicture(document) : step && stepPicture(document, step)
+  if (!picture)
+    throw new Error(`${document.id} has no step “${moment.step}” to draw for the gallery.`)
+  const inputs = picture.run
+    ? namedInputs(document, picture.run)
+    : { ...defaultInputs(document), parameters, interventions }
+  const key = JSON.stringify([document.id, inputs])
+  if (latest?.key !== key) latest = { key, model: await modelOf(document, inputs) }
+  const { model } = latest
+  const cursor = stepCursors(model.trace, [picture])[0] ?? BEGIN
   return { model, cursor, step: stepOfPicture(document, picture, model, cursor) }
 }
 
@@ -106,13 +116,26 @@ function leadOf(given: KeyPicture): Film {
   return filmOf([...frames, run], LEAD_SIZE)
 }
 
-const films: Record<string, Film> = {}
-for (const id of process.argv.slice(2)) {
-  const isLead = id === LEAD.film
-  const entry = entries.find(({ document }) => document.id === (isLead ? LEAD.lesson : id))
-  if (entry)
-    films[id] = isLead
-      ? leadOf(await keyPicture(entry.document, { step: TAKEAWAY }))
-      : thumbnailOf(await keyPicture(entry.document, entry.moment))
+/** It brings its document, because loading the whole library would delay the first picture. */
+export interface FilmRequest {
+  readonly id: string
+  readonly document: ScenarioDocument
+  readonly moment: KeyMoment
 }
-process.stdout.write(JSON.stringify(films))
+export type FilmReply = { readonly film: Film } | { readonly failure: string }
+
+async function draw({ id, document, moment }: FilmRequest): Promise<FilmReply> {
+  try {
+    return id === LEAD.film
+      ? { film: leadOf(await keyPicture(document, { step: TAKEAWAY })) }
+      : { film: thumbnailOf(await keyPicture(document, moment)) }
+  } catch (error) {
+    return { failure: (error instanceof Error && error.stack) || String(error) }
+  }
+}
+
+/** The server may have ended meanwhile, which is no error. */
+const send = (message: FilmReply | 'ready'): unknown => process.send?.(message, () => undefined)
+
+process.on('message', async (request: FilmRequest) => send(await draw(request)))
+send('ready')

@@ -1,7 +1,6 @@
 /** Computes data for the page from the simulation's sources, which the page itself must not load. */
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { constants, setPriority } from 'node:os'
 import { relative } from 'node:path'
 import { promisify } from 'node:util'
 import { normalizePath, type Plugin } from 'vite'
@@ -14,20 +13,13 @@ const SOURCE = /^src\/(?!ui\/).*(?<!\.test)\.(ts|json|py)$/
 export const isSource = (file: string, checkout = root): boolean =>
   SOURCE.test(normalizePath(relative(checkout, file)))
 
-export const bundleOf = (script: string): Promise<string> =>
-  bundle(script, ['src', 'scripts/vite'], [], { hasSourceMap: false })
+/** Simulating makes much short-lived garbage. */
+export const NODE_FLAGS = ['--max-semi-space-size=64']
 
 /** Runs a bundled script in a process of its own, so that Vite can work meanwhile, and returns what it prints. */
-export async function outputOf(
-  path: string,
-  args: readonly string[] = [],
-  isInBackground = false,
-): Promise<string> {
-  const command = ['--max-semi-space-size=64', path, ...args]
-  const running = promisify(execFile)(process.execPath, command, { maxBuffer: 2 ** 26 })
-  const { pid } = running.child
-  if (isInBackground && pid) setPriority(pid, constants.priority.PRIORITY_LOW)
-  return (await running).stdout
+async function outputOf(path: string): Promise<string> {
+  const options = { maxBuffer: 2 ** 26 }
+  return (await promisify(execFile)(process.execPath, [...NODE_FLAGS, path], options)).stdout
 }
 
 export function writeAtomically(file: string, text: string): void {
@@ -37,7 +29,7 @@ export function writeAtomically(file: string, text: string): void {
 
 /** The result is stored beside the bundle, whose name changes with any source. */
 async function evaluate<Data>(script: string): Promise<Data> {
-  const path = await bundleOf(script)
+  const path = await bundle(script, ['src', 'scripts/vite'], [], { hasSourceMap: false })
   const file = `${path}.json`
   if (!existsSync(file)) writeAtomically(file, await outputOf(path))
   return JSON.parse(readFileSync(file, 'utf8'))

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 import { relatedLessons } from '../../src/ui/syllabus/related.ts'
 import { evaluated } from './evaluated.ts'
-import { type Films, filmsOf } from './films.ts'
+import { Films } from './films.ts'
 import type { Library } from './print-library.ts'
 
 const LIBRARY = 'virtual:library'
@@ -35,8 +35,17 @@ export function scenarioLibrary(): Plugin {
     'scripts/vite/print-library.ts',
     new RegExp(`^${LIBRARY}(/|$)`),
   )
-  const films = new WeakMap<Library, Promise<Films>>()
+  let films: Films | undefined
   let isSite = false
+  /** The development server's gallery works without its pictures, so they must not slow the first lesson. */
+  function filmsOf(library: Library, isInBackground: boolean): Films | undefined {
+    if (process.env.ONE_MACHINE_THUMBNAILS === 'off') return undefined
+    if (films?.library !== library) {
+      films?.stop()
+      films = new Films(library, { isExact: isSite, isInBackground })
+    }
+    return films
+  }
   return {
     name: 'one-machine:library',
     ...hooks,
@@ -45,20 +54,27 @@ export function scenarioLibrary(): Plugin {
       // Every page needs the library, so it is evaluated while Vite starts. `load` reports a failure.
       if (mode === 'development' || isProduction) data().catch(() => undefined)
     },
+    // The first pictures are drawn while the browser loads the page.
+    configureServer({ httpServer, config }) {
+      if (config.mode === 'development')
+        httpServer?.once('listening', () =>
+          data().then(
+            (library) => filmsOf(library, true),
+            () => undefined,
+          ),
+        )
+    },
+    buildEnd: () => films?.stop(),
     async load(id) {
       if (!id.startsWith(`\0${LIBRARY}`)) return undefined
       const library = await data()
       const [kind, name] = id.slice(LIBRARY.length + 2).split('/')
       if (kind === undefined || name === undefined) return indexOf(library)
       if (kind === 'film' || name === 'films') {
-        if (process.env.ONE_MACHINE_THUMBNAILS === 'off') return 'export default {}'
-        // The development server's gallery works without its pictures, so they must not slow the first lesson.
-        if (!films.has(library))
-          films.set(library, filmsOf(library, isSite, this.environment.mode === 'dev'))
-        const all = (await films.get(library)) as Films
+        const its = filmsOf(library, this.environment.mode === 'dev')
         return kind === 'film'
-          ? `export default JSON.parse(${JSON.stringify(JSON.stringify(all[name]))})`
-          : `export default ${loaders('film', Object.keys(all))}`
+          ? `export default JSON.parse(${JSON.stringify(JSON.stringify(await its?.get(name)))})`
+          : `export default ${loaders('film', its?.ids ?? [])}`
       }
       if (kind === 'all' && name === 'code')
         return `export default ${loaders('code', idsOf(library.lessons.filter(({ code }) => code.length > 0)))}`

@@ -1,9 +1,9 @@
 /** The pictures of the gallery's cards. Each loads when it comes near the screen. */
-import { films } from 'virtual:library'
 import { type ReactElement, type RefObject, useEffect, useRef, useState } from 'react'
 import { Shapes } from '../picture/shapes.tsx'
 import type { Shape } from '../picture/sketch.ts'
 import { type Film, FRAME_MS } from './film.ts'
+import { loadFilm } from './load-film.ts'
 
 /** The last frame stays for this many more. */
 const REST = 25
@@ -34,11 +34,8 @@ export function Thumb({
   const [film, setFilm] = useState<Film>()
   const [ticks, setTicks] = useState(plays ? 0 : -1)
   useEffect(() => {
-    // A card works without its picture.
-    if (isNear && !film)
-      films()
-        .then(async (all) => setFilm((await all.default[id]?.())?.default))
-        .catch(() => undefined)
+    if (!isNear || film || !ref.current) return undefined
+    return loadFilm(id, ref.current, setFilm)
   }, [id, isNear, film])
   useEffect(() => {
     if (!plays || !isNear || !film) return undefined
