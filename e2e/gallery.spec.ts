@@ -14,6 +14,19 @@ test('on a phone one can read what one looks for', async ({ app }) => {
   expect(await app.tooWide()).toBe(0)
 })
 
+test('on a tablet the gallery fits the screen in every theme', async ({ app, page }) => {
+  await app.open()
+  await expect(page.getByRole('searchbox')).toBeVisible()
+  for (const theme of ['dark', 'projector', 'light']) {
+    await page.keyboard.press('t')
+    await expect(page.locator('html')).toHaveAttribute('data-theme', theme)
+    for (const width of [720, 820, 1024, 1101]) {
+      await page.setViewportSize({ width, height: 1180 })
+      expect(await app.tooWide(), `${theme}, ${width} px`).toBe(0)
+    }
+  }
+})
+
 test('search ranks lessons and defines the term @fast', async ({ app, page }) => {
   await app.open()
   await page.getByRole('searchbox').fill('2PC')
