@@ -20,7 +20,7 @@ export interface RunListener {
   /** Nobody has requested the run yet, so any other may displace it. */
   isEarly?: boolean
   setup?(setup: RunSetup): void
-  /** The simulation pauses until the returned promise settles. */
+  /** The simulation pauses while several of the returned promises are pending. */
   chunk?(chunk: Chunk): Promise<void> | undefined
   done(summary: RunSummary): void
   /** Bad input, or an assertion of the simulator. */

@@ -19,7 +19,7 @@ export type ToWorker =
       readonly level: RecordingLevel
       /** Also computes the metrics that need a sweep around this run. */
       readonly derived?: boolean
-      /** The worker waits for the page to acknowledge each chunk. */
+      /** The worker stays within a few chunks of those that the page has acknowledged. */
       readonly paced?: boolean
       /** A resumable run of the same document and level, whose chunks the page still has. */
       readonly after?: number | undefined

@@ -41,10 +41,13 @@ type RunMessage = Extract<ToWorker, { type: 'run' }>
 const cancelled = new Set<number>()
 
 /**
- * The chunks of a paced run that the page has not acknowledged. The run pauses meanwhile, because on two cores it
- * would otherwise starve the page.
+ * A paced run pauses when it is this many chunks ahead of the page, which it would otherwise starve on two cores. With
+ * only one, the worker and the page would take turns instead of working side by side.
  */
+const CHUNKS_AHEAD = 4
+/** The chunks of a paced run that the page has not acknowledged. */
 let paced = { runId: -1, unacknowledged: 0 }
+const mustWait = (): boolean => paced.unacknowledged >= CHUNKS_AHEAD
 let wake = (): void => {}
 const nextMessage = (): Promise<void> =>
   new Promise((resolve) => {
@@ -87,7 +90,7 @@ async function summaryOf(
     )
   let heartbeatAt = performance.now() + HEARTBEAT_MS
   for (let sliceEnd = 0; !cancelled.has(request.runId); sliceEnd = performance.now() + SLICE_MS) {
-    while (performance.now() < sliceEnd && paced.unacknowledged === 0) {
+    while (performance.now() < sliceEnd && !mustWait()) {
       const { done, value } = parts.next()
       if (done) return value
     }
@@ -95,7 +98,7 @@ async function summaryOf(
       post({ type: 'heartbeat', runId: request.runId, simulatedNs: 0 })
       heartbeatAt = performance.now() + HEARTBEAT_MS
     }
-    await (paced.unacknowledged > 0 ? nextMessage() : yieldToMessages())
+    await (mustWait() ? nextMessage() : yieldToMessages())
   }
   return null
 }

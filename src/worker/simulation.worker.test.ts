@@ -72,9 +72,10 @@ describe('a paced run', () => {
   const whole = trial(long)
   const all = whole.trace.length / CHUNK_RECORDS
 
-  test('stands still until the page has taken in what has come', async () => {
+  test('gets a few chunks ahead of the page, and then waits until the page has taken them', async () => {
     ask(4, long, true)
     const first = await stopped()
+    expect(first).toBeGreaterThan(1)
     expect(first).toBeLessThan(all / 3)
     for (let i = 0; i < first; i++) take(4)
     const second = await stopped()

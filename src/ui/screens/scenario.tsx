@@ -2,9 +2,11 @@ import type { ReactElement } from 'react'
 import { Announcements } from '../story/announcements.tsx'
 import { Lesson } from './lesson.tsx'
 import { RunProgress } from './run-progress.tsx'
+import { useEarlyLoading } from './use-early-loading.ts'
 import { usePrint } from './use-print.ts'
 
 export function Scenario(): ReactElement {
+  useEarlyLoading()
   usePrint()
   return (
     <>
