@@ -20,7 +20,11 @@ const withOperations: LessonDescription = (lesson) =>
     }
   })
 
-function costPerRecord(exchanges: number, descriptions: readonly LessonDescription[]): number {
+function costPerRecord(
+  exchanges: number,
+  descriptions: readonly LessonDescription[],
+  kind: string,
+): number {
   const document = exchange(exchanges)
   const runs = [[LOSS], []].map((interventions) => ({
     ...trial(document, { interventions }),
@@ -35,14 +39,16 @@ function costPerRecord(exchanges: number, descriptions: readonly LessonDescripti
     return time(() => explain({ document, run, baseline }))
   })
   const { length } = runs[0].trace
-  row(`Explanation of ${length} records`, `${median(times).toFixed(1)} ms`)
+  row(`Explanation of ${length} records, ${kind}`, `${median(times).toFixed(1)} ms`)
   return median(times) / length
 }
 
 export default function explanation() {
   for (const descriptions of [[], [withOperations]]) {
-    const [short, long] = [500, 5000].map((exchanges) => costPerRecord(exchanges, descriptions))
-    const kind = descriptions.length > 0 ? ', with operations' : ''
-    limitedRatio(`Cost of a record in a run ten times longer${kind}`, long / short, LIMIT)
+    const kind = descriptions.length > 0 ? 'with operations' : 'without operations'
+    const [short, long] = [500, 5000].map((exchanges) =>
+      costPerRecord(exchanges, descriptions, kind),
+    )
+    limitedRatio(`Cost of a record in a run ten times longer, ${kind}`, long / short, LIMIT)
   }
 }

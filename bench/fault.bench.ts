@@ -1,7 +1,7 @@
-/** From a click on a fault to the first frame that shows it, against a release or the build in ONE_MACHINE_BASE. Needs dist/. */
+/** From a click on a fault to the first frame that shows it, against the last release. Needs dist/. */
 import { withBrowser } from './browser.ts'
 import { firstFrame, type Sample } from './first-frame.ts'
-import { LAST_RELEASE, releasedSite } from './released-site.ts'
+import { baseSite } from './released-site.ts'
 import { detail, limitedRatio, median } from './statistics.ts'
 
 /** A lesson, the presses that lead to a step, and the machine that is crashed there. */
@@ -15,8 +15,8 @@ const FAULTS = [
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 5)
 
 export default async function bench(): Promise<void> {
-  const other = process.env.ONE_MACHINE_BASE
-  await withBrowser(['dist', other ?? releasedSite(LAST_RELEASE)], async (browser, sites) => {
+  const other = baseSite()
+  await withBrowser(['dist', other.folder], async (browser, sites) => {
     for (const fault of FAULTS) {
       const samples = sites.map((): Sample[] => [])
       for (let round = 0; round < ROUNDS; round++)
@@ -30,7 +30,7 @@ export default async function bench(): Promise<void> {
       detail(`Fault to first frame, ${fault[0]}`, words(ours))
       detail('  in the other build', words(base))
       limitedRatio(
-        `Fault to first frame, ${fault[0]}, against ${other ?? LAST_RELEASE}`,
+        `Fault to first frame, ${fault[0]}, against ${other.name}`,
         ours.cpuMs / base.cpuMs,
         1,
       )

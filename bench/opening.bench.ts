@@ -6,7 +6,6 @@ import { library } from '../src/registry/catalogue.ts'
 import { trial } from '../src/testing/trial.ts'
 import { readyAt, withBrowser } from './browser.ts'
 import { cpuClock } from './clicks.ts'
-import { LAST_RELEASE, releasedSite } from './released-site.ts'
 import { cpuTime, limitedRatio, median, row } from './statistics.ts'
 
 const LIMIT = 2
@@ -39,7 +38,7 @@ export default function bench(): Promise<void> {
   const ids = SCENARIOS === 'all' ? all : (SCENARIOS?.split(',') ?? chosenLessons())
   const unknown = ids.find((id) => !all.includes(id))
   if (unknown !== undefined) throw new Error(`SCENARIOS: there is no lesson “${unknown}”.`)
-  return withBrowser(['dist', releasedSite(LAST_RELEASE)], async (browser, [site, released]) => {
+  return withBrowser(['dist'], async (browser, [site]) => {
     const lessons: number[][] = []
     for (const id of ids) {
       const rounds: number[][] = []
@@ -47,19 +46,17 @@ export default function bench(): Promise<void> {
         rounds.push([
           await openingMs(browser, site, id, true),
           await openingMs(browser, site, id, false),
-          await openingMs(browser, released, id, false),
         ])
-      const times = [0, 1, 2].map((i) => median(rounds.map((each) => each[i])))
-      row(`${id}: seen, unseen, in ${LAST_RELEASE}`, `${times.map(Math.round).join(', ')} ms`)
+      const times = [0, 1].map((i) => median(rounds.map((each) => each[i])))
+      row(`${id}: seen, unseen`, `${times.map(Math.round).join(', ')} ms`)
       lessons.push(times)
     }
-    const [seen, unseen, before] = [0, 1, 2].map((i) => {
+    const [seen, unseen] = [0, 1].map((i) => {
       const times = lessons.map((each) => each[i])
       return Math.max(...times) / Math.min(...times)
     })
     limitedRatio('Slowest against lightest, card seen', seen, LIMIT)
     limitedRatio('Slowest against lightest, card unseen', unseen, LIMIT)
-    row(`Slowest against lightest, in ${LAST_RELEASE}`, `${before.toFixed(2)}×`)
   })
 }
 

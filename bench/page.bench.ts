@@ -1,55 +1,66 @@
-/** The built page: the size of the gallery's first load, and the time to open a lesson. Needs dist/. */
+/** The built page: the size of the gallery's first load, and the time to open a lesson from a link. Needs dist/. */
 import type { Browser } from '@playwright/test'
 import { readyAt, withBrowser } from './browser.ts'
+import { cpuClock } from './clicks.ts'
 import { firstLoadBytes } from './first-load.ts'
-import { releasedSite } from './released-site.ts'
-import { detail, limitedRatio, median, row } from './statistics.ts'
+import { baseSite } from './released-site.ts'
+import { limitedRatio, median, row } from './statistics.ts'
 
-const SCENARIOS = ['lost-reply', 'two-phase-commit', 'processor-pool']
-const REFERENCE = 'the first release'
-const LIMIT = 1.2
+/** These took the most processor time to open in 1.3.0. */
+const SLOWEST = ['parallel-make', 'whole-system', 'raft-log', 'processor-pool', 'andrew-or-nfs']
+const LIMIT = 0.6
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
-/** Time spent in the gallery before the click, in which the page may preload. */
-const READING_MS = 1500
+// Storing the site would count as the lesson's processor time.
+const PAGE = { viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' } as const
+
+interface Sample {
+  readonly ms: number
+  readonly cpuMs: number
+}
 
 export default async function bench(): Promise<void> {
-  await withBrowser(['dist', releasedSite(REFERENCE)], async (browser, [site, reference]) => {
+  const base = baseSite()
+  await withBrowser(['dist', base.folder], async (browser, sites) => {
     row('First load of the gallery, gzip', `${(firstLoadBytes('dist') / 1000).toFixed(1)} KB`)
-    const ratios = { link: [], card: [] }
-    for (const id of SCENARIOS) {
-      const [now, before] = [[], []]
-      for (let round = 0; round < ROUNDS; round++) {
-        now.push(await open(browser, site, id))
-        before.push(await open(browser, reference, id))
-      }
-      for (const from of ['link', 'card']) {
-        const [ms, old] = [now, before].map((all) => median(all.map((each) => each[from])))
-        detail(`Opening ${id} from a ${from}`, `${ms.toFixed(0)} ms`)
-        detail(`  at ${REFERENCE}`, `${old.toFixed(0)} ms`)
-        ratios[from].push(ms / old)
-      }
+    const ids = process.env.SCENARIOS?.split(',') ?? SLOWEST
+    const links = await Promise.all(sites.map((site) => linksOf(browser, site, ids)))
+    const totals = sites.map(() => ({ ms: 0, cpuMs: 0 }))
+    for (const [lesson, id] of ids.entries()) {
+      const samples = sites.map((): Sample[] => [])
+      for (let round = 0; round < ROUNDS; round++)
+        for (const [i, own] of links.entries()) samples[i].push(await open(browser, own[lesson]))
+      for (const [i, own] of samples.entries())
+        for (const key of ['ms', 'cpuMs']) totals[i][key] += median(own.map((each) => each[key]))
+      const [now, before] = samples.map((own) => Math.round(median(own.map(({ ms }) => ms))))
+      row(`${id} from a link`, `${now} ms (${base.name}: ${before} ms)`)
     }
-    for (const [from, all] of Object.entries(ratios))
-      limitedRatio(`Opening a lesson from a ${from}, against ${REFERENCE}`, Math.max(...all), LIMIT)
+    const [now, before] = totals
+    limitedRatio(`These lessons from a link, against ${base.name}`, now.ms / before.ms, LIMIT)
+    row(`Their processor time, against ${base.name}`, `${(now.cpuMs / before.cpuMs).toFixed(2)}×`)
   })
 }
 
-/** ms from a click on the card, and from following its link with an empty cache. */
-async function open(browser: Browser, site: string, id: string) {
-  const options = { viewport: { width: 1366, height: 768 } }
-  const gallery = await browser.newPage(options)
+/** Each site has its own links, because a link names a revision. */
+async function linksOf(browser: Browser, site: string, ids: readonly string[]): Promise<string[]> {
+  const gallery = await browser.newPage(PAGE)
   await gallery.goto(site)
-  await gallery.waitForTimeout(READING_MS)
-  const [href, clicked] = await gallery.locator(`#scn-${id}`).evaluate((anchor) => {
-    const now = performance.now()
-    anchor.click()
-    return [anchor.href, now]
-  })
-  const card = (await (await gallery.waitForFunction(readyAt)).jsonValue()) - clicked
+  await gallery.waitForSelector('a.scn')
+  const links = await gallery.$$eval('a.scn', (cards: HTMLAnchorElement[]) =>
+    Object.fromEntries(cards.map(({ id, href }) => [id, href])),
+  )
   await gallery.close()
-  const fresh = await browser.newPage(options)
-  await fresh.goto(href, { waitUntil: 'commit' })
-  const link = await (await fresh.waitForFunction(readyAt)).jsonValue()
-  await fresh.close()
-  return { card, link }
+  const unknown = ids.find((id) => !links[`scn-${id}`])
+  if (unknown !== undefined) throw new Error(`SCENARIOS: there is no lesson “${unknown}”.`)
+  return ids.map((id) => links[`scn-${id}`])
+}
+
+/** A new page has an empty cache. */
+async function open(browser: Browser, link: string): Promise<Sample> {
+  const page = await browser.newPage(PAGE)
+  const cpuTime = await cpuClock(page)
+  await page.goto(link, { waitUntil: 'commit' })
+  const ms = await (await page.waitForFunction(readyAt)).jsonValue()
+  const cpuMs = await cpuTime()
+  await page.close()
+  return { ms, cpuMs }
 }

@@ -1,9 +1,9 @@
-/** The processor time of one frame of Play in the Timeline, against an earlier release. Needs dist/. */
+/** The processor time of one frame of Play in the Timeline, against the last release. Needs dist/. */
 import type { Browser } from '@playwright/test'
 import { libraryDocument } from '../src/registry/catalogue.ts'
 import { signed } from '../src/share/signed.ts'
 import { withBrowser } from './browser.ts'
-import { LAST_RELEASE, releasedSite } from './released-site.ts'
+import { baseSite } from './released-site.ts'
 import { detail, limitedRatio, median } from './statistics.ts'
 
 const LIMIT = 1
@@ -15,16 +15,16 @@ const CROWD_LINK = signed(
 )
 
 export default async function bench(): Promise<void> {
-  const other = process.env.ONE_MACHINE_BASE
-  await withBrowser(['dist', other ?? releasedSite(LAST_RELEASE)], async (browser, sites) => {
+  const other = baseSite()
+  await withBrowser(['dist', other.folder], async (browser, sites) => {
     for (const id of ['whole-system', 'hundred-workstations', CROWD]) {
       const times = [[], []]
       for (let round = 0; round < ROUNDS; round++)
         for (const [i, site] of sites.entries()) times[i].push(await frameMs(browser, site, id))
       const [now, before] = times.map(median)
       detail(`A frame of ${id}`, `${now.toFixed(1)} ms`)
-      detail(`  at ${other ?? LAST_RELEASE}`, `${before.toFixed(1)} ms`)
-      limitedRatio(`A frame of ${id}, against ${other ?? LAST_RELEASE}`, now / before, LIMIT)
+      detail(`  at ${other.name}`, `${before.toFixed(1)} ms`)
+      limitedRatio(`A frame of ${id}, against ${other.name}`, now / before, LIMIT)
     }
   })
 }

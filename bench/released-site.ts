@@ -11,16 +11,14 @@ import {
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 
-const COMMITS = { 'the first release': 'ec74083', '1.0.0': 'fbbbe1bb', '1.2.0': '11773b3a' }
-type Release = keyof typeof COMMITS
+/** The release that the benchmarks compare with. */
+export const RELEASE = { version: '1.3.0', commit: '34b261e1' }
 
-export const LAST_RELEASE: Release = '1.2.0'
-
-/** A temporary copy of a release from Git's history, or of the working tree. It has today's packages, and no caches. */
-export function checkout(release?: Release): string {
+/** A temporary copy of the release from Git's history, or of the working tree. It has today's packages, and no caches. */
+export function checkout(source: 'release' | 'working tree'): string {
   const cwd = mkdtempSync(join(tmpdir(), 'one-machine-'))
-  if (release) {
-    execFileSync('git', ['archive', '--output', join(cwd, 'source.tar'), COMMITS[release]])
+  if (source === 'release') {
+    execFileSync('git', ['archive', '--output', join(cwd, 'source.tar'), RELEASE.commit])
     execFileSync('tar', ['xf', 'source.tar'], { cwd })
   } else {
     const files = execFileSync('git', [
@@ -41,31 +39,24 @@ export function checkout(release?: Release): string {
   return cwd
 }
 
-/** Runs Node with `args` in a release, once, and keeps `folder`. */
-function built(release: Release, name: string, folder: string, args: readonly string[]): string {
-  const kept = resolve(`node_modules/.cache/one-machine/${name}-${COMMITS[release]}`)
+/** The release's page, which is built once. No comparison of built pages needs its thumbnails. */
+function releasedSite(): string {
+  const kept = resolve(`node_modules/.cache/one-machine/site-${RELEASE.commit}`)
   if (existsSync(kept)) return kept
-  const cwd = checkout(release)
+  const cwd = checkout('release')
   try {
-    execFileSync(process.execPath, args, { cwd })
-    cpSync(join(cwd, folder), kept, { recursive: true })
+    const args = [resolve('node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'error']
+    const env = { ...process.env, ONE_MACHINE_THUMBNAILS: 'off' }
+    execFileSync(process.execPath, args, { cwd, env })
+    cpSync(join(cwd, 'dist'), kept, { recursive: true })
   } finally {
     rmSync(cwd, { recursive: true })
   }
   return kept
 }
 
-/** The built page of a release. */
-export function releasedSite(release: Release): string {
-  const vite = resolve('node_modules/vite/bin/vite.js')
-  return built(release, 'site', 'dist', [vite, 'build', '--logLevel', 'error'])
-}
-
-/** The `one-machine` command of a release. */
-export function releasedCommand(release: Release): string {
-  const build = `import('./scripts/registry.mjs')
-    .then((m) => m.generateRegistry())
-    .then(() => import('./scripts/project.mjs'))
-    .then((m) => m.buildCommand('dist-cli/one-machine.mjs'))`
-  return join(built(release, 'command', 'dist-cli', ['-e', build]), 'one-machine.mjs')
+/** The built page to compare with: the folder in ONE_MACHINE_BASE, or else the release. */
+export function baseSite(): { readonly name: string; readonly folder: string } {
+  const folder = process.env.ONE_MACHINE_BASE
+  return folder ? { name: folder, folder } : { name: RELEASE.version, folder: releasedSite() }
 }

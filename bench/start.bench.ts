@@ -1,53 +1,81 @@
-/** From `npm start` in an installed checkout to the picture of the first lesson, against the last release. */
+/** The first `npm start` in an installed checkout, against the last release: the gallery's pictures, and the first lesson. */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { rmSync } from 'node:fs'
 import { stripVTControlCharacters } from 'node:util'
-import type { Browser } from '@playwright/test'
+import type { Browser, Page } from '@playwright/test'
 import { npmCommand } from '../scripts/lib/project.mjs'
 import { readyAt, withBrowser } from './browser.ts'
-import { checkout, LAST_RELEASE } from './released-site.ts'
+import { checkout, RELEASE } from './released-site.ts'
 import { limitedRatio, median, row } from './statistics.ts'
 
-const LIMIT = 0.4
+const LIMIT = 1 / 3
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 1)
 const TIMEOUT_MS = 600_000
+/** This screen has the Start here card and the first row of lessons. */
+const VIEWPORT = { width: 1920, height: 1080 }
+
+const MEASURES = {
+  gallery: 'From the start to the gallery',
+  empty: 'From the gallery to the last picture in view',
+  lesson: 'From the start to the first lesson, if opened at once',
+}
+type Source = Parameters<typeof checkout>[0]
+type Seconds = Record<keyof typeof MEASURES, number>
 
 export default function bench(): Promise<void> {
   return withBrowser([], async (browser) => {
-    const [ours, released] = [[], []]
+    const [ours, released]: Seconds[][] = [[], []]
     for (let round = 0; round < ROUNDS; round++) {
-      ours.push(await startTwice(browser, checkout()))
-      released.push(await startTwice(browser, checkout(LAST_RELEASE)))
+      ours.push(await measure(browser, 'working tree'))
+      released.push(await measure(browser, 'release'))
     }
-    for (const [i, name] of ['First start', 'Second start'].entries()) {
-      const [now, before] = [ours, released].map((all) => median(all.map((each) => each[i])))
-      row(name, `${now.toFixed(1)} s (${LAST_RELEASE}: ${before.toFixed(1)} s)`)
-      limitedRatio(`${name}, against ${LAST_RELEASE}`, now / before, LIMIT)
+    const medians = (key: string): number[] =>
+      [ours, released].map((all) => median(all.map((each) => each[key])))
+    for (const [key, name] of Object.entries(MEASURES)) {
+      const [now, before] = medians(key)
+      row(name, `${now.toFixed(1)} s (${RELEASE.version}: ${before.toFixed(1)} s)`)
     }
+    const [now, before] = medians('empty')
+    limitedRatio(`Time with empty pictures, against ${RELEASE.version}`, now / before, LIMIT)
   })
 }
 
-/** The second start finds the caches of the first. Removes the checkout. */
-async function startTwice(browser: Browser, cwd: string): Promise<number[]> {
-  try {
-    return [await secondsToLesson(browser, cwd, 'on'), await secondsToLesson(browser, cwd, 'off')]
-  } finally {
-    rmSync(cwd, { recursive: true, maxRetries: 5 })
-  }
+async function measure(browser: Browser, source: Source): Promise<Seconds> {
+  const pictures = await afterFirstStart(browser, source, async (page, seconds) => {
+    await page.waitForSelector('.thumb')
+    const gallery = seconds()
+    await page.waitForFunction(hasPicturesInView, undefined, { polling: 50 })
+    return { gallery, empty: seconds() - gallery }
+  })
+  const lesson = await afterFirstStart(browser, source, async (page, seconds) => {
+    await page.locator('a.lead').press('Enter')
+    await page.waitForFunction(readyAt)
+    return seconds()
+  })
+  return { ...pictures, lesson }
 }
 
-async function secondsToLesson(
+/** Runs in the page. */
+function hasPicturesInView(): boolean {
+  return [...document.querySelectorAll('.thumb')].every(
+    (box) => box.getBoundingClientRect().top >= innerHeight || box.querySelector('svg') !== null,
+  )
+}
+
+/** Starts a new checkout, and opens its address. `use` gets the page, and a clock that began with the command. */
+async function afterFirstStart<Result>(
   browser: Browser,
-  cwd: string,
-  thumbnails: 'on' | 'off',
-): Promise<number> {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 768 } })
+  source: Source,
+  use: (page: Page, seconds: () => number) => Promise<Result>,
+): Promise<Result> {
+  const cwd = checkout(source)
+  const page = await browser.newPage({ viewport: VIEWPORT })
   page.setDefaultTimeout(TIMEOUT_MS)
   const start = performance.now()
   const server = spawn(...npmCommand('start', '--', '--host', '127.0.0.1'), {
     cwd,
-    env: { ...process.env, ONE_MACHINE_THUMBNAILS: thumbnails },
+    env: { ...process.env, ONE_MACHINE_THUMBNAILS: 'on' },
     stdio: ['ignore', 'pipe', 'inherit'],
     // A process group of its own lets the server be ended together with its children.
     detached: true,
@@ -62,13 +90,12 @@ async function secondsToLesson(
       closed.then(() => reject(new Error('npm start has failed.')), reject)
     })
     await page.goto(address, { waitUntil: 'commit' })
-    await page.locator('a.lead').press('Enter')
-    await page.waitForFunction(readyAt)
-    return (performance.now() - start) / 1000
+    return await use(page, () => (performance.now() - start) / 1000)
   } finally {
     if (server.exitCode === null) endWithChildren(server.pid)
     await closed
     await page.close()
+    rmSync(cwd, { recursive: true, maxRetries: 5 })
   }
 }
 

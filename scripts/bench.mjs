@@ -27,8 +27,11 @@ async function measure(name) {
   const rows = []
   child.on('message', (message) => rows.push(/** @type {Row} */ (message)))
   const [status] = await once(child, 'close')
-  if (status !== 0) process.exitCode = 1
-  return status === 0 ? rows : null
+  const repeated = rows.find(([label], i) => rows.findIndex(([other]) => other === label) < i)
+  if (repeated) console.error(`Two rows of ${name} have the label “${repeated[0]}”.`)
+  if (status === 0 && !repeated) return rows
+  process.exitCode = 1
+  return null
 }
 
 /** The commit that is measured. The tables themselves do not count as a change. */
