@@ -96,8 +96,8 @@ function layoutAt(moment: Moment, size: Size, place: PagePlace): PageLayout {
       (items) => bandedGrid(moment, size, items, isRoomy ? WIDE_LEAD : NARROWEST),
       end,
       NONE,
-      isRoomy ? [ROOMY] : DENSITIES,
-      earliest,
+      // A wait's band would be taken for a window of faults.
+      { densities: isRoomy ? [ROOMY] : DENSITIES, earliest, hasWaits: false },
     )
   if (start === undefined) {
     const layout = endingAt(stop)

@@ -102,3 +102,15 @@ test('a packet of a long call does not wait after it has been acknowledged', asy
   const [arrival] = all.find(({ at }) => at === next.request).arrivals
   expect(arrival.taken).toBeUndefined()
 })
+
+test('a long wait in a history has a band with its duration', async () => {
+  const document = libraryDocument('parallel-make')
+  const baseline = await explainedRun(document, {})
+  const interventions = faultsIn('10.354800618s:crash:F 82.578041752s:reboot:F')
+  const run = await explainedRun(document, { interventions })
+  const { picture } = explain({ document, run, baseline }).steps.at(-1)
+  const runs = [{ model: run.model, cursor: picture.to, step: picture }]
+  const { shapes } = sceneOf(runs, undefined, { width: 930, height: 610 }).at(-1).sketch
+  const durations = shapes.flatMap(({ text = '' }) => /^([\d.]+)\ss$/.exec(text)?.[1] ?? [])
+  expect(durations.map((seconds) => Math.round(Number(seconds)))).toEqual([71])
+})

@@ -15,6 +15,7 @@ import { type Density, FLOOR, fitsIn, settled, stretched } from './fit.ts'
 import type { Grid } from './grid.ts'
 import type { Selection } from './groups.ts'
 import type { Layout } from './layout.ts'
+import { waitsOnPage } from './timing.ts'
 import { openSpans } from './window.ts'
 
 export interface Scroll {
@@ -58,8 +59,7 @@ export function layOut(
   gridOf: (items: readonly Item[]) => Grid,
   end: number,
   limit: RecordIndex,
-  densities = DENSITIES,
-  earliest = 0,
+  { densities = DENSITIES, earliest = 0, hasWaits = true } = {},
 ): Layout & { scroll: Scroll } {
   const { all } = items
   const until = Math.min(limit, Math.max(all[end]?.at ?? NONE, (all[end - 1]?.at ?? 0) + 1))
@@ -85,8 +85,11 @@ export function layOut(
       (each) => each.at < edge || all.lastIndexOf(each, first) >= 0,
     )
     const carried = [...bars, ...(flying.length <= inFlight ? flying : [])].sort(byRecord)
+    const drawn = [...new Set([...carried, ...own])]
+    const page = { first: edge, prefix: until }
     return {
-      items: [...new Set([...carried, ...own])],
+      items: drawn,
+      waits: hasWaits ? waitsOnPage(moment.model.trace, drawn, page) : [],
       until,
       gaps: [],
       matchesOf: (item) => moment.highlights.ofItem(item, until),

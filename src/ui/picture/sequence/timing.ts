@@ -5,6 +5,7 @@ import { shortTime } from '../../../analysis/numbers.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { NONE } from '../../../trace/record.ts'
+import { countWhile } from '../../../trace/search.ts'
 import type { Trace } from '../../../trace/trace.ts'
 import type { Range } from '../moment.ts'
 import type { Grid } from './grid.ts'
@@ -41,7 +42,11 @@ function momentsOf({ type, at, end, node, arrivals }: Item): [at: number, lane: 
   return moments
 }
 
-export function longWaits(trace: Trace, items: readonly Item[], range: Range): Wait[] {
+export function longWaits(
+  trace: Trace,
+  items: readonly Item[],
+  range: Pick<Range, 'first' | 'prefix'>,
+): Wait[] {
   const time = (record: number): number => trace.time(record)
   const transits = items
     .flatMap((item) => (item.type === 'message' ? transitOf(item, time) : []))
@@ -74,6 +79,25 @@ export function longWaits(trace: Trace, items: readonly Item[], range: Range): W
     if (duration < least || items.some(isWork)) return []
     return { since, at, text: shortTime(duration), isMinor: duration < major }
   })
+}
+
+/** The major waits on a page of a history, whose left edge is the record `first`. A fold's count stands for the waits within it. */
+export function waitsOnPage(
+  trace: Trace,
+  items: readonly Item[],
+  range: Pick<Range, 'first' | 'prefix'>,
+): Wait[] {
+  const folds = items.flatMap(({ at, repeats = [] }) => {
+    const last = repeats[countWhile(repeats, (each) => each.at < range.prefix) - 1]
+    return last ? { at, last } : []
+  })
+  const drawn = [...items, ...folds.map(({ last }) => last)].map((item) =>
+    item.at < range.first ? { ...item, at: range.first } : item,
+  )
+  return longWaits(trace, drawn, range).filter(
+    ({ since, at, isMinor }) =>
+      !isMinor && !folds.some((fold) => fold.at <= since && at <= fold.last.at),
+  )
 }
 
 /** Sets of replies that different lanes send to one receiver at practically the same instant. */
