@@ -23,15 +23,18 @@ const SETTLE_MS = 150
 const PANEL_GAP_MS = 20
 let lastUpdateAt = 0
 
-/** The cursor, updated at once while paused and every `intervalMs` during playback. */
+/** The cursor, updated at once while paused and every `intervalMs` during playback. A rewind does not wait. */
 export function useSettledCursor(intervalMs = SETTLE_MS): Cursor {
   const store = useAppStore()
   const [cursor, setCursor] = useState(() => store.getState().cursor)
   useEffect(() => {
     let last = 0
+    let shownNs = 0
     const follow = (state: Store): void => {
       const now = performance.now()
-      if (state.playing && (now - last < intervalMs || now - lastUpdateAt < PANEL_GAP_MS)) return
+      const isEarly = now - last < intervalMs || now - lastUpdateAt < PANEL_GAP_MS
+      if (state.playing && isEarly && state.cursor.time >= shownNs) return
+      shownNs = state.cursor.time
       last = now
       lastUpdateAt = now
       setCursor(state.cursor)
