@@ -77,7 +77,7 @@ export const messageOf = (
   type: 'message',
   at: indexOf(sent),
   where,
-  arrivals,
+  arrivals: [...(styleOf(style).missed ?? []), ...arrivals],
   tone: 'request',
   ...styleOf(style),
 })

@@ -1,7 +1,9 @@
 /** Statements of the lessons that are true only with a qualification. Where a run can show why, the test makes that run. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { hostName } from '../../analysis/api.ts'
 import { hasFailed, invariantsAt } from '../../analysis/invariants.ts'
+import { packetsOf } from '../../analysis/lesson/packets.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { figureOf } from '../lesson-run.ts'
@@ -128,3 +130,32 @@ test('the tree of a nested transaction grows in place', async () => {
   expect([early, late].map((each) => each.has('T1.4 car at D'))).toEqual([false, true])
   expect(early.get('T1 trip')[0]).toBe(late.get('T1 trip')[0])
 })
+
+test('a multicast is drawn as lost at a replica that has crashed', async () => {
+  const [{ model }] = (await slideOf('k-of-n-replies', 'end')).runs
+  const { arrivals } = model.unfolded.all.find(({ label }) => label === 'UPDATE #1')
+  expect(arrivals.map(({ to, lost = 'arrives' }) => `${to.name} ${lost}`)).toEqual([
+    'R1 host down',
+    'R2 arrives',
+    'R3 arrives',
+  ])
+})
+
+test.each([
+  ['eden-ejects', 'reactivated', 'A', 6, /six times, and only the first try is drawn/],
+  ['eden-ejects', 'reactivated', 'H2', 6, /PROBE, also sent six times/],
+  ['sweep-after-crash', 'detect', 'A', 4, /four tries, of which only the first is drawn/],
+  ['coordinator-in-doubt', 'back', 'P2', 30, /keeps asking.*only its last request is drawn/],
+])(
+  '%s %s says how often %s tries, since its picture omits the retries',
+  (id, step, host, tries, words) => {
+    const { run, text } = libraryDocument(id).story.find((each) => each.id === step)
+    const result = runOf(id, run)
+    const unanswered = packetsOf(result).filter(
+      ({ from, arrivals }) =>
+        hostName(result.trace, from) === host && arrivals.some(({ lost }) => lost === 'host down'),
+    )
+    expect(unanswered).toHaveLength(tries)
+    expect(text).toMatch(words)
+  },
+)

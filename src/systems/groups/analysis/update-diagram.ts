@@ -1,16 +1,18 @@
 /** Updates to a group of replicas in the Lesson view: what the client knows, and what each replica applied. */
 
 import type {
+  Arrival,
   ByCode,
   Chip,
   EntityId,
   Lesson,
   Now,
+  Packet,
   Tone,
   When,
   Where,
 } from '../../../analysis/api.ts'
-import { chipText, hostName } from '../../../analysis/api.ts'
+import { chipText, hostName, NONE } from '../../../analysis/api.ts'
 import { addCountedFigure, type Counted, countedReplies } from './counted-replies.ts'
 import { describeStageState } from './update-stage.ts'
 import { describeWork, replicasOf } from './update-work.ts'
@@ -32,15 +34,39 @@ const REQUESTS: ByCode<string> = {
   'set clock': 'SET CLOCK',
 }
 
+/** The sender does not know of a crash, so its multicast is still meant for a replica whose machine is down. */
+function missedFinder(lesson: Lesson): (packet: Packet) => Arrival<EntityId>[] {
+  const { trace } = lesson
+  const replicas = replicasOf(lesson)
+  const ends = new Map(lesson.records('frameDone').map((record) => [record.entity, record]))
+  const reboots = lesson.records('reboot')
+  const outages = lesson.records('left').flatMap(({ member, reason, index }) => {
+    if (reason !== 'crash' || !replicas.includes(member)) return []
+    const host = hostName(trace, member)
+    const reboot = reboots.find((each) => each.host === host && each.index > index)
+    return { member, host, from: index, to: reboot?.index ?? NONE }
+  })
+  return ({ entity, isMulticast, arrivals }) => {
+    const end = ends.get(entity)
+    if (!isMulticast || end?.outcome !== 'sent') return []
+    return outages
+      .filter(({ from, to }) => from < end.index && end.index < to)
+      .filter(({ host }) => arrivals.every(({ to }) => hostName(trace, to) !== host))
+      .map(({ member }) => ({ to: member, at: end.index, lost: 'host down' }))
+  }
+}
+
 function nameMessages(lesson: Lesson): void {
+  const missedOf = missedFinder(lesson)
   const numbers = new Map<EntityId, number>()
   for (const { type, exchange, value } of lesson.packets)
     if (type === 'SEND') numbers.set(exchange, value)
-  lesson.nameMessages(({ program, type, request, exchange }) => {
+  lesson.nameMessages((packet) => {
+    const { program, type, request, exchange } = packet
     if (program !== 'updater') return undefined
     const number = numbers.get(exchange)
-    if (type === 'SEND')
-      return REQUESTS[request] ?? `${request === 'write' ? 'STATE' : 'UPDATE'} #${number}`
+    const label = REQUESTS[request] ?? `${request === 'write' ? 'STATE' : 'UPDATE'} #${number}`
+    if (type === 'SEND') return { label, missed: missedOf(packet) }
     if (type === 'REPLY') return request === 'get time' ? 'TIME' : 'ACK'
     return undefined
   })
