@@ -88,7 +88,9 @@ test('a build fits on one screen, a commit opens, and the tour can be resumed', 
   await button(page, 'Timeline').click()
   await page.getByRole('textbox', { name: 'Command on W1' }).fill('make')
   await page.keyboard.press('Enter')
-  const commit = region(page).getByRole('button', { name: /^F3: T\d on P\d: calc · committed/ })
+  const commit = region(page).getByRole('button', {
+    name: /^F3: T\d on P\d: calc · ends in commit/,
+  })
   await expect(commit).toBeInViewport()
   await commit.press('Enter')
   await expect(region(page)).toContainText('PREPARE')

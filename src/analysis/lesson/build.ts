@@ -4,6 +4,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Work } from '../../trace/work.ts'
 import { hasNumbers, numbered } from '../transaction-names.ts'
+import { bySending } from './by-sending.ts'
 import { fillChips } from './chips.ts'
 import { addDefaults, partitionsOf, splitLocalLanes } from './defaults.ts'
 import type { Lesson, LessonDescription, LessonRun } from './description.ts'
@@ -147,11 +148,15 @@ function outageItems(
   )
 }
 
-function overviewOf(summaries: readonly Item[], all: readonly Item[]): LessonModel['overview'] {
+function overviewOf(
+  { trace }: LessonRun,
+  summaries: readonly Item[],
+  all: readonly Item[],
+): LessonModel['overview'] {
   if (summaries.length === 0) return undefined
   return new Intervals([
     ...all.filter(({ type }) => type !== 'message'),
-    ...summaries.map((item) => ({ ...item, isSummary: true })),
+    ...bySending(trace, summaries).map((item) => ({ ...item, isSummary: true })),
   ])
 }
 
@@ -246,7 +251,7 @@ export function buildLessonModel(
       (decided ??= resolve(run, decidedAmong(draft, model), laneOf, outages).filter((item) =>
         [item.node, ...item.arrivals.map(({ to }) => to)].every((node) => lanes.includes(node)),
       )),
-    overview: overviewOf(resolve(run, draft.summaries, laneOf, outages), all),
+    overview: overviewOf(run, resolve(run, draft.summaries, laneOf, outages), all),
     sections: draft.sections.sort(byRecord),
     traffic: new Intervals(
       traffic.filter(({ node, arrivals }) => arrivals.some(({ to }) => to.host !== node.host)),

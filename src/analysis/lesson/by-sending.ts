@@ -1,4 +1,4 @@
-/** A summary draws a whole round as one fan. A history keeps the order of events, so it draws each request where it is sent. */
+/** Divides the summary of a round, so that only the requests that are sent together form a fan. */
 import { groupBy } from '../../trace/group-by.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Item } from './model.ts'
@@ -9,7 +9,7 @@ function partsOf(trace: Trace, item: Item): Item[] {
   if (fans.size < 2) return [item]
   return [...fans].map(([at, arrivals]) => {
     const end = Math.max(...arrivals.map((each) => each.at))
-    return { ...item, at, end, arrivals, entity: trace.entity(at) }
+    return { ...item, at, end, arrivals, entity: trace.entity(at), round: item.at }
   })
 }
 

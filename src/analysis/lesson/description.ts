@@ -79,13 +79,18 @@ export interface MessageStyle {
   readonly isReply?: boolean
   /** The receivers that it has not reached when the run ends. */
   readonly underWayTo?: readonly Where[]
+  /** The losses of a multicast that the trace lacks, because the interface of a crashed machine listens to no group. */
+  readonly missed?: readonly Arrival<Where>[]
 }
 
 /** From its record on, a stage replaces the label and the tone of a span or a summary. */
 export interface Stage {
   readonly at: RecordIndex
+  /** It labels the whole bar or arrow, and so must also be true of the time before `at`. */
   readonly text: string
   readonly tone: Tone
+  /** Replaces `text` where the Timeline gives the stage its own part of the bar. */
+  readonly ownText?: string
 }
 
 export interface SummaryStyle extends MessageStyle {

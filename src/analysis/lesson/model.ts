@@ -3,7 +3,7 @@
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { StagePlan } from '../../trace/stage-plan.ts'
 import type { Work } from '../../trace/work.ts'
-import type { Arrival, GroupOptions, LessonRun } from './description.ts'
+import type { Arrival, GroupOptions, LessonRun, Stage } from './description.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
 import type { Intervals, Timed } from './sorted.ts'
 
@@ -98,9 +98,11 @@ export interface Item extends Timed, OfPower {
   /** For a reply: when its request was sent. */
   readonly request?: RecordIndex
   /** From its record on, each replaces the label and the tone. */
-  readonly stages?: readonly Status[] | undefined
+  readonly stages?: readonly Stage[] | undefined
   /** It stands for several messages, which its topic shows. */
   readonly isSummary?: boolean
+  /** If the requests of a summarised round are sent one after another: when the first is sent. */
+  readonly round?: RecordIndex
   /** The other receivers of a summary that is drawn as one arrow. */
   readonly via?: readonly LessonNode[]
   /** The receivers that a message has not reached when the run ends. */

@@ -1,7 +1,6 @@
 /** Reduces a run's model to the machines and messages that a step is about. */
 import type { Cursor } from '../../trace/cursor.ts'
 import { identityMatcher } from '../matching.ts'
-import { bySending } from './by-sending.ts'
 import { Highlights } from './highlights.ts'
 import type { Item, LessonModel, LessonNode } from './model.ts'
 import { foldRepeats } from './repeats.ts'
@@ -193,19 +192,16 @@ function reduce(model: LessonModel, subject: Subject): LessonModel {
 }
 
 const summaries = new WeakMap<LessonModel, LessonModel>()
-const histories = new WeakMap<LessonModel, LessonModel>()
 
 /** A run that has summaries is drawn with them, unless the subject asks for particular messages. */
 export function summarised(model: LessonModel, subject: Subject | undefined): LessonModel {
   const { overview } = model
   if (!overview || subject?.topic || subject?.messages || subject?.rounds) return model
-  const cache = subject?.history ? histories : summaries
-  const known = cache.get(model)
+  const known = summaries.get(model)
   if (known) return known
-  const unfolded = subject?.history ? new Intervals(bySending(model.trace, overview.all)) : overview
-  const items = new Intervals(foldRepeats(unfolded.all, { barriers: model.sections, fewest: 3 }))
-  const found = { ...model, unfolded, decidedMessages: () => [], items }
-  cache.set(model, found)
+  const items = new Intervals(foldRepeats(overview.all, { barriers: model.sections, fewest: 3 }))
+  const found = { ...model, unfolded: overview, decidedMessages: () => [], items }
+  summaries.set(model, found)
   return found
 }
 

@@ -40,6 +40,8 @@ export interface Stage extends Pick<Look, 'label' | 'tone' | 'forms'> {
   readonly at: RecordIndex
   /** The label of a bar that is too narrow to divide. */
   readonly brief: string
+  /** Its words for a bar that also covers earlier stages, if they differ. */
+  readonly whole?: Pick<Look, 'label' | 'forms'>
 }
 
 export interface Track {

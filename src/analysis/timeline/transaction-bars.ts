@@ -6,6 +6,7 @@ import type { Tone } from '../lesson/figure.ts'
 import type { Item } from '../lesson/model.ts'
 import { recordsOf } from '../lesson/records.ts'
 import { byRecord } from '../lesson/sorted.ts'
+import { overWholeBar } from '../lesson/whole-bar.ts'
 import { listOf } from './group-tracks.ts'
 import type { Look, Span, Stage } from './track.ts'
 
@@ -25,32 +26,44 @@ const TONES: Readonly<Record<string, Tone>> = {
 const SIGNS: Partial<Record<Tone, string>> = { reply: ' ✓', loss: ' ✗' }
 
 /** `label` begins with the transaction's name, may say after a colon what it writes, and ends with ` · ` and its phase. */
-function transactionStage(at: RecordIndex, label: string, tone: Tone, isMark = false): Stage {
+function transactionStage(
+  at: RecordIndex,
+  label: string,
+  tone: Tone,
+  isFirst: boolean,
+  isMark = false,
+): Stage {
   const [name = '', phase = ''] = [label.split(/[ :]/)[0], label.split(' · ').at(-1)]
   const [, writes = ''] = /:( .*) · /.exec(label) ?? []
   const brief = `${name}${isMark ? '' : writes}${SIGNS[tone] ?? ''}`
-  return {
-    at,
-    label,
-    tone,
-    brief,
-    forms: [label, `${name} · ${phase}`, phase, ...(SIGNS[tone] ? [brief] : [])],
+  const lookOf = (words: string): Pick<Look, 'label' | 'forms'> => {
+    const full = `${label.slice(0, -phase.length)}${words}`
+    return {
+      label: full,
+      forms: [full, `${name} · ${words}`, words, ...(SIGNS[tone] ? [brief] : [])],
+    }
   }
+  return { at, tone, brief, ...lookOf(phase), whole: lookOf(overWholeBar(phase, isFirst)) }
 }
 
 /** The bar of a transaction that a system draws itself. */
 export const withPhases = (item: Item): Span & Look => ({
   ...item,
-  stages: item.stages?.map(({ at, text, tone }) =>
-    transactionStage(at, text, tone, item.isSummary),
+  stages: item.stages?.map(({ at, text, ownText = text, tone }) =>
+    transactionStage(at, ownText, tone, at <= item.at, item.isSummary),
   ),
 })
 
 function barOf(name: string, end: RecordIndex, phases: readonly Phase[]): Span & Look {
   const stages = phases
-    .flatMap(([record, word, where = '']) =>
+    .flatMap(([record, word, where = ''], i) =>
       record
-        ? transactionStage(record.index, `${name}${where} · ${word}`, TONES[word] ?? 'timer')
+        ? transactionStage(
+            record.index,
+            `${name}${where} · ${word}`,
+            TONES[word] ?? 'timer',
+            i === 0,
+          )
         : [],
     )
     .sort(byRecord)

@@ -178,8 +178,8 @@ test('the chart shows transactions, writes and faults, and nothing of the future
   ])
   expect(barsAt(0.9e9)).toEqual(['W1 transaction T1', 'W1 nested transaction', 'W1 touch', 'W1 rm'])
   expect(barsAt(9e9)).toEqual([
-    'W1 transaction T1: committed',
-    'W1 nested transaction: aborted',
+    'W1 transaction T1 ends in commit',
+    'W1 nested transaction ends in abort',
     'W1 touch',
     'W1 rm',
     'F1 2 files',

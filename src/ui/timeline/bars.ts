@@ -130,7 +130,8 @@ function partsOf(
   const { at, end } = span
   if (!first) return [{ at, end, lookAt: (prefix) => track.lookOf(span, prefix) }]
   const whole = (prefix: number): Look => {
-    const { label, tone, brief, forms = [] } = latest(stages, prefix) ?? first
+    const stage = latest(stages, prefix) ?? first
+    const { label, tone, brief, forms = [] } = { ...stage, ...stage.whole }
     return {
       ...look,
       label,
@@ -159,7 +160,7 @@ function partsOf(
       lookAt: (prefix) => ({
         ...look,
         // A bar with a single phase is named after its outcome.
-        ...(next && end < prefix ? next : stage),
+        ...(next && end < prefix ? { ...next, ...next.whole } : stage),
         isSummary: false,
       }),
     }

@@ -192,8 +192,8 @@ test('a build has one layout from its start until the next command with messages
     panels[0].sketch.targets.filter(({ description }) => pattern.test(description))
   expect(height).toBeCloseTo(SIZE.height)
   expect(bars(/^W1: make/)[0].box.width).toBeGreaterThan(0.8 * (right - left))
-  expect(bars(/^F\d: T\d .* committed/)).toHaveLength(18)
-  expect(bars(/^Transaction: T1 on P1: main\.o · committed/)).toHaveLength(1)
+  expect(bars(/^F\d: T\d .* ends in commit/)).toHaveLength(18)
+  expect(bars(/^Transaction: T1 on P1: main\.o · ends in commit/)).toHaveLength(1)
   const texts = panels[0].sketch.shapes.map(({ text }) => text)
   expect(texts).toEqual(
     expect.arrayContaining(['T1 main.o', expect.stringMatching(/make”: W1, P1, P2, P4, P6$/)]),
@@ -328,4 +328,17 @@ test('zooming holds its centre still, and stays between one bit and the whole ru
   expect(transformed(range, 1001, -500, 5000)).toEqual({ from: 1450, to: 1550 })
   expect(transformed(range, 0.01, 0.5, 5000)).toEqual({ from: 0, to: 5000 })
   expect(transformed(range, 1, -9, 5000)).toEqual({ from: 4000, to: 5000 })
+})
+
+test('a transaction’s outcome does not label the time before it', async () => {
+  const model = await loadLessonModel(trial(libraryDocument('two-phase-commit')))
+  const labelsUpTo = (ms) =>
+    timelineScenes()([{ model, cursor: at(ms) }], SIZE, {
+      ...FITTED,
+      timeRange: { from: 0, to: ms * 1e6 },
+    })
+      .panels[0].sketch.targets.filter(({ bar }) => bar?.owner === 'Transaction')
+      .map(({ label }) => label.split(' · ')[1])
+  expect(labelsUpTo(200)).toEqual(['active', 'voting', 'deciding', 'committed'])
+  expect(labelsUpTo(20_000)).toEqual(['ends in commit'])
 })

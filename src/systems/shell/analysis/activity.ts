@@ -10,6 +10,7 @@ import type {
   Tone,
 } from '../../../analysis/api.ts'
 import { NONE } from '../../../analysis/api.ts'
+import { overWholeBar } from '../../../analysis/lesson/whole-bar.ts'
 import { transactionsOf } from './transactions.ts'
 
 export interface Activity {
@@ -20,7 +21,8 @@ export interface Activity {
   readonly tone: Tone
   readonly process?: EntityId
   /** How it is drawn once it has ended. */
-  ending?: { readonly label: string; readonly tone: Tone }
+  /** A bar that is too narrow for the label has `word`, or else the label's last. */
+  ending?: { readonly label: string; readonly word?: string; readonly tone: Tone }
 }
 
 interface Write {
@@ -56,8 +58,8 @@ function workspacesOf(lesson: Lesson): Activity[] {
     for (const activity of open.splice(type === 'workspaceClosed' ? -1 : 0)) {
       activity.to = index
       activity.ending = isCommitted
-        ? { label: `${activity.label}: committed`, tone: 'reply' }
-        : { label: `${activity.label}: aborted`, tone: 'loss' }
+        ? { label: `${activity.label} ${overWholeBar('committed')}`, word: '✓', tone: 'reply' }
+        : { label: `${activity.label} ${overWholeBar('aborted')}`, word: '✗', tone: 'loss' }
     }
   }
   return all
@@ -184,7 +186,7 @@ export function activityFigure(
       if (activity.to >= now.prefix) return { ...span, label: activity.label, tone: activity.tone }
       const { label, tone } = activity.ending ?? activity
       // Of a narrow bar, the outcome or else the command's name.
-      const word = label.split(' ').at(activity.ending ? -1 : 0) ?? ''
+      const word = activity.ending?.word ?? label.split(' ').at(activity.ending ? -1 : 0) ?? ''
       return { ...span, label: fits(label, span.to - span.from) ? label : word, tone }
     }
     const rows = [...setup.hosts.map(({ name }) => name), NETWORK].flatMap((name) => {

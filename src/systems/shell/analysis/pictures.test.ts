@@ -45,9 +45,13 @@ const stale = await session(
 )
 const build = await session([100, 'W1', 'make'], [1300, 'crash', 'F1'])
 
-test('a write is three fans and the votes, in large type, and a fan unfolds', () => {
+test('a write is three requests in turn, two fans and the votes, in large type, and a round unfolds', () => {
   const { diagram } = pictureOf(stale, 390)
-  expect(arrowsOf(diagram)).toEqual(['WRITE note', 'PREPARE', 'YES', 'YES', 'YES', 'COMMIT'])
+  const writes = Array(3).fill('WRITE note')
+  expect(arrowsOf(diagram)).toEqual([...writes, 'PREPARE', 'YES', 'YES', 'YES', 'COMMIT'])
+  const starts = diagram.targets.filter(({ label }) => label === 'WRITE note')
+  expect(new Set(starts.map(({ start }) => start[0])).size).toBe(3)
+  expect(textsOf(diagram).filter((text) => text === 'WRITE note')).toHaveLength(1)
   expect(textShapes(diagram).find(({ text }) => text === 'PREPARE').size).toBe(16)
   const fan = diagram.targets.find(({ label }) => label === 'WRITE note')
   const show = { topic: stale.topics.get(fan.record).at(-1) }
@@ -58,9 +62,10 @@ test('a write is three fans and the votes, in large type, and a fan unfolds', ()
 
 test('a quorum read is one arrow, unless the replicas disagree', () => {
   expect(arrowsOf(pictureOf(conflict, 390).diagram)).toEqual(['READ note: absent'])
-  expect(arrowsOf(pictureOf(stale, 4200).diagram).slice(-4)).toEqual([
+  expect(arrowsOf(pictureOf(stale, 4200).diagram).slice(-5)).toEqual([
     'READ note',
     'note v1',
+    'READ note',
     'note v2',
     'INSTALL note v2',
   ])
@@ -73,8 +78,8 @@ test('conflicting transactions overlap from begin to outcome, and the stale read
     textsOf(pictureOf(conflict, ms).diagram).filter((text) => /^T\d/.test(text))
   expect(barsAt(600)).toEqual(['T1 on W1 · open', 'T2 on W2 · open'])
   expect(barsAt(1100)).toEqual([
-    'T1 on W1: note · committed',
-    'T2 on W2: note · aborted: stale read',
+    'T1 on W1: note · ends in commit',
+    'T2 on W2: note · ends in abort: stale read',
   ])
   expect(arrowsOf(pictureOf(conflict, 600).diagram)).not.toContain('READ note: stale')
   expect(arrowsOf(pictureOf(conflict, 900).diagram)).toContain('READ note: stale')

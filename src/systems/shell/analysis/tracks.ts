@@ -1,6 +1,7 @@
 /** Process groups and transactions as tracks above the lanes, and as marks and chips on their members. */
 import type { Lesson, RecordIndex, Stage, Tone } from '../../../analysis/api.ts'
 import { NONE } from '../../../analysis/api.ts'
+import { overWholeBar } from '../../../analysis/lesson/whole-bar.ts'
 import { type Transaction, transactionsOf, transactionTopics } from './transactions.ts'
 import { commandTopic, type Job, jobsOf, shortLabel } from './work.ts'
 
@@ -81,7 +82,7 @@ function stagesOf(lesson: Lesson, transaction: Transaction, voting: RecordIndex)
     [from, transaction.isExplicit ? 'open' : 'reading', 'timer'],
     [proposed, 'writing', 'timer'],
     [voting, 'voting', 'timer'],
-    [stale?.index ?? NONE, 'stale read', 'timer'],
+    [stale?.index ?? NONE, 'has a stale read', 'timer'],
     [Math.max(crash?.index ?? NONE, firstYes), 'blocked', 'loss'],
     [to, `${outcome}${stale ? ': stale read' : ''}`, outcome === 'committed' ? 'reply' : 'loss'],
   ]
@@ -89,8 +90,9 @@ function stagesOf(lesson: Lesson, transaction: Transaction, voting: RecordIndex)
     .filter(([at]) => at !== NONE && at <= to)
     .sort((a, b) => a[0] - b[0])
     .map(([at, phase, tone]) => {
-      const subject = at >= proposed && what ? `: ${cut(what)}` : ''
-      return { at, tone, text: `${name} on ${host}${subject} · ${phase}` }
+      const subject = `${name} on ${host}${at >= proposed && what ? `: ${cut(what)}` : ''}`
+      const text = `${subject} · ${overWholeBar(phase, at <= startOf(transaction))}`
+      return { at, tone, text, ownText: `${subject} · ${phase}` }
     })
 }
 

@@ -39,7 +39,7 @@ export interface Selection {
   readonly gaps?: readonly Gap[]
   /** Whether items are left out between an earlier request and the range. */
   readonly skips?: boolean
-  /** Only a step's range has them. */
+  /** Only a step's range and a history have them. */
   readonly waits?: readonly Wait[]
   matchesOf(item: Item): readonly string[]
   /** Whether a message between two items is left out or repeats the first, so that they share no count. */
@@ -184,9 +184,11 @@ export function entriesOf(selection: Selection, sharing: Sharing, grid: Lanes): 
       ? joining(last.group, source, items.slice(Math.max(0, i - 96), i), items.slice(i, i + 8))
       : undefined
     const isScattered = joined === 'fan' && !areSentTogether(previous as Item, source, grid)
-    const type =
-      (isScattered ? undefined : joined) ??
-      (isEqual && mayShare(last.group, source, sharing) ? 'alike' : undefined)
+    // The requests of a serial round stand apart, and share a label if nothing is drawn between them.
+    const isNext = source.round !== undefined && source.round === previous?.round
+    const isAlike =
+      isEqual && ((isNext && items[i - 1] === previous) || mayShare(last.group, source, sharing))
+    const type = (isScattered || isNext ? undefined : joined) ?? (isAlike ? 'alike' : undefined)
     // In a session, a fan that follows its receiver's reaction would look like a multicast.
     const isSerial =
       grid.isCompact &&

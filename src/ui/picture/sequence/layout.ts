@@ -122,8 +122,11 @@ function windowOf(moment: Moment, size: Size, back: number): Layout {
     const isShort = end - begunBy(moment.step.from) <= SHORT_STEP
     if (isShort || end === begun || (layout.window?.first ?? 0) < Math.max(1, begun)) return layout
   }
+  // A session keeps no room for the next command, which would push the beginning of this one out of view.
+  const next = moment.model.sections.find(({ at }) => at >= moment.prefix)
+  const last = next ? begunBy(next.at) : all.length
   for (const page of PAGES) {
-    const end = Math.min(all.length, Math.ceil(begun / page) * page)
+    const end = Math.min(last, Math.ceil(begun / page) * page)
     const layout = windowEndingAt(moment, size, end)
     if ((layout.window?.first ?? 0) <= Math.max(0, begun - page)) return layout
   }
