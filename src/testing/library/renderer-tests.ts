@@ -1,7 +1,7 @@
 // The rules of docs/pictures.md hold in every lesson, also after random faults. A run is shared by all rules.
 import { expect, test } from 'vitest'
+import { drawFailure } from '../../ui/picture/failures.ts'
 import { scaleFor, sceneOf } from '../../ui/picture/scene.ts'
-import { drawFailure } from '../../ui/picture/sequence/arrows.ts'
 import { Sketch } from '../../ui/picture/sketch.ts'
 import { diagramsOf } from './drawn-diagram.ts'
 import { sampledRuns } from './sampled-runs.ts'

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react'
 import type { Fate } from '../../analysis/lesson/cable.ts'
 import type { Tone } from '../../analysis/lesson/figure.ts'
-import { drawFailure } from './sequence/arrows.ts'
+import { drawFailure } from './failures.ts'
 import { drawBracket, drawCount } from './sequence/items.ts'
 import { shadeWait } from './sequence/waits.ts'
 import { Shapes } from './shapes.tsx'

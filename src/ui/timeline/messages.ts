@@ -6,9 +6,9 @@ import { moment as timeText } from '../../analysis/numbers.ts'
 import type { Span } from '../../analysis/timeline/track.ts'
 import { cached } from '../../analysis/timeline/track.ts'
 import { groupBy } from '../../trace/group-by.ts'
+import { drawFailure } from '../picture/failures.ts'
 import { forLayout, type Moment } from '../picture/moment.ts'
 import {
-  drawFailure,
   drawFailures,
   drawRay,
   pathOf,

@@ -7,6 +7,7 @@ import { brief, length as duration } from '../../../analysis/numbers.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { MAIN_NETWORK, type NetworkSetup, networkOfFrame } from '../../../trace/networks.ts'
+import { drawFailure, reachOf } from '../failures.ts'
 import { type Moment, matchesOf, progressOf } from '../moment.ts'
 import {
   along,
@@ -29,8 +30,6 @@ import { FATES } from './traffic.ts'
 const MESSAGES_SHOWN = 48
 const KIND_NAMES = { bus: 'Ethernet', ring: 'token ring', line: 'line' }
 const CORNER = 14
-/** How much of its route a message travels. */
-const REACH = { lost: 0.7, 'cut off': 0.45, refused: 0.95 }
 
 /** The nearest place to a point that covers no card or text. */
 function placeNear(sketch: Sketch, [x, y]: Point, text: string, height: number): Box | undefined {
@@ -107,23 +106,23 @@ function drawArrows(
   const carrier = carrierOf(moment, item)
   let middle: Point | undefined
   for (const arrival of item.arrivals) {
-    const { to, at } = arrival
+    const { to, at, lost } = arrival
     const fate = fateOf(moment.model, item, arrival)
     const route = networks
       .filter(({ network }) => !carrier || network?.entity === carrier.entity)
       .map((placed) => routeOn(placed, item.node.host, to.host))
       .find(({ length }) => length > 0)
-    const points = travelled(
-      route ?? [],
-      progressOf(moment, item.at, at) * (fate ? REACH[fate] : 1),
-    )
+    const points = travelled(route ?? [], progressOf(moment, item.at, at) * reachOf(lost, fate))
     const [tip, base] = [points.pop(), points.at(-1)]
     if (!tip || !base) continue
     const isLost = fate !== undefined && at < moment.prefix
     const tone = isLost ? FATES[fate].tone : item.tone
     const paint = { stroke: inkOf(tone), weight: 4, dashed: item.dashed }
     sketch.path(pathThrough(...points), paint)
-    sketch.arrow(base, tip, tone, { ...paint, lost: isLost })
+    if (isLost) {
+      sketch.line(base, tip, paint)
+      drawFailure(sketch, tip, fate, base)
+    } else sketch.arrow(base, tip, tone, paint)
     middle = travelled(route ?? [], 0.5).at(-1)
   }
   return middle

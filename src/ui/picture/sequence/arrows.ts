@@ -1,6 +1,7 @@
 /** Draws the arrows of one message: in flight, waiting, delivered, lost, refused or cut off. */
 import { type Fate, fateOf, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
+import { drawFailure } from '../failures.ts'
 import type { Moment } from '../moment.ts'
 import {
   along,
@@ -164,18 +165,6 @@ export function drawStops(sketch: Sketch, grid: Grid, item: Item, ray: Ray | und
   for (const y of item.via?.map((node) => laneY(grid, node)) ?? [])
     if (ray && crosses([ray.line[0], ray.tip], y))
       sketch.rect(boxAround(pointAt(ray.line, y), 10, 10), { fill: TONES[item.tone].stroke }, 5)
-}
-
-/** The same signs as on the cable: a cross, a struck circle and two bars. */
-export function drawFailure(sketch: Sketch, [x, y]: Point, fate: Fate): void {
-  if (fate !== 'lost') sketch.signs.push(boxAround([x, y], 18, fate === 'cut off' ? 10 : 14))
-  if (fate === 'lost') sketch.cross([x, y])
-  else if (fate === 'cut off')
-    sketch.path(`M${x - 9} ${y - 3}h18m-18 6h18`, { stroke: 'loss', weight: 3 })
-  else {
-    const struck = `M${x - 6} ${y}a6 6 0 1 0 12 0a6 6 0 1 0 -12 0m-1 7l14 -14`
-    sketch.path(struck, { stroke: 'timer', fill: 'surface', weight: 2.5 })
-  }
 }
 
 export function drawFailures(

@@ -10,6 +10,7 @@ import {
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { NONE } from '../../../trace/record.ts'
+import { reachOf } from '../failures.ts'
 import { gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
 import { boxAround, clamp, overlap, type Point } from '../sketch.ts'
@@ -35,10 +36,6 @@ export interface Flight {
 
 const MESSAGES_SEARCHED = 256
 const CROSS_ROOM = 56
-
-/** A message that reaches a machine which is down or refuses it gets nearly there. Any other loss is halfway. */
-const reachOf = (lost: string | undefined, fate: Fate | undefined): number =>
-  !fate ? 1 : fate === 'refused' || lost === 'host down' ? 0.92 : 0.5
 
 /** A cross on a machine that the message only passes would seem to be that machine's, so the message stops before it. */
 function clearOfOthers(
@@ -121,8 +118,8 @@ function onOneCable({ model, prefix, time }: Moment, flights: readonly Flight[])
   })
 }
 
-/** The crosses at a break in the cable would cover one another, so only the latest is drawn. */
-function withOneCross(flights: readonly Flight[]): Flight[] {
+/** The signs at a break in the cable would cover one another, so only the latest is drawn. */
+function withOneSign(flights: readonly Flight[]): Flight[] {
   const covered = flights.filter(({ fate }) => fate === 'cut off').slice(0, -1)
   return flights.filter((flight) => !covered.includes(flight))
 }
@@ -190,5 +187,5 @@ export function flightsAt(moment: Moment, layout: StageLayout): Flight[] {
         : flight.arrival >= prefix,
     )
   if (!layout.bus) return [...flights, ...arrived(moment, layout, flights)]
-  return model.setup.protocol ? flights : asOneFrame(onOneCable(moment, withOneCross(flights)))
+  return model.setup.protocol ? flights : asOneFrame(onOneCable(moment, withOneSign(flights)))
 }

@@ -1,9 +1,11 @@
 /** Messages on the stage: a trail from the sender, and a labelled token at its end. */
 
+import type { Fate } from '../../../analysis/lesson/cable.ts'
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { Tone } from '../../../analysis/lesson/figure.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { NONE } from '../../../trace/record.ts'
+import { drawFailure } from '../failures.ts'
 import type { Moment } from '../moment.ts'
 import {
   type Box,
@@ -62,14 +64,11 @@ function drawTrail(
 }
 
 /** On a cable, a failure other than a partition is marked on the receiver's drop, so that the cable stays free. */
-function drawFailure(sketch: Sketch, flight: Flight, { bus }: StageLayout): Box {
+function markFailure(sketch: Sketch, flight: Flight, fate: Fate, { bus }: StageLayout): Box {
   const { port, tap } = flight.to
-  const [x, y] = bus && flight.fate !== 'cut off' ? [tap[0], (port[1] + tap[1]) / 2] : tipOf(flight)
-  if (flight.fate === 'refused') {
-    sketch.rect(boxAround([x, y], 15, 15), { stroke: 'timer', fill: 'surface', weight: 2.5 }, 8)
-    sketch.line([x - 8, y + 8], [x + 8, y - 8], { stroke: 'timer', weight: 2.5 })
-  } else sketch.cross([x, y])
-  return boxAround([x, y], 16, 16)
+  const at: Point = bus && fate !== 'cut off' ? [tap[0], (port[1] + tap[1]) / 2] : tipOf(flight)
+  drawFailure(sketch, at, fate, travelled(flight.route, flight.part).at(-2))
+  return boxAround(at, 16, 16)
 }
 
 interface Token extends Flight {
@@ -178,7 +177,7 @@ export function drawMessages(
   sketch.shapes.push(...above)
   for (const token of tokens.toSorted((a, b) => Number(!!a.label) - Number(!!b.label))) {
     const { item, fate, arrival } = token
-    const box = fate ? drawFailure(sketch, token, layout) : drawToken(sketch, token)
+    const box = fate ? markFailure(sketch, token, fate, layout) : drawToken(sketch, token)
     // A token is the heaviest thing on the stage already, so it needs no outline.
     const matches = fate ? highlights.ofLoss(fate) : highlights.of(item.label, item.node.name)
     if (fate) sketch.highlight(box, matches, box.height / 2)

@@ -5,9 +5,10 @@ import { labelProblems } from '../../../testing/audit/labels.ts'
 import { trial } from '../../../testing/trial.ts'
 import { LAYOUTS, MACHINE_SHAPES } from '../../../trace/stage-plan.ts'
 import { replacesCards } from '../../store/predictions.ts'
+import { drawFailure } from '../failures.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
-import { centreOf, grown, overlap } from '../sketch.ts'
+import { centreOf, grown, overlap, Sketch } from '../sketch.ts'
 
 const PING = `
 class Peer(Node):
@@ -136,7 +137,25 @@ test('values beyond the declared room are counted, and listed in words', async (
   expect(stage.sketch.targets.at(-1).list[1].text).toContain('log a b c d')
 })
 
-test('a partition is drawn, stops a message at a cross, and moves no machine', async () => {
+test.each([
+  ['lose', 'P1/hello.1', 'lost'],
+  ['isolate', 'P2', 'cut off'],
+])(
+  'after “%s”, a message ends in the sign that the legend has for its fate',
+  async (action, target, fate) => {
+    const { sketch } = (await stageOf(load(RING).document, [{ time: 0, action, target }]))(21)
+    const { box } = sketch.targets.find(({ type }) => type === 'message')
+    const expected = new Sketch(840, 600)
+    drawFailure(expected, centreOf(box), fate, [0, 0])
+    const commandsOf = ({ d = '' }) => d.replace(/[^a-z]/gi, '')
+    const signs = sketch.shapes.filter(({ stroke, weight }) => stroke === 'loss' && weight === 3)
+    expect(signs.filter(({ dashed }) => !dashed).map(commandsOf)).toEqual(
+      expected.shapes.map(commandsOf),
+    )
+  },
+)
+
+test('a partition is drawn, stops a message, and moves no machine', async () => {
   const { document } = load(RING)
   const cut = (await stageOf(document, [{ time: 1e6, action: 'isolate', target: 'P2' }]))(21)
   expect(textsOf(cut)).toContain('cut off')
