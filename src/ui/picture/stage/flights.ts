@@ -28,6 +28,8 @@ export interface Flight {
   readonly part: number
   /** Present once it has failed. */
   readonly fate?: Fate | undefined
+  /** Below 1 while its failure fades. */
+  readonly opacity?: number
   /** It waits at one end while another frame has the cable. */
   readonly isWaiting?: boolean
   /** It has arrived, and stays as an arrow because it is highlighted. */
@@ -36,6 +38,8 @@ export interface Flight {
 
 const MESSAGES_SEARCHED = 256
 const CROSS_ROOM = 56
+/** A failure begins to fade, and is gone, after this many times the duration of its message's flight. */
+const FADE = { from: 2, to: 8 }
 
 /** A cross on a machine that the message only passes would seem to be that machine's, so the message stops before it. */
 function clearOfOthers(
@@ -157,7 +161,23 @@ function isPast({ played = 0, highlights, prefix }: Moment, { item, arrival }: F
   return arrival < played && highlights.ofItem(item, prefix).length === 0
 }
 
-/** The messages under way, and the step's failures. A failure stays until the next message between its two machines. */
+/**
+ * A lesson's step keeps its failures, because its author has chosen its range. Elsewhere the stage shows the present: a
+ * failure fades unless it is highlighted, and goes at once when its receiver restarts.
+ */
+function opacityOf(moment: Moment, { item, arrival, to }: Flight): number {
+  const { model, prefix, time, step, show, highlights } = moment
+  if ((step && !show.history) || highlights.ofItem(item, prefix).length > 0) return 1
+  const isRepaired = model.outages.some(
+    ({ host, end }) => host === to.node.host && arrival < end && end < prefix,
+  )
+  if (isRepaired) return 0
+  const failed = model.trace.time(arrival)
+  const flights = (time - failed) / (failed - model.trace.time(item.at) || 1)
+  return clamp((FADE.to - flights) / (FADE.to - FADE.from), 0, 1)
+}
+
+/** The messages under way, and the recent failures. A failure goes with the next message between its two machines. */
 export function flightsAt(moment: Moment, layout: StageLayout): Flight[] {
   const { model, prefix, time, step } = moment
   const now = model.trace.firstAt(time)
@@ -186,6 +206,8 @@ export function flightsAt(moment: Moment, layout: StageLayout): Flight[] {
         ? (isSplit || flight.fate !== 'cut off') && !isSuperseded(flight) && !isPast(moment, flight)
         : flight.arrival >= prefix,
     )
+    .map((flight) => (flight.fate ? { ...flight, opacity: opacityOf(moment, flight) } : flight))
+    .filter(({ opacity }) => opacity !== 0)
   if (!layout.bus) return [...flights, ...arrived(moment, layout, flights)]
   return model.setup.protocol ? flights : asOneFrame(onOneCable(moment, withOneSign(flights)))
 }

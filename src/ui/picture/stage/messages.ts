@@ -16,6 +16,7 @@ import {
   overlap,
   type Point,
   pathThrough,
+  type Shape,
   type Sketch,
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
@@ -36,6 +37,15 @@ const tipOf = ({ route, part }: Flight): Point => travelled(route, part).at(-1) 
 export function drawRoute(sketch: Sketch, route: readonly Point[], tone: Tone, weight = 2): void {
   for (const [i, end] of route.slice(1).entries())
     sketch.arrow(route[i] as Point, end, tone, { weight })
+}
+
+function faded({ shapes }: Sketch, { opacity = 1 }: Flight, draw: () => void): void {
+  const first = shapes.length
+  draw()
+  if (opacity === 1) return
+  const fade = (shape: Shape): Shape =>
+    shape.type === 'text' ? shape : { ...shape, opacity: opacity * (shape.opacity ?? 1) }
+  shapes.push(...shapes.splice(first).map(fade))
 }
 
 function drawTrail(
@@ -67,7 +77,8 @@ function drawTrail(
 function markFailure(sketch: Sketch, flight: Flight, fate: Fate, { bus }: StageLayout): Box {
   const { port, tap } = flight.to
   const at: Point = bus && fate !== 'cut off' ? [tap[0], (port[1] + tap[1]) / 2] : tipOf(flight)
-  drawFailure(sketch, at, fate, travelled(flight.route, flight.part).at(-2))
+  const from = travelled(flight.route, flight.part).at(-2)
+  faded(sketch, flight, () => drawFailure(sketch, at, fate, from))
   return boxAround(at, 16, 16)
 }
 
@@ -172,7 +183,7 @@ export function drawMessages(
   const tokens = tokensOf(sketch, flightsAt(moment, layout), layout, moment)
   const above = sketch.shapes.splice(machines)
   sketch.layer('trails', () => {
-    for (const token of tokens) drawTrail(sketch, token, layout)
+    for (const token of tokens) faded(sketch, token, () => drawTrail(sketch, token, layout))
   })
   sketch.shapes.push(...above)
   for (const token of tokens.toSorted((a, b) => Number(!!a.label) - Number(!!b.label))) {

@@ -82,6 +82,32 @@ test('a loss before the motion of a step is marked only if it is highlighted', a
   expect(steps.map((step) => boxesOf(at(30, step), 'message').length)).toEqual([1, 0, 1])
 })
 
+const EXPERIMENT = { show: { history: { entries: [], end: 1e6 } } }
+
+test('in an experiment the cross of a loss fades, but a step or a highlight keeps it', async () => {
+  const { document } = loadDocument(
+    { format: 1, protocol: PING.replace('run_for(50)', 'run_for(200)') + RING },
+    { hosts: 8 },
+  )
+  const at = await stageOf(document, [{ time: 0, action: 'lose', target: 'P1/hello.1' }])
+  const crossAt = (ms, step) => {
+    const cross = at(ms, step).sketch.shapes.find(({ stroke }) => stroke === 'loss')
+    return cross ? (cross.opacity ?? 1) : 0
+  }
+  expect([21, 70, 150].map((ms) => crossAt(ms, EXPERIMENT))).toEqual([1, 0.5, 0])
+  expect([{}, { ...EXPERIMENT, highlight: ['lost'] }].map((step) => crossAt(150, step))).toEqual([
+    1, 1,
+  ])
+})
+
+test('in an experiment no cross stays beside a machine that has restarted', async () => {
+  const at = await stageOf(load(RING).document, [
+    { time: 1e6, action: 'crash', target: 'P2' },
+    { time: 25e6, action: 'reboot', target: 'P2' },
+  ])
+  expect([21, 26].map((ms) => boxesOf(at(ms, EXPERIMENT), 'message').length)).toEqual([1, 0])
+})
+
 test('the cross of a lost message keeps clear of a machine that it passes', async () => {
   const cut = [{ time: 0, action: 'isolate', target: 'A3' }]
   const at = await stageOf(libraryDocument('paxos'), cut)
