@@ -16,9 +16,46 @@ import { tryToExplain } from './try-to-explain.ts'
 /** A caption has room only for the events just before its own. */
 const CAPTION_SENTENCES = 3
 
-/** A number that an author has typed, in digits or in words, which a new value may make false. The digits of a name such as `P2` or “Phase 1” are none. */
-const QUANTITY =
-  /(?<![\p{L}\d]|(?:phase|step) )\d|\b(two|three|four|five|six|seven|eight|nine|ten|twelve|twice|both|half|hundred|thousand)\b/iu
+const NUMBER_WORDS: Readonly<Record<string, number>> = {
+  ...{ two: 2, twice: 2, both: 2, three: 3, four: 4, five: 5, six: 6, seven: 7, eight: 8 },
+  ...{ nine: 9, ten: 10, twelve: 12 },
+}
+const NUMBER_WORD = `\\b(${Object.keys(NUMBER_WORDS).join('|')})\\b`
+/** A number that an author has typed and that counts nothing in the picture. The digits of a name such as `P2` or “Phase 1” are none. */
+const MEASURE = new RegExp(
+  `(?<![\\p{L}\\d]|(?:phase|step) )\\d|\\b(half|hundred|thousand)\\b|${NUMBER_WORD}\\s(\\w*seconds|minutes|hours|times)`,
+  'iu',
+)
+
+const countsIn = (text: string): number[] =>
+  [...text.matchAll(new RegExp(NUMBER_WORD, 'gi'))].flatMap(
+    ([word]) => NUMBER_WORDS[word.toLowerCase()] ?? [],
+  )
+
+/** Whether two runs have the same machines, and the same kinds of records at the same times before `prefix`. */
+function beginAlike(
+  { model: one }: ExplainedRun,
+  { model: other }: ExplainedRun,
+  prefix: number,
+): boolean {
+  if (one.cards.length !== other.cards.length || other.trace.length < prefix) return false
+  const [a, b] = [one.trace, other.trace]
+  for (let i = 0; i < prefix; i++)
+    if (a.time(i) !== b.time(i) || a.kind(i) !== b.kind(i)) return false
+  return true
+}
+
+/** The lesson's own values of the parameters that the user has changed. */
+function replacedValues(
+  { switches = [] }: ScenarioDocument,
+  run: ExplainedRun,
+  own: ExplainedRun,
+): unknown[] {
+  return switches.flatMap(({ key, default: usual }) => {
+    const [now, before] = [run, own].map(({ inputs }) => inputs.parameters[key] ?? usual)
+    return now === before ? [] : [before]
+  })
+}
 
 /** The step's picture in a run, and everything that has happened on its lanes by then. */
 function viewOf(document: ScenarioDocument, step: StoryStep, { model }: ExplainedRun) {
@@ -58,7 +95,8 @@ function viewOf(document: ScenarioDocument, step: StoryStep, { model }: Explaine
 
 /**
  * Nothing can tell whether prose is true, so this errs towards the generated words. The text stays if the picture has
- * the same events and the text has no number of its own. The title stays if it has the same kinds of events.
+ * the same events and the text has no number of its own. The title stays if it has the same kinds of events. While the
+ * new value has had no effect, a count such as “three participants” may stay too, unless it may be the old value.
  */
 export function captionOf(
   document: ScenarioDocument,
@@ -67,9 +105,13 @@ export function captionOf(
   own: ExplainedRun,
 ): Pick<Caption, 'title' | 'text'> {
   const [now, before] = [viewOf(document, step, run), viewOf(document, step, own)]
+  const isUnaffected = now.prefix === before.prefix && beginAlike(run, own, now.prefix)
+  const replaced = replacedValues(document, run, own)
+  const hasNumber = (text: string): boolean =>
+    MEASURE.test(text) || countsIn(text).some((count) => !isUnaffected || replaced.includes(count))
   const isFixed = (text: string): boolean =>
     placeholderParts(text).some((part) =>
-      typeof part === 'string' ? QUANTITY.test(part) : part.name.includes('@'),
+      typeof part === 'string' ? hasNumber(part) : part.name.includes('@'),
     )
   const isSame = !now.isEmpty && now.events === before.events
   const isAlike = !now.isEmpty && now.kinds === before.kinds

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { namedInputs } from '../../document/pictures.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { explainedRun } from '../../testing/experiments.ts'
+import { captionOf } from './caption.ts'
+
+const document = libraryDocument('two-phase-commit')
+const introduction = document.story.find(({ id }) => id === 'problem')
+
+async function keepsText(values, text = introduction.text) {
+  const inputs = namedInputs(document, introduction.run)
+  const own = await explainedRun(document, inputs)
+  const parameters = { ...inputs.parameters, ...values }
+  const run = await explainedRun(document, { ...inputs, parameters })
+  return captionOf(document, { ...introduction, text }, run, own).text === undefined
+}
+
+test('a caption with a count stays while the new value has had no effect', async () => {
+  expect(introduction.text).toContain('three')
+  expect(await keepsText({ noVotes: 1 })).toBe(true)
+  expect(await keepsText({ participants: 5 })).toBe(false)
+})
+
+test.each(['C waits 100 ms.', 'C waits for two seconds.'])(
+  '“%s” gives way, because it may state what is still to come',
+  async (text) => expect(await keepsText({ noVotes: 1 }, text)).toBe(false),
+)
