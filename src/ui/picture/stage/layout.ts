@@ -202,6 +202,8 @@ export function layOutStage(
   plan: StagePlan,
   actors: readonly Actor[],
   { width, height }: Size,
+  /** The least scale with which to begin, if the shapes fit. */
+  wanted = 0,
 ): StageLayout {
   const at = (scale: number): Arrangement =>
     RULES[plan.layout](
@@ -209,7 +211,7 @@ export function layOutStage(
       actors,
       grown({ x: 0, y: 0, width: width / scale, height: height / scale }, -MARGIN),
     )
-  const usual = Math.max(Math.sqrt(width * height) / USUAL_SIDE, width / 840)
+  const usual = Math.max(Math.sqrt(width * height) / USUAL_SIDE, width / 840, wanted)
   const scales = SCALES.map((each) => each * usual)
   const scale = scales[
     Math.min(

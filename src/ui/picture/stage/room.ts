@@ -17,6 +17,9 @@ const FLAT_SHARE = 0.45
 /** At a smaller scale the stage's type would be below 9 px. */
 const LEAST_SCALE = 0.55
 
+/** A phone's stage has this scale if its shapes fit. With smaller type, the picture would grow and push its last lanes out of view. */
+const PHONE_SCALE = 0.65
+
 /** A stage beside its history narrows to this part of the width before it gives way to cards. */
 const LEAST_SHARE = 0.36
 
@@ -51,8 +54,8 @@ function roomFor(
   const isFlat = model.sections.length > 0 && box.width > FLAT * box.height
   const [stage, history] = finalFigures.length === 0 ? [box, box] : split(plan, box, isFlat)
   // A phone makes its picture as high as it must be, so only the width limits the stage there.
-  const room =
-    box.width < NARROW && !moment.peer ? { width: box.width, height: 2 * box.width } : stage
+  const isPhone = box.width < NARROW && !moment.peer
+  const room = isPhone ? { width: box.width, height: 2 * box.width } : stage
   if (stageLayout(moment, plan, room).scale < LEAST_SCALE) return undefined
   const hasRange = finalFigures[0] === null && moment.range !== undefined && !show.history
   if (
@@ -62,7 +65,7 @@ function roomFor(
       : box.width >= NARROW && layoutOf(moment, history, 0).problem)
   )
     return undefined
-  return { layout: stageLayout(moment, plan, stage), stage, history }
+  return { layout: stageLayout(moment, plan, stage, isPhone ? PHONE_SCALE : 0), stage, history }
 }
 
 /** A stored step may highlight or hide the cable. Tiers without links have nothing that stands for it. */

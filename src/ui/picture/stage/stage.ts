@@ -39,13 +39,18 @@ const SIZES_KEPT = 24
 const layouts = new WeakMap<LessonModel, Map<string, StageLayout>>()
 
 /** The layout does not depend on the instant, so it is kept while a run plays. */
-export function stageLayout(moment: Moment, plan: StagePlan, { width, height }: Size): StageLayout {
+export function stageLayout(
+  moment: Moment,
+  plan: StagePlan,
+  { width, height }: Size,
+  wanted = 0,
+): StageLayout {
   const { whole = moment.model } = moment.model
   const known = layouts.get(whole) ?? new Map<string, StageLayout>()
   const named = namedMachines(moment, plan)
-  const key = JSON.stringify([width, height, named])
+  const key = JSON.stringify([width, height, named, wanted])
   const layout =
-    known.get(key) ?? layOutStage(plan, actorsOf(whole, plan, named), { width, height })
+    known.get(key) ?? layOutStage(plan, actorsOf(whole, plan, named), { width, height }, wanted)
   if (known.size > SIZES_KEPT) known.clear()
   layouts.set(whole, known.set(key, layout))
   return layout
