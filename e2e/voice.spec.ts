@@ -28,3 +28,21 @@ test('a tied sentence keeps its space and waits for its event, unless motion is 
   await page.keyboard.press('PageDown')
   await expect(sentence).toHaveCSS('opacity', '1')
 })
+
+test('when Play rewinds a step, its goal is judged at once for the first frame', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('leader-election')
+  const goal = page.locator('.invariant-list summary')
+  await expect(goal).toContainText('pending')
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  // The picture and the goal are read in the same frame.
+  const atRewind = page.waitForFunction(
+    () =>
+      !document.querySelector('svg[data-highlights]').textContent.includes('crashed') &&
+      document.querySelector('.invariant-list summary').textContent,
+  )
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  expect(await (await atRewind).jsonValue()).toContain('met so far')
+})
