@@ -75,11 +75,11 @@ export function machinesRoom(content: Content, box: Box, extra: number): StageRo
   const origin = originOf(content, box.width)
   const room = stageRoom(origin ?? content, steady)
   if (!room) return cardsOf(sizingOf(content, origin, box), steady)
-  const { layout, stage, history } = room
+  const { layout, stage, history, wanted } = room
   return {
-    stage,
+    ...room,
     layout: origin
-      ? stageLayout(content.moment, content.moment.model.stage ?? layout.plan, stage)
+      ? stageLayout(content.moment, content.moment.model.stage ?? layout.plan, stage, wanted)
       : layout,
     history: { ...history, height: history.height + extra },
   }

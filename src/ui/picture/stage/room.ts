@@ -29,6 +29,8 @@ export interface StageRoom {
   readonly layout: StageLayout
   readonly stage: Box
   readonly history: Box
+  /** The scale that was asked of the layout. */
+  readonly wanted: number
 }
 
 function split(plan: StagePlan, box: Box, isFlat: boolean): [stage: Box, history: Box] {
@@ -65,7 +67,8 @@ function roomFor(
       : box.width >= NARROW && layoutOf(moment, history, 0).problem)
   )
     return undefined
-  return { layout: stageLayout(moment, plan, stage, isPhone ? PHONE_SCALE : 0), stage, history }
+  const wanted = isPhone ? PHONE_SCALE : 0
+  return { layout: stageLayout(moment, plan, stage, wanted), stage, history, wanted }
 }
 
 /** A stored step may highlight or hide the cable. Tiers without links have nothing that stands for it. */
