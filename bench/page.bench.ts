@@ -10,8 +10,7 @@ import { limitedRatio, median, row } from './statistics.ts'
 const SLOWEST = ['parallel-make', 'whole-system', 'raft-log', 'processor-pool', 'andrew-or-nfs']
 const LIMIT = 0.6
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
-// Storing the site would count as the lesson's processor time.
-const PAGE = { viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' } as const
+const PAGE = { viewport: { width: 1366, height: 768 } }
 
 interface Sample {
   readonly ms: number

@@ -61,7 +61,10 @@ function play(most: number): Promise<number> {
 /** The whole system plays a build, and any other lesson its run from the start. */
 async function frameMs(browser: Browser, site: string, id: string): Promise<number> {
   // At this size both releases draw the machines above the Timeline.
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+  const page = await browser.newPage({
+    viewport: { width: 1440, height: 900 },
+    serviceWorkers: 'block',
+  })
   await page.addInitScript(fixFrameRate)
   await page.goto(id === CROWD ? site + CROWD_LINK : site)
   if (id !== CROWD)

@@ -39,13 +39,20 @@ export function checkout(source: 'release' | 'working tree'): string {
   return cwd
 }
 
-/** The release's page, which is built once. No comparison of built pages needs its thumbnails. */
+/** The release's site, which is built once. No comparison of built sites needs its thumbnails. */
 function releasedSite(): string {
   const kept = resolve(`node_modules/.cache/one-machine/site-${RELEASE.commit}`)
   if (existsSync(kept)) return kept
   const cwd = checkout('release')
   try {
-    const args = [resolve('node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'error']
+    const args = [
+      resolve('node_modules/vite/bin/vite.js'),
+      'build',
+      '--mode',
+      'site',
+      '--logLevel',
+      'error',
+    ]
     const env = { ...process.env, ONE_MACHINE_THUMBNAILS: 'off' }
     execFileSync(process.execPath, args, { cwd, env })
     cpSync(join(cwd, 'dist'), kept, { recursive: true })
