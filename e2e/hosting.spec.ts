@@ -188,6 +188,24 @@ test.describe('with the service worker', () => {
     expect(loaded).toBe(README_PICTURES)
   })
 
+  test('the site is stored only after the lesson of a link has opened', async ({ page, site }) => {
+    await page.goto('./')
+    const link = await page.locator('#scn-lost-reply').getAttribute('href')
+    await page.goto('about:blank')
+    const held = []
+    await page.route(/simulation\.worker/, (route) => held.push(route), { times: 1 })
+    await page.clock.install()
+    await page.goto(site.url + link)
+    await page.getByText('Simulating…').first().waitFor()
+    const registered = () =>
+      page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)
+    await page.clock.runFor(8000)
+    expect(await registered()).toBe(0)
+    await held[0].continue()
+    await finished(page)
+    await expect.poll(registered).toBe(1)
+  })
+
   test('an embedded lesson does not store the site', async ({ page, site }) => {
     writeFileSync(
       join(site.folder, 'host.html'),

@@ -9,7 +9,7 @@ import { Boundary } from './loading/boundary.tsx'
 import { isSupported, OLD_BROWSER } from './loading/browser-support.ts'
 import { fetchAhead } from './loading/library.ts'
 import { loadFailure } from './loading/load-failure.ts'
-import { enableOffline } from './loading/offline.ts'
+import { enableOfflineLater } from './loading/offline.ts'
 import { createPageStore, withRuntime } from './loading/page-store.ts'
 import { loadLab } from './loading/parts.ts'
 import { listenToClassFiles } from './marking/drop.ts'
@@ -48,8 +48,7 @@ if (!isSupported())
     }),
   )
 tolerateTranslation(document.body)
-// Storing the whole site must not compete with opening the first lesson.
-setTimeout(enableOffline, 2000)
+enableOfflineLater(store)
 
 createRoot(document.getElementById('root') as HTMLElement).render(
   <Boundary>

@@ -1,6 +1,7 @@
 /** Offline use through a service worker. A new version waits until the user accepts it or closes every tab. */
-import { create } from 'zustand'
+import { create, type StoreApi } from 'zustand'
 import { SERVICE_WORKER_URL, trustedScriptUrl } from '../../worker/start.ts'
+import type { Store } from '../store/app-state.ts'
 
 /** Only this build has the service worker, the manual and the single file beside it. */
 export const IS_FULL_SITE = import.meta.env.MODE === 'site'
@@ -34,11 +35,23 @@ async function register(): Promise<ServiceWorkerRegistration | undefined> {
   return registration
 }
 
-export function enableOffline(): void {
+function enableOffline(): void {
   // Plain HTTP, sandboxed frames and some private windows have no service workers; the page works without.
   if (!IS_FULL_SITE) return
   registered ??= register()
   registered.catch(() => undefined)
+}
+
+const WAIT_MS = 2000
+
+/** Storing the whole site must not compete with opening the first lesson, however long that takes. */
+export function enableOfflineLater(store: StoreApi<Store>): void {
+  setTimeout(() => {
+    const { screen, stepsLocated, refused } = store.getState()
+    const isSimulating = screen === 'scenario' && !stepsLocated && refused === null
+    if (screen === 'opening' || isSimulating) enableOfflineLater(store)
+    else enableOffline()
+  }, WAIT_MS)
 }
 
 /** `not stored`: this page did not come from the service worker, so a reload gets the newest version. */
