@@ -54,14 +54,18 @@ function waitsAt(
 export function restOf(context: Context, account: Account, witness: RecordIndex): RecordIndex {
   const { run, baseline, pairs } = context
   const { points, verdict, settled = 0, awaitsUser } = account
-  const isUnmet = verdict === 'violation' && newFailures(context)[0]?.kind === 'liveness'
+  const [failure] = newFailures(context)
+  const isUnmet = verdict === 'violation' && failure?.kind === 'liveness'
   const isOnViolation = verdict === 'violation' && !isUnmet && account.witness === witness
   if (awaitsUser || (baseline && isOnViolation)) return latestOf([witness, settled])
   const next =
     run.model.work().operations.find(({ start, isShared }) => !isShared && start > witness)
       ?.start ?? NONE
-  // Only the end of the run decides that a goal is not met, so the whole list comes first.
-  const limit = baseline && isUnmet ? NONE : next
+  // Unless a failed operation has already missed the goal, only the end of the run decides that, so the whole list comes first.
+  const { trace } = run.model
+  const isMissed =
+    account.operation?.state === 'failed' && trace.time(failure?.record ?? 0) <= trace.time(witness)
+  const limit = baseline && isUnmet && !isMissed ? NONE : next
   const following = points.filter(({ at, isGiven }) => !isGiven && at < limit)
   const listed = latestOf([witness, settled, ...following.map(({ end }) => end)])
   if (!baseline) return listed

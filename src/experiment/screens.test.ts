@@ -296,3 +296,10 @@ test('work that only waits needs no earlier repair', async () => {
   const { next } = await changed('two-phase-commit', before, '93.919108ms:crash:C')
   expect(next.map(({ label }) => label)).toEqual(['Restart C'])
 })
+
+test('a goal that a failed operation misses is shown where that operation fails', async () => {
+  const before = { parameters: { clients: 1, dies: 'nobody', scheme: 'central' } }
+  const { label, labels } = await changed('name-lookup', before, '300ms:crash:N')
+  expect(label).toBe('Goal not met')
+  expect(labels()).toContain('open fails')
+})
