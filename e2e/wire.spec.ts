@@ -1,6 +1,8 @@
 // The Timeline and Wire tabs.
+
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
+import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 
 const region = (page: Page, name = 'Timeline') => page.getByRole('region', { name, exact: true })
@@ -111,6 +113,7 @@ test('the wire shows a collision, and a signal can be selected @fast', async ({ 
   await expect(wire).toContainText('collision at 2,500 m')
   const signal = wire.getByRole('button', { name: /^S1 transmits/ }).first()
   await signal.press('Enter')
+  await choose(app.page, 'Details')
   await expect(signal).toHaveAttribute('aria-current', 'true')
 })
 

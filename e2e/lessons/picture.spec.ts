@@ -1,3 +1,4 @@
+import { choose } from '../menu.ts'
 import { expect, test } from '../page.ts'
 import { LAPTOP, openLesson, PICTURE, pictureProblems, settled } from './walk.ts'
 
@@ -29,6 +30,7 @@ test('the picture can be explored, panned and zoomed', async ({ app, page }) => 
   await page.keyboard.press('-')
   await expect(picture.getByLabel('Sequence diagram')).toHaveAttribute('transform', /scale\(0\.8\)/)
   await page.keyboard.press('Enter')
+  await choose(page, 'Details')
   await expect(participant).toHaveAttribute('aria-current', 'true')
 })
 
