@@ -1,7 +1,7 @@
 // Repair exercises: setting, solving and embedding one.
 import { answers } from '../src/testing/fixtures/answers/at-most-once.ts'
 import { edited } from '../src/testing/fixtures/answers/edits.ts'
-import { linkTo } from '../src/ui/store/plain-links.ts'
+import { linkTo } from '../src/ui/store/links/plain-links.ts'
 import { expect, test } from './page.ts'
 import { libraryDocument } from './product.ts'
 import {

@@ -1,5 +1,5 @@
 // The “What if?” map.
-import { linkTo } from '../src/ui/store/plain-links.ts'
+import { linkTo } from '../src/ui/store/links/plain-links.ts'
 import { PROJECTOR } from './lessons/walk.ts'
 import { expect, test } from './page.ts'
 import { defaultInputs, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'

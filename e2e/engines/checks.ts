@@ -8,7 +8,7 @@ import { library, libraryDocument } from '../../src/registry/catalogue.ts'
 import { Check } from '../../src/search/check.ts'
 import { decodeLink, encodeLink } from '../../src/share/link.ts'
 import { trial } from '../../src/testing/trial.ts'
-import { linkTo, markLink } from '../../src/ui/store/plain-links.ts'
+import { linkTo, markLink } from '../../src/ui/store/links/plain-links.ts'
 import { DRIVERS, until } from './drivers.ts'
 
 const Key = { pageDown: '\uE00F', home: '\uE011' }
@@ -89,7 +89,7 @@ const FLOW = {
     await click(browser, '.dialog-close')
     await browser.press(Key.home)
     await browser.press('i')
-    await click(browser, '.try-it button', 'Crash')
+    await click(browser, '.suggestions button', 'Crash')
     await find(browser, '[data-settled=true]', 'Your experiment')
     await browser.press('s')
     const link = await until('the link', () =>

@@ -54,7 +54,7 @@ export const QUICK = [
   'systems/groups/library.',
   'systems/rpc/library.',
   'testing/release/default-runs.',
-  'ui/store/compared-runs.',
+  'ui/store/runs/comparison.',
 ]
 
 /** @type {(starts: string[], file: string) => boolean} */

@@ -21,6 +21,6 @@ export const codeSplitting: Rolldown.CodeSplittingOptions = {
       test: (id) => LESSON_ENTRIES.some((entry) => id.endsWith(entry)),
       priority: 1,
     },
-    { name: 'explaining', test: (id) => id.endsWith('/src/ui/experiment/explaining.ts') },
+    { name: 'explaining', test: (id) => id.endsWith('/src/ui/store/explanations/explaining.ts') },
   ],
 }

@@ -31,16 +31,26 @@ const data = [
 ]
 const runner = [...machine, ...data, 'checks', 'metrics', 'runner']
 const makefile = ['systems/make/makefile', 'systems/make/intake']
+const inPage = (...folders: string[]): string[] => folders.map((folder) => `ui/${folder}`)
+
+/** The page's folders, in the order drawing, store, features, screens. Each may import its own layer and those before it. */
+const DRAWING = inPage('picture', 'controls', 'theme')
+const STORE = inPage('store')
+const FEATURES = inPage(
+  ...['act', 'annotate', 'challenge', 'chrome', 'dialogs', 'disks', 'editor', 'embed'],
+  ...['experiment', 'gallery', 'glossary', 'inspector', 'keyboard', 'lab', 'lecture', 'loading'],
+  ...['marking', 'more', 'protocol', 'sandbox', 'share', 'story', 'syllabus', 'thumbs'],
+  ...['timeline', 'transport', 'viewer', 'what-if'],
+)
+const workerClients = [
+  'worker/client',
+  'worker/client-early-runs',
+  'worker/client-pool',
+  'worker/messages',
+  'worker/start',
+]
 const page = {
-  imports: [
-    ...data,
-    'ui',
-    'worker/client',
-    'worker/client-early-runs',
-    'worker/client-pool',
-    'worker/messages',
-    'worker/start',
-  ],
+  imports: [...data, ...workerClients, ...DRAWING, ...STORE, ...FEATURES],
   packages: [
     'react',
     'react/*',
@@ -88,6 +98,9 @@ function systemRules(name: string, dependencies: readonly string[]): [string, Ru
   }
   return Object.entries(folders).map(([folder, rule]) => [`systems/${name}/${folder}`, rule])
 }
+
+const layer = (folders: readonly string[], imports: readonly string[]): Record<string, Rule> =>
+  Object.fromEntries(folders.map((each) => [each, { ...page, imports: [...imports, 'registry'] }]))
 
 /** The longest matching key is a file's rule. Code that may import `trace` may also import any system's records. */
 export const RULES: Readonly<Record<string, Rule>> = {
@@ -140,7 +153,11 @@ export const RULES: Readonly<Record<string, Rule>> = {
     imports: [...runner, 'search', 'what-if', ...makefile, 'registry'],
     packages: ['node:*', 'sirv'],
   },
-  ui: { ...page, imports: [...page.imports, 'registry'] },
+  ...layer(DRAWING, [...data, ...DRAWING]),
+  ...layer(STORE, [...data, ...workerClients, ...DRAWING]),
+  ...layer(FEATURES, page.imports),
+  // The screens. The editor's preview is one, and the list of the parts that load on demand names them all.
+  ...layer(['ui', 'ui/editor/preview', 'ui/loading/parts'], [...page.imports, 'ui']),
   'ui/editor': {
     imports: [...page.imports, 'registry', 'runner/vocabulary'],
     packages: [...page.packages, '@codemirror/*', '@lezer/highlight'],

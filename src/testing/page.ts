@@ -1,13 +1,12 @@
-/** The page's store without a browser: runs are simulated in this process, and the picture's work is done for it. */
+/** The page's store without a browser: runs are simulated in this process. */
 import { vi } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { runScenario } from '../runner/run.ts'
-import { eventScale } from '../ui/picture/event-scale.ts'
 import { loadLessonModel } from '../ui/picture/load-model.ts'
-import { secondRunOf } from '../ui/screens/step-focus.ts'
-import { playLesson } from '../ui/store/lesson-playback.ts'
-import { whenIdle } from '../ui/store/slices.ts'
+import { secondRunOf } from '../ui/store/pictures/step-focus.ts'
+import { playLesson } from '../ui/store/playback/lesson-playback.ts'
+import { whenIdle } from '../ui/store/runs/slices.ts'
 import { createAppStore } from '../ui/store/store.ts'
 import { SimulationClient } from '../worker/client.ts'
 import { cachedDerivedMetrics } from './library/cached-runs.ts'
@@ -51,13 +50,9 @@ export function testPage(find = libraryDocument, { plays = true } = {}) {
         simulate(...request)
       }
       await whenIdle()
-      const { run, scale } = state()
-      if (run?.summary) {
-        const model = await loadLessonModel(run)
-        if (scale?.trace !== run.trace) store.setState({ scale: eventScale(model) })
-      }
-      const second = secondRunOf(state())
-      if (second) await loadLessonModel(second)
+      // The store builds the same models, and has them when these promises have settled.
+      for (const run of [state().run, secondRunOf(state())])
+        if (run?.summary) await loadLessonModel(run)
       await vi.dynamicImportSettled()
       if (plays && before === state() && state().playing) playLesson(store, 1000)
     }
@@ -72,3 +67,6 @@ export function testPage(find = libraryDocument, { plays = true } = {}) {
     )
   return { store, state, act, open }
 }
+
+/** An experiment's picture has a function that leads to its step's run, and no two functions are equal. */
+export const asData = (value) => JSON.parse(JSON.stringify(value))

@@ -1,4 +1,5 @@
 /** Plays a lesson in the page's store, and lists what the frames between its steps do wrong. */
+
 import type { Item } from '../../analysis/lesson/model.ts'
 import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
 import { compareCursors } from '../../analysis/steps.ts'
@@ -8,9 +9,11 @@ import { forLayout, momentOf, type PictureRun } from '../../ui/picture/moment.ts
 import { type Panel, type Size, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { withFixedRows } from '../../ui/picture/sequence/fixed-rows.ts'
 import { layoutOf } from '../../ui/picture/sequence/layout.ts'
-import { pictureRuns } from '../../ui/screens/step-focus.ts'
 import type { Approach, AppState, EventScale } from '../../ui/store/app-state.ts'
-import { isAnswerShown, sideOfStep, stepHere } from '../../ui/store/predictions.ts'
+import { answerHere, isAtTakeaway } from '../../ui/store/modes/mode.ts'
+import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
+import { isAnswerShown } from '../../ui/store/story/questions.ts'
+import { sideOfStep, stepHere } from '../../ui/store/story/steps.ts'
 import { testPage } from '../page.ts'
 
 const SCREENS = { laptop: { width: 1006, height: 638 }, phone: { width: 390, height: 350 } }
@@ -104,7 +107,7 @@ function pictureProblems(frames: readonly AppState[], box: Size): string[] {
 
 function captionProblems(frame: AppState, end: AppState): string[] {
   if (stepHere(frame) !== stepHere(end)) return ['another step is shown']
-  const isTold = frame.replay ? isAnswerShown(frame) : sideOfStep(frame) === 'at'
+  const isTold = answerHere(frame) ? isAnswerShown(frame) : sideOfStep(frame) === 'at'
   return isTold ? ['the text is shown before its instant'] : []
 }
 
@@ -116,13 +119,13 @@ export async function playbackProblems(document: ScenarioDocument): Promise<stri
     way = approach ?? way
   })
   await open(document)
-  for (let presses = 0, before = state(); !state().finished; presses++) {
+  for (let presses = 0, before = state(); !isAtTakeaway(state()); presses++) {
     if (presses > MOST_PRESSES) return ['the lesson does not end']
     const end = state()
     const frames = way ? framesBefore(end, way) : []
     // The slider comes from the previous step, which is still pinned. It cannot change to another named run.
     const isSameRun = before.run === end.run && before.named === end.named
-    const isAhead = isSameRun && !before.replay && before.cursor.time < end.cursor.time
+    const isAhead = isSameRun && !answerHere(before) && before.cursor.time < end.cursor.time
     const slid = isAhead ? frames.map((frame) => ({ ...frame, pinned: before.pinned })) : []
     const found = [
       ...[...frames, ...slid].flatMap((frame) => captionProblems(frame, end)),
@@ -131,7 +134,7 @@ export async function playbackProblems(document: ScenarioDocument): Promise<stri
       ),
     ]
     problems.push(
-      ...found.map((each) => `${stepHere(end)?.id}${end.replay ? ' (answer)' : ''}: ${each}`),
+      ...found.map((each) => `${stepHere(end)?.id}${answerHere(end) ? ' (answer)' : ''}: ${each}`),
     )
     way = null
     before = end

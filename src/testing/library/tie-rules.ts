@@ -1,14 +1,16 @@
 /** Steps through a lesson in the page's store, and compares its ties and keywords with the runs. */
+
 import { keywordTones } from '../../analysis/lesson/keyword-tone.ts'
 import { compareCursors } from '../../analysis/steps.ts'
 import { stepCursors } from '../../analysis/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
-import { pictureRuns } from '../../ui/screens/step-focus.ts'
 import type { AppState } from '../../ui/store/app-state.ts'
-import { stepHere } from '../../ui/store/predictions.ts'
-import { tiedEventsHere, voiceHere } from '../../ui/store/voice.ts'
+import { answerHere, isAtTakeaway } from '../../ui/store/modes/mode.ts'
+import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
+import { stepHere } from '../../ui/store/story/steps.ts'
+import { tiedEventsHere, voiceHere } from '../../ui/store/story/voice.ts'
 import { testPage } from '../page.ts'
 import { SLIDE_SIZES } from './slides.ts'
 
@@ -61,8 +63,8 @@ export async function tieProblems(document: ScenarioDocument): Promise<string[]>
     from ??= approach?.from
   })
   const problems: string[] = []
-  for (let pages = 2 * document.story.length; pages > 0 && !state().finished; pages--) {
-    const name = `${stepHere(state())?.id}${state().replay ? ' (answer)' : ''}`
+  for (let pages = 2 * document.story.length; pages > 0 && !isAtTakeaway(state()); pages--) {
+    const name = `${stepHere(state())?.id}${answerHere(state()) ? ' (answer)' : ''}`
     problems.push(
       ...pageProblems(state(), from ?? state().cursor).map((each) => `${name}: ${each}`),
     )

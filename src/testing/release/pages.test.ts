@@ -1,4 +1,5 @@
 // A link that a release wrote on a page of a lesson opens that page as it is today.
+
 import { isDeepStrictEqual } from 'node:util'
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
@@ -12,8 +13,9 @@ import { placeOf } from '../../share/released-pages.ts'
 import { linkFingerprint } from '../../share/same-run.ts'
 import { signed } from '../../share/signed.ts'
 import { StoreContext } from '../../ui/store/context.ts'
-import { linkOf, readLink } from '../../ui/store/link.ts'
-import { restingPage } from '../../ui/store/pages.ts'
+import { linkOf, readLink } from '../../ui/store/links/link.ts'
+import { answerHere, experimentHere, isAtTakeaway } from '../../ui/store/modes/mode.ts'
+import { restingPage } from '../../ui/store/story/pages.ts'
 import { progressLabel, Step } from '../../ui/story/step.tsx'
 import { command } from '../command.ts'
 import { testPage } from '../page.ts'
@@ -67,9 +69,10 @@ async function walk(page, document) {
   const story = activeSteps(document)
   const pages = []
   for (;;) {
-    const { finished, replay, pinned } = page.state()
-    const step = finished ? null : (replay?.storyStep ?? story[pinned])
-    pages.push({ step, isAnswer: replay !== null, link: linkOf(page.state()), seen: seen(page) })
+    const { pinned } = page.state()
+    const [finished, answer] = [isAtTakeaway(page.state()), answerHere(page.state())]
+    const step = finished ? null : (answer?.storyStep ?? story[pinned])
+    pages.push({ step, isAnswer: answer !== null, link: linkOf(page.state()), seen: seen(page) })
     if (finished) return pages
     await page.act(({ storyStep }) => storyStep(1))
   }
@@ -187,7 +190,7 @@ describe('other links', () => {
           cursor,
           inputs: { ...state.inputs, revision: opening.document.revision },
         })
-        await page.act((now) => (now.experiment ? now.resume() : now.storyStep(1)))
+        await page.act((now) => (experimentHere(now) ? now.resume() : now.storyStep(1)))
         expect(restingPage(page.state()), link).not.toBeNull()
       }
     },

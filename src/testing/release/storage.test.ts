@@ -3,13 +3,13 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { known } from '../../runner/known.ts'
-import { readLink } from '../../ui/store/link.ts'
+import { readLink } from '../../ui/store/links/link.ts'
 import { readPreference, wasPresenting } from '../../ui/store/memory.ts'
 import { createAppStore } from '../../ui/store/store.ts'
 import { corpus } from './corpus.ts'
 
 vi.mock('../../ui/loading/library.ts', () => ({ findScenario: libraryDocument }))
-vi.mock('../../ui/store/own-document.ts', () => ({}))
+vi.mock('../../ui/store/links/own-document.ts', () => ({}))
 afterEach(() => vi.unstubAllGlobals())
 
 function restore(entry) {

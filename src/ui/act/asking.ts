@@ -1,4 +1,5 @@
 /** Asks a machine for an operation, with the arguments that the user gave last. */
+
 import type { StoreApi } from 'zustand/vanilla'
 import { namedEventsOf } from '../../analysis/lesson/lane-events.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
@@ -7,10 +8,12 @@ import { lineProblem } from '../../trace/terminal.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState, Store } from '../store/app-state.ts'
-import { finishEntry, isByHandHere, presentOf } from '../store/by-hand.ts'
+import { finishEntry, isByHandHere, presentOf } from '../store/changes/by-hand.ts'
+import { userFaults } from '../store/changes/faults.ts'
+import { staysHere } from '../store/modes/operations.ts'
 import { endHeldPlayback } from '../store/place-menu.ts'
-import { mayUse, userFaults } from '../store/predictions.ts'
-import { whenReady } from '../store/when-ready.ts'
+import { whenReady } from '../store/runs/when-ready.ts'
+import { mayUse } from '../store/scenario.ts'
 
 /** Whether the operation makes sense in the machine's state at that time. */
 export function isOffered(
@@ -40,7 +43,7 @@ export const keepArgument = (store: StoreApi<Store>, key: string, word: string):
 /** Entries of one machine get instants of their own, so that there is a place between them. */
 function justAfter(state: AppState, machine: string, time: number): number {
   const model = lessonModelOf(state.run)
-  if (!model || !isByHandHere(state) || state.staysAfterChange) return time
+  if (!model || !isByHandHere(state) || staysHere(state)) return time
   const host = model.trace.find(machine)
   const times = [
     ...namedEventsOf(model).filter((each) => each.host === host),

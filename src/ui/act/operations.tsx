@@ -1,4 +1,4 @@
-/** What machines can be asked to do: those of one machine in its menu, and those of all in a bar above the picture. */
+/** What machines can be asked to do: those of one machine in its menu, and those of all in the side column. */
 
 import { type ReactElement, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
@@ -8,9 +8,11 @@ import { type Offer, type OfferedArgument, offersOf } from '../../trace/calls.ts
 import { groupBy } from '../../trace/group-by.ts'
 import { pendingTimers } from '../../trace/timers.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
-import { isByHandHere, presentOf } from '../store/by-hand.ts'
+import { isByHandHere, presentOf } from '../store/changes/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { mayUse } from '../store/predictions.ts'
+import { setStays, staysHere } from '../store/modes/operations.ts'
+import { shownState } from '../store/runs/held.ts'
+import { mayUse } from '../store/scenario.ts'
 import { ask, isDown, isOffered, keepArgument, keyOf, offersNaming } from './asking.ts'
 import { Acts } from './faults.tsx'
 import './act.css'
@@ -53,9 +55,8 @@ export function Timers({ machine, time }: PlaceProps): ReactElement {
 export function OperationBar(): ReactElement | null {
   const offers = useApp((s) => (isByHandHere(s) && mayUse(s, 'call') ? s.run?.setup.offers : null))
   // The cards' names and states stay while the next run is simulated.
-  const latest = useApp((s) => lessonModelOf(s.run))
-  const [model, keep] = useState(latest)
-  if (latest && latest !== model) keep(latest)
+  const model = useApp((s) => lessonModelOf(shownState(s).run))
+  const isSandbox = useApp((s) => s.mode.kind === 'operations')
   const varies = !!offers && !!model?.cards.some(({ offered }) => offered)
   const time = useApp((s) => (varies ? presentOf(s) : 0))
   if (!offers) return null
@@ -68,7 +69,7 @@ export function OperationBar(): ReactElement | null {
         const offered = alike.filter(([machine, offer]) => isOffered(model, machine, offer, time))
         return offered[0] ? <Operation key={key} offers={offered} model={model} /> : null
       })}
-      <StayHere />
+      {isSandbox ? <StayHere /> : null}
     </div>
   )
 }
@@ -180,14 +181,10 @@ function Operation({ offers, model, time, other }: OperationProps): ReactElement
 /** Lets several operations and faults be placed at one instant. */
 export function StayHere(): ReactElement {
   const store = useAppStore()
-  const stays = useApp((s) => s.staysAfterChange)
+  const stays = useApp(staysHere)
   return (
     <label className="field-line">
-      <input
-        type="checkbox"
-        checked={stays}
-        onChange={() => store.setState({ staysAfterChange: !stays })}
-      />
+      <input type="checkbox" checked={stays} onChange={() => setStays(store, !stays)} />
       Stay at this instant
     </label>
   )

@@ -1,4 +1,5 @@
 /** What a click or a drag on the lanes means. */
+
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { indexesOf } from '../../analysis/lesson/records.ts'
@@ -15,9 +16,11 @@ import {
   isByHandHere,
   presentOf,
   readyTimeOf,
-} from '../store/by-hand.ts'
+} from '../store/changes/by-hand.ts'
+import { userFaults } from '../store/changes/faults.ts'
+import { experimentHere } from '../store/modes/mode.ts'
 import type { PlaceMenu } from '../store/place-menu.ts'
-import { mayUse, userFaults } from '../store/predictions.ts'
+import { mayUse } from '../store/scenario.ts'
 import { type Arrowhead, arrowheadAt } from './arrowheads.ts'
 import { ask, offersNaming } from './asking.ts'
 
@@ -39,7 +42,7 @@ export const entityOf = ({ action, target }: Intervention): string =>
 
 /** The user's entries on machines, as far as they are in view. */
 function handlesOf(state: AppState, { trace }: LessonModel, lanes: Lanes): Handle[] {
-  const own = state.experiment ? userFaults(state) : []
+  const own = experimentHere(state) ? userFaults(state) : []
   return (own[0] ? indexesOf(trace, 'intervention') : []).flatMap((record) => {
     const number = Number(trace.localName(trace.entity(record)).split('@')[1])
     const entry = own.find((each) => each === state.run?.interventions?.[number - 1])

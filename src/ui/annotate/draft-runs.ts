@@ -3,8 +3,8 @@ import type { StoreApi } from 'zustand/vanilla'
 import { annotatedInputs, keepRun, runKeyOf } from '../../document/annotated-runs.ts'
 import type { Annotation } from '../../document/annotation-schema.ts'
 import type { Store } from '../store/app-state.ts'
-import { jump } from '../store/lesson-playback.ts'
-import { afterRun } from '../store/when-ready.ts'
+import { jump } from '../store/playback/lesson-playback.ts'
+import { afterRun } from '../store/runs/when-ready.ts'
 
 /** Shows a step of the draft in its own run. */
 export function showDraftStep(store: StoreApi<Store>, draft: Annotation, index: number): void {

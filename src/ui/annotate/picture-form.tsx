@@ -6,7 +6,7 @@ import { type AnnotatedStep, TEXT_LIMITS } from '../../document/annotation-schem
 import { Button } from '../controls/button.tsx'
 import { SelectField, TextField } from '../controls/fields.tsx'
 import { useApp } from '../store/context.ts'
-import { draftOf } from '../store/predictions.ts'
+import { draftOf } from '../store/scenario.ts'
 
 interface Props {
   readonly step: AnnotatedStep

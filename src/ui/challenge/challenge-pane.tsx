@@ -7,16 +7,17 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { type Attempt, budgetWords, judge, startOf } from '../../search/results/challenge.ts'
 import { MenuButton } from '../act/menu-button.tsx'
+import { OperationBar } from '../act/operations.tsx'
 import { Button } from '../controls/button.tsx'
 import { NumberField } from '../controls/fields.tsx'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
-import { isGiven } from '../store/annotating.ts'
 import type { AppState } from '../store/app-state.ts'
+import { awaitsExplanation, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { awaitsExplanation, explanationHere, isAtResult } from '../store/experiment.ts'
-import { openSuccessor } from '../store/lesson-actions.ts'
-import { draftOf } from '../store/predictions.ts'
+import { openSuccessor } from '../store/modes/left-pages.ts'
+import { draftOf } from '../store/scenario.ts'
+import { isGiven } from '../store/story/annotating.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { Results } from '../story/results.tsx'
@@ -70,6 +71,7 @@ export function ChallengePane(): ReactElement | null {
           Start over
         </Button>
       </div>
+      <OperationBar />
       <Done />
       {isExplained ? (
         <div className="challenge-explanation">

@@ -6,8 +6,8 @@ import type { RunInputs } from '../../trace/run-inputs.ts'
 import { runSearch } from '../../worker/client-pool.ts'
 import { Button } from '../controls/button.tsx'
 import { useAppStore } from '../store/context.ts'
-import { playExperiment } from '../store/experiment-actions.ts'
-import { afterRun } from '../store/when-ready.ts'
+import { playExperiment } from '../store/playback/experiment-playback.ts'
+import { afterRun } from '../store/runs/when-ready.ts'
 import type { ChallengeProps } from './challenge-pane.tsx'
 
 /** Limits redraws, and what a screen reader is told. */
@@ -22,11 +22,8 @@ export function ShowMe({ document, challenge }: ChallengeProps): ReactElement {
 
   const play = (solution: RunInputs): void => {
     store.getState().change(solution)
-    store.setState(({ experiment }) => ({
-      experiment: experiment && { ...experiment, earlier: [] },
-    }))
     const cursor = { time: solution.interventions[0]?.time ?? 0, ordinal: -1 }
-    afterRun(store, () => playExperiment(store, cursor))
+    afterRun(store, () => playExperiment(store, cursor, 0))
   }
   const search = (): void => {
     let done = 0

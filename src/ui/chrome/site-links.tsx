@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
-import { markLink } from '../store/plain-links.ts'
+import { markLink } from '../store/links/plain-links.ts'
 
 /** The manual, the single-file download, and whether the site is stored for offline use. */
 export function SiteLinks(): ReactElement {

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
 import { useApp } from '../store/context.ts'
-import { isAtOpenQuestion } from '../store/predictions.ts'
+import { isAtOpenQuestion } from '../store/story/questions.ts'
 
 /** Announces each move to screen readers. */
 export function Spoken(): ReactElement {

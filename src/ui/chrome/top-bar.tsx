@@ -1,22 +1,25 @@
 /** The bar above a scenario. */
+
 import type { MouseEvent, PropsWithChildren, ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { useHeadingFocus } from '../controls/focus.ts'
 import { More } from '../more/more.tsx'
-import { Tabs } from '../screens/tabs.tsx'
-import { finishDraft } from '../store/annotating.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { linkOf } from '../store/link.ts'
-import { runToCompare } from '../store/on-screen.ts'
-import { draftOf, isOnlyCode } from '../store/predictions.ts'
-import { MapButton, panelLeadsToMap } from '../story/pane-buttons.tsx'
+import { linkOf } from '../store/links/link.ts'
+import { placeOf } from '../store/modes/mode.ts'
+import { runToCompare } from '../store/runs/on-screen.ts'
+import { draftOf, isOnlyCode } from '../store/scenario.ts'
+import { finishDraft } from '../store/story/annotating.ts'
+import { PlaceSwitch } from '../story/place-switch.tsx'
+import { SuggestionsButton } from '../story/suggestions.tsx'
 import { Glyph } from '../theme/glyphs.tsx'
+import { Tabs } from '../viewer/tabs.tsx'
 import { Home } from './home.tsx'
 
 export function TopBar({ children }: PropsWithChildren): ReactElement {
   const document = useApp((s) => s.document)
   const bare = useApp((s) => s.presenting || s.embed)
-  const isMap = useApp((s) => s.pane === 'what-if')
+  const isMap = useApp((s) => s.mode.kind === 'map')
   const heading = useHeadingFocus(
     useApp((s) => `${s.document?.id ?? 'protocol'} ${s.lecture?.index}`),
   )
@@ -39,20 +42,13 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
 function Actions(): ReactElement {
   const { getState } = useAppStore()
   const presenting = useApp((s) => s.presenting)
-  const isTrying = useApp((s) => s.pane === 'try')
-  const isBackInPanel = useApp(panelLeadsToMap)
-  const { present, show, embed, setPane } = getState()
+  const isLesson = useApp((s) => placeOf(s) === 'lesson')
+  const { present, show, embed } = getState()
   if (presenting)
     return (
       <>
-        <Button
-          look="line"
-          aria-pressed={isTrying}
-          onClick={() => setPane(isTrying ? 'story' : 'try')}
-        >
-          Try it
-        </Button>
-        {isBackInPanel ? null : <MapButton look="line" />}
+        {isLesson ? <SuggestionsButton look="line" /> : null}
+        <PlaceSwitch />
         <More />
         <Button look="line" onClick={() => present(false)}>
           Exit
@@ -96,8 +92,8 @@ function CodeSwitch(): ReactElement | null {
       look={code ? 'solid' : 'line'}
       aria-pressed={code}
       onClick={() => {
-        if (getState().pane === 'what-if') getState().setPane('story')
-        setState({ code: !code, pane: 'story' })
+        getState().setPane('story')
+        setState({ code: !code })
       }}
     >
       Code

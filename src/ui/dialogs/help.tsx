@@ -5,7 +5,7 @@ import { GlossaryList } from '../glossary/glossary-list.tsx'
 import { KEYS } from '../keyboard/keyboard.ts'
 import { Legend } from '../picture/legend.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import type { Theme } from '../theme/first-theme.ts'
+import type { Theme } from '../store/first-theme.ts'
 import { Dialog } from './dialog.tsx'
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'projector']

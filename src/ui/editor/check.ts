@@ -5,7 +5,7 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { RunSummary } from '../../trace/setup.ts'
 import type { SimulationClient } from '../../worker/client.ts'
-import { HOST_LIMITS, loadDocument } from '../store/own-document.ts'
+import { HOST_LIMITS, loadDocument } from '../store/links/own-document.ts'
 import { endedWords } from '../transport/end-reason.ts'
 import { type Problem, problemAt, scriptFailures } from './problem.ts'
 

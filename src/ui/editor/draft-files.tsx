@@ -1,11 +1,11 @@
 /** Drafts from and to files. */
 import { type ReactElement, useEffect } from 'react'
 import { Button } from '../controls/button.tsx'
+import { download } from '../controls/download.ts'
 import { characterOf } from '../keyboard/key-character.ts'
-import { download } from '../share/download.ts'
+import { readChosen } from '../loading/read-files.ts'
 import type { Store } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'
-import { readChosen } from '../store/read-files.ts'
 import { type Draft, editFile, useDrafts } from './drafts.ts'
 
 /** Opens any text, so that an invalid scenario can be corrected. */

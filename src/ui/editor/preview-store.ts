@@ -1,4 +1,5 @@
 /** The preview has a store of its own, so that it touches neither the address nor the scenario opened before. */
+
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN, compareCursors } from '../../analysis/steps.ts'
 import { bindDocument } from '../../document/bind.ts'
@@ -8,14 +9,16 @@ import { isComposed } from '../../document/pictures.ts'
 import { startOf } from '../../search/results/challenge.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { AppState, Store } from '../store/app-state.ts'
-import { endOf, jump } from '../store/lesson-playback.ts'
-import { currentStep, hasBegun, storyOf } from '../store/predictions.ts'
-import { mainInputs, showStep, showTakeaway } from '../store/step-runs.ts'
+import { inStory } from '../store/modes/bookmark.ts'
+import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
+import { endOf, jump } from '../store/playback/lesson-playback.ts'
+import { afterRun, whenReady } from '../store/runs/when-ready.ts'
 import { createAppStore } from '../store/store.ts'
-import { afterRun, whenReady } from '../store/when-ready.ts'
+import { mainInputs, showStep, showTakeaway } from '../store/story/step-runs.ts'
+import { currentStep, hasBegun, storyOf } from '../store/story/steps.ts'
 
 /** Where the preview is, in terms that outlast an edit. */
-interface Bookmark {
+interface PreviewPosition {
   readonly step: { readonly id: string; readonly index: number } | null
   /** Where it is between steps. */
   readonly cursor: Cursor | 'end'
@@ -23,21 +26,24 @@ interface Bookmark {
   readonly finished: boolean
 }
 
-function bookmarkOf(state: AppState): Bookmark {
-  const home = { ...state, ...state.replay?.home, ...(state.replay ? { approach: null } : {}) }
+function positionOf(state: AppState): PreviewPosition {
+  const home = inStory(state)
   const cursor = home.approach?.to ?? home.cursor
   const index = hasBegun(home) ? currentStep(home) : -1
   const [id, begin] = [storyOf(home)[index]?.id, home.storySteps[index]]
   const isAtStep = id !== undefined && begin && compareCursors(begin, cursor) === 0
   return {
     step: isAtStep ? { id, index } : null,
-    cursor: cursor.time > 0 && cursor.time >= endOf(home).time ? 'end' : cursor,
-    revealed: state.replay !== null,
-    finished: state.finished,
+    cursor: cursor.time > 0 && cursor.time >= endOf(state).time ? 'end' : cursor,
+    revealed: answerHere(state) !== null,
+    finished: isAtTakeaway(state),
   }
 }
 
-function restore(store: StoreApi<Store>, { step, cursor, revealed, finished }: Bookmark): void {
+function restore(
+  store: StoreApi<Store>,
+  { step, cursor, revealed, finished }: PreviewPosition,
+): void {
   const state = store.getState()
   const named = storyOf(state).findIndex(({ id }) => id === step?.id)
   // The edit may have been to the step's id.
@@ -54,20 +60,20 @@ function restore(store: StoreApi<Store>, { step, cursor, revealed, finished }: B
 export class PreviewStore {
   readonly store: StoreApi<Store> = createAppStore(() => undefined, { embed: true })
   /** Set until the latest version has been simulated. */
-  private bookmark: Bookmark | null = null
+  private position: PreviewPosition | null = null
 
   constructor() {
     const { notify } = this.store.getState()
     // What a new version's run has to report is in the editor's list of problems.
     this.store.setState({
       notify: (notice) => {
-        if (!this.bookmark || this.store.getState().refused) notify(notice)
+        if (!this.position || this.store.getState().refused) notify(notice)
       },
     })
   }
 
   clear(): void {
-    this.bookmark = null
+    this.position = null
     this.store.setState({
       document: null,
       inputs: null,
@@ -81,12 +87,13 @@ export class PreviewStore {
   /** Shows a new version at the same step or challenge and with the same parameters. Injected faults are dropped. */
   show(document: ScenarioDocument, onShown: (state: Store) => void): void {
     const before = this.store.getState()
-    const { run, storySteps, cursor, pinned } = { ...before, ...before.replay?.home }
+    const { storySteps, cursor, pinned } = inStory(before)
+    const { run } = before
     const inputs = before.document && mainInputs(before, before.document)
     const gainsStory = before.document?.story.length === 0 && document.story.length > 0
-    const kept = gainsStory ? null : (this.bookmark ?? (run && bookmarkOf(before)))
-    const bookmark = kept ?? firstBookmark(document)
-    this.bookmark = bookmark
+    const kept = gainsStory ? null : (this.position ?? (run && positionOf(before)))
+    const position = kept ?? firstPosition(document)
+    this.position = position
     const challenge = document.challenges?.find(({ id }) => id === before.challenge)
     const keepsParameters =
       inputs && !before.challenge && bindDocument(document, inputs.parameters).ok
@@ -99,19 +106,20 @@ export class PreviewStore {
       authored: true,
       inputs: challenge ? startOf(document, challenge) : start,
       challenge: challenge?.id ?? null,
+      isEdit: true,
     })
-    // The previous picture stays until the new run arrives.
+    // The previous text stays until the new run arrives.
     if (run) this.store.setState({ run, storySteps, cursor, pinned, pane: before.pane })
     afterRun(this.store, () => {
-      this.bookmark = null
+      this.position = null
       onShown(this.store.getState())
-      whenReady(this.store, () => restore(this.store, bookmark))
+      whenReady(this.store, () => restore(this.store, position))
     })
   }
 }
 
 /** Without a story, the start of the run would be an empty diagram. */
-function firstBookmark({ story }: ScenarioDocument): Bookmark {
+function firstPosition({ story }: ScenarioDocument): PreviewPosition {
   const step = story[0] ? { id: story[0].id, index: 0 } : null
   return { step, cursor: step ? BEGIN : 'end', revealed: false, finished: false }
 }

@@ -3,8 +3,9 @@ import type { StoreApi } from 'zustand/vanilla'
 import { guessIsClose } from '../../analysis/predictions.ts'
 import { judge } from '../../search/results/challenge.ts'
 import type { RunView, Store } from '../store/app-state.ts'
-import { forHandingIn, linkOf } from '../store/link.ts'
-import { challengeHere, questionHere, runAnswer } from '../store/predictions.ts'
+import { forHandingIn, linkOf } from '../store/links/link.ts'
+import { challengeHere } from '../store/scenario.ts'
+import { questionHere, runAnswer } from '../store/story/questions.ts'
 
 function answerReport(state: Store, reported: WeakSet<object>): object | null {
   const question = questionHere(state)

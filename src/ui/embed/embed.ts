@@ -1,26 +1,17 @@
 /** The postMessage API of an embedded lesson; see docs/hosting.md. */
+
 import type { StoreApi } from 'zustand/vanilla'
 import { activeSteps, stepIndex } from '../../document/active-steps.ts'
-import { isComposed } from '../../document/pictures.ts'
 import type { Store } from '../store/app-state.ts'
-import { canPageExperiment } from '../store/experiment-actions.ts'
-import { holdsKeys } from '../store/lesson-actions.ts'
-import { endOf } from '../store/lesson-playback.ts'
-import { NOTHING_SELECTED } from '../store/on-screen.ts'
-import {
-  adjacentStep,
-  hasStory,
-  hasTyped,
-  isChangedHere,
-  isOnlyCode,
-  stepHere,
-  stepOrder,
-  storyOf,
-  userFaults,
-} from '../store/predictions.ts'
-import { endReplay } from '../store/replay.ts'
-import { mainInputs, showStep } from '../store/step-runs.ts'
-import { isReady, whenReady } from '../store/when-ready.ts'
+import { userFaults } from '../store/changes/faults.ts'
+import { leaveAnswer } from '../store/modes/answer.ts'
+import { behaviourOf } from '../store/modes/behaviours.ts'
+import { inStory } from '../store/modes/bookmark.ts'
+import { placeOf } from '../store/modes/mode.ts'
+import { showText } from '../store/modes/story.ts'
+import { isReady, whenReady } from '../store/runs/when-ready.ts'
+import { mainInputs, showStep } from '../store/story/step-runs.ts'
+import { stepHere, stepOrder, storyOf } from '../store/story/steps.ts'
 import { reportResults, solutionOf } from './embed-results.ts'
 
 const NAMESPACE = 'one-machine'
@@ -30,7 +21,7 @@ const post = (type: string, fields: object = {}): void =>
   parent.postMessage({ namespace: NAMESPACE, type, ...fields }, '*')
 
 function stepsOf(state: Store): { id: string | undefined; title: string | undefined }[] {
-  const home = { ...state, ...state.replay?.home }
+  const home = inStory(state)
   const story = storyOf(home)
   return stepOrder(home).map((i) => ({ id: story[i]?.id, title: story[i]?.title }))
 }
@@ -46,25 +37,13 @@ function idOfStep(state: Store, name: unknown): unknown {
 /** Whether the lesson has nowhere to go in this direction. */
 function isAtEdge(state: Store, direction: 1 | -1, isDirect: boolean): boolean {
   if (state.refused !== null) return true
-  if (state.replay || state.approach) return false
-  if (!hasStory(state) || (isOnlyCode(state) && state.experiment?.explanation))
-    return direction < 0 ? state.cursor.time === 0 : state.cursor.time >= endOf(state).time
-  if (!isDirect && holdsKeys(state, direction)) return !canPageExperiment(state, direction)
-  const isOutermost = adjacentStep(state, direction) === null
-  if (direction < 0)
-    return (
-      isOutermost &&
-      (state.cursor.time === 0 || isComposed(state.document)) &&
-      !state.finished &&
-      !isChangedHere(state)
-    )
-  // A typed session does not reach the takeaway.
-  return state.finished || (hasTyped(state) && state.cursor.time >= endOf(state).time)
+  return !state.approach && behaviourOf(state).isAtEdge(state, { direction, isDirect })
 }
 
 function goTo(store: StoreApi<Store>, step: unknown, isUndone = false): void {
   const { getState } = store
-  if ((getState().experiment && !isOnlyCode(getState())) || userFaults(getState()).length > 0) {
+  const isChanged = getState().mode.kind === 'experiment' || userFaults(getState()).length > 0
+  if (isChanged || placeOf(getState()) !== 'lesson') {
     if (isUndone) return
     // Undo replaces the queue with a move of its own, which must come before this one and later commands.
     const later = [() => goTo(store, step, true), ...getState().waiting]
@@ -83,8 +62,8 @@ function goTo(store: StoreApi<Store>, step: unknown, isUndone = false): void {
           ? 'No such step. What is open has no steps.'
           : `No such step. Use a step’s id or a number from 1 to ${steps.length}.`,
     })
-  endReplay(store)
-  store.setState({ ...NOTHING_SELECTED, pane: 'story' })
+  leaveAnswer(store)
+  showText(store)
   showStep(store, stepOrder(getState())[position] ?? 0)
 }
 

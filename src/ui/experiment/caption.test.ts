@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { namedInputs } from '../../document/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { explainedRun } from '../../testing/experiments.ts'
-import { captionOf } from './caption.ts'
+import { captionOf } from '../store/explanations/caption.ts'
 
 const document = libraryDocument('two-phase-commit')
 const introduction = document.story.find(({ id }) => id === 'problem')

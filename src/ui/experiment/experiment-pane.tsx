@@ -1,26 +1,23 @@
 /** The side panel during an experiment. */
 
-import type { ReactElement } from 'react'
+import type { PropsWithChildren, ReactElement } from 'react'
 import { TAKEAWAY, takeawayPicture } from '../../document/pictures.ts'
 import { isByHand } from '../../trace/calls.ts'
-import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { part } from '../loading/part.tsx'
 import type { AppState } from '../store/app-state.ts'
-import { isByHandHere, playOn, presentOf } from '../store/by-hand.ts'
-import { appliedChanges, describeValues, differingValues } from '../store/changes.ts'
+import { isByHandHere, presentOf } from '../store/changes/by-hand.ts'
+import { experimentIndex, explanationHere, isAtResult } from '../store/changes/experiment.ts'
+import { hasTyped } from '../store/changes/faults.ts'
+import { keepTriedValues } from '../store/changes/parameter-actions.ts'
+import { appliedChanges, describeValues, differingValues } from '../store/changes/values.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { experimentIndex, explanationHere, isAtResult } from '../store/experiment.ts'
-import { pageExperiment } from '../store/experiment-actions.ts'
-import { keepTriedValues } from '../store/parameter-actions.ts'
-import { hasTyped } from '../store/predictions.ts'
-import { resumeSession, sceneHere } from '../store/session-experiments.ts'
-import { isInSession } from '../store/typing.ts'
-import { isWatching } from '../store/what-if.ts'
+import { experimentHere } from '../store/modes/mode.ts'
+import { sceneHere } from '../store/modes/shell.ts'
+import { pageExperiment } from '../store/playback/experiment-playback.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
-import { MapButton } from '../story/pane-buttons.tsx'
 import { Results } from '../story/results.tsx'
 import { ExperimentText, experimentProgress } from './experiment-text.tsx'
 import { KeptValues } from './kept-values.tsx'
@@ -31,7 +28,8 @@ const ParameterValues = part(() =>
 
 /** The values that the experiment tries, unless they stay through the steps already. */
 function triedValues(state: AppState): string {
-  const { document, inputs, experiment } = state
+  const { document, inputs } = state
+  const experiment = experimentHere(state)
   if (!document || !inputs || !experiment || isByHand(inputs.parameters)) return ''
   const kept = appliedChanges(state)
   const tried = differingValues(document, inputs, experiment.baseline)
@@ -39,7 +37,9 @@ function triedValues(state: AppState): string {
 }
 
 /** The title of the run that the experiment changes, if its step shows two. A new value may make the title false. */
-function comparedRun({ document, experiment, named, inputs }: AppState): string | undefined {
+function comparedRun(state: AppState): string | undefined {
+  const { document, named, inputs } = state
+  const experiment = experimentHere(state)
   if (!document || !experiment || !inputs) return undefined
   if (Object.keys(differingValues(document, inputs, experiment.baseline)).length > 0)
     return undefined
@@ -72,13 +72,10 @@ export function ExperimentPager(): ReactElement | null {
   )
 }
 
-export function ExperimentPane(): ReactElement {
-  const store = useAppStore()
-  const { storyStep, undo, resume } = store.getState()
+/** The explanation at the cursor, with what is known about its run. */
+export function ExperimentAccount(): ReactElement {
   const isSession = useApp(hasTyped)
   const scene = useApp(sceneHere)
-  const isWatched = useApp(isWatching)
-  const leave = isSession ? () => resumeSession(store) : resume
   const progress = useApp(experimentProgress)
   const index = useApp(experimentIndex)
   const count = useApp((s) => explanationHere(s)?.steps.length)
@@ -86,57 +83,83 @@ export function ExperimentPane(): ReactElement {
   const compared = useApp(comparedRun)
   const tried = useApp(triedValues)
   const comparing = useApp((s) => s.other !== null)
-  const isStopped = useApp((s) => isByHandHere(s) && !s.playing && !!explanationHere(s))
-  const goOn = (): void => (isStopped ? playOn(store) : storyStep(1))
   const isEmpty = useApp((s) => isByHandHere(s) && s.inputs?.interventions.length === 0)
   return (
-    <>
-      <div
-        className="step-text experiment-text"
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen
-        tabIndex={0}
-        data-experiment-step={count && index + 1}
-        data-experiment-steps={count}
+    <div
+      className="step-text experiment-text"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen
+      tabIndex={0}
+      data-experiment-step={count && index + 1}
+      data-experiment-steps={count}
+    >
+      <p className={scene ? 'step-count scene-name' : 'step-count'}>{progress}</p>
+      {scene?.watch && !isDecided ? <p className="told scene-watch">{scene.watch}</p> : null}
+      {compared ? <p className="step-count">In the run “{compared}”</p> : null}
+      {tried && isDecided ? <p className="kept-values">{tried}</p> : null}
+      <KeptValues />
+      <ExperimentText hasTable={!comparing && !scene} />
+      {isEmpty ? <ParameterValues /> : null}
+      {comparing && isDecided ? <Results /> : null}
+      {isDecided && !isSession ? <InvariantList failedOnly={false} /> : null}
+    </div>
+  )
+}
+
+interface PageButtonsProps extends PropsWithChildren {
+  /** The label of the button that leaves the explanation. */
+  readonly exit: string
+  readonly onExit: () => void
+}
+
+/** Next stays Next at the result, so that one press too many does not leave. */
+export function PageButtons({ exit, onExit, children }: PageButtonsProps): ReactElement {
+  const storyStep = useApp((s) => s.storyStep)
+  const canGoBack = useApp((s) => experimentIndex(s) > 0)
+  const isDecided = useApp(isAtResult)
+  return (
+    <div className="step-buttons experiment-buttons">
+      <Button look="line" aria-disabled={!canGoBack} onClick={() => canGoBack && storyStep(-1)}>
+        Back
+      </Button>
+      <Button
+        look={isDecided ? 'line' : 'solid'}
+        aria-disabled={isDecided}
+        onClick={() => isDecided || storyStep(1)}
       >
-        <p className={scene ? 'step-count scene-name' : 'step-count'}>{progress}</p>
-        {scene?.watch && !isDecided ? <p className="told scene-watch">{scene.watch}</p> : null}
-        {compared ? <p className="step-count">In the run “{compared}”</p> : null}
-        {tried && isDecided ? <p className="kept-values">{tried}</p> : null}
-        <KeptValues />
-        <ExperimentText hasTable={!comparing && !scene} />
-        {isEmpty ? <ParameterValues /> : null}
-        {comparing && isDecided ? <Results /> : null}
-        {isDecided && !isSession ? <InvariantList failedOnly={false} /> : null}
-      </div>
-      {isWatched ? (
-        <div className="step-buttons map-return" data-decided={isDecided}>
-          <MapButton look={isDecided ? 'solid' : 'line'} />
-        </div>
-      ) : null}
-      <div className="step-buttons">
-        <Button look="line" aria-disabled={index < 1} onClick={() => index > 0 && storyStep(-1)}>
-          Back
+        Next
+      </Button>
+      {children}
+      <Button look={isDecided ? 'solid' : 'line'} onClick={movingFocus(onExit)}>
+        {exit}
+      </Button>
+    </div>
+  )
+}
+
+export function ExperimentPane(): ReactElement {
+  const { undo, resume } = useAppStore().getState()
+  return (
+    <>
+      <ExperimentAccount />
+      <PageButtons exit="Resume the story" onExit={resume}>
+        <Button look="line" onClick={movingFocus(undo)}>
+          Undo
         </Button>
-        {isSession ? null : (
-          <Button look="line" onClick={movingFocus(undo)}>
-            Undo
-          </Button>
-        )}
-        <Button
-          look={isWatched && isDecided ? 'line' : 'solid'}
-          onClick={isDecided ? movingFocus(leave) : goOn}
-        >
-          {!isDecided
-            ? isStopped
-              ? 'Play on'
-              : 'Next'
-            : isSession
-              ? 'Continue typing'
-              : 'Resume the story'}
-        </Button>
-      </div>
-      <GoOn />
-      {isSession ? null : <Done isFolded least={2} />}
+      </PageButtons>
+      <NextMoves />
+      <Done isFolded least={2} />
+    </>
+  )
+}
+
+/** A fault of the map, while it is watched. */
+export function WatchPane(): ReactElement {
+  const visit = useApp((s) => s.visit)
+  return (
+    <>
+      <ExperimentAccount />
+      <PageButtons exit="Back to the map" onExit={() => visit('map')} />
+      <NextMoves />
     </>
   )
 }
@@ -146,10 +169,9 @@ const MOVES_OFFERED = 2
 const LONGEST_VALUES = 28
 
 /** What can be done next, as a line of links. */
-function GoOn(): ReactElement {
+export function NextMoves(): ReactElement {
   const store = useAppStore()
   const { intervene } = store.getState()
-  const isSession = useApp(isInSession)
   const moves = useApp((s) => (isAtResult(s) ? explanationHere(s)?.next : undefined))
   const tried = useApp((s) => (isAtResult(s) ? triedValues(s) : ''))
   const byHand = useApp((s) => isByHand(s.inputs?.parameters ?? {}))
@@ -159,7 +181,7 @@ function GoOn(): ReactElement {
     </Button>
   )
   return (
-    <div className="try-it go-on">
+    <div className="suggestions go-on">
       {moves?.slice(0, MOVES_OFFERED).map(({ label, intervention, replaces }) =>
         offer(label, () => {
           const now =
@@ -172,7 +194,6 @@ function GoOn(): ReactElement {
             keepTriedValues(store),
           )
         : null}
-      {isSession ? <MenuButton /> : null}
     </div>
   )
 }

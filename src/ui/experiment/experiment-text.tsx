@@ -1,31 +1,42 @@
 /** A step of an explanation in words. A result appears only when the picture has reached it. */
 
 import type { ReactElement, ReactNode } from 'react'
+import { actWords } from '../../analysis/describe-intervention.ts'
+import { capital } from '../../analysis/names.ts'
 import { moment } from '../../analysis/numbers.ts'
 import type { ComparisonRow, Explanation } from '../../experiment/explanation.ts'
 import type { AppState } from '../store/app-state.ts'
-import { useApp, useAppStore } from '../store/context.ts'
 import {
   experimentIndex,
   experimentStep,
   explanationHere,
   isRevealed,
   passedViolationNs,
-} from '../store/experiment.ts'
-import { showEvent } from '../store/experiment-actions.ts'
-import { sceneHere } from '../store/session-experiments.ts'
+} from '../store/changes/experiment.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { placeOf } from '../store/modes/mode.ts'
+import { sceneHere } from '../store/modes/shell.ts'
+import { countHappened, listHere } from '../store/pictures/experiment-focus.ts'
+import { showEvent } from '../store/playback/experiment-playback.ts'
 import { Prose } from '../story/prose.tsx'
 import { LessonLink } from '../story/takeaway.tsx'
 import { EventList } from './event-list.tsx'
-import { countHappened, listHere } from './focus.ts'
 import { Harms } from './harms.tsx'
 import { PlainFold } from './plain-fold.tsx'
 import './experiment.css'
 
 export function experimentProgress(state: AppState): string {
   const count = explanationHere(state)?.steps.length ?? 0
-  const name = sceneHere(state)?.label ?? 'Your experiment'
+  const name =
+    sceneHere(state)?.label ?? (placeOf(state) === 'sandbox' ? 'Your sandbox' : 'Your experiment')
   return count < 2 ? name : `${name} · ${experimentIndex(state) + 1} of ${count}`
+}
+
+/** What the user has just done, while its run is simulated. */
+function pendingAction({ held, inputs }: AppState): string {
+  const known = held?.inputs?.interventions
+  const added = known && inputs?.interventions.find((each) => !known.includes(each))
+  return added && held.run ? `${capital(actWords(held.run.trace, added))}.` : ''
 }
 
 /** Keeps each time on one line with its unit. */
@@ -87,9 +98,16 @@ export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolea
   const happened = useApp(countHappened)
   const passedNs = useApp(passedViolationNs)
   const refused = useApp((s) => s.refused)
+  const pending = useApp(pendingAction)
   const isPredicting = useApp((s) => s.presenting && !s.playing && here?.kind === 'change')
   const step = isDecided ? explanation?.steps.at(-1) : here
-  if (!explanation || !step) return <h2>{refused ?? 'Simulating…'}</h2>
+  if (!explanation || !step)
+    return (
+      <>
+        <h2>{refused ?? 'Simulating…'}</h2>
+        {pending ? <Prose text={pending} /> : null}
+      </>
+    )
   const isAhead = step.kind === 'result' && !isDecided
   const { label, harms, unsettledNs, lesson } = isDecided
     ? explanation

@@ -1,13 +1,15 @@
 /** Says which of the user's values the step on screen has, or why it cannot have them. */
+
 import type { ReactElement } from 'react'
 import { applicableParameters } from '../../document/by-hand.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import type { AppState } from '../store/app-state.ts'
-import { appliedChanges, describeValues } from '../store/changes.ts'
+import { explainChanges, undoChanges } from '../store/changes/parameter-actions.ts'
+import { appliedChanges, describeValues } from '../store/changes/values.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { explainChanges, undoChanges } from '../store/parameter-actions.ts'
-import { stepHere } from '../store/predictions.ts'
+import { answerHere, experimentHere, isAtTakeaway } from '../store/modes/mode.ts'
+import { stepHere } from '../store/story/steps.ts'
 import './experiment.css'
 
 const hasAll = (state: AppState): boolean =>
@@ -17,8 +19,8 @@ const hasAll = (state: AppState): boolean =>
 function reasonWithout(state: AppState): string | null {
   if (hasAll(state)) return null
   const step = stepHere(state)
-  if (state.experiment) return 'This experiment began without it.'
-  if (state.finished) return 'The takeaway is about the lesson’s own values.'
+  if (experimentHere(state)) return 'This experiment began without it.'
+  if (isAtTakeaway(state)) return 'The takeaway is about the lesson’s own values.'
   if (step?.ask) return 'The question is about the lesson’s own values.'
   return step?.compare
     ? 'This step compares two of the lesson’s own runs.'
@@ -35,7 +37,7 @@ export function KeptValues(): ReactElement | null {
   const store = useAppStore()
   const values = useApp(applicableValues)
   const reason = useApp(reasonWithout)
-  const canExplain = useApp((s) => !s.experiment && !s.replay && s.refused === null)
+  const canExplain = useApp((s) => !experimentHere(s) && !answerHere(s) && s.refused === null)
   if (!values) return null
   return (
     <p className="kept-values" data-applied={reason === null}>

@@ -3,8 +3,8 @@
 import type { PropsWithChildren, ReactNode } from 'react'
 import type { Explanation } from '../../experiment/explanation.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { isListFolded, PLAIN_ACCOUNT } from '../store/pictures/experiment-focus.ts'
 import { Prose } from '../story/prose.tsx'
-import { isListFolded, PLAIN_ACCOUNT } from './focus.ts'
 
 /** Without a case, its children stand by themselves. */
 export function PlainFold({

@@ -17,7 +17,7 @@ import {
   markLink,
   PROTOCOL_LINK,
   SYLLABUS_LINK,
-} from '../store/plain-links.ts'
+} from '../store/links/plain-links.ts'
 import { Lead, Shelf } from './cards.tsx'
 import { CaseStudies } from './case-studies.tsx'
 import { OpenFile, useDrop } from './open-file.tsx'

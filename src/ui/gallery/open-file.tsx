@@ -3,9 +3,9 @@ import { type ReactElement, useEffect } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { findScenario } from '../loading/library.ts'
 import { withRuntime } from '../loading/page-store.ts'
+import { type Input, readChosen, readDropped } from '../loading/read-files.ts'
 import type { Store } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'
-import { type Input, readChosen, readDropped } from '../store/read-files.ts'
 
 /** Reading starts at once, because a drop's files are available only during its event. */
 function open(store: StoreApi<Store>, reading: Promise<Input>): void {

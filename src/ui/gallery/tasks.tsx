@@ -1,7 +1,7 @@
 /** The challenges and exercises of some lessons. */
 import type { ReactElement } from 'react'
 import type { GalleryEntry } from '../../registry/catalogue.ts'
-import { linkTo } from '../store/plain-links.ts'
+import { linkTo } from '../store/links/plain-links.ts'
 
 export type TaskKind = 'challenges' | 'exercises'
 

@@ -3,10 +3,11 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { NONE } from '../../trace/record.ts'
 import type { Mark, RunView, Store } from '../store/app-state.ts'
-import { RATES } from '../store/lesson-playback.ts'
-import { hasWire, runOf } from '../store/on-screen.ts'
-import { showsMap } from '../store/what-if.ts'
-import type { Theme } from '../theme/first-theme.ts'
+import { showsMap } from '../store/changes/what-if.ts'
+import type { Theme } from '../store/first-theme.ts'
+import { isAtTakeaway } from '../store/modes/mode.ts'
+import { RATES } from '../store/playback/lesson-playback.ts'
+import { hasWire, runOf } from '../store/runs/on-screen.ts'
 import { characterOf } from './key-character.ts'
 import { pressInMap } from './map-keys.ts'
 
@@ -54,6 +55,16 @@ function selectIn(state: Store, comparedRun: 1 | 2): boolean {
   else if ((selection.comparedRun ?? 1) !== comparedRun)
     state.select(comparedRun === 2 ? { entity, comparedRun } : { entity })
   return true
+}
+
+/** Escape closes one thing. In Present it first ends a comparison, which would otherwise outlast the presentation. */
+function closeOne(state: Store): void {
+  const { presenting, other, notice, pane, mode, listsSuggestions, selection } = state
+  if (presenting) return other ? state.compare(false) : state.present(false)
+  if (notice) state.notify(null)
+  else if (pane !== 'story' || mode.kind === 'map' || listsSuggestions) state.setPane('story')
+  else if (selection) state.select(null)
+  else state.compare(false)
 }
 
 export const KEYS: readonly Key[] = [
@@ -168,14 +179,14 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['i'],
     shown: ['I'],
-    does: 'try a suggested change',
-    act: (s) => s.setPane(s.pane === 'try' ? 'story' : 'try'),
+    does: 'list the things to try',
+    act: (s) => s.listSuggestions(!s.listsSuggestions),
   },
   {
     keys: ['k'],
     shown: ['K'],
     does: 'open or close “What if?”; in it, ← → choose the fault (with Shift in Present), ↑ ↓ a case, and Enter watches it',
-    act: (s) => (showsMap(s) ? s.setPane('story') : s.openMap()),
+    act: (s) => (showsMap(s) ? s.setPane('story') : s.visit('map')),
   },
   {
     keys: ['c'],
@@ -190,12 +201,7 @@ export const KEYS: readonly Key[] = [
     shown: ['Esc'],
     does: 'exit, close, or clear the selection',
     always: true,
-    act: (s) => {
-      if (s.presenting) s.present(false)
-      else if (s.notice) s.notify(null)
-      else if (s.pane !== 'story') s.setPane('story')
-      else s.select(null)
-    },
+    act: closeOne,
   },
   {
     keys: ['b'],
@@ -277,7 +283,7 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
   if (state.screen !== 'scenario' && !isPage) return
   if (showsMap(state) && pressInMap(store, meant)) return event.preventDefault()
   // A held key stops at a question and at the takeaway.
-  if (event.repeat && (state.openQuestion !== null || state.finished) && GO_ON.includes(meant))
+  if (event.repeat && (state.openQuestion !== null || isAtTakeaway(state)) && GO_ON.includes(meant))
     return event.preventDefault()
   if (entry.act(state, meant) === false) return
   event.preventDefault()

@@ -3,8 +3,8 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { FAULT_KINDS } from '../../document/case-schema.ts'
 import type { Store } from '../store/app-state.ts'
-import { mapChoice, mapLines } from '../store/what-if.ts'
-import { chooseKind, chooseWindow } from '../store/what-if-actions.ts'
+import { mapChoice, mapLines } from '../store/changes/what-if.ts'
+import { chooseKind, chooseWindow } from '../store/modes/map.ts'
 
 /** These do what they do everywhere. */
 const USUAL = ['PageUp', 'PageDown', 'Escape', '.', ...'kpbts?xiew']

@@ -11,7 +11,7 @@ import {
   lectureContents,
   lectureLesson,
 } from '../../share/lecture.ts'
-import { download } from '../share/download.ts'
+import { download } from '../controls/download.ts'
 import { slugOf } from '../share/files.ts'
 
 const FORMAT = 'one-machine-lecture-1'

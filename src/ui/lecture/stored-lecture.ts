@@ -15,12 +15,12 @@ import {
 } from '../../share/lecture.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
 import { findScenario } from '../loading/library.ts'
+import type { Input } from '../loading/read-files.ts'
 import { forLecture } from '../share/from-start.ts'
-import { readLink } from '../store/link.ts'
+import { readLink } from '../store/links/link.ts'
 import { readPreference, writePreference } from '../store/memory.ts'
-import type { Input } from '../store/read-files.ts'
 import { readLecture } from './lecture-file.ts'
-import '../store/own-document.ts'
+import '../store/links/own-document.ts'
 
 const KEY = 'lectures'
 /** Where earlier versions keep their only lecture. It is read, but never changed. */

@@ -2,7 +2,7 @@
 import { Component, type ReactElement, type ReactNode, useEffect } from 'react'
 import { Button } from '../controls/button.tsx'
 import { useAppStore } from '../store/context.ts'
-import { loadFailure, RELOAD } from './load-failure.ts'
+import { loadFailure, RELOAD } from '../store/load-failure.ts'
 
 interface Props {
   readonly children: ReactNode

@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { AppState, Store } from '../store/app-state.ts'
 import { initialState } from '../store/initial-state.ts'
-import { loadFailure } from './load-failure.ts'
+import { loadFailure } from '../store/load-failure.ts'
 import { loadRuntime } from './parts.ts'
 
 type Runtime = Awaited<ReturnType<typeof loadRuntime>>

@@ -14,5 +14,5 @@ export const loadWhatIf = (): Promise<typeof import('../what-if/parts.ts')> =>
 export const loadDialogs = (): Promise<typeof import('../dialogs/dialogs.tsx')> =>
   import('../dialogs/dialogs.tsx')
 
-export const loadOwnDocument = (): Promise<typeof import('../store/own-document.ts')> =>
-  import('../store/own-document.ts')
+export const loadOwnDocument = (): Promise<typeof import('../store/links/own-document.ts')> =>
+  import('../store/links/own-document.ts')

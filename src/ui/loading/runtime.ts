@@ -1,15 +1,15 @@
 /** Everything that acts on the store. The gallery appears without it, and `page-store.ts` loads it. */
 import type { StoreApi } from 'zustand/vanilla'
 import { listenToKeys, press } from '../keyboard/keyboard.ts'
-import { Address } from '../store/address.ts'
 import type { Store } from '../store/app-state.ts'
-import { startPlayback } from '../store/playback.ts'
-import { Runs } from '../store/runs.ts'
+import { Address } from '../store/links/address.ts'
+import { startPlayback } from '../store/playback/playback.ts'
+import { Runs } from '../store/runs/runs.ts'
 import { addActions } from '../store/store.ts'
 import { findScenario } from './library.ts'
 
 export { Spoken } from '../chrome/spoken.tsx'
-export { openFile } from '../store/open-file.ts'
+export { openFile } from './open-file.ts'
 
 /** A worker's first run in Python also compiles the interpreter, so the gallery makes a short one while it is being read. */
 const WARM_UP = { lesson: 'paxos', afterMs: 600 }

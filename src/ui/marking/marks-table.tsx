@@ -4,8 +4,8 @@ import { count } from '../../analysis/numbers.ts'
 import type { Mark } from '../../marking/mark.ts'
 import { marksCsv } from '../../marking/reports.ts'
 import { Button } from '../controls/button.tsx'
+import { download } from '../controls/download.ts'
 import { ROLE } from '../lab/table-roles.ts'
-import { download } from '../share/download.ts'
 import type { Results } from './session.ts'
 
 const VERDICTS: Readonly<Record<Mark['verdict'], string>> = {

@@ -3,16 +3,14 @@ import type { ReactElement } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { Button } from '../controls/button.tsx'
 import { addLinks } from '../lecture/stored-lecture.ts'
+import { editText } from '../loading/edit-text.ts'
 import { FILES, fileStem } from '../share/files.ts'
-import { startAnnotating } from '../store/annotating.ts'
 import type { Store } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { editText } from '../store/edit-text.ts'
-import { linkOf } from '../store/link.ts'
-import { runToCompare } from '../store/on-screen.ts'
-import { draftOf, hasStory, showsCode } from '../store/predictions.ts'
-import { isInSession } from '../store/typing.ts'
-import { offersMap, showsMap } from '../store/what-if.ts'
+import { linkOf } from '../store/links/link.ts'
+import { runToCompare } from '../store/runs/on-screen.ts'
+import { draftOf } from '../store/scenario.ts'
+import { startAnnotating } from '../store/story/annotating.ts'
 
 /** False if it does not apply. */
 type Item = readonly [label: string, act: () => unknown] | false
@@ -24,12 +22,10 @@ function runItems(state: Store): Item[] {
   // On a phone these lie out of sight, below the story's buttons.
   const isNarrow = matchMedia('(max-width: 719px)').matches
   return [
-    isNarrow && hasStory(state) && !showsCode(state) && ['Try it', () => state.setPane('try')],
+    ['Choose a fault…', () => state.openMenu({})],
+    ['Things to try', () => state.listSuggestions(true)],
     (isNarrow || presenting) && ['Parameters', () => state.setPane('parameters')],
     !other && runToCompare(state) !== null && ['Compare runs', () => state.compare(true)],
-    (isNarrow || isInSession(state)) &&
-      offersMap(state) &&
-      !showsMap(state) && ['What if?', state.openMap],
     isSwept && ['Parameter sweep', () => state.openLab(`view=sweep&scenario=${document?.id}`)],
     ['Results and state', () => state.setPane('run')],
     ['List of events', () => state.setPane('events')],

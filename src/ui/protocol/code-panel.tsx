@@ -13,20 +13,27 @@ import { listed } from '../../analysis/describe-intervention.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import { failureOf } from '../../analysis/protocol/failure.ts'
+import type { Counterexample } from '../../search/results/check.ts'
 import { NONE } from '../../trace/record.ts'
 import { MenuButton } from '../act/menu-button.tsx'
+import { OperationBar } from '../act/operations.tsx'
 import { Button } from '../controls/button.tsx'
+import { movingFocus } from '../controls/focus.ts'
 import { OpenFile, StorageAlert, saveFile, useFileShortcuts } from '../editor/draft-files.tsx'
 import { useDrafts } from '../editor/drafts.ts'
 import { DraftsDialog } from '../editor/drafts-dialog.tsx'
 import { NewDialog } from '../editor/new-dialog.tsx'
 import { IS_FULL_SITE } from '../loading/offline.ts'
+import { SandboxButtons } from '../sandbox/sandbox-buttons.tsx'
+import { isExplaining } from '../store/changes/experiment.ts'
+import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isExplaining } from '../store/experiment.ts'
-import { runOf } from '../store/on-screen.ts'
-import { isMapping } from '../store/what-if.ts'
-import { isReady } from '../store/when-ready.ts'
-import { MapPane, OtherPane } from '../story/lesson-panel.tsx'
+import { runOf } from '../store/runs/on-screen.ts'
+import { isReady } from '../store/runs/when-ready.ts'
+import { OtherPane } from '../story/lesson-panel.tsx'
+import { MapPane } from '../story/panels.tsx'
+import { PlaceSwitch } from '../story/place-switch.tsx'
+import { SuggestionList } from '../story/suggestions.tsx'
 import { CaseStudyPane } from './case-study-pane.tsx'
 import { CheckBar, LinesNeverRun } from './check-bar.tsx'
 import { CodeEditor, type CodeHandle } from './code-editor.tsx'
@@ -45,6 +52,7 @@ export function CodePanel(): ReactElement {
   const store = useAppStore()
   const code = useRef<CodeHandle>(null)
   const document = useApp((s) => s.document)
+  const isPresented = useApp((s) => s.presenting)
   const opened = useDrafts((s) => s.opened)
   // biome-ignore lint/correctness/useExhaustiveDependencies: another document or draft is the trigger
   useLayoutEffect(() => openCode(store), [store, document, opened])
@@ -59,6 +67,7 @@ export function CodePanel(): ReactElement {
   }
   return (
     <section className="code-panel" aria-label="Code" onKeyDown={onKeyDown}>
+      {isPresented ? null : <PlaceSwitch />}
       <Tools find={() => code.current?.find()} />
       <StorageAlert />
       <DraftNote />
@@ -178,13 +187,7 @@ function Results({
       ) : null}
       {isLoaded && !check && run?.summary && failureOf(run).record === NONE ? <NearbyNote /> : null}
       {pane === 'story' ? (
-        <>
-          <SelectedMessage goTo={goTo} />
-          {run && !problem ? <RunStory run={run} found={found} goTo={goTo} /> : null}
-          {run ? <RunWarnings run={run} /> : null}
-        </>
-      ) : pane === 'what-if' ? (
-        <MapPane />
+        <PlaceOfCode goTo={goTo} found={found} />
       ) : (
         <>
           <Button
@@ -200,6 +203,34 @@ function Results({
         </>
       )}
     </section>
+  )
+}
+
+/** What the Lesson, the Sandbox or the map shows under the code. */
+function PlaceOfCode({
+  goTo,
+  found,
+}: Pick<CodeHandle, 'goTo'> & { readonly found: Counterexample | undefined }): ReactElement {
+  const { problem } = useCode()
+  const run = useShownRun()
+  const kind = useApp((s) => s.mode.kind)
+  const isWatched = kind === 'watch'
+  const visit = useApp((s) => s.visit)
+  if (kind === 'map') return <MapPane />
+  return (
+    <>
+      <OperationBar />
+      <SuggestionList />
+      <SelectedMessage goTo={goTo} />
+      {run && !problem ? <RunStory run={run} found={found} goTo={goTo} /> : null}
+      {run ? <RunWarnings run={run} /> : null}
+      {isWatched ? (
+        <Button look="line" onClick={movingFocus(() => visit('map'))}>
+          Back to the map
+        </Button>
+      ) : null}
+      {kind === 'operations' ? <SandboxButtons /> : null}
+    </>
   )
 }
 

@@ -5,7 +5,7 @@ import { countWhile } from '../../trace/search.ts'
 import type { PrintedLine } from '../../trace/setup.ts'
 import type { RunView } from '../store/app-state.ts'
 import { useAppStore, useSettledCursor } from '../store/context.ts'
-import { jump } from '../store/lesson-playback.ts'
+import { jump } from '../store/playback/lesson-playback.ts'
 
 /** Of a longer list, those around the cursor are shown. */
 const MOST_LINES = 200

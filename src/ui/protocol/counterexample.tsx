@@ -5,9 +5,9 @@ import type { Explanation } from '../../experiment/explanation.ts'
 import { NS_PER_MS } from '../../trace/time-units.ts'
 import { Bold } from '../controls/bold.tsx'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
+import { experimentIndex, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { experimentIndex, isAtResult } from '../store/experiment.ts'
-import { showExperimentStep } from '../store/experiment-actions.ts'
+import { showExperimentStep } from '../store/playback/experiment-playback.ts'
 
 export function CounterexampleSteps({ steps }: Pick<Explanation, 'steps'>): ReactElement {
   const store = useAppStore()

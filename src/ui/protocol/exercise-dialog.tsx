@@ -10,7 +10,7 @@ import { Button } from '../controls/button.tsx'
 import { TextField } from '../controls/fields.tsx'
 import { Dialog } from '../dialogs/dialog.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import { HOST_LIMITS, loadDocument } from '../store/own-document.ts'
+import { HOST_LIMITS, loadDocument } from '../store/links/own-document.ts'
 import { loadCode } from './session.ts'
 
 const SENTENCE_MAX = 300

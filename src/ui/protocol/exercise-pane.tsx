@@ -12,7 +12,7 @@ import {
 import { outageText } from '../../protocol/long-outage.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import { linkTo } from '../store/plain-links.ts'
+import { linkTo } from '../store/links/plain-links.ts'
 import { replaceCode, useCode } from './session.ts'
 import { type CheckState, useCheck } from './use-check.ts'
 import '../challenge/challenge.css'

@@ -20,15 +20,15 @@ import {
   useDrafts,
 } from '../editor/drafts.ts'
 import { findScenario } from '../loading/library.ts'
-import { loadFailure } from '../loading/load-failure.ts'
 import type { AppState, Store } from '../store/app-state.ts'
-import { appliedChanges } from '../store/changes.ts'
-import { isAtResult } from '../store/experiment.ts'
-import { endOf } from '../store/lesson-playback.ts'
-import { pageHere } from '../store/predictions.ts'
-import { afterRun } from '../store/when-ready.ts'
+import { isAtResult } from '../store/changes/experiment.ts'
+import { appliedChanges } from '../store/changes/values.ts'
+import { loadFailure } from '../store/load-failure.ts'
+import { endOf } from '../store/playback/lesson-playback.ts'
+import { afterRun } from '../store/runs/when-ready.ts'
+import { pageHere } from '../store/story/steps.ts'
 import { keepCounterexample, showOutcome } from './use-check.ts'
-import '../store/own-document.ts'
+import '../store/links/own-document.ts'
 
 const PAUSE_MS = 500
 
@@ -128,6 +128,7 @@ export function loadCode(store: StoreApi<Store>): boolean {
     authored: true,
     code: true,
     isEdit: true,
+    isMap: state.mode.kind === 'map',
   })
   store.setState({ pane, dialog, notice, whatIf: state.whatIf })
   if (follows) followOutcome(store)

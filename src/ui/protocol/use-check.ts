@@ -23,11 +23,12 @@ import { runCheck } from '../../worker/client-pool.ts'
 import type { CheckRequest } from '../../worker/messages.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
-import { showResult } from '../store/experiment-actions.ts'
-import { keepingExperiment } from '../store/left-experiment.ts'
-import { endOf, jump } from '../store/lesson-playback.ts'
-import { NOTHING_SELECTED } from '../store/on-screen.ts'
-import { afterRun } from '../store/when-ready.ts'
+import { bookmarkOf } from '../store/modes/bookmark.ts'
+import { offerReturn } from '../store/modes/experiment.ts'
+import { showResult } from '../store/playback/experiment-playback.ts'
+import { endOf, jump } from '../store/playback/lesson-playback.ts'
+import { NOTHING_SELECTED } from '../store/runs/on-screen.ts'
+import { afterRun } from '../store/runs/when-ready.ts'
 
 export interface CheckState extends Omit<Tally, 'mostSteps'> {
   readonly document: ScenarioDocument
@@ -81,12 +82,10 @@ export function showExample(store: StoreApi<Store>, { time, ...inputs }: Example
 
 /** The run replaces the one on screen. If that was staged with calls, the user can return to it. */
 function showRun(store: StoreApi<Store>, inputs: Partial<RunInputs>, move: () => void): void {
-  const show = (): void => {
-    store.getState().change(inputs)
-    afterRun(store, move)
-  }
-  if (callsOf(store.getState()).length > 0) keepingExperiment(store, show, true)
-  else show()
+  const before = store.getState()
+  before.change(inputs)
+  afterRun(store, move)
+  if (callsOf(before).length > 0) offerReturn(store, bookmarkOf(before))
 }
 
 export const cancelCheck = (): void => stop?.()

@@ -1,28 +1,25 @@
 /** The screen of a scenario, which is also the presentation and the embedded view. */
 
 import { type ReactElement, useState } from 'react'
-import { OperationBar } from '../act/operations.tsx'
 import { PlaceMenu } from '../act/place-menu.tsx'
 import { TopBar } from '../chrome/top-bar.tsx'
 import { Button } from '../controls/button.tsx'
 import { Inspector } from '../inspector/lazy.ts'
 import { part } from '../loading/part.tsx'
 import { loadWhatIf } from '../loading/parts.ts'
+import { showsMap } from '../store/changes/what-if.ts'
 import { useApp } from '../store/context.ts'
-import { showsCode, showsVariables } from '../store/predictions.ts'
-import { isInSession, isPlainSession } from '../store/typing.ts'
-import { showsMap } from '../store/what-if.ts'
+import { showsCode, showsVariables } from '../store/scenario.ts'
 import { LessonPanel } from '../story/lesson-panel.tsx'
-import { SessionControls } from '../story/session-controls.tsx'
 import { hasShell, SystemPanels, useNeedsTerminals } from '../story/system-panels.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
-import { Picture } from './picture.tsx'
-import { Tabs } from './tabs.tsx'
+import { Picture } from '../viewer/picture.tsx'
+import { Tabs } from '../viewer/tabs.tsx'
 import { usePointerActivity, usePresentation } from './use-presentation.ts'
 import './lesson-screen.css'
 import './story-column.css'
 import './presentation.css'
-import './typed-session.css'
+import './terminals.css'
 import './lesson-small.css'
 
 const CodePanel = part(() => import('../protocol/code-panel.tsx').then((its) => its.CodePanel))
@@ -32,17 +29,15 @@ const MapPicture = part(() => loadWhatIf().then((its) => its.MapPicture))
 
 export function Lesson(): ReactElement {
   const mode = useApp((s) => (s.presenting ? 'presentation' : s.embed ? 'embed' : 'page'))
-  // A typed session has no story to tell, so its picture gets the whole width.
-  const isSession = useApp(isPlainSession)
   const isMap = useApp(showsMap)
-  const hasControls = useApp(isInSession) && !isMap
+  const kind = useApp((s) => s.mode.kind)
   const isCode = useApp(showsCode)
   const hasVariables = useApp(showsVariables) && !isMap
   const hasDocument = useApp((s) => s.document !== null)
   const floats = useApp(({ selection, pane }) => {
     if (!selection || pane !== 'story') return selection !== null && pane === 'run'
     // The panel beside the code describes a selected message itself.
-    return isCode ? !selection.entity.includes('/') : isSession
+    return isCode && !selection.entity.includes('/')
   })
   usePresentation()
   const isPointing = usePointerActivity(mode === 'presentation')
@@ -53,7 +48,7 @@ export function Lesson(): ReactElement {
     <main
       className="lesson-screen"
       data-mode={mode}
-      data-session={hasControls && !isSession ? 'with-panel' : isSession}
+      data-activity={kind}
       data-pointing={isPointing}
       data-code={isCode}
       data-map={isMap}
@@ -73,7 +68,6 @@ export function Lesson(): ReactElement {
       <div className="picture-place">
         {hasVariables ? <Variables /> : null}
         {mode === 'page' && !isMap ? <Tabs /> : null}
-        {isMap ? null : <OperationBar />}
         {isMap ? (
           <MapPicture />
         ) : hasDocument ? (
@@ -85,8 +79,7 @@ export function Lesson(): ReactElement {
         {floats ? <Inspector isFloating /> : null}
       </div>
       <SystemPanels hidden={isMap || (foldsTerminals && !wantsTerminals)} />
-      {isCode ? null : <LessonPanel inspects={!isSession} />}
-      {hasControls ? <SessionControls /> : null}
+      {isCode ? null : <LessonPanel />}
       {hasDocument && !isMap ? <LessonBar /> : null}
     </main>
   )

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react'
 import { Announcements } from '../story/announcements.tsx'
+import { RunProgress } from '../viewer/run-progress.tsx'
 import { Lesson } from './lesson.tsx'
-import { RunProgress } from './run-progress.tsx'
 import { useEarlyLoading } from './use-early-loading.ts'
 import { usePrint } from './use-print.ts'
 

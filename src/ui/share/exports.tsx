@@ -2,10 +2,10 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
+import { download } from '../controls/download.ts'
 import { saveLecture } from '../lecture/lecture-file.ts'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
 import { useAppStore } from '../store/context.ts'
-import { download } from './download.ts'
 import { FILES, failedToLoad, fileStem } from './files.ts'
 
 /** Resolves to the message to show. The signal fires when the dialog closes or another export starts. */

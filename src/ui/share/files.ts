@@ -2,8 +2,8 @@
 import { DOCUMENT_BYTES_MAX } from '../../document/load.ts'
 import { withSession } from '../../document/with-session.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
-import { loadFailure } from '../loading/load-failure.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
+import { loadFailure } from '../store/load-failure.ts'
 
 export function failedToLoad(): never {
   throw new Error(`${loadFailure('The exporter').sentence} Reload the page.`)

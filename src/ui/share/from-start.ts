@@ -13,9 +13,9 @@ import {
 import { startOf } from '../../search/results/challenge.ts'
 import { type LinkState, USUAL_VIEW } from '../../share/state.ts'
 import type { Opening } from '../store/app-state.ts'
-import { mainOf } from '../store/link.ts'
-import { openedRun } from '../store/opening.ts'
-import { openedPage } from '../store/pages.ts'
+import { mainOf } from '../store/links/link.ts'
+import { openedRun } from '../store/links/opening.ts'
+import { openedPage } from '../store/story/pages.ts'
 
 /** Keeps the settings of the main run, but not the user's faults, which may be a solution. */
 export function fromStart(

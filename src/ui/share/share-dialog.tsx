@@ -1,4 +1,5 @@
 /** The link, its QR code and iframe code, and the exports. */
+
 import { type ReactElement, useId, useMemo, useRef, useState } from 'react'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
@@ -8,9 +9,10 @@ import { IS_FULL_SITE } from '../loading/offline.ts'
 import { ShareNote } from '../protocol/share-note.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { forHandingIn, linkOf, linkStateOf } from '../store/link.ts'
+import { forHandingIn, linkOf, linkStateOf } from '../store/links/link.ts'
 import { readPreference, writePreference } from '../store/memory.ts'
-import { mainInputs } from '../store/step-runs.ts'
+import { isAtTakeaway } from '../store/modes/mode.ts'
+import { mainInputs } from '../store/story/step-runs.ts'
 import { iframeCode, pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
 import { Exports } from './exports.tsx'
 import { fromStart } from './from-start.ts'
@@ -48,7 +50,7 @@ export function ShareDialog(): ReactElement {
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit may load after the dialog has opened
   const state = useMemo(() => forHandingIn(getState()), [getState, document])
   // A teacher who has previewed a lesson to its end wants students to begin it.
-  const [isFromStart, setFromStart] = useState(state.finished && state.annotation !== null)
+  const [isFromStart, setFromStart] = useState(isAtTakeaway(state) && state.annotation !== null)
   const link = useMemo(() => (isFromStart ? startLink(state) : linkOf(state)), [isFromStart, state])
   const decoded = useMemo(() => decodeLink(link), [link])
   const isPage = decoded.ok && decoded.state.page !== undefined

@@ -1,14 +1,14 @@
-import { eventScale } from '../picture/event-scale.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
-import { secondRunOf } from '../screens/step-focus.ts'
-import type { AppState, Opening, RunView, Store } from '../store/app-state.ts'
-import { endOf, finishApproach } from '../store/lesson-playback.ts'
-import { isRunComplete } from '../store/on-screen.ts'
-import { questionHere, stepOrder } from '../store/predictions.ts'
-import { endReplay } from '../store/replay.ts'
-import { runToPrepare, showStep, showTakeaway } from '../store/step-runs.ts'
+import type { AppState, Opening, Store } from '../store/app-state.ts'
+import { leaveAnswer } from '../store/modes/answer.ts'
+import { secondRunOf } from '../store/pictures/step-focus.ts'
+import { endOf, finishApproach } from '../store/playback/lesson-playback.ts'
+import { isRunComplete, scaleOf } from '../store/runs/on-screen.ts'
+import { isReady } from '../store/runs/when-ready.ts'
 import { createAppStore } from '../store/store.ts'
-import { isReady } from '../store/when-ready.ts'
+import { questionHere } from '../store/story/questions.ts'
+import { runToPrepare, showStep, showTakeaway } from '../store/story/step-runs.ts'
+import { stepOrder } from '../store/story/steps.ts'
 
 export interface WalkedLesson {
   readonly start: AppState
@@ -43,13 +43,11 @@ async function settle(signal: AbortSignal): Promise<AppState> {
   await until(
     (state) =>
       isRunComplete(state) &&
+      scaleOf(state) !== null &&
       state.needed === null &&
       !Object.values(state.backgroundResults).includes(null),
     signal,
   )
-  const model = await loadLessonModel(store.getState().run as RunView)
-  signal.throwIfAborted()
-  store.setState({ scale: eventScale(model) })
   finishApproach(store)
   await until((state) => !isReady(state) || !runToPrepare(state), signal)
   const second = secondRunOf(store.getState())
@@ -75,7 +73,7 @@ export async function walkLesson(
     if (reveal && questionHere(state)) {
       store.getState().reveal()
       answer = await settle(signal)
-      endReplay(store)
+      leaveAnswer(store)
     }
     steps.push({ number: steps.length + 1, state, answer })
   }

@@ -4,8 +4,9 @@ import type { Cursor } from '../../trace/cursor.ts'
 import type { Layer } from '../../trace/record.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
 import type { TypedFault } from '../../trace/typed-faults.ts'
-import type { Theme } from '../theme/first-theme.ts'
 import type { AppState, Mark, Notice, Opening, Pane, Tab } from './app-state.ts'
+import type { Theme } from './first-theme.ts'
+import type { Place } from './modes/mode.ts'
 
 export interface AppActions {
   open(id: string): void
@@ -58,8 +59,9 @@ export interface AppActions {
   setTab(tab: Tab): void
   setRate(rate: number): void
   setPane(pane: Pane): void
-  /** Opens the “What if?” map, unless it would give an answer away. */
-  openMap(): void
+  listSuggestions(on: boolean): void
+  /** Goes to the Lesson, the Sandbox or “What if?”, unless the scenario lacks it or it would give an answer away. */
+  visit(place: Place): void
   /** Injects the fault of the window that is chosen in the map. */
   watchChoice(): void
   applySuggestion(suggestion: Suggestion): void

@@ -14,9 +14,12 @@ import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { MapProgress } from '../../what-if/results/window-list.ts'
-import type { Theme } from '../theme/first-theme.ts'
 import type { AppActions } from './app-actions.ts'
+import type { Theme } from './first-theme.ts'
+import type { Bookmark } from './modes/bookmark.ts'
+import type { Mode } from './modes/mode.ts'
 import type { PlaceMenu } from './place-menu.ts'
+import type { Runs } from './runs/runs.ts'
 
 /** A run on the page. Its trace is still growing until `summary` is set. */
 export interface RunView {
@@ -52,59 +55,6 @@ export interface Approach {
   readonly restSeconds?: number
 }
 
-/** A revealed question whose answering run is on screen. */
-export interface Replay {
-  readonly storyStep: StoryStep
-  /** The range that is played; known once the run has arrived. */
-  readonly from?: Cursor
-  readonly to?: Cursor
-  /** Restored when the story continues. */
-  readonly home: Pick<AppState, 'inputs' | 'run' | 'storySteps' | 'cursor' | 'pinned'>
-}
-
-/** A run with the user's changes. Its explanation takes the place of the story. */
-export interface Experiment {
-  /** The run without those changes. */
-  readonly baseline: RunInputs
-  /** The id of the step at which they were made, or `TAKEAWAY`. */
-  readonly page: string | undefined
-  /** Which of its steps is shown where several share an instant. */
-  readonly step: number | null
-  /** The runs that Undo returns to, the latest last. */
-  readonly earlier: readonly RunInputs[]
-  /** Absent until it is known; null if there is nothing to explain. */
-  readonly explanation?: Explanation | null
-  /** The runs that each omit a fault, while they are being simulated. */
-  readonly omissions: readonly RunInputs[]
-  /** A link waits for those runs, because it names a step of the final explanation. */
-  readonly isLinked?: boolean
-  /** The user has gone from the result to a line of its list. */
-  readonly isRevealed?: boolean
-  /** Where a typed session was when its faults were explained. */
-  readonly left?: Cursor
-}
-
-/** What a scene or a session's first line has taken the place of. Undo returns to it. */
-export interface Replaced extends Pick<AppState, 'cursor' | 'named' | 'changes' | 'replaced'> {
-  readonly inputs: RunInputs
-  readonly page: string | undefined
-  /** The interventions that took its place. */
-  readonly by: readonly Intervention[]
-}
-
-/** A run and a place in it, to which the map or a watched fault returns. */
-export type MapHome = Replay['home'] &
-  Pick<AppState, 'named' | 'main' | 'changes' | 'experiment' | 'replay' | 'finished'> &
-  Pick<AppState, 'comparisonCandidate' | 'other' | 'figure'>
-
-/** The run that “Watch it” has made, and where the map was opened. */
-export interface Watched {
-  readonly inputs: RunInputs
-  readonly fault: Intervention
-  /** Absent after a link, which holds only the fault. */
-  readonly home?: MapHome & Pick<AppState, 'whatIf' | 'mapOrigin' | 'code'>
-}
-
 /** What a step says in a run with the user's values. A part is absent where the author's still holds. */
 export interface Caption {
   readonly run: RunView
@@ -134,7 +84,7 @@ export type Screen =
   | 'protocol'
   | 'syllabus'
 export type Tab = 'diagram' | 'timeline' | 'wire'
-export type Pane = 'story' | 'parameters' | 'why' | 'about' | 'try' | 'run' | 'events' | 'what-if'
+export type Pane = 'story' | 'parameters' | 'why' | 'about' | 'run' | 'events'
 export type Metrics = RunSummary['metrics']
 export interface Answer {
   readonly choice: number | null
@@ -184,8 +134,14 @@ export interface AppState {
   readonly prepared: ReadonlyMap<string, RunView | null>
   /** The run that a move waits for. */
   readonly needed: RunInputs | null
-  readonly experiment: Experiment | null
-  readonly replaced: Replaced | null
+  /** What the user is doing. Only `modes/go.ts` changes it. */
+  readonly mode: Mode
+  /** Where this mode leads back: the question of an answer, the opener of the map, or the run before the latest change. */
+  readonly back: Bookmark | null
+  /** The modes that the user has left, the latest last. The three places return to them. */
+  readonly bookmarks: readonly Bookmark[]
+  /** The last state that could be drawn, while the requested run cannot. */
+  readonly held: AppState | null
   /** The user's values, which every step takes if its events exist with them. */
   readonly changes: Values
   readonly caption: Caption | null
@@ -213,7 +169,6 @@ export interface AppState {
   readonly code: boolean
   /** Counts the edits of code that were run, so that the history can tell them from other documents. */
   readonly edits: number
-  readonly replay: Replay | null
   /** The figure that the user has chosen in place of the step's. */
   readonly figure: string | null
   /** The command or transaction that the picture shows alone. */
@@ -222,19 +177,10 @@ export interface AppState {
   readonly chosenEvent: string | null
   /** Which step is shown where several share an instant. */
   readonly pinned: number
-  /** Whether the takeaway is shown. */
-  readonly finished: boolean
   /** Moves to make once the run has arrived, so that no key press is lost. */
   readonly waiting: readonly (() => void)[]
   /** The scenario that Next opens from the takeaway. */
   readonly successor: string | null
-  /** The lessons and experiments that Next has left, the latest last, each with the page to which it led. */
-  readonly leftPages: readonly (Pick<AppState, 'answers'> & {
-    readonly link: string
-    readonly arrival: string
-  })[]
-  /** The experiment that the user left last. `run` returns to it. */
-  readonly leftExperiment: { readonly document: ScenarioDocument; readonly run: () => void } | null
   readonly scale: EventScale | null
   /** The playback speed; 1 is normal. */
   readonly rate: number
@@ -269,21 +215,18 @@ export interface AppState {
   readonly menu: PlaceMenu | null
   /** What the user has last typed or chosen for each argument of an operation or fault. */
   readonly lastArguments: Readonly<Record<string, string>>
-  /** The cursor stays where an operation or fault is added, instead of playing on to its result. */
-  readonly staysAfterChange: boolean
   /** `plot:` and the name of one of the scenario’s own plots. */
   readonly dialog: 'share' | 'keys' | 'makefile' | 'lecture' | `plot:${string}` | null
   /** The dropped makefile's text; null: the document's. */
   readonly makefile: string | null
   /** What the side panel shows. */
   readonly pane: Pane
-  /** What is chosen in the “What if?” map, which is open while it is the pane. */
+  /** Whether the side panel lists every suggestion of the lesson. */
+  readonly listsSuggestions: boolean
+  /** What is chosen in the “What if?” map. */
   readonly whatIf: MapView
   /** The results of the map on screen. */
   readonly faultMap: MapProgress | null
-  /** The page from which the map was opened, if the map shows the run of the lesson's cases instead. */
-  readonly mapOrigin: MapHome | null
-  readonly watched: Watched | null
   readonly embed: boolean
   /** A description of the last move, for screen readers. */
   readonly announcement: string
@@ -300,6 +243,7 @@ export type FindScenario = (id: string) => ScenarioDocument | Promise<ScenarioDo
 export type Viewpoint = Pick<
   AppState,
   | 'pane'
+  | 'listsSuggestions'
   | 'figure'
   | 'topic'
   | 'chosenEvent'
@@ -326,6 +270,8 @@ export interface Opening
   readonly changes?: LinkState['changes']
   readonly experiment?: LinkState['experiment']
   readonly watch?: LinkState['watch']
+  /** The “What if?” map of the run is open. */
+  readonly isMap?: boolean
   readonly cursor?: Cursor
   readonly selection?: Mark | null
   readonly tab?: Tab
@@ -337,4 +283,4 @@ export interface Opening
   readonly compare?: Pick<RunInputs, 'parameters' | 'interventions'> | null
 }
 
-export type Store = AppState & AppActions
+export type Store = AppState & AppActions & { readonly runs: Runs }

@@ -1,26 +1,64 @@
-import { firstTheme } from '../theme/first-theme.ts'
-import type { AppState } from './app-state.ts'
+import type { AppState, Viewpoint } from './app-state.ts'
+import { firstTheme } from './first-theme.ts'
 import { readPreference } from './memory.ts'
+import { STORY } from './modes/mode.ts'
 
-const UNCHANGED = {
-  experiment: null,
-  replaced: null,
+/** What belongs to one scenario, and is cleared when another is opened. */
+const NO_RUN = {
+  mode: STORY,
+  back: null,
+  held: null,
+  refused: null,
+  run: null,
+  other: null,
+  named: null,
+  main: null,
+  prepared: new Map(),
+  needed: null,
   changes: {},
   caption: null,
   whyAnswer: undefined,
+  pendingOther: null,
+  comparisonCandidate: null,
+  storySteps: [],
+  stepsLocated: false,
+  awaitsLinkCursor: false,
+  awaitedPage: null,
+  approach: null,
+  playing: false,
+  waiting: [],
+  selection: null,
+  hiddenFrom: null,
+  openQuestion: null,
+  answers: {},
+  backgroundResults: {},
+  faultMap: null,
+  menu: null,
+  lastArguments: {},
+  notice: null,
+  dialog: null,
+  announcement: '',
+} satisfies Partial<AppState>
+
+export const USUAL_VIEWPOINT: Viewpoint = {
+  pane: 'story',
+  listsSuggestions: false,
+  figure: null,
+  topic: null,
+  chosenEvent: null,
+  layer: 'message',
+  diagramZoom: null,
+  timeRange: null,
+  unfolded: [],
+  whatIf: { kind: 'crash', window: null },
 }
 
-const NO_FOCUS = { figure: null, topic: null, chosenEvent: null }
-
-const NO_MAP = {
-  whatIf: { kind: 'crash', window: null },
-  faultMap: null,
-  mapOrigin: null,
-  watched: null,
-} as const
+export const NEW_SCENARIO: Partial<AppState> = { ...NO_RUN, ...USUAL_VIEWPOINT, screen: 'scenario' }
 
 export function initialState(): AppState {
   return {
+    ...NO_RUN,
+    ...USUAL_VIEWPOINT,
     screen: 'gallery',
     labQuery: '',
     origin: null,
@@ -33,59 +71,22 @@ export function initialState(): AppState {
     challenge: null,
     lecture: null,
     inputs: null,
-    refused: null,
-    run: null,
-    other: null,
-    named: null,
-    main: null,
-    prepared: new Map(),
-    needed: null,
-    ...UNCHANGED,
-    pendingOther: null,
-    comparisonCandidate: null,
+    bookmarks: [],
     traceVersion: 0,
-    storySteps: [],
-    stepsLocated: false,
-    awaitsLinkCursor: false,
-    awaitedPage: null,
-    approach: null,
-    leftPages: [],
-    leftExperiment: null,
     tab: 'diagram',
-    diagramZoom: null,
     code: false,
     edits: 0,
-    replay: null,
-    ...NO_FOCUS,
     pinned: 0,
-    finished: false,
-    waiting: [],
     scale: null,
     successor: null,
     rate: 1,
     cursor: { time: 0, ordinal: -1 },
-    playing: false,
-    layer: 'message',
-    timeRange: null,
     selectedBar: null,
-    unfolded: [],
-    selection: null,
-    hiddenFrom: null,
-    openQuestion: null,
-    answers: {},
-    backgroundResults: {},
     theme: firstTheme(),
     presenting: false,
     blank: false,
     singleKeys: readPreference('single-keys') !== 'off',
-    notice: null,
-    staysAfterChange: false,
-    ...{ menu: null, lastArguments: {} },
-    dialog: null,
     makefile: null,
-    pane: 'story',
-    ...NO_MAP,
     embed: false,
-    announcement: '',
   }
 }

@@ -2,10 +2,10 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import type { AppState, Mark, Store } from './app-state.ts'
-import { readyTimeOf } from './by-hand.ts'
-import { awaitsExplanation } from './experiment.ts'
-import { isRunComplete } from './on-screen.ts'
-import { whenReady } from './when-ready.ts'
+import { readyTimeOf } from './changes/by-hand.ts'
+import { awaitsExplanation } from './changes/experiment.ts'
+import { isRunComplete } from './runs/on-screen.ts'
+import { whenReady } from './runs/when-ready.ts'
 
 export interface PlaceMenu {
   /** A machine, a message or a part of either. Without one, the menu lists the machines and messages. */

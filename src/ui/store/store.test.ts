@@ -10,9 +10,11 @@ import { testPage } from '../../testing/page.ts'
 import { exchange } from '../../testing/trial.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { Store } from './app-state.ts'
-import { linkOf, readLink, sameRun } from './link.ts'
-import { currentStep, questionHere, runAnswer, stepHere, storyOf } from './predictions.ts'
+import { linkOf, readLink, sameRun } from './links/link.ts'
+import { isAtTakeaway } from './modes/mode.ts'
 import { createAppStore } from './store.ts'
+import { questionHere, runAnswer } from './story/questions.ts'
+import { currentStep, stepHere, storyOf } from './story/steps.ts'
 
 const document = fixtureDocument('lost-reply') as ScenarioDocument
 
@@ -29,6 +31,7 @@ test('a run that cannot be made for what was done to it can be made without', as
   vi.restoreAllMocks()
   const inputs = defaultInputs(document)
   const notice = async (interventions: RunInputs['interventions']): Promise<Store['notice']> => {
+    state().gallery()
     state().openRun({ document, authored: false, inputs: { ...inputs, interventions } })
     await vi.waitFor(() => expect(state().notice).not.toBeNull())
     return state().notice
@@ -58,12 +61,12 @@ describe('moving', () => {
 
   test('Next alone leads through every step, past every question, to the takeaway', async () => {
     const seen = new Set<string | undefined>()
-    for (let i = 0; i < 20 && !state().finished; i++) {
+    for (let i = 0; i < 20 && !isAtTakeaway(state()); i++) {
       await act((s) => s.storyStep(1))
       seen.add(stepHere(state())?.title)
     }
     expect([...seen]).toEqual(storyOf(state()).map(({ title }) => title))
-    expect(state().finished).toBe(true)
+    expect(isAtTakeaway(state())).toBe(true)
   })
 
   test('the events of the selected machine can be stepped through alone', () => {

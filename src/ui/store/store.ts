@@ -2,25 +2,29 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { compareCursors } from '../../analysis/steps.ts'
-import { loadFailure } from '../loading/load-failure.ts'
-import { fitTimeline, zoomTimeline } from '../timeline/zoom.ts'
-import { finishDraft } from './annotating.ts'
 import type { AppActions } from './app-actions.ts'
 import type { AppState, FindScenario, Store } from './app-state.ts'
-import { comparedRuns } from './compared-runs.ts'
-import { expectLesson } from './expect-lesson.ts'
-import { awaitsExplanation, isExplaining } from './experiment.ts'
-import { invalidate } from './frame.ts'
+import { awaitsExplanation, isExplaining } from './changes/experiment.ts'
+import { offersMap } from './changes/what-if.ts'
 import { initialState } from './initial-state.ts'
-import { lessonActions } from './lesson-actions.ts'
+import { loadFailure } from './load-failure.ts'
 import { rememberPresenting, writePreference } from './memory.ts'
-import { navigationActions } from './navigation.ts'
+import { updateExperiment } from './modes/go.ts'
+import { closeMap } from './modes/map.ts'
+import { modeActions } from './modes/mode-actions.ts'
+import { fitTimeline, zoomTimeline } from './pictures/timeline-zoom.ts'
 import { openMenu } from './place-menu.ts'
-import { questionHere, syncQuestion } from './predictions.ts'
-import { Runs } from './runs.ts'
-import { runToPrepare } from './step-runs.ts'
-import { offersMap } from './what-if.ts'
-import { isReady, runWaitingMoves } from './when-ready.ts'
+import { invalidate } from './playback/frame.ts'
+import { navigationActions } from './playback/navigation.ts'
+import { compare } from './runs/comparison.ts'
+import { expectLesson } from './runs/expect-lesson.ts'
+import { loadModels } from './runs/models.ts'
+import { Runs } from './runs/runs.ts'
+import { isReady, runWaitingMoves } from './runs/when-ready.ts'
+import { screenActions } from './screens.ts'
+import { finishDraft } from './story/annotating.ts'
+import { questionHere, syncQuestion } from './story/questions.ts'
+import { runToPrepare } from './story/step-runs.ts'
 
 type ViewActions = Pick<
   AppActions,
@@ -57,8 +61,13 @@ function viewActions(store: StoreApi<Store>): ViewActions {
       // Presenting and sharing both need the lesson as students will see it.
       if (presenting && !finishDraft(store)) return
       rememberPresenting(presenting)
-      const pane = store.getState().pane === 'what-if' ? 'what-if' : 'story'
-      store.setState({ presenting, pane, blank: false, dialog: null })
+      store.setState({
+        presenting,
+        pane: 'story',
+        listsSuggestions: false,
+        blank: false,
+        dialog: null,
+      })
     },
     show: (dialog) => {
       if (dialog === 'share' && !finishDraft(store)) return
@@ -92,14 +101,17 @@ export function addActions(
   runs = new Runs(store),
 ): void {
   const actions: AppActions = {
-    ...comparedRuns(store, runs, find),
+    ...screenActions(store, find),
+    cancelRun: () => runs.cancel(),
+    compare: (on) => compare(store, on),
     expectLesson: (id) => void expectLesson(store, runs, find, id),
     ...navigationActions(store),
     ...viewActions(store),
-    ...lessonActions(store, runs, find),
+    ...modeActions(store),
   }
   runWaitingMoves(store)
-  store.setState(actions)
+  loadModels(store)
+  store.setState({ ...actions, runs })
   // A question's background run starts when the question opens, so that the answer is ready in time.
   store.subscribe((state) => {
     const question = state.run ? questionHere(state) : null
@@ -111,8 +123,8 @@ export function addActions(
   store.subscribe((state, before) => {
     if (state.other !== before.other) syncQuestion(store)
     // A link may ask for the map where it is not offered.
-    if (state.pane === 'what-if' && state.document && !offersMap(state))
-      store.setState({ pane: 'story' })
+    if (state.mode.kind === 'map' && isReady(state) && !state.waiting[0] && !offersMap(state))
+      closeMap(store)
     if (state.menu && before.menu && CLOSES_MENU.some((key) => state[key] !== before[key]))
       store.setState({ menu: null })
     // A zoomed diagram returns to the cursor when that moves, but not while a link is opened.
@@ -128,13 +140,13 @@ export function addActions(
 function loadExplaining(store: StoreApi<Store>): void {
   let code: 'loading' | 'failed' | undefined
   store.subscribe((state) => {
-    if (code === 'failed' && awaitsExplanation(state) && state.experiment) {
-      const experiment = { ...state.experiment, explanation: null }
-      store.setState({ experiment, notice: loadFailure('The explanation') })
+    if (code === 'failed' && awaitsExplanation(store.getState())) {
+      updateExperiment(store, { explanation: null })
+      store.setState({ notice: loadFailure('The explanation') })
     }
     if (code || !(isExplaining(state) || state.menu || isIdle(state))) return
     code = 'loading'
-    import('../experiment/explaining.ts').then(
+    import('./explanations/explaining.ts').then(
       ({ explainRuns }) => explainRuns(store),
       () => {
         code = 'failed'

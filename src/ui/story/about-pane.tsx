@@ -3,8 +3,8 @@ import { code } from 'virtual:library'
 import { type ReactElement, useEffect, useState } from 'react'
 import { figureRows, measurementSources } from '../../analysis/metrics-view.ts'
 import { gallery } from '../loading/library.ts'
-import { loadFailure } from '../loading/load-failure.ts'
 import { useApp } from '../store/context.ts'
+import { loadFailure } from '../store/load-failure.ts'
 import { Prose } from './prose.tsx'
 
 export function AboutPane(): ReactElement {

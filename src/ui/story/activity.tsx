@@ -5,16 +5,14 @@ import { Button } from '../controls/button.tsx'
 import { cardsOf } from '../loading/library.ts'
 import { part } from '../loading/part.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import { linkTo } from '../store/plain-links.ts'
+import { linkTo } from '../store/links/plain-links.ts'
 
-const Draft = part(() => import('../annotate/draft-pane.tsx').then((module) => module.DraftPane))
-const Challenge = part(() =>
+export const Draft = part(() =>
+  import('../annotate/draft-pane.tsx').then((module) => module.DraftPane),
+)
+export const Challenge = part(() =>
   import('../challenge/challenge-pane.tsx').then((module) => module.ChallengePane),
 )
-
-export function Activity(): ReactElement {
-  return useApp((s) => s.challenge === null) ? <Draft /> : <Challenge />
-}
 
 export function ExerciseLinks(): ReactElement {
   const id = useApp((s) => (s.authored ? null : s.document?.id))
@@ -34,7 +32,7 @@ export function ChallengeButtons(): ReactElement | null {
   const document = useApp((s) => s.document)
   if (!document?.challenges) return null
   return (
-    <div className="try-it">
+    <div className="suggestions">
       {document.challenges.map((challenge) => (
         <Button
           key={challenge.id}

@@ -6,13 +6,15 @@ import { valueWords } from '../../analysis/numbers.ts'
 import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/predictions.ts'
 import type { Prediction } from '../../document/document.ts'
 import { experimentProgress } from '../experiment/experiment-text.tsx'
-import { isListFolded, listHere } from '../experiment/focus.ts'
 import { harmSentence } from '../experiment/harms.tsx'
 import type { Answer, AppState } from '../store/app-state.ts'
+import { experimentStep, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useSettledCursor } from '../store/context.ts'
-import { experimentStep, explanationHere, isAtResult } from '../store/experiment.ts'
-import { runsOnScreen } from '../store/on-screen.ts'
-import { isAnswerShown, questionHere, runAnswer, sideOfStep } from '../store/predictions.ts'
+import { answerHere } from '../store/modes/mode.ts'
+import { isListFolded, listHere } from '../store/pictures/experiment-focus.ts'
+import { runsOnScreen } from '../store/runs/on-screen.ts'
+import { isAnswerShown, questionHere, runAnswer } from '../store/story/questions.ts'
+import { sideOfStep } from '../store/story/steps.ts'
 import { type Failure, failuresOf } from './failures.ts'
 
 /** Only added paragraphs are read out, so each sentence is heard once. */
@@ -43,7 +45,7 @@ function questionSentence(state: AppState): string {
     const result = runAnswer(state, question)
     return result ? verdict(question, answer, result) : ''
   }
-  if (state.replay || state.approach || sideOfStep(state) === 'before') return ''
+  if (answerHere(state) || state.approach || sideOfStep(state) === 'before') return ''
   const chosen = question.choices[answer?.choice ?? -1]
   return chosen ? `You chose: ${sentence(chosen.text)}` : 'This step asks a question.'
 }

@@ -1,4 +1,5 @@
 /** The text of a step or an answer. Its tied sentences appear with their events, and its keywords are coloured. */
+
 import { type ReactElement, useMemo } from 'react'
 import { keywordTones } from '../../analysis/lesson/keyword-tone.ts'
 import { countHappened } from '../../analysis/tied-events.ts'
@@ -8,8 +9,10 @@ import type { Inks } from '../glossary/keyword-pieces.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { inkOf } from '../picture/tones.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { pictureHere, questionHere } from '../store/predictions.ts'
-import { endHere, tiedEventsHere, voiceHere } from '../store/voice.ts'
+import { answerHere } from '../store/modes/mode.ts'
+import { questionHere } from '../store/story/questions.ts'
+import { pictureHere } from '../store/story/steps.ts'
+import { endHere, tiedEventsHere, voiceHere } from '../store/story/voice.ts'
 import { Prose } from './prose.tsx'
 import './caption.css'
 
@@ -32,8 +35,8 @@ export function Caption({ text }: { readonly text: string }): ReactElement {
   const ties = useApp((s) => voiceHere(s)?.ties) ?? []
   const occurs = useApp((s) => tiedEventsHere(s).length > 0)
   const happened = useApp((s) => countHappened(tiedEventsHere(s), s.cursor))
-  const isAnswer = useApp((s) => s.replay !== null)
-  const asks = useApp((s) => !s.replay && questionHere(s) !== null)
+  const isAnswer = useApp((s) => answerHere(s) !== null)
+  const asks = useApp((s) => !answerHere(s) && questionHere(s) !== null)
   const inks = useInks()
   const passages = passagesOf(text, ties)
   // A step's first sentence appears at once. An answer's would give the result away.

@@ -12,8 +12,8 @@ import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
+import { isGivenFault } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isGivenFault } from '../store/predictions.ts'
 import { MoveForm } from './move-form.tsx'
 
 interface Props {
@@ -21,15 +21,9 @@ interface Props {
   readonly isFolded?: boolean
   /** With fewer faults than this, a folded list is left out. */
   readonly least?: number
-  /** Always folded. */
-  readonly isCompact?: boolean
 }
 
-export function Done({
-  isFolded = false,
-  least = 1,
-  isCompact = false,
-}: Props): ReactElement | null {
+export function Done({ isFolded = false, least = 1 }: Props): ReactElement | null {
   const store = useAppStore()
   const list = useApp((s) => s.inputs?.interventions)
   const run = useApp((s) => s.run)
@@ -49,7 +43,7 @@ export function Done({
   const hasMissed = (what: Intervention): boolean =>
     run.summary?.didNotApply.includes(written(what)) ?? false
   const own = list.filter((what) => !isOthers(what))
-  const folds = isCompact || (isFolded && !own.some(hasMissed))
+  const folds = isFolded && !own.some(hasMissed)
   if (folds && own.length < least && !own.some(isCall)) return null
   const title = own.some(isCall) ? 'Your operations and faults' : 'Your faults'
   const nameOf = (i: number): string => sentence(i).replaceAll('**', '')

@@ -19,15 +19,18 @@ import { listedInvariants } from '../../experiment/listed-invariants.ts'
 import { isByHand } from '../../trace/calls.ts'
 import { NOT_EVALUABLE } from '../../trace/script.ts'
 import { Button } from '../controls/button.tsx'
-import { showWhy } from '../experiment/focus.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { useLessonModel } from '../picture/use-lesson-model.ts'
-import { pictureRuns, secondRunOf } from '../screens/step-focus.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
-import { runsOnScreen } from '../store/on-screen.ts'
-import { challengeHere, pictureHere, questionHere } from '../store/predictions.ts'
-import { endHere, voiceHere } from '../store/voice.ts'
+import { answerHere, experimentHere } from '../store/modes/mode.ts'
+import { showWhy } from '../store/pictures/experiment-focus.ts'
+import { pictureRuns, secondRunOf } from '../store/pictures/step-focus.ts'
+import { runsOnScreen } from '../store/runs/on-screen.ts'
+import { challengeHere } from '../store/scenario.ts'
+import { questionHere } from '../store/story/questions.ts'
+import { pictureHere } from '../store/story/steps.ts'
+import { endHere, voiceHere } from '../store/story/voice.ts'
 
 const SIGNS: Partial<Record<InvariantState, string>> = {
   holds: '✓',
@@ -78,7 +81,8 @@ function composedWords(
 
 /** In an experiment, the picture of the step at which the change was made. */
 function pictureOf(state: AppState): Picture | null {
-  const { document, experiment } = state
+  const { document } = state
+  const experiment = experimentHere(state)
   if (!document || !experiment) return pictureHere(state)
   const step = document.story.find(({ id }) => id === experiment.page)
   return step ? stepPicture(document, step) : null
@@ -86,7 +90,8 @@ function pictureOf(state: AppState): Picture | null {
 
 /** Undefined while the run on screen is the picture's own. */
 function failedAnyway(state: AppState, picture: Picture | null): InvariantStatus[] | undefined {
-  const { document, run, prepared, experiment } = state
+  const { document, run, prepared } = state
+  const experiment = experimentHere(state)
   if (!document || !run) return undefined
   const named = picture?.run ? namedInputs(document, picture.run) : defaultInputs(document)
   const key = runKey(document, experiment?.baseline ?? named)
@@ -168,8 +173,8 @@ export function InvariantList({
   const cursor = useSettledCursor()
   const store = useAppStore()
   const challenge = useApp(challengeHere)
-  const isAsking = useApp((s) => Boolean(questionHere(s)) && !s.replay && !s.experiment)
-  const reported = useApp((s) => s.experiment?.explanation?.failed)
+  const isAsking = useApp((s) => Boolean(questionHere(s)) && !answerHere(s) && !experimentHere(s))
+  const reported = useApp((s) => experimentHere(s)?.explanation?.failed)
   // A picture is a new object each time, so only what matters of it is watched.
   useApp((s) => `${pictureOf(s)?.invariants} ${pictureOf(s)?.run} ${s.prepared.size}`)
   const isBrief = useApp((s) => s.presenting) || failedOnly
@@ -184,7 +189,7 @@ export function InvariantList({
     }))
   if (!document) return null
   const picture = pictureOf(store.getState())
-  const { replay, experiment } = store.getState()
+  const [answer, experiment] = [answerHere(store.getState()), experimentHere(store.getState())]
   // An experiment stops at its witness, but only the end of the run decides a liveness goal.
   const atEnd = compareInvariants(runs.map((each) => ({ ...each, prefix: each.trace.length })))
   const all = compareInvariants(runs).map((each, i) =>
@@ -201,7 +206,7 @@ export function InvariantList({
         failedAnyway: usual?.map(({ id }) => id),
       })
   const failsAnyway = (each: ComparedInvariant): boolean =>
-    !replay && !!usual?.some(({ id, state }) => id === each.id && state === each.statuses[0]?.state)
+    !answer && !!usual?.some(({ id, state }) => id === each.id && state === each.statuses[0]?.state)
   // An experiment lists what is decided or cannot be, except a failure that the baseline has too.
   const isNews = (each: ComparedInvariant): boolean =>
     !failsAnyway(each) &&

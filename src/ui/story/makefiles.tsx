@@ -1,14 +1,19 @@
 /** Where a program is made: the ways to another one, which are too good to lie among fifteen parameters. */
+
 import type { ReactElement } from 'react'
 import { otherProgram } from '../../document/other-program.ts'
 import { Button } from '../controls/button.tsx'
+import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+
+export const hasMakefile = ({ document }: AppState): boolean =>
+  document?.processes.some(({ program }) => program === 'make-master') ?? false
 
 export function Makefiles(): ReactElement | null {
   const store = useAppStore()
   const document = useApp((s) => s.document)
   const turned = useApp((s) => s.inputs?.parameters)
-  if (!document?.processes.some(({ program }) => program === 'make-master')) return null
+  if (!useApp(hasMakefile) || !document) return null
   const other = otherProgram(document, turned ?? {})
   return (
     <>

@@ -3,8 +3,8 @@ import { BEGIN } from '../../analysis/steps.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'
-import { storyOf } from '../store/predictions.ts'
 import { createAppStore } from '../store/store.ts'
+import { storyOf } from '../store/story/steps.ts'
 import { missingWords } from './missing-steps.ts'
 
 globalThis.requestAnimationFrame ??= () => 0

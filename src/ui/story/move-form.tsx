@@ -3,7 +3,7 @@ import { type FormEvent, type ReactElement, useState } from 'react'
 import { formatTime, parseTime } from '../../share/interventions.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
-import { editIntervention } from '../store/by-hand.ts'
+import { editIntervention } from '../store/changes/by-hand.ts'
 import { useAppStore } from '../store/context.ts'
 
 interface Props {

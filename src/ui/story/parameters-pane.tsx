@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
-import { isByHandHere } from '../store/by-hand.ts'
+import { isByHandHere } from '../store/changes/by-hand.ts'
 import { useApp } from '../store/context.ts'
 import { Numbers } from './numbers.tsx'
 import { ParameterValues } from './parameters.tsx'

@@ -12,7 +12,7 @@ import { storyParameters } from '../../document/story-parameters.ts'
 import { isByHand } from '../../trace/calls.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
-import { differingValues, withValues } from '../store/changes.ts'
+import { differingValues, withValues } from '../store/changes/values.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 
 export function ParameterValues(): ReactElement | null {

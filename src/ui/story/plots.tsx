@@ -3,7 +3,7 @@ import type { ReactElement } from 'react'
 import type { SweepSpec } from '../../document/document.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import { labLink } from '../store/plain-links.ts'
+import { labLink } from '../store/links/plain-links.ts'
 
 export function Plots(): ReactElement | null {
   const store = useAppStore()

@@ -1,23 +1,26 @@
 /** A question, its choices and the answer computed from a run. */
+
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { valueWords } from '../../analysis/numbers.ts'
 import { filled } from '../../analysis/placeholders.ts'
 import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/predictions.ts'
 import type { Prediction } from '../../document/document.ts'
 import { changedParameters } from '../../document/parameters.ts'
-import { isPlain } from '../../document/pictures.ts'
+import { isPlain, runKey } from '../../document/pictures.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import type { Answer, AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { storyInputs } from '../store/modes/bookmark.ts'
+import { answerHere } from '../store/modes/mode.ts'
 import {
   isAnswerShown,
   isOfSweep,
   isOfThisRun,
   missingAnswerReason,
   runAnswer,
-} from '../store/predictions.ts'
-import { isAnswerTied } from '../store/voice.ts'
+} from '../store/story/questions.ts'
+import { isAnswerTied } from '../store/story/voice.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 import { Caption } from './caption.tsx'
 import { figuresOfRun, Prose } from './prose.tsx'
@@ -69,11 +72,13 @@ export function PredictionCard({ question }: { readonly question: Prediction }):
 
 /** The caption of the question stays above its answer, with the values of the run in which it was asked. */
 function Premise(): ReactElement | null {
-  const text = useApp(({ replay, document, prepared }) =>
-    replay && document
-      ? filled(replay.storyStep.text, figuresOfRun({ document, prepared, run: replay.home.run }))
-      : '',
-  )
+  const text = useApp((s) => {
+    const { document, prepared } = s
+    const [answer, inputs] = [answerHere(s), storyInputs(s)]
+    if (!answer || !document || !inputs) return ''
+    const run = inputs === s.inputs ? s.run : (prepared.get(runKey(document, inputs)) ?? null)
+    return filled(answer.storyStep.text, figuresOfRun({ document, prepared, run }))
+  })
   return text ? (
     <div className="premise">
       <Prose text={text} />
@@ -182,8 +187,9 @@ function NumberAnswer({ question, answer, runs }: AnswerProps): ReactElement {
 
 /** The explanation was written for the default parameters, and says so if they have been changed. */
 function Explanation({ question, runs }: Omit<AnswerProps, 'answer'>): ReactElement | null {
-  const changed = useApp(({ document, inputs, replay }) => {
-    const parameters = (replay?.home.inputs ?? inputs)?.parameters ?? {}
+  const changed = useApp((s) => {
+    const { document } = s
+    const parameters = storyInputs(s)?.parameters ?? {}
     const keys = document ? Object.keys(changedParameters(document, parameters)) : []
     return !question.run && keys.some((key) => question.overrides?.[key] === undefined)
   })
@@ -204,7 +210,7 @@ function Explanation({ question, runs }: Omit<AnswerProps, 'answer'>): ReactElem
 /** Says when the answer comes from many runs, of which the picture can show only one. */
 function ManyRuns({ question }: { readonly question: Prediction }): ReactElement | null {
   const document = useApp((s) => s.document)
-  const inputs = useApp((s) => s.replay?.home.inputs ?? s.inputs)
+  const inputs = useApp(storyInputs)
   if (!document || !inputs || isOfThisRun({ document, inputs }, question)) return null
   return isOfSweep(document, question) ? (
     <p className="other-run">The answer comes from many runs; one is shown.</p>

@@ -1,17 +1,17 @@
 /** The place in the lesson, as a dot for each step, and the lesson's place in its lecture. */
+
 import type { ReactElement } from 'react'
 import { placeInPath } from '../gallery/path.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
-import { currentStep, hasBegun, stepOrder } from '../store/predictions.ts'
+import { inStory } from '../store/modes/bookmark.ts'
+import { isAtTakeaway } from '../store/modes/mode.ts'
+import { currentStep, hasBegun, stepOrder } from '../store/story/steps.ts'
 import { progressLabel } from './step.tsx'
-
-/** An answer may play in another run, but it belongs to the step of its question. */
-const inStory = (state: AppState): AppState => ({ ...state, ...state.replay?.home })
 
 function stepsReached(state: AppState): number {
   const order = stepOrder(inStory(state))
-  if (state.finished) return order.length
+  if (isAtTakeaway(state)) return order.length
   return hasBegun(state) ? order.indexOf(currentStep(inStory(state))) + 1 : 0
 }
 

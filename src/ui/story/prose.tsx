@@ -8,7 +8,7 @@ import { GlossaryText } from '../glossary/glossary-text.tsx'
 import type { Inks } from '../glossary/keyword-pieces.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
-import { preparedRun } from '../store/step-runs.ts'
+import { preparedRun } from '../store/story/step-runs.ts'
 
 export function figuresOfRun(
   state: Pick<AppState, 'run' | 'prepared'> & { readonly document: ScenarioDocument },

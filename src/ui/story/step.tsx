@@ -3,23 +3,18 @@
 import type { ReactElement } from 'react'
 import { changedParameters } from '../../document/parameters.ts'
 import { Button } from '../controls/button.tsx'
-import { ExperimentText, experimentProgress } from '../experiment/experiment-text.tsx'
+import { experimentProgress } from '../experiment/experiment-text.tsx'
 import type { AppState } from '../store/app-state.ts'
+import { needsCaption } from '../store/changes/experiment.ts'
+import { hasTyped, isChangedHere } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { needsCaption } from '../store/experiment.ts'
-import {
-  currentStep,
-  hasBegun,
-  hasStory,
-  hasTyped,
-  isAnswerShown,
-  isChangedHere,
-  questionHere,
-  sideOfStep,
-  stepHere,
-  stepOrder,
-} from '../store/predictions.ts'
-import { isAnswerTied } from '../store/voice.ts'
+import { inStory } from '../store/modes/bookmark.ts'
+import { changeRun } from '../store/modes/change-run.ts'
+import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
+import { hasStory } from '../store/scenario.ts'
+import { isAnswerShown, questionHere } from '../store/story/questions.ts'
+import { currentStep, hasBegun, sideOfStep, stepHere, stepOrder } from '../store/story/steps.ts'
+import { isAnswerTied } from '../store/story/voice.ts'
 import { Caption } from './caption.tsx'
 import { missingWords } from './missing-steps.ts'
 import { PredictionCard } from './prediction-card.tsx'
@@ -35,8 +30,8 @@ const awaitsLaterPage = ({ awaitedPage, pinned }: AppState): boolean =>
 export function progressLabel(state: AppState): string {
   if (!hasStory(state) || awaitsLaterPage(state)) return ''
   if (isChangedHere(state)) return hasTyped(state) ? '' : experimentProgress(state)
-  if (state.finished) return state.document?.takeaway?.title ? 'Takeaway' : 'End of the lesson'
-  const place = { ...state, ...state.replay?.home }
+  if (isAtTakeaway(state)) return state.document?.takeaway?.title ? 'Takeaway' : 'End of the lesson'
+  const place = inStory(state)
   const order = stepOrder(place)
   if (order.length === 0 || state.awaitsLinkCursor) return ''
   // Until the run has finished, the order lacks the steps that it has not reached.
@@ -50,26 +45,22 @@ const WITHOUT_STEPS =
 
 export function Step(): ReactElement {
   const asks = useApp((s) => (s.awaitsLinkCursor ? 'Simulating…' : s.document?.asks))
-  const step = useApp((s) => (s.replay || s.storySteps[currentStep(s)] ? stepHere(s) : undefined))
+  const step = useApp((s) =>
+    answerHere(s) || s.storySteps[currentStep(s)] ? stepHere(s) : undefined,
+  )
   const question = useApp(questionHere)
-  const changed = useApp(isChangedHere)
-  const finished = useApp((s) => s.finished)
-  const replaying = useApp((s) => s.replay !== null)
+  const finished = useApp((s) => isAtTakeaway(s))
+  const replaying = useApp((s) => answerHere(s) !== null)
   const isDecided = useApp((s) => isAnswerShown(s) || isAnswerTied(s))
   const missing = useApp((s) => (s.authored ? missingWords(s) : null))
-  const typing = useApp(hasTyped)
   const side = useApp(sideOfStep)
   const isVaried = useApp(needsCaption)
   const caption = useApp((s) =>
     isVaried && s.caption?.step === step && s.caption?.run === s.run ? s.caption : null,
   )
   const hasSteps = useApp((s) => s.document?.story.length !== 0)
-  const comparing = useApp((s) => s.other !== null)
   const isOpening = useApp(awaitsLaterPage)
   if (isOpening) return <h2>Simulating…</h2>
-  // The terminal says what happened.
-  if (changed && typing) return <h2 tabIndex={-1}>Your session</h2>
-  if (changed) return <ExperimentText hasTable={!comparing} />
   if (finished) return <Takeaway />
   if (isVaried && !caption) return <h2>Simulating…</h2>
   const card = question && side !== 'before' && (
@@ -107,8 +98,8 @@ function ChangedParameters(): ReactElement | null {
       Object.keys(changedParameters(document, inputs?.parameters ?? {})).length > 0,
   )
   const restore = (): void => {
-    store.setState({ changes: {} })
-    store.getState().change({ parameters: {} })
+    const { inputs } = store.getState()
+    if (inputs) changeRun(store, { ...inputs, parameters: {} }, { changes: {} })
   }
   return changed ? (
     <p className="told">

@@ -1,24 +1,24 @@
 /** The terminal, in a scenario that has a shell. */
+
 import type { ReactNode } from 'react'
 import { loadTerminal } from '../../registry/views.ts'
-import { SHELL_PROGRAM } from '../../trace/terminal.ts'
 import { part } from '../loading/part.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
-import { stepHere } from '../store/predictions.ts'
-import { isInSession } from '../store/typing.ts'
-import { useOpening } from './try-it.tsx'
+import { isAtTakeaway } from '../store/modes/mode.ts'
+import { offersShell } from '../store/modes/shell.ts'
+import { stepHere } from '../store/story/steps.ts'
+import { useOpening } from './suggestions.tsx'
 
 const Terminal = part(async () => (await loadTerminal()).Terminal)
 
-export const hasShell = ({ run, document }: AppState): boolean =>
-  run !== null && (document?.processes.some(({ program }) => program === SHELL_PROGRAM) ?? false)
+export const hasShell = (state: AppState): boolean => state.run !== null && offersShell(state)
 
 /** Whether the user is typing or looking into a command, or the step suggests a command. The opening's has its own button. */
 export function useNeedsTerminals(): boolean {
-  const isInUse = useApp((s) => isInSession(s) || s.topic !== null)
+  const isInUse = useApp((s) => s.mode.kind === 'shell' || s.topic !== null)
   const suggestsCommand = useApp(
-    (s) => !s.finished && !!stepHere(s)?.suggestions?.some((each) => 'text' in each),
+    (s) => !isAtTakeaway(s) && !!stepHere(s)?.suggestions?.some((each) => 'text' in each),
   )
   const opening = useOpening()
   return isInUse || (suggestsCommand && !opening)

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react'
 import { gallery } from '../loading/library.ts'
 import { useApp } from '../store/context.ts'
-import { linkTo } from '../store/plain-links.ts'
+import { linkTo } from '../store/links/plain-links.ts'
 import { Prose } from './prose.tsx'
 import { Results } from './results.tsx'
 

@@ -1,8 +1,8 @@
 /** The causes of the selection, of the failed invariant, or of the step's event. */
 import type { ReactElement } from 'react'
 import { EventList } from '../experiment/event-list.tsx'
-import { whyStep } from '../experiment/focus.ts'
 import { useApp } from '../store/context.ts'
+import { whyStep } from '../store/pictures/experiment-focus.ts'
 import { Prose } from './prose.tsx'
 
 export function WhyPane(): ReactElement {

@@ -5,7 +5,7 @@ import { moment } from '../../analysis/numbers.ts'
 import type { TimeRange } from '../../analysis/timeline/track.ts'
 import { countBelow } from '../../trace/search.ts'
 import { useAppStore } from '../store/context.ts'
-import { moveTimeline } from './zoom.ts'
+import { moveTimeline } from '../store/pictures/timeline-zoom.ts'
 
 interface Props {
   readonly model: LessonModel

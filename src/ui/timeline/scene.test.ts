@@ -7,8 +7,8 @@ import { slidesOf } from '../../testing/library/slides.ts'
 import { exchange, records, room, trial } from '../../testing/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
+import { transformed } from '../store/pictures/timeline-zoom.ts'
 import { timelineScenes } from './scene.ts'
-import { transformed } from './zoom.ts'
 
 async function drawn(run, { time = run.trace.time(run.trace.length - 1), step, ...settings } = {}) {
   const runs = [{ model: await loadLessonModel(run), cursor: { time, ordinal: -1 }, step }]

@@ -13,6 +13,7 @@ import { type CauseMark, forLayout, momentOf, type PictureRun } from '../picture
 import type { Panel, Size } from '../picture/scene.ts'
 import { clamp, Sketch } from '../picture/sketch.ts'
 import { widest } from '../picture/text.ts'
+import { SHORTEST } from '../store/pictures/timeline-zoom.ts'
 import { drawRows } from './draw-rows.ts'
 import { drawWire } from './draw-wire.ts'
 import type { Drawing, Now } from './layers.ts'
@@ -20,7 +21,6 @@ import { AXIS_HEIGHT, drawAxis, INDENT, MARGIN, type Plot, plotOf } from './plot
 import { rangeOfStep, withWholeRounds } from './range.ts'
 import { EVERYTHING, MOST_MESSAGES, type Row, rowsOf, type View } from './rows.ts'
 import { type Fold, foldsOf, padded, type Scale, scaleOf } from './scale.ts'
-import { SHORTEST } from './zoom.ts'
 
 const TITLE = 24
 const MANY_MACHINES = 9

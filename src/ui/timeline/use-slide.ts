@@ -2,7 +2,7 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react'
 import { clamp } from '../picture/sketch.ts'
 import { useAppStore } from '../store/context.ts'
-import { prefersNoAnimation } from '../store/lesson-playback.ts'
+import { prefersNoAnimation } from '../store/playback/lesson-playback.ts'
 import type { TimelineScene } from './scene.ts'
 
 const TIMING = { duration: 350, easing: 'ease-out' }

@@ -9,8 +9,8 @@ import { isCall } from '../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { EventScale } from '../store/app-state.ts'
+import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { userFaults } from '../store/predictions.ts'
 import './fault-marks.css'
 
 /** The reboot of a running machine is a fault. */

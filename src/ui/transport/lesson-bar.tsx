@@ -2,28 +2,18 @@
 
 import type { ReactElement } from 'react'
 import { shortTime } from '../../analysis/numbers.ts'
-import { MenuButton } from '../act/menu-button.tsx'
 import { Button } from '../controls/button.tsx'
-import { shownCursor } from '../experiment/focus.ts'
-import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { endOf, RATES, scaleOf, stopAt } from '../store/lesson-playback.ts'
-import { hasStory, showsCode } from '../store/predictions.ts'
-import { isInSession } from '../store/typing.ts'
-import { MapButton } from '../story/pane-buttons.tsx'
+import { shownCursor } from '../store/pictures/experiment-focus.ts'
+import { endOf, RATES, stopAt } from '../store/playback/lesson-playback.ts'
+import { shownState } from '../store/runs/held.ts'
+import { scaleOf } from '../store/runs/on-screen.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 import { FaultMarks } from './fault-marks.tsx'
-
-/** Whether the story column lacks its own button that injects a fault. */
-const panelLacksFault = (state: AppState): boolean =>
-  showsCode(state) ||
-  (state.presenting && hasStory(state) && state.pane !== 'try' && !isInSession(state))
 
 export function LessonBar(): ReactElement {
   const store = useAppStore()
   const playing = useApp((s) => s.playing)
-  const offersFault = useApp(panelLacksFault)
-  const offersMap = useApp((s) => showsCode(s) && !s.presenting)
   const offersWhy = useApp((s) => s.presenting && s.pane !== 'why')
   const rate = useApp((s) => s.rate)
   const { step, play, setRate, setPane } = store.getState()
@@ -45,8 +35,6 @@ export function LessonBar(): ReactElement {
           Why?
         </Button>
       ) : null}
-      {offersMap ? <MapButton /> : null}
-      {offersFault ? <MenuButton className="wide-only" /> : null}
       <Button className="wide-only" onClick={() => setRate(nextRate)}>
         Speed {rate}×
       </Button>
@@ -56,13 +44,14 @@ export function LessonBar(): ReactElement {
 
 function Scrubber(): ReactElement {
   const { getState } = useAppStore()
-  const scale = useApp(scaleOf)
-  const cursor = useApp(shownCursor)
+  const scale = useApp((s) => scaleOf(shownState(s)))
+  const cursor = useApp((s) => shownCursor(shownState(s)))
   const count = scale?.events.length ?? 0
   const position = Math.floor(scale?.positionAt(cursor) ?? 0)
   const time = shortTime(cursor.time)
   const seek = (to: number): void => {
-    if (scale) getState().seek(to < count ? stopAt(getState(), scale, to) : endOf(getState()))
+    if (scale && !getState().held)
+      getState().seek(to < count ? stopAt(getState(), scale, to) : endOf(getState()))
   }
   return (
     <>

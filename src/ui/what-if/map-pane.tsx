@@ -14,10 +14,9 @@ import type { MapWindow } from '../../what-if/results/windows.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import type { AppState } from '../store/app-state.ts'
+import { mapChoice, mapLines, otherRunNote } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isChangedHere, showsCode } from '../store/predictions.ts'
-import { mapChoice, mapLines, otherRunNote } from '../store/what-if.ts'
-import { chooseWindow } from '../store/what-if-actions.ts'
+import { chooseWindow } from '../store/modes/map.ts'
 import { Prose } from '../story/prose.tsx'
 import { KIND_QUESTIONS } from './kinds.ts'
 import { LineNumber, triedAt } from './window-marks.tsx'
@@ -141,43 +140,31 @@ function spokenChoice(state: AppState): string {
   ).replaceAll('**', '')
 }
 
-const leaveLabel = (state: AppState): string =>
-  showsCode(state) || isChangedHere(state) ? 'Close the map' : 'Back to the story'
-
 export function MapPane(): ReactElement {
-  const { setPane } = useAppStore().getState()
   const kind = useApp((s) => s.whatIf.kind)
   const lines = useApp(mapLines)
   const choice = useApp(mapChoice)
   const note = useApp(emptyNote)
   const otherRun = useApp(otherRunNote)
   const spoken = useApp(spokenChoice)
-  const leave = useApp(leaveLabel)
   return (
-    <>
-      <div className="step-text map-list">
-        <h2>{KIND_QUESTIONS[kind]}</h2>
-        {otherRun ? <p className="told">{otherRun}</p> : null}
-        {note ? <p className="told">{note}</p> : null}
-        {instantsNote(lines) ? <p className="map-note">{instantsNote(lines)}</p> : null}
-        <ol aria-label="Cases">
-          {lines.map((line) => (
-            <Line
-              key={line.key}
-              line={line}
-              chosen={choice?.line === line ? choice.window : undefined}
-            />
-          ))}
-        </ol>
-        <p className="aside" aria-live="polite">
-          {spoken}
-        </p>
-      </div>
-      <div className="step-buttons map-buttons">
-        <Button look="line" onClick={movingFocus(() => setPane('story'))}>
-          {leave}
-        </Button>
-      </div>
-    </>
+    <div className="step-text map-list">
+      <h2>{KIND_QUESTIONS[kind]}</h2>
+      {otherRun ? <p className="told">{otherRun}</p> : null}
+      {note ? <p className="told">{note}</p> : null}
+      {instantsNote(lines) ? <p className="map-note">{instantsNote(lines)}</p> : null}
+      <ol aria-label="Cases">
+        {lines.map((line) => (
+          <Line
+            key={line.key}
+            line={line}
+            chosen={choice?.line === line ? choice.window : undefined}
+          />
+        ))}
+      </ol>
+      <p className="aside" aria-live="polite">
+        {spoken}
+      </p>
+    </div>
   )
 }

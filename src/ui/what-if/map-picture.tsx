@@ -20,12 +20,11 @@ import { useSize } from '../controls/use-size.ts'
 import type { Moment } from '../picture/moment.ts'
 import { Shapes } from '../picture/shapes.tsx'
 import { useLessonModel } from '../picture/use-lesson-model.ts'
-import { stepFocus } from '../screens/step-focus.ts'
-import { useEventScale } from '../screens/use-event-scale.ts'
 import type { AppState } from '../store/app-state.ts'
+import { isOwnBaseline, mapChoice, mapJobOf, mapLines } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isOwnBaseline, mapChoice, mapJobOf, mapLines } from '../store/what-if.ts'
-import { chooseKind, chooseWindow } from '../store/what-if-actions.ts'
+import { chooseKind, chooseWindow } from '../store/modes/map.ts'
+import { stepFocus } from '../store/pictures/step-focus.ts'
 import { fitted } from './fitted.ts'
 import { KIND_WORDS } from './kinds.ts'
 import { momentOfMap, openingPlace, type PagePlace, placeOfTimes } from './map-diagram.ts'
@@ -53,7 +52,6 @@ export function MapPicture(): ReactElement {
   const kind = useApp((s) => s.whatIf.kind)
   const isPresented = useApp((s) => s.presenting)
   const model = useLessonModel(useApp((s) => (s.run?.inputs === s.inputs ? s.run : null)))
-  useEventScale(model)
   const summary = useApp((s) => s.run?.summary)
   const wrong = useMemo(() => model && summary && wrongIn({ model, summary }), [model, summary])
   const runs = useApp((s) => {

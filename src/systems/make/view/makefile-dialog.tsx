@@ -4,12 +4,12 @@ import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { Button } from '../../../ui/controls/button.tsx'
 import { Dialog } from '../../../ui/dialogs/dialog.tsx'
+import { type Input, readChosen, readDropped } from '../../../ui/loading/read-files.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
-import { type Input, readChosen, readDropped } from '../../../ui/store/read-files.ts'
 import { hasMaster, makefileOf, withMakefile } from '../intake/own-makefile.ts'
 import { MakefileNotes } from './makefile-notes.tsx'
 // Lets links carry the resulting document.
-import '../../../ui/store/own-document.ts'
+import '../../../ui/store/links/own-document.ts'
 import './makefile-dialog.css'
 
 const EXAMPLE = `program: main.o parse.o

@@ -1,17 +1,34 @@
-/** A sentence on what is happening, or the parts of what is selected. */
+/** A sentence on what a command is doing, and the bar above the terminals with the parts of what is selected. */
 import type { PropsWithChildren, ReactElement } from 'react'
 import { Button } from '../../../ui/controls/button.tsx'
-import type { RunView } from '../../../ui/store/app-state.ts'
+import type { AppState, RunView } from '../../../ui/store/app-state.ts'
+import { hasTyped } from '../../../ui/store/changes/faults.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
-import { hasTyped } from '../../../ui/store/predictions.ts'
-import { isWaitingForUser } from '../../../ui/store/session-clock.ts'
-import { resumeTour } from '../../../ui/store/session-experiments.ts'
-import { isPlainSession } from '../../../ui/store/typing.ts'
+import { isWaitingForUser } from '../../../ui/store/playback/session-clock.ts'
+import { shownState } from '../../../ui/store/runs/held.ts'
 import { captionAt } from '../analysis/captions.ts'
 import { Effects } from './effects.tsx'
 
-/** In characters. A longer sentence needs smaller type to fit on two lines. */
-const LONG = 170
+const INVITATION =
+  'Type a command in a terminal, or type help to list them. Click a machine to crash it.'
+
+function captionHere(state: AppState): string | null {
+  const { run, cursor } = state
+  return run?.summary && hasTyped(state) ? captionAt(run, run.trace.prefix(cursor)) : null
+}
+
+export function CommandCaption(): ReactElement {
+  const caption = useApp((s) => captionHere(shownState(s)))
+  const isWaiting = useApp(isWaitingForUser)
+  return (
+    <p className="told command-caption">
+      {caption || INVITATION}
+      {isWaiting ? (
+        <b> Time waits while the job runs: Enter skips ahead, and Play runs on.</b>
+      ) : null}
+    </p>
+  )
+}
 
 export function CaptionBar({
   run,
@@ -19,28 +36,12 @@ export function CaptionBar({
 }: PropsWithChildren<{ readonly run: RunView }>): ReactElement {
   const store = useAppStore()
   const topic = useApp((s) => s.topic)
-  const caption = useApp((s) => (hasTyped(s) ? captionAt(run, run.trace.prefix(s.cursor)) : null))
-  const isWaiting = useApp(isWaitingForUser)
-  const isSession = useApp(isPlainSession)
-  const leave = (): void => {
-    resumeTour(store)
-    document.querySelector<HTMLElement>('.story-panel')?.focus()
-  }
+  // The Sandbox has the caption in its side column.
+  const hasCaption = useApp((s) => hasTyped(s) && (s.challenge !== null || s.mode.kind === 'draft'))
   return (
     <div className="caption-bar">
       {topic === null ? (
-        <p
-          className="command-caption"
-          data-typed={caption !== null}
-          data-long={(caption?.length ?? 0) > LONG}
-        >
-          <span>
-            {caption}
-            {isWaiting ? (
-              <b> Time waits while the job runs: Enter skips ahead, and Play runs on.</b>
-            ) : null}
-          </span>
-        </p>
+        hasCaption && <CommandCaption />
       ) : (
         <>
           <Effects run={run} topic={topic} />
@@ -49,11 +50,6 @@ export function CaptionBar({
           </Button>
         </>
       )}
-      {isSession ? (
-        <Button look="line" onClick={leave}>
-          Resume the tour
-        </Button>
-      ) : null}
       {children}
     </div>
   )

@@ -5,7 +5,7 @@ import { cardsOf } from '../../../ui/loading/library.ts'
 import { useLessonModel } from '../../../ui/picture/use-lesson-model.ts'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useAppStore } from '../../../ui/store/context.ts'
-import { linkTo } from '../../../ui/store/plain-links.ts'
+import { linkTo } from '../../../ui/store/links/plain-links.ts'
 import { type Effect, effectsOf } from '../analysis/effects.ts'
 
 export function Effects({

@@ -7,11 +7,12 @@ import { INTERRUPT, lineProblem, TYPED_LINES_MAX } from '../../../trace/terminal
 import { type TypedFault, typedFault } from '../../../trace/typed-faults.ts'
 import { characterOf } from '../../../ui/keyboard/key-character.ts'
 import type { AppState, RunView, Store } from '../../../ui/store/app-state.ts'
+import { isAtResult } from '../../../ui/store/changes/experiment.ts'
+import { hasTyped } from '../../../ui/store/changes/faults.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
-import { isAtResult } from '../../../ui/store/experiment.ts'
-import { hasTyped } from '../../../ui/store/predictions.ts'
-import { isWaitingForUser, skipAhead } from '../../../ui/store/session-clock.ts'
-import { resumeSession } from '../../../ui/store/session-experiments.ts'
+import { experimentHere } from '../../../ui/store/modes/mode.ts'
+import { resumeSession } from '../../../ui/store/modes/shell.ts'
+import { isWaitingForUser, skipAhead } from '../../../ui/store/playback/session-clock.ts'
 import { complete, type TerminalState, terminalRecords } from '../analysis/screen.ts'
 
 interface PromptProps {
@@ -41,11 +42,11 @@ const hostNames = ({ setup }: RunView): string[] => setup.hosts.map(({ name }) =
 /** Otherwise an empty line goes to the shell. */
 const isSkippable = (app: AppState, { status }: TerminalState): boolean =>
   hasTyped(app) &&
-  (app.playing || app.experiment !== null || status === 'busy' || isWaitingForUser(app))
+  (app.playing || experimentHere(app) !== null || status === 'busy' || isWaitingForUser(app))
 
 function skip(store: StoreApi<Store>, host: string): void {
   const state = store.getState()
-  if (!state.experiment) skipAhead(store, host)
+  if (!experimentHere(state)) skipAhead(store, host)
   else if (isAtResult(state)) resumeSession(store)
   else state.storyStep(1)
 }
@@ -126,7 +127,7 @@ export function Prompt(props: PromptProps): ReactElement {
   const isPast = useApp(
     (s) =>
       hasTyped(s) &&
-      !s.experiment &&
+      !experimentHere(s) &&
       s.inputs?.interventions.some((each) => isTyped(each) && each.time > s.cursor.time),
   )
   const isWaiting = useApp(isWaitingForUser)

@@ -20,6 +20,8 @@ import { Prompt } from './prompt.tsx'
 import './terminal.css'
 import { countWhile } from '../../../trace/search.ts'
 
+export { CommandCaption } from './caption-bar.tsx'
+
 const SCROLLBACK = 1000
 
 /** Keeps the previous run while the next one arrives, so that the prompt never loses the focus. */

@@ -1,0 +1,11 @@
+/** Hands a scenario's text to the editor. */
+
+import type { Store } from '../store/app-state.ts'
+import { loadFailure } from '../store/load-failure.ts'
+
+export function editText(state: Store, name: string, text: string): void {
+  import('../editor/drafts.ts').then(
+    ({ editFile }) => editFile(state, name, text),
+    () => state.notify(loadFailure('The editor')),
+  )
+}

@@ -1,0 +1,75 @@
+/** The side column of a typed session. Nothing in it moves when a line or a fault is added. */
+import type { ReactElement } from 'react'
+import { loadTerminal } from '../../registry/views.ts'
+import { isTyped } from '../../trace/run-inputs.ts'
+import { Button } from '../controls/button.tsx'
+import { ExperimentAccount, NextMoves, PageButtons } from '../experiment/experiment-pane.tsx'
+import { part } from '../loading/part.tsx'
+import { userFaults } from '../store/changes/faults.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { experimentHere } from '../store/modes/mode.ts'
+import { explainFaults, resumeSession } from '../store/modes/shell.ts'
+import { canSkip, skipAhead } from '../store/playback/session-clock.ts'
+import { Done } from '../story/done.tsx'
+import { InvariantList } from '../story/invariant-list.tsx'
+import { allSuggestions, SuggestionButtons } from '../story/suggestions.tsx'
+import { SandboxButtons } from './sandbox-buttons.tsx'
+import './sandbox.css'
+
+const CommandCaption = part(async () => (await loadTerminal()).CommandCaption)
+
+function Session(): ReactElement {
+  const store = useAppStore()
+  const isSkippable = useApp(canSkip)
+  const isExplainable = useApp((s) => !userFaults(s).every(isTyped))
+  return (
+    <>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen */}
+      <div className="step-text" tabIndex={0}>
+        <h2>Your session</h2>
+        <CommandCaption />
+        <InvariantList failedOnly />
+        <Done isFolded />
+      </div>
+      <div className="suggestions session-suggestions" role="group" aria-label="Things to try">
+        <SuggestionButtons select={allSuggestions} />
+      </div>
+      <div className="step-buttons even">
+        <Button
+          look="line"
+          aria-disabled={!isExplainable}
+          onClick={() => isExplainable && explainFaults(store)}
+        >
+          Explain the fault
+        </Button>
+        <Button
+          look="line"
+          aria-disabled={!isSkippable}
+          onClick={() => isSkippable && skipAhead(store)}
+        >
+          Skip ahead
+        </Button>
+      </div>
+    </>
+  )
+}
+
+function ExplainedSession(): ReactElement {
+  const store = useAppStore()
+  return (
+    <>
+      <ExperimentAccount />
+      <NextMoves />
+      <PageButtons exit="Continue typing" onExit={() => resumeSession(store)} />
+    </>
+  )
+}
+
+export function ShellPanel(): ReactElement {
+  return (
+    <>
+      {useApp((s) => experimentHere(s) === null) ? <Session /> : <ExplainedSession />}
+      <SandboxButtons />
+    </>
+  )
+}

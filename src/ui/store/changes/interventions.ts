@@ -1,0 +1,84 @@
+/** Adds the user's faults and operations to the run, and applies the lesson's suggestions. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import type { Suggestion } from '../../../document/document.ts'
+import { budgetProblems, permits } from '../../../search/results/challenge.ts'
+import type { Intervention } from '../../../trace/run-inputs.ts'
+import type { AppState, Store } from '../app-state.ts'
+import { cursorOf, leaveAnswer } from '../modes/answer.ts'
+import { behaviourOf } from '../modes/behaviours.ts'
+import { changeRun } from '../modes/change-run.ts'
+import { playScene } from '../modes/shell.ts'
+import { finishApproach } from '../playback/lesson-playback.ts'
+import { challengeHere } from '../scenario.ts'
+import { actionSentence, withAdded } from './added.ts'
+import { finishEntry, isByHandHere, watchTargets } from './by-hand.ts'
+import { hasTyped } from './faults.ts'
+import { tryParameters } from './parameter-actions.ts'
+import { typeAtCursor } from './typing.ts'
+
+export function injectFault(
+  store: StoreApi<Store>,
+  fault: Intervention,
+  later: readonly Intervention[] = [],
+  replaced?: Intervention,
+  first?: Intervention,
+): void {
+  finishEntry(store)
+  const state = store.getState()
+  const inputs = withAdded(store, [...(first ? [first] : []), fault, ...later], replaced)
+  if (!inputs) return
+  const byHand = isByHandHere(state)
+  const shownNs = state.cursor.time
+  const at = { time: byHand ? Math.max(shownNs, fault.time) : fault.time, ordinal: -1 }
+  const reportTargets = watchTargets(store)
+  const along: Partial<AppState> = {
+    cursor: at,
+    selection: null,
+    dialog: null,
+    pane: 'story',
+    listsSuggestions: false,
+    // A notice about an earlier entry, such as its refusal, would cover the new result.
+    notice: null,
+    announcement: actionSentence(state, fault),
+    // Entries that were made in quick succession wait for their turn.
+    ...(byHand && { waiting: state.waiting }),
+    // One Undo takes back a fault and the correction of its instant.
+    ...(replaced && !byHand && state.mode.kind !== 'watch' && { back: state.back }),
+  }
+  changeRun(store, inputs, along, () => {
+    if (!hasTyped(store.getState())) reportTargets()
+    behaviourOf(store.getState()).showAction(store, { at, shownNs })
+  })
+}
+
+/** A challenge's menus leave out the faults that it forbids, but a click in the picture can still ask for one. */
+export function withinRules(
+  store: StoreApi<Store>,
+  inject: (fault: Intervention) => void,
+): (fault: Intervention) => void {
+  return (fault) => {
+    const state = store.getState()
+    const challenge = challengeHere(state)
+    if (!challenge || permits(challenge.budget, fault)) inject(fault)
+    else state.notify({ sentence: budgetProblems(challenge, [fault])[0] ?? '' })
+  }
+}
+
+export function applySuggestion(store: StoreApi<Store>, suggestion: Suggestion): void {
+  if (!hasTyped(store.getState())) finishApproach(store)
+  leaveAnswer(store)
+  store.setState({ pane: 'story', listsSuggestions: false })
+  const state = store.getState()
+  if ('set' in suggestion) return tryParameters(store, suggestion.set)
+  if ('scene' in suggestion) return playScene(store, suggestion)
+  const { label: _label, when: _when, at, restartMs, ...fault } = suggestion
+  if (fault.text !== undefined) return typeAtCursor(store, fault.target, fault.text)
+  const time = Math.round((cursorOf(state, at) ?? state.cursor).time)
+  const restart = {
+    time: time + Math.round((restartMs ?? 0) * 1e6),
+    action: 'reboot' as const,
+    target: fault.target,
+  }
+  injectFault(store, { time, ...fault }, restartMs === undefined ? [] : [restart])
+}

@@ -1,0 +1,136 @@
+/** Changes parameters: for one experiment, or so that they stay through the steps. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { BEGIN } from '../../../analysis/steps.ts'
+import { bindDocument } from '../../../document/bind.ts'
+import type { Values } from '../../../document/parameters.ts'
+import { TAKEAWAY } from '../../../document/pictures.ts'
+import type { ParameterValue } from '../../../trace/run-inputs.ts'
+import type { Store } from '../app-state.ts'
+import { changeRun } from '../modes/change-run.ts'
+import { resumeStory } from '../modes/experiment.ts'
+import { go } from '../modes/go.ts'
+import { experimentHere, newExperiment } from '../modes/mode.ts'
+import { modeWith } from '../modes/recognise.ts'
+import { playExperiment, showResult } from '../playback/experiment-playback.ts'
+import { endOf, jump, playTo } from '../playback/lesson-playback.ts'
+import { afterRun } from '../runs/when-ready.ts'
+import { hasStory, showsCode } from '../scenario.ts'
+import { mainInputs, returnToPage, showStep } from '../story/step-runs.ts'
+import { pageHere, storyOf } from '../story/steps.ts'
+import { isByHandHere } from './by-hand.ts'
+import { watchOrder } from './entry-order.ts'
+import { hasTyped } from './faults.ts'
+import {
+  differingValues,
+  parameterIn,
+  withoutChanges,
+  withoutValues,
+  withValues,
+} from './values.ts'
+
+/** The main run takes the values too, unless it would be refused. */
+function keepValues(store: StoreApi<Store>, values: Values): void {
+  const state = store.getState()
+  const { document, named } = state
+  if (!document) return
+  const changes = { ...state.changes, ...values }
+  const main = withValues(mainInputs(state, document), changes)
+  const isValid = named !== null && bindDocument(document, main.parameters).ok
+  store.setState({ changes, ...(isValid ? { main } : {}) })
+}
+
+/** Starts an experiment on the values that stay through the steps. */
+export function explainChanges(store: StoreApi<Store>, page = pageHere(store.getState())): void {
+  const state = store.getState()
+  const { document, inputs } = state
+  if (!document || !inputs) return
+  const experiment = newExperiment(withoutChanges({ ...state, document }, inputs), page)
+  go(store, { mode: modeWith(state, inputs, experiment), back: null })
+  // Beside the parameters there is no text to read on the way.
+  afterRun(store, () => (state.pane === 'story' ? playExperiment(store, null) : showResult(store)))
+}
+
+/** Stays on the step if the new run has its events, and otherwise explains the new run. */
+export function setParameter(store: StoreApi<Store>, key: string, value: ParameterValue): void {
+  const state = store.getState()
+  const { document, inputs, waiting } = state
+  const experiment = experimentHere(state)
+  if (!document || !inputs) return
+  if (key === 'byHand' && hasStory(state) && !state.base)
+    return state.visit(value === 'on' ? 'sandbox' : 'lesson')
+  const page = pageHere(state)
+  const own = withoutChanges({ ...state, document, changes: { [key]: value } }, inputs)
+  const stays = hasStory(state) && !showsCode(state) && !hasTyped(state)
+  if (parameterIn(document, own, key) === value) store.setState(withoutValues(state, [key]))
+  else if (stays) keepValues(store, { [key]: value })
+  const keepOrder = isByHandHere(state) ? watchOrder(store) : undefined
+  state.change(withValues(inputs, { [key]: value }))
+  if (keepOrder && !hasTyped(state)) {
+    keepOrder()
+    return afterRun(store, () => showResult(store))
+  }
+  if (hasTyped(state)) return
+  // The moves that wait are those of an earlier change, which this one continues.
+  if (waiting.length > 0) return store.setState({ waiting })
+  if (state.named === null && !experiment && page === undefined) return
+  afterRun(store, () => {
+    const now = store.getState()
+    if (now.refused !== null || (experimentHere(now) && showResult(store))) return
+    const index = storyOf(now).findIndex(({ id }) => id === page)
+    const begin = now.storySteps[index]
+    const isChanged = Object.keys(now.changes).length > 0
+    if (begin) return jump(store, begin, index)
+    // The main run's story may have other steps for these values.
+    const hasOtherSteps = now.named === null && index < 0 && page !== TAKEAWAY
+    if (isChanged && !hasOtherSteps) explainChanges(store, page)
+    else if (hasOtherSteps) showStep(store, 0)
+    else returnToPage(store, page)
+  })
+}
+
+/** Takes back every value that stays through the steps. */
+export function undoChanges(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const { document, inputs, changes } = state
+  if (!document || !inputs) return
+  const page = pageHere(state)
+  const { parameters } = withoutChanges({ ...state, document }, inputs)
+  changeRun(store, { ...inputs, parameters }, withoutValues(state, Object.keys(changes)))
+  if (experimentHere(state) && experimentHere(store.getState()))
+    afterRun(store, () => showResult(store))
+  else returnToPage(store, page)
+}
+
+/** Leaves the experiment, and takes the values that it tried through the steps. */
+export function keepTriedValues(store: StoreApi<Store>): void {
+  const { document, inputs } = store.getState()
+  const experiment = experimentHere(store.getState())
+  if (!document || !inputs || !experiment) return
+  keepValues(store, differingValues(document, inputs, experiment.baseline))
+  resumeStory(store)
+}
+
+/** Plays to the first step that the values add to the story, or else through their experiment. */
+export function tryParameters(store: StoreApi<Store>, values: Values): void {
+  const state = store.getState()
+  const { inputs, named } = state
+  if (!inputs) return
+  const before = storyOf(state)
+  const baseline = experimentHere(state)?.baseline ?? { ...inputs, interventions: [] }
+  const isOfMain = named === null && !hasTyped(state)
+  const experiment = newExperiment(baseline, pageHere(state))
+  const varied = withValues(inputs, values)
+  changeRun(store, varied, isOfMain ? { mode: modeWith(state, varied, experiment) } : {})
+  afterRun(store, () => {
+    const now = store.getState()
+    const index = storyOf(now).findIndex((step, i) => now.storySteps[i] && !before.includes(step))
+    if (index < 0 && experimentHere(now)) return playExperiment(store, null)
+    if (index < 0 && !hasTyped(now)) return returnToPage(store, experiment.page)
+    jump(store, BEGIN)
+    if (index < 0) return playTo(store, endOf(now))
+    go(store, { mode: modeWith(now, varied, null) })
+    keepValues(store, values)
+    showStep(store, index, 1)
+  })
+}

@@ -1,0 +1,54 @@
+/** A typed line is an intervention at the cursor. What it causes plays message by message. */
+
+import type { StoreApi } from 'zustand'
+import { indexesOf } from '../../../analysis/lesson/records.ts'
+import { isTyped, type RunInputs } from '../../../trace/run-inputs.ts'
+import { countWhile } from '../../../trace/search.ts'
+import { TYPED_LINES_MAX } from '../../../trace/terminal.ts'
+import type { TypedFault } from '../../../trace/typed-faults.ts'
+import type { AppState, Store } from '../app-state.ts'
+import { changeRun } from '../modes/change-run.ts'
+import { beforeLine } from '../modes/shell.ts'
+import { endOf } from '../playback/lesson-playback.ts'
+import { playLive, restingTime } from '../playback/session-clock.ts'
+import { sortedByTime } from './added.ts'
+import { isGivenFault } from './faults.ts'
+
+/** A new session takes the document's values for sessions, unless they would alter a running command or a fault. */
+function parametersOf({ document, inputs, run, cursor }: AppState): RunInputs['parameters'] {
+  const count = (type: 'commandBegun' | 'commandEnded'): number =>
+    run ? countWhile(indexesOf(run.trace, type), (at) => at < run.trace.prefix(cursor)) : 0
+  const isNew =
+    inputs?.interventions.length === 0 && count('commandBegun') === count('commandEnded')
+  return { ...(isNew && document?.sessionParameters), ...inputs?.parameters }
+}
+
+export function typeAtCursor(
+  store: StoreApi<Store>,
+  target: string,
+  text: string,
+  fault?: TypedFault,
+): void {
+  const state = store.getState()
+  // Typing takes over from a named run, as it does from the tour.
+  const before =
+    state.inputs?.interventions.filter(
+      (each) => each.time <= state.cursor.time || !isGivenFault(state, each),
+    ) ?? []
+  if (!fault && before.filter(isTyped).length >= TYPED_LINES_MAX)
+    return state.notify({
+      sentence: `A run has at most ${TYPED_LINES_MAX} typed lines. Save it under Share, or undo a line.`,
+    })
+  // From the end of the run the worker can continue instead of starting over.
+  const isIdle = state.cursor.time >= restingTime(state)
+  const time = Math.ceil(Math.max(state.cursor.time, isIdle ? endOf(state).time : 0) / 1e6) * 1e6
+  const line = { time, ...(fault ?? { action: 'type', target, text }) }
+  const interventions = sortedByTime([...before, line])
+  const inputs = state.inputs && { ...state.inputs, parameters: parametersOf(state), interventions }
+  const along = { named: null, topic: null, selection: null, waiting: state.waiting }
+  const cursor = { time, ordinal: -1 }
+  if (inputs)
+    changeRun(store, inputs, { ...along, ...beforeLine(state), cursor }, () =>
+      playLive(store, target),
+    )
+}

@@ -1,0 +1,128 @@
+/** What the user has changed: the parameters that stay through the steps, and the baseline of an experiment. */
+import { valueWords } from '../../../analysis/numbers.ts'
+import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
+import type { Values } from '../../../document/parameters.ts'
+import { namedInputs, placesIn, runKey } from '../../../document/pictures.ts'
+import type { ParameterValue, RunInputs } from '../../../trace/run-inputs.ts'
+import type { AppState } from '../app-state.ts'
+
+type Changed = Partial<Pick<AppState, 'document' | 'named' | 'inputs' | 'changes'>>
+
+export const parameterIn = (
+  document: ScenarioDocument,
+  { parameters }: Pick<RunInputs, 'parameters'>,
+  key: string,
+): ParameterValue | undefined =>
+  parameters[key] ?? document.switches.find((each) => each.key === key)?.default
+
+export const withValues = (inputs: RunInputs, values: Values): RunInputs => ({
+  ...inputs,
+  parameters: { ...inputs.parameters, ...values },
+})
+
+export const withoutKeys = (values: Values, keys: readonly string[]): Values =>
+  Object.fromEntries(Object.entries(values).filter(([key]) => !keys.includes(key)))
+
+export const isSameRun = (document: ScenarioDocument, a: RunInputs, b: RunInputs): boolean =>
+  runKey(document, a) === runKey(document, b)
+
+/** The values that `inputs` has where it differs from `other`. */
+export function differingValues(
+  document: ScenarioDocument,
+  inputs: RunInputs,
+  other: RunInputs,
+): Values {
+  return Object.fromEntries(
+    document.switches.flatMap(({ key, default: usual }) => {
+      const value = inputs.parameters[key] ?? usual
+      return value === parameterIn(document, other, key) ? [] : [[key, value]]
+    }),
+  )
+}
+
+/** Those of the user's values that the run has. */
+export function appliedChanges({ document, inputs, changes = {} }: Changed): Values {
+  if (!document || !inputs) return {}
+  return Object.fromEntries(
+    Object.entries(changes).filter(([key, value]) => parameterIn(document, inputs, key) === value),
+  )
+}
+
+/** Whether a named run has one of the user's values in place of its own. Its captions were written for its own. */
+export function isVaried(state: Changed): boolean {
+  const { document, named } = state
+  const applied = Object.entries(appliedChanges(state))
+  if (!document || !named || applied.length === 0) return false
+  const own = namedInputs(document, named)
+  return applied.some(([key, value]) => parameterIn(document, own, key) !== value)
+}
+
+/** The wording of a question, and the point of a comparison, depend on the lesson's own values. */
+export const takesChanges = ({ ask, compare }: Pick<StoryStep, 'ask' | 'compare'>): boolean =>
+  ask === undefined && compare === undefined
+
+/** Where to look for each step in the run of `state`. */
+export function stepPlaces(
+  state: Changed & { readonly document: ScenarioDocument },
+  story: readonly StoryStep[],
+): ReturnType<typeof placesIn> {
+  const places = placesIn(state.document, story, state.named)
+  if (!isVaried(state)) return places
+  return story.map((step, i) => ({ at: takesChanges(step) ? (places[i]?.at ?? null) : null }))
+}
+
+/** The run that `inputs` would be without the user's experiment. A link holds everything that this reads. */
+export function baselineOf(
+  state: Pick<AppState, 'named' | 'changes'> & { readonly document: ScenarioDocument },
+  inputs: RunInputs,
+  replaced: Values = {},
+): RunInputs {
+  const { document, named } = state
+  if (named === null) {
+    const parameters = withoutKeys({ ...inputs.parameters, ...replaced }, ['byHand'])
+    return { ...inputs, parameters, interventions: [] }
+  }
+  return withValues(namedInputs(document, named), appliedChanges({ ...state, inputs }))
+}
+
+/** The run of a step without the values that stay through the steps. */
+export function withoutChanges(
+  {
+    document,
+    named,
+    changes,
+  }: Pick<AppState, 'named' | 'changes'> & { document: ScenarioDocument },
+  inputs: RunInputs,
+): RunInputs {
+  if (named !== null) return namedInputs(document, named)
+  const parameters = withoutKeys(inputs.parameters, Object.keys(changes))
+  return { ...inputs, parameters, interventions: [] }
+}
+
+/** Such as “Participants: 5”. */
+export function describeValues(document: ScenarioDocument, values: Values): string {
+  return document.switches
+    .filter(({ key }) => key in values)
+    .map((parameter) => {
+      const value = values[parameter.key]
+      const words =
+        parameter.kind === 'choice'
+          ? (parameter.values.find((each) => each.value === String(value))?.label ?? value)
+          : valueWords(Number(value), parameter.unit)
+      return `${parameter.label}: ${words}`
+    })
+    .join(', ')
+}
+
+/** Takes values out of those that stay through the steps. */
+export function withoutValues(
+  { changes, main }: AppState,
+  keys: readonly string[],
+): Pick<AppState, 'changes' | 'main'> {
+  const dropped = keys.filter((key) => key in changes)
+  if (dropped.length === 0) return { changes, main }
+  return {
+    changes: withoutKeys(changes, dropped),
+    main: main && { ...main, parameters: withoutKeys(main.parameters, dropped) },
+  }
+}

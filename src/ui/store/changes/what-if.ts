@@ -1,0 +1,117 @@
+/** The “What if?” map in the store: when it is offered, which run it is of, and its list. src/ui/what-if fills and draws it. */
+
+import { roundOf } from '../../../document/case-rounds.ts'
+import type { CaseRound } from '../../../document/case-schema.ts'
+import { runOfStep } from '../../../document/pictures.ts'
+import type { FaultPoint } from '../../../experiment/fault-points.ts'
+import { formatIntervention, parseIntervention } from '../../../share/interventions.ts'
+import { linesOf, type MapLine, type MapProgress } from '../../../what-if/results/window-list.ts'
+import type { MapJob, MapWindow } from '../../../what-if/results/windows.ts'
+import type { AppState } from '../app-state.ts'
+import { experimentHere } from '../modes/mode.ts'
+import { modeAfter } from '../modes/recognise.ts'
+import { hasStory, showsCode } from '../scenario.ts'
+import { isLessonRun } from '../story/pages.ts'
+import { questionHere } from '../story/questions.ts'
+import { hasTyped } from './faults.ts'
+import { isSameRun } from './values.ts'
+
+/** The map would give away a challenge, an exercise or the answer to a question. */
+export function offersMap(state: AppState): boolean {
+  const { document, answers, refused } = state
+  if (!document || document.exercise || !hasStory(state) || refused !== null) return false
+  const question = questionHere(state)
+  return !question || answers[question.id]?.revealed === true
+}
+
+/** A link's step, and so its question, is known only when its run has arrived. */
+export const showsMap = (state: AppState): boolean =>
+  state.mode.kind === 'map' && offersMap(state) && state.stepsLocated && !state.awaitsLinkCursor
+
+/** The map of the run in view. Its baseline is the one that an experiment with one more fault would have. */
+export function mapJobOf(state: AppState): MapJob | null {
+  const { document, inputs, whatIf } = state
+  if (!document || !inputs) return null
+  const interventions = [...inputs.interventions, { time: 0, action: 'crash', target: '' } as const]
+  const experiment = experimentHere(modeAfter(state, { ...inputs, interventions }))
+  const baseline = hasTyped(state) ? null : (experiment?.baseline ?? inputs)
+  return { document, inputs, kind: whatIf.kind, baseline, showsCode: showsCode(state) }
+}
+
+export const isOwnBaseline = ({ document, inputs, baseline }: MapJob): boolean =>
+  baseline !== null && isSameRun(document, inputs, baseline)
+
+/** The round whose cases the map shows instead of the run in view. One that a step shows is preferred. */
+export function roundToOpen(state: AppState): CaseRound | undefined {
+  const job = mapJobOf(state)
+  if (!job || state.annotation || !isLessonRun(state)) return undefined
+  const { document, inputs } = job
+  if (isOwnBaseline(job) && roundOf(document, inputs)) return undefined
+  const rounds = document.whatIf?.rounds ?? []
+  const isShown = ({ run }: CaseRound): boolean =>
+    document.story.some((step) => !step.ask && runOfStep(document, step) === (run ?? null))
+  return rounds.find(isShown) ?? rounds[0]
+}
+
+/** Says which run the map shows, if it has left that of the step. Empty otherwise. */
+export function otherRunNote({ document, inputs, back: opener }: AppState): string {
+  if (!document || !inputs || !opener?.inputs) return ''
+  const round = roundOf(document, inputs)
+  if (!round || isSameRun(document, inputs, opener.inputs)) return ''
+  const title = document.runs?.find(({ id }) => id === round.run)?.title
+  const name = title ? `the run “${title}”` : 'the lesson’s default run'
+  return `The map shows ${name}, not the run of your step.`
+}
+
+const NO_LINES: readonly MapLine[] = []
+const lists = new WeakMap<MapProgress, readonly MapLine[]>()
+
+export function mapLines({ faultMap, document }: AppState): readonly MapLine[] {
+  if (!faultMap || !document) return NO_LINES
+  const lines = lists.get(faultMap) ?? linesOf(document.whatIf?.cases ?? [], faultMap)
+  lists.set(faultMap, lines)
+  return lines
+}
+
+/** A window is named by one of its faults, so that the choice survives when windows grow together. */
+export const windowName = ({ point }: MapWindow): string => formatIntervention(point.fault)
+
+export interface MapChoice {
+  readonly line: MapLine
+  readonly window: MapWindow
+}
+
+const choices = new WeakMap<readonly MapLine[], { name: string; choice: MapChoice | undefined }>()
+
+/** An earlier release may have tried another instant of the same stretch. */
+function pointOf(points: readonly FaultPoint[], name: string): FaultPoint | undefined {
+  const parsed = parseIntervention(name)
+  if (!parsed.ok) return undefined
+  const { time, action, target } = parsed.intervention
+  const own = points.filter(({ fault }) => fault.action === action && fault.target === target)
+  return own.find(({ message, fromNs, toNs }) => message || (fromNs <= time && time < toNs))
+}
+
+function findChoice(state: AppState, name: string): MapChoice | undefined {
+  const point = pointOf(state.faultMap?.points ?? [], name)
+  if (!point) return undefined
+  const holdsIt = (window: MapWindow): boolean =>
+    window.point.fault.target === point.fault.target &&
+    window.fromNs <= point.fromNs &&
+    point.toNs <= window.toNs
+  return mapLines(state).flatMap((line) =>
+    line.windows.filter(holdsIt).map((window) => ({ line, window })),
+  )[0]
+}
+
+/** Undefined also while the chosen fault has not been tried. */
+export function mapChoice(state: AppState): MapChoice | undefined {
+  const [lines, name] = [mapLines(state), state.whatIf.window]
+  if (name === null || lines.length === 0) return undefined
+  if (choices.get(lines)?.name !== name)
+    choices.set(lines, { name, choice: findChoice(state, name) })
+  return choices.get(lines)?.choice
+}
+
+export const isMapping = ({ mode, faultMap }: AppState): boolean =>
+  mode.kind === 'map' && faultMap?.expected !== null

@@ -1,0 +1,187 @@
+/** Keeps the store's explanations up to date: the experiment's, the "Why" pane's, and a varied step's caption. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { subjectOf } from '../../../analysis/lesson/why-subject.ts'
+import { compareCursors } from '../../../analysis/steps.ts'
+import { stepCursors } from '../../../analysis/story-steps.ts'
+import { activeSteps } from '../../../document/active-steps.ts'
+import type { ScenarioDocument } from '../../../document/document.ts'
+import { figuresOf, runKey, TAKEAWAY, takeawayPicture } from '../../../document/pictures.ts'
+import { omissionsOf } from '../../../experiment/explain.ts'
+import type { ExplainedRun, StartingPicture } from '../../../experiment/explanation.ts'
+import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import type { RunInputs } from '../../../trace/run-inputs.ts'
+import { lessonModelOf, loadLessonModel } from '../../picture/load-model.ts'
+import { momentOf } from '../../picture/moment.ts'
+import { startingPicture } from '../../picture/stage/seating.ts'
+import type { AppState, RunView, Store } from '../app-state.ts'
+import {
+  experimentIndex,
+  explanationHere,
+  isAtResult,
+  needsCaption,
+} from '../changes/experiment.ts'
+import { hasTyped } from '../changes/faults.ts'
+import { loadFailure } from '../load-failure.ts'
+import { updateExperiment } from '../modes/go.ts'
+import type { Experiment } from '../modes/mode.ts'
+import { experimentHere } from '../modes/mode.ts'
+import { stepFocus } from '../pictures/step-focus.ts'
+import { showExperimentStep } from '../playback/experiment-playback.ts'
+import { isRunComplete, runOf } from '../runs/on-screen.ts'
+import { showsCode } from '../scenario.ts'
+import { preparedRun } from '../story/step-runs.ts'
+import { stepHere } from '../story/steps.ts'
+import { captionOf } from './caption.ts'
+import { tryToExplain } from './try-to-explain.ts'
+
+/** The picture of the step at which the change was made, located in the baseline. */
+function pictureOfPage(
+  document: ScenarioDocument,
+  page: string | undefined,
+  { model, inputs }: ExplainedRun,
+): StartingPicture {
+  const steps = [...activeSteps(document, inputs.parameters), ...document.story]
+  const picture =
+    page === TAKEAWAY ? takeawayPicture(document) : steps.find(({ id }) => id === page)
+  const to = picture && stepCursors(model.trace, [picture])[0]
+  const end = { time: model.trace.simulatedNs, ordinal: -1 }
+  return to
+    ? startingPicture(document, picture, model, to)
+    : { to: end, figures: figuresOf(document, picture) }
+}
+
+class Explainer {
+  private readonly store: StoreApi<Store>
+  private readonly requested = new WeakSet<RunView>()
+  private asked: { model: LessonModel; subject: RecordIndex } | undefined
+  /** Whether the code was in view when the experiment was explained. */
+  private hadCode = false
+
+  constructor(store: StoreApi<Store>) {
+    this.store = store
+  }
+
+  update(): void {
+    const state = this.store.getState()
+    const { document } = state
+    const experiment = experimentHere(state)
+    if (!document || state.screen !== 'scenario' || !isRunComplete(state)) return
+    const isOutdated = this.hadCode !== showsCode(state) && !!experiment?.explanation?.failed.length
+    if (
+      experiment &&
+      (experiment.explanation === undefined || experiment.omissions.length > 0 || isOutdated)
+    )
+      this.explainExperiment(state, document, experiment)
+    else if (needsCaption(state)) this.writeCaption(state, document)
+    this.answerWhy(this.store.getState(), document)
+  }
+
+  /** Undefined until the run and its model are there. */
+  private withModel(run: RunView | null | undefined): ExplainedRun | undefined {
+    if (!run?.summary) return undefined
+    const model = lessonModelOf(run)
+    // The model of a long session may lack its beginning.
+    if (model && !model.since) return { ...run, model, summary: run.summary }
+    if (this.requested.has(run)) return undefined
+    this.requested.add(run)
+    loadLessonModel(run).then(
+      () => this.update(),
+      () => this.store.getState().notify(loadFailure('The explanation')),
+    )
+    return undefined
+  }
+
+  /** Null for a run that has failed. */
+  private prepared(document: ScenarioDocument, inputs: RunInputs): ExplainedRun | null | undefined {
+    const run = this.store.getState().prepared.get(runKey(document, inputs))
+    return run === null ? null : this.withModel(run)
+  }
+
+  private explainExperiment(state: Store, document: ScenarioDocument, before: Experiment): void {
+    const run = this.withModel(state.run)
+    const baseline = this.prepared(document, before.baseline)
+    if (!run || baseline === undefined) return
+    const isFirst = before.explanation === undefined
+    const wanted = before.omissions.length > 0 ? before.omissions : omissionsOf(run, baseline)
+    const omissions = wanted.map((inputs) => this.prepared(document, inputs))
+    const isFinal = !omissions.includes(undefined)
+    if (!isFinal && before.omissions.length > 0) return
+    if (!isFinal && (before.isLinked || !isFirst))
+      return updateExperiment(this.store, { omissions: wanted })
+    this.hadCode = showsCode(state)
+    const explanation = tryToExplain({
+      document,
+      run,
+      baseline,
+      showsCode: this.hadCode,
+      picture: baseline && pictureOfPage(document, before.page, baseline),
+      omissions: isFinal ? omissions.flatMap((each) => each ?? []) : undefined,
+    })
+    updateExperiment(this.store, { explanation, omissions: isFinal ? [] : wanted })
+    if (!isFirst) this.stayOnStep(state)
+  }
+
+  /** The final explanation may stop at other instants than the one that it replaces. */
+  private stayOnStep(before: AppState): void {
+    const [old, now] = [explanationHere(before), explanationHere(this.store.getState())]
+    const index = experimentIndex(before)
+    const stop = old?.steps[index]?.picture.to
+    if (!now || !stop || compareCursors(before.approach?.to ?? before.cursor, stop) !== 0) return
+    const last = now.steps.length - 1
+    const isLast = index === old.steps.length - 1
+    const motion = before.approach?.next ? 'play on' : before.approach ? 'play' : 'jump'
+    showExperimentStep(this.store, isLast ? last : Math.max(0, Math.min(index, last - 1)), motion)
+  }
+
+  private writeCaption(state: Store, document: ScenarioDocument): void {
+    const { caption, named, run: shown } = state
+    const step = stepHere(state)
+    if (!step || !shown || named === null || (caption?.step === step && caption.run === shown))
+      return
+    const [run, own] = [this.withModel(shown), this.withModel(preparedRun(state, named))]
+    if (run && own)
+      this.store.setState({ caption: { run: shown, step, ...captionOf(document, step, run, own) } })
+  }
+
+  private answerWhy(state: Store, document: ScenarioDocument): void {
+    const { pane, selection, cursor, whyAnswer } = state
+    const experiment = experimentHere(state)
+    if (pane !== 'why') {
+      if (whyAnswer !== undefined) this.store.setState({ whyAnswer: undefined })
+      return
+    }
+    const view = runOf(state, selection)
+    const run = this.withModel(view)
+    if (!run) return
+    const isExperiment = experiment !== null && view === state.run
+    // A run that is its own baseline has only the lesson's faults.
+    const usual = hasTyped(state) ? null : run
+    const baseline = isExperiment ? this.prepared(document, experiment.baseline) : usual
+    if (baseline === undefined) return
+    const { model } = run
+    const picture = stepFocus(state)
+    const { prefix, highlighted } = momentOf({ model, cursor }, selection ? undefined : picture)
+    const subject =
+      (!selection && isAtResult(state) ? experiment?.explanation?.witness : undefined) ??
+      subjectOf(model, prefix, { selection, highlighted: [...highlighted.values()].flat() })
+    if (whyAnswer !== undefined && this.asked?.model === model && this.asked.subject === subject)
+      return
+    this.asked = { model, subject }
+    const ofPage =
+      baseline && isExperiment ? pictureOfPage(document, experiment.page, baseline) : picture
+    this.store.setState({
+      whyAnswer:
+        subject === NONE
+          ? null
+          : tryToExplain({ document, run, baseline, picture: ofPage, subject }),
+    })
+  }
+}
+
+export function explainRuns(store: StoreApi<Store>): void {
+  const explainer = new Explainer(store)
+  store.subscribe(() => explainer.update())
+  explainer.update()
+}

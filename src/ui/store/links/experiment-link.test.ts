@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { testPage } from '../../../testing/page.ts'
+import { experimentStep, isAtResult, passedViolationNs } from '../changes/experiment.ts'
+import { readLink } from './link.ts'
+
+test('a released link to a result opens it at its instant, although the picture now goes on', async () => {
+  const link =
+    '#s=1p.lamport-clocks@1!do=11ms:lose:P3/message.1!seed=2134!t=14131000!step=rules!experiment=2!print=eec3.0503.k1z92y'
+  const { act, state } = testPage()
+  await act((s) => s.openRun(readLink(link, libraryDocument).opening))
+  expect(state().cursor.time).toBe(14131000)
+  expect(experimentStep(state()).title).toBe('P2 never receives P3’s message')
+  expect(experimentStep(state()).picture.to.time).toBeGreaterThan(14131000)
+  expect(isAtResult(state())).toBe(true)
+})
+
+test('a released link to an instant after a violation says when the violation was', async () => {
+  const link =
+    '#s=1p.leader-election@2!do=60ms:crash:P5!do=93ms:reboot:P5!seed=44!t=153000000!step=winner!experiment=3!print=0268.374a.x1x538'
+  const { act, state } = testPage()
+  await act((s) => s.openRun(readLink(link, libraryDocument).opening))
+  const { to } = experimentStep(state()).picture
+  expect(to.time).toBeLessThan(153000000)
+  expect(passedViolationNs(state())).toBe(to.time)
+  expect(passedViolationNs({ ...state(), cursor: to })).toBeUndefined()
+})

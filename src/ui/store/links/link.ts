@@ -1,0 +1,380 @@
+/** Converts between the page's state and a link. */
+
+import { BEGIN } from '../../../analysis/steps.ts'
+import type { Annotation } from '../../../document/annotation-schema.ts'
+import { bindDocument } from '../../../document/bind.ts'
+import { defaultInputs } from '../../../document/default-inputs.ts'
+import type { ScenarioDocument } from '../../../document/document.ts'
+import { ignoredFieldsNotice } from '../../../document/ignored-fields.ts'
+import { pageIndex } from '../../../document/pages.ts'
+import { changedParameters, valuesOf } from '../../../document/parameters.ts'
+import { isComposed, TAKEAWAY } from '../../../document/pictures.ts'
+import { MAY_BE_NEWER, orRefused, type Refused } from '../../../document/refusal.ts'
+import { fitsLink, formatIntervention } from '../../../share/interventions.ts'
+import { type Author, decodeWith, encodeWith } from '../../../share/link-text.ts'
+import { linkToPage, mayBeReleasedPage, mayNamePage } from '../../../share/page-links.ts'
+import type { Carrier } from '../../../share/payloads.ts'
+import { resolveRevision } from '../../../share/revision.ts'
+import { linkFingerprint } from '../../../share/same-run.ts'
+import type { LinkState } from '../../../share/state.ts'
+import type { RunInputs } from '../../../trace/run-inputs.ts'
+import { download } from '../../controls/download.ts'
+import type { AppState, FindScenario, Mark, Notice, Opening, Source } from '../app-state.ts'
+import { experimentIndex } from '../changes/experiment.ts'
+import { isSameRun } from '../changes/values.ts'
+import { loadFailure, notLoaded } from '../load-failure.ts'
+import { questionBookmark } from '../modes/bookmark.ts'
+import { experimentHere, runModeOf, STORY } from '../modes/mode.ts'
+import { isOnlyCode } from '../scenario.ts'
+import { restingPage } from '../story/pages.ts'
+import { currentStep, storyOf } from '../story/steps.ts'
+import { EDITOR_LINK, labLink, markLink, PROTOCOL_LINK, SYLLABUS_LINK } from './plain-links.ts'
+import { linkedViewpoint, viewpointOf } from './viewpoint.ts'
+
+/** Loaded with the user's first own document. */
+let carrier: Carrier | null = null
+export function setCarrier(its: Carrier): void {
+  carrier = its
+}
+
+/** The hash of the page's address; empty for the gallery. */
+export function linkOf(state: AppState): string {
+  const { document, inputs, screen } = state
+  if (screen === 'lab') return labLink(state.labQuery)
+  if (screen === 'marking') return markLink(state.markedLink)
+  if (screen === 'editor') return EDITOR_LINK
+  if (screen === 'protocol') return PROTOCOL_LINK
+  if (screen === 'syllabus') return SYLLABUS_LINK
+  if (screen !== 'scenario' || !document || !inputs) return ''
+  return encodeWith(carrier, linkStateOf({ ...state, document, inputs }))
+}
+
+/** An answer is handed in by itself, because the lecture would make its link ten times as long. */
+export function forHandingIn<T extends AppState>(state: T): T {
+  const { document, challenge, inputs } = state
+  const isAnswer = document?.exercise
+    ? document.protocol !== document.exercise.starter
+    : challenge !== null && inputs !== null && inputs.interventions.length > 0
+  return isAnswer ? { ...state, lecture: null } : state
+}
+
+type ScenarioState = AppState & { readonly document: ScenarioDocument; readonly inputs: RunInputs }
+
+/** A page of the library's lesson is named, so that its link follows the page when the lesson is rewritten. */
+export function linkStateOf(state: ScenarioState): LinkState {
+  const link = linkToInstant(state)
+  const page = mayNamePage(link) && restingPage(state)
+  if (page) return linkToPage(link, page)
+  return mayBeReleasedPage(link) && storyOf(state).length > 0 ? { ...link, isExact: true } : link
+}
+
+function linkToInstant(state: ScenarioState): LinkState {
+  const { document, inputs } = state
+  // With too many faults the link would not open, and a reload would lose the scenario as well.
+  if (!fitsLink(inputs.interventions)) {
+    const plain = { ...inputs, interventions: [] }
+    return linkToInstant({
+      ...state,
+      inputs: plain,
+      cursor: BEGIN,
+      selection: null,
+      mode: STORY,
+    })
+  }
+  const main = state.named === null ? questionBookmark(state)?.inputs : state.main
+  const { time, ordinal } = state.cursor
+  const summary = state.run?.inputs === inputs ? state.run.summary : null
+  const { annotation, challenge, lecture } = state
+  const record = state.selection?.record
+  const source = state.base ?? { document, authored: state.authored }
+  // A teacher's steps and challenges rely on the lesson as it is now.
+  const own = (!annotation &&
+    challenge === null &&
+    source.authored &&
+    carrier?.carried(source.document)) || { document: source.document }
+  return {
+    inputs: { ...inputs, parameters: changedParameters(document, inputs.parameters) },
+    ...(source.authored ? own : {}),
+    ...(annotation ? { annotation } : {}),
+    ...(lecture ? { lecture } : {}),
+    ...(challenge === null ? {} : { challenge }),
+    cursor: { time: Math.round(time), ordinal },
+    ...modeInLink(state),
+    ...mainOf(document, main),
+    ...(Object.keys(state.changes).length > 0 ? { changes: state.changes } : {}),
+    ...experimentOf(state),
+    ...(state.pane === 'why' ? { why: record ?? 'now' } : {}),
+    selection: state.selection?.entity ?? null,
+    ...(record !== undefined && state.pane !== 'why' ? { record } : {}),
+    ...(state.selection?.comparedRun === 2 ? { selectedIn: 2 } : {}),
+    view: {
+      ...linkedViewpoint(state),
+      ...(state.code && !isOnlyCode(state) ? { code: true } : {}),
+      compare: compareOf(state),
+    },
+    ...(summary ? { fingerprint: linkFingerprint(summary.fingerprint) } : {}),
+  }
+}
+
+function experimentOf(state: AppState): Pick<LinkState, 'experiment' | 'main'> {
+  const { document, inputs, named } = state
+  const experiment = experimentHere(state)
+  if (!experiment || !document || !inputs) return {}
+  const { baseline, explanation, step } = experiment
+  if (isOnlyCode(state) && !explanation) return {}
+  const { interventions } = baseline
+  const isTried = named === null && !isSameRun(document, baseline, { ...inputs, interventions })
+  const main = { parameters: changedParameters(document, baseline.parameters), seed: baseline.seed }
+  const index = explanation ? experimentIndex(state) : (step ?? 0)
+  return { experiment: index + 1, ...(isTried ? { main } : {}) }
+}
+
+/** Left out if the main run has the defaults. */
+export function mainOf(
+  document: ScenarioDocument,
+  main: LinkState['main'] | null,
+): Pick<LinkState, 'main'> {
+  if (!main) return {}
+  const parameters = changedParameters(document, main.parameters)
+  const isUsual = Object.keys(parameters).length === 0 && main.seed === defaultInputs(document).seed
+  return isUsual ? {} : { main: { parameters, seed: main.seed } }
+}
+
+/** What a link needs, besides its run, to open in this mode. The map is part of its view. */
+function modeInLink(state: AppState): Pick<LinkState, 'step' | 'answer' | 'watch'> {
+  const mode = runModeOf(state)
+  const page = experimentHere(state)?.page
+  const origin = page ? { step: page } : {}
+  switch (mode.kind) {
+    case 'answer':
+      return { step: mode.storyStep.id, answer: true }
+    case 'takeaway':
+      return { step: TAKEAWAY }
+    case 'watch':
+      return { ...origin, watch: formatIntervention(mode.fault) }
+    case 'experiment':
+    case 'operations':
+    case 'code':
+      return origin
+    case 'shell':
+    case 'challenge':
+      return mode.experiment ? origin : stepOf(state)
+    case 'story':
+    case 'draft':
+      return stepOf(state)
+  }
+}
+
+/** The step is named if the run and the instant alone might open another one. */
+function stepOf(state: AppState): Pick<LinkState, 'step'> {
+  const { storySteps, document, named } = state
+  const index = currentStep({ ...state, approach: null })
+  const step = storyOf(state)[index]?.id
+  if (step && isComposed(document) && (storySteps[index] || named !== null)) return { step }
+  return !step || index === currentStep({ ...state, approach: null, pinned: 0 }) ? {} : { step }
+}
+
+function compareOf({ other, pendingOther, document }: AppState): LinkState['view']['compare'] {
+  const inputs = other?.inputs ?? pendingOther
+  if (!inputs || !document || !fitsLink(inputs.interventions)) return null
+  const { parameters, interventions } = inputs
+  return { parameters: changedParameters(document, parameters), interventions }
+}
+
+export type LinkResult =
+  | {
+      readonly ok: true
+      readonly opening: Opening
+      readonly note: string | null
+      /** Says which parts of an older link have no effect; empty if all do. */
+      readonly ignored: string
+    }
+  | ({ readonly ok: false } & Notice)
+
+const NOT_TO_SCALE =
+  'This link asks for playback to scale, which no longer exists. The Timeline draws time to scale.'
+
+/** Decodes a link. Returns a promise, which never rejects, if its scenario must be loaded first. */
+export function readLink(
+  hash: string,
+  find: FindScenario,
+  author: Author = 'anybody',
+): LinkResult | Promise<LinkResult> {
+  const decoded = decodeWith(carrier, hash, author)
+  if (!decoded)
+    return import('../../../share/payloads.ts').then(
+      ({ CARRIER }) => {
+        setCarrier(CARRIER)
+        return readLink(hash, find, author)
+      },
+      () => ({ ok: false, ...loadFailure('The link decoder') }),
+    )
+  if (!decoded.ok) return decoded
+  const { state } = decoded
+  const { scenario } = state.inputs
+  if (state.edit || state.isLesson) {
+    const lesson = find(scenario)
+    return lesson instanceof Promise
+      ? lesson.then(
+          (its) => editedOpening(state, its),
+          () => ({ ok: false, ...notLoaded(scenario) }),
+        )
+      : editedOpening(state, lesson)
+  }
+  const found = state.document ?? find(scenario)
+  if (!found)
+    return {
+      ok: false,
+      sentence: `This link is to a scenario “${scenario}” that does not exist here. ${MAY_BE_NEWER}`,
+    }
+  const paged = mayBeReleasedPage(state) ? withReleasedPage(state) : state
+  if (!(found instanceof Promise || paged instanceof Promise)) return openingOf(paged, found)
+  return Promise.all([paged, found]).then(
+    ([link, document]) => openingOf(link, document),
+    () => ({ ok: false, ...notLoaded(scenario) }),
+  )
+}
+
+async function withReleasedPage(link: LinkState): Promise<LinkState> {
+  const { releasedPage } = await import('../../../share/released-pages.ts')
+  const page = releasedPage(link)
+  return page ? linkToPage(link, page) : link
+}
+
+function offerToSave(lines: string | undefined): Pick<Notice, 'action'> {
+  if (!lines) return {}
+  const run = (): void => download('changed-lines.txt', new Blob([lines], { type: 'text/plain' }))
+  return { action: { label: 'Save the changed lines', run } }
+}
+
+function editedOpening(
+  state: LinkState,
+  lesson: ScenarioDocument | undefined,
+): LinkResult | Promise<LinkResult> {
+  const { editsCurrent, withLesson } = carrier as Carrier
+  const open = (editions: readonly ScenarioDocument[]): LinkResult => {
+    const edited = withLesson(state, lesson, editions)
+    if (!edited.ok) return { ...edited, ...offerToSave(edited.ownLines) }
+    const { document, note } = edited
+    const result = openingOf({ ...state, document }, document)
+    return result.ok ? { ...result, note } : result
+  }
+  if (editsCurrent(state, lesson)) return open([])
+  return import('../../../share/editions.ts').then(
+    ({ editionsOf }) => open(editionsOf(state.inputs.scenario)),
+    () => ({ ok: false, ...loadFailure('The lesson’s earlier edition') }),
+  )
+}
+
+type Annotated = Source & Pick<AppState, 'annotation' | 'base'>
+
+/** A draft leaves the document as it is. */
+export function withAnnotation(
+  base: Source,
+  annotation: Annotation | null,
+): { readonly ok: true; readonly source: Annotated } | Refused {
+  if (!annotation?.run || !carrier) return { ok: true, source: { ...base, annotation, base: null } }
+  const load = carrier.annotated(base.document, annotation)
+  if (!load.ok) return load
+  return { ok: true, source: { document: load.document, authored: true, annotation, base } }
+}
+
+const cannotOpen = (reason: string): LinkResult => ({
+  ok: false,
+  sentence: `This link cannot be opened: ${reason.replace(/\.$/, '')}. ${MAY_BE_NEWER}`,
+})
+
+function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
+  const { inputs, view, challenge = null, lecture = null } = state
+  const revision = resolveRevision(inputs.revision, found.revision)
+  if (!revision.ok) return revision
+  const base = { document: found, authored: state.document !== undefined }
+  const result = withAnnotation(base, state.annotation ?? null)
+  if (!result.ok) return cannotOpen(result.sentence)
+  const { document } = result.source
+  for (const { parameters } of state.main ? [inputs, state.main] : [inputs]) {
+    const bind = bindDocument(document, parameters)
+    if (!bind.ok) return cannotOpen(bind.sentence)
+  }
+  const unknown = orRefused(() => ({ ok: true, values: valuesOf(document, state.changes ?? {}) }))
+  if ('sentence' in unknown) return cannotOpen(unknown.sentence)
+  if (challenge !== null && !document.challenges?.some(({ id }) => id === challenge))
+    return cannotOpen(`the scenario has no challenge “${challenge}”`)
+  const { page } = state
+  if (page && pageIndex(document, page) < 0)
+    return cannotOpen(`the lesson has no step “${page.step}”`)
+  const details = document.view?.wire ? 'wire' : 'timeline'
+  const opening: Opening = {
+    ...result.source,
+    challenge,
+    lecture,
+    inputs: { ...inputs, revision: document.revision },
+    page,
+    cursor: state.cursor,
+    fingerprint: state.fingerprint,
+    step: state.step,
+    answer: state.answer,
+    main: state.main,
+    changes: state.changes,
+    experiment: state.experiment,
+    watch: state.watch,
+    isMap: view.whatIf !== undefined,
+    selection: selectionOf(state),
+    viewpoint: viewpointOf(state),
+    tab: view.tab === 'details' ? details : (view.tab ?? 'diagram'),
+    code: view.code ?? false,
+    compare: view.compare,
+  }
+  // A question's `premise` never changed what the reader of a link saw.
+  const fields = ignoredFieldsNotice({ ...document, predictions: [] })
+  const ignored = `${view.isToScale ? NOT_TO_SCALE : ''} ${fields}`.trim()
+  // A page is shown as it is now, so an earlier revision is no cause for a notice.
+  return { ok: true, opening, note: page ? null : revision.note, ignored }
+}
+
+function selectionOf({ selection, selectedIn, view, why, ...link }: LinkState): Mark | null {
+  const record = link.record ?? why
+  if (selection === null) return null
+  return {
+    entity: selection,
+    ...(typeof record === 'number' ? { record } : {}),
+    ...(selectedIn && view.compare ? { comparedRun: selectedIn } : {}),
+  }
+}
+
+/** Whether a link needs only runs that are already loaded. */
+export function sameRun(state: AppState, opening: Opening): boolean {
+  const { inputs, document } = state
+  if (state.screen !== 'scenario' || !inputs || !document) return false
+  const key = (one: typeof inputs, its: ScenarioDocument): string =>
+    JSON.stringify([
+      one.scenario,
+      one.seed,
+      changedParameters(its, one.parameters),
+      one.interventions.map(({ time, cut: crashPoint, action, target, amount, text }) => [
+        text,
+        time,
+        crashPoint,
+        action,
+        target,
+        amount,
+      ]),
+    ])
+  const second = state.other ?? state.comparisonCandidate
+  const wanted = opening.compare && key({ ...opening.inputs, ...opening.compare }, opening.document)
+  return (
+    key(inputs, document) === key(opening.inputs, opening.document) &&
+    (!wanted || (second !== null && key(second.inputs, document) === wanted)) &&
+    JSON.stringify(mainOf(document, state.named === null ? null : state.main)) ===
+      JSON.stringify(mainOf(opening.document, opening.main)) &&
+    JSON.stringify(state.changes) === JSON.stringify(opening.changes ?? {}) &&
+    experimentOf(state).main === undefined &&
+    (experimentOf(state).experiment === undefined) === (opening.experiment === undefined) &&
+    (experimentHere(state) ?? { page: opening.step }).page === opening.step &&
+    state.authored === opening.authored &&
+    (['annotation', 'challenge', 'lecture'] as const).every(
+      (part) => JSON.stringify(state[part]) === JSON.stringify(opening[part] ?? null),
+    ) &&
+    (!state.authored || JSON.stringify(document) === JSON.stringify(opening.document))
+  )
+}

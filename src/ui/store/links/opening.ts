@@ -1,0 +1,194 @@
+/** Puts a scenario on screen as a link or a card asks: on a page of its lesson, or at an instant of a run. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { BEGIN } from '../../../analysis/steps.ts'
+import { activeSteps, stepIndex } from '../../../document/active-steps.ts'
+import { defaultInputs } from '../../../document/default-inputs.ts'
+import { type LessonPage, lessonInputs, pageIndex, runOfPage } from '../../../document/pages.ts'
+import {
+  namedInputs,
+  namedRunOf,
+  runOfStep,
+  TAKEAWAY,
+  takeawayPicture,
+} from '../../../document/pictures.ts'
+import { isByHand } from '../../../trace/calls.ts'
+import type { AppState, Opening, Store } from '../app-state.ts'
+import { isSameRun } from '../changes/values.ts'
+import { NEW_SCENARIO } from '../initial-state.ts'
+import { showAnswer } from '../modes/answer.ts'
+import { bookmarkOf, withBookmark } from '../modes/bookmark.ts'
+import { go } from '../modes/go.ts'
+import { mapThisRun } from '../modes/map.ts'
+import { experimentHere, placeOf } from '../modes/mode.ts'
+import { linkedMode, modeWith } from '../modes/recognise.ts'
+import { jump } from '../playback/lesson-playback.ts'
+import { heldAfter } from '../runs/held.ts'
+import { afterRun, isReady, whenReady } from '../runs/when-ready.ts'
+import { draftOf, hasStory } from '../scenario.ts'
+import { isLessonRun, openedPage, showPage } from '../story/pages.ts'
+import { showStep, showTakeaway } from '../story/step-runs.ts'
+import { storyOf } from '../story/steps.ts'
+import { mainOf } from './link.ts'
+
+/** The named run that an opening shows. */
+export function openedRun(opening: Opening): string | null {
+  const { document, inputs, step } = opening
+  if (!hasStory(opening)) return null
+  const page = openedPage(opening)
+  if (page) return runOfPage(document, page, opening.main?.parameters)
+  const story = activeSteps(document, opening.main?.parameters)
+  const index = stepIndex(document, step, opening.main?.parameters)
+  const linked =
+    step === TAKEAWAY
+      ? takeawayPicture(document)
+      : (document.story.find(({ id }) => id === step) ?? story[index])
+  const named = namedRunOf(document, inputs, linked ? runOfStep(document, linked) : undefined)
+  // Operations by hand start from the main run, whichever step the user came from.
+  const isOwnWork =
+    isByHand(inputs.parameters) && !isByHand(lessonInputs(document, named).parameters)
+  return isOwnWork ? null : named
+}
+
+export function openRun(store: StoreApi<Store>, linked: Opening): void {
+  const page = openedPage(linked)
+  if (page && isPageOfThisLesson(store.getState(), linked)) return turnPage(store, page, linked)
+  const opening = page ? { ...linked, page, cursor: BEGIN } : linked
+  const { document, authored } = opening
+  const named = openedRun(opening)
+  const main = { ...defaultInputs(document), ...opening.main }
+  // An answer is reached from its question, as it was when the link was made.
+  const startsAtStep = page || opening.answer
+  const inputs = !startsAtStep
+    ? opening.inputs
+    : named === null
+      ? main
+      : namedInputs(document, named)
+  const before = store.getState()
+  const scenario = {
+    document,
+    authored,
+    annotation: opening.annotation ?? null,
+    base: opening.base ?? null,
+    challenge: opening.challenge ?? null,
+    lecture: opening.lecture ?? null,
+  }
+  const to = {
+    ...scenario,
+    ...keptBy(before, scenario, opening),
+    named,
+    main: opening.main ? main : null,
+    changes: opening.changes ?? {},
+    ...opening.viewpoint,
+    inputs,
+    cursor: opening.cursor ?? BEGIN,
+    // A draft opens with the step at its instant selected.
+    pinned: Math.max(
+      0,
+      draftOf(opening)?.steps.findIndex(({ time }) => time === opening.cursor?.time) ??
+        pinnedBy({ ...opening, inputs }, named),
+    ),
+    awaitsLinkCursor: (opening.cursor?.time ?? 0) > 0,
+    awaitedPage: page,
+    selection: opening.selection ?? null,
+    tab: opening.tab ?? before.tab,
+    code: opening.code ?? false,
+    edits: before.edits + (opening.isEdit ? 1 : 0),
+  }
+  const opened = { ...before, ...NEW_SCENARIO, ...to }
+  const mode = startsAtStep ? modeWith(opened, inputs, null) : linkedMode(opened, opening)
+  before.runs.linkedFingerprint = opening.fingerprint
+  go(store, { ...to, mode })
+  if (page) openPage(store, page, opening)
+  else if (opening.answer) afterRun(store, () => openAnswer(store, opening))
+  else openInstant(store, opening)
+}
+
+/**
+ * The browser's Back button opens another link of the same scenario. That loses neither the picture nor the work in
+ * the other places. An edit of the code keeps only the picture.
+ */
+function keptBy(
+  before: AppState,
+  scenario: Partial<AppState>,
+  { isEdit }: Opening,
+): Pick<AppState, 'held' | 'bookmarks'> {
+  const isSame =
+    before.screen === 'scenario' &&
+    Object.entries(scenario).every(([key, value]) => before[key as keyof AppState] === value)
+  const held = isSame || isEdit ? heldAfter(before) : null
+  if (isSame) return { held, bookmarks: withBookmark(before.bookmarks, bookmarkOf(before)) }
+  return { held, bookmarks: before.bookmarks.filter(({ ledTo }) => ledTo !== undefined) }
+}
+
+/** Shows what the sender of the link was looking at. */
+function showView(store: StoreApi<Store>, opening: Opening, along: Partial<AppState> = {}): void {
+  const { viewpoint, selection = null, compare, inputs, isMap } = opening
+  store.setState({ ...viewpoint, selection, ...along })
+  if (compare) store.getState().runs.startOther({ ...inputs, ...compare })
+  if (isMap) mapThisRun(store)
+}
+
+function openInstant(store: StoreApi<Store>, opening: Opening): void {
+  const { document, step, cursor } = opening
+  if (step !== TAKEAWAY || experimentHere(store.getState())) return showView(store, opening)
+  afterRun(store, () => {
+    showTakeaway(store)
+    showView(store, opening, !document.takeaway?.picture && cursor ? { cursor } : {})
+  })
+}
+
+function openPage(store: StoreApi<Store>, page: LessonPage, opening: Opening): void {
+  const { viewpoint } = opening
+  showPage(store, page, () => {
+    const { layer } = viewpoint?.pane === 'events' ? viewpoint : store.getState()
+    showView(store, opening, { layer, awaitedPage: null })
+  })
+}
+
+/** Whether the opening is another page of the lesson on screen, so that no run has to be made again. */
+function isPageOfThisLesson(state: Store, opening: Opening): boolean {
+  const { screen, document, challenge, annotation, changes, refused } = state
+  const isSameLesson = screen === 'scenario' && document === opening.document
+  if (!opening.page || !isSameLesson || challenge || annotation || refused !== null) return false
+  const hasSettings = Object.keys({ ...changes, ...mainOf(document, state.main) }).length > 0
+  const isSameLecture = JSON.stringify(state.lecture) === JSON.stringify(opening.lecture ?? null)
+  const isOnPage = placeOf(state) === 'lesson' && isLessonRun(state)
+  return isSameLecture && !hasSettings && isOnPage && isReady(state)
+}
+
+function turnPage(store: StoreApi<Store>, page: LessonPage, opening: Opening): void {
+  const { tab = 'diagram', code = false } = opening
+  store.setState({ tab, code, other: null, waiting: [], awaitedPage: page })
+  openPage(store, page, opening)
+}
+
+function openAnswer(store: StoreApi<Store>, opening: Opening): void {
+  const { document, inputs, step, cursor = BEGIN } = opening
+  showStep(
+    store,
+    Math.max(
+      0,
+      storyOf(store.getState()).findIndex(({ id }) => id === step),
+    ),
+  )
+  afterRun(store, () => {
+    showAnswer(store)
+    whenReady(store, () => {
+      // The question may have another answering run by now, in which the link's instant would mean something else.
+      if (!isSameRun(document, store.getState().inputs ?? inputs, inputs))
+        return openRun(store, { ...opening, answer: undefined })
+      jump(store, cursor)
+      showView(store, opening)
+    })
+  })
+}
+
+export function pinnedBy(opening: Opening, named: string | null): number {
+  const { document, inputs, main, step, page } = opening
+  const { parameters } = (named === null ? inputs : main) ?? {}
+  return Math.max(
+    0,
+    page ? pageIndex(document, page, parameters) : stepIndex(document, step, parameters),
+  )
+}

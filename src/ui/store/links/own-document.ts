@@ -1,0 +1,10 @@
+/**
+ * The code that validates a user's own document and puts it in a link. Few users need it, so the page loads it when
+ * idle or when a file is opened.
+ */
+import { CARRIER } from '../../../share/payloads.ts'
+import { setCarrier } from './link.ts'
+
+export { DOCUMENT_BYTES_MAX, HOST_LIMITS, loadDocument } from '../../../document/load.ts'
+
+setCarrier(CARRIER)

@@ -1,0 +1,46 @@
+/** The links that the gallery needs. They do without the link decoder, which is not in the first load. */
+import type { Challenge } from '../../../document/challenge-schema.ts'
+import type { ScenarioDocument } from '../../../document/document.ts'
+import { formatPreset } from '../../../share/preset.ts'
+import { signed } from '../../../share/signed.ts'
+
+export const EDITOR_LINK = '#editor'
+export const PROTOCOL_LINK = '#protocol'
+export const SYLLABUS_LINK = '#syllabus'
+
+const MARK = '#mark'
+/** The marking page, with the teacher's link (`#s=…`) filled in. */
+export const markLink = (link = ''): string => MARK + link.replace('#', '?')
+/** Null when the address is not the marking page's. */
+export function markedLinkIn(hash: string): string | null {
+  return hash.split('?')[0] === MARK ? hash.slice(MARK.length).replace('?', '#') : null
+}
+
+const LAB = '#lab'
+export function labLink(query = ''): string {
+  return query === '' ? LAB : `${LAB}?${query}`
+}
+/** The lab's query in an address; null if the address is not the lab's. */
+export function labQueryIn(hash: string): string | null {
+  if (hash === LAB) return ''
+  return hash.startsWith(`${LAB}?`) ? hash.slice(LAB.length + 1) : null
+}
+
+/** The link that opens a scenario, or one of its challenges, at the start. */
+export function linkTo(
+  { id, revision }: Pick<ScenarioDocument, 'id' | 'revision'>,
+  challenge?: Pick<Challenge, 'id' | 'set'>,
+): string {
+  const set = Object.entries(challenge?.set ?? {}).sort(([one], [other]) => (one < other ? -1 : 1))
+  const raw = {
+    scenario: `${id}@${revision}`,
+    switches: Object.fromEntries(set),
+    t: '0',
+  }
+  return signed(`p.${formatPreset(challenge ? { ...raw, challenge: challenge.id } : raw)}`)
+}
+
+/** A guess at the scenario of a link, good enough to prefetch its document. */
+export function scenarioIn(hash: string): string {
+  return /^#s=\d+p\.([\w-]+)@/.exec(hash)?.[1] ?? ''
+}

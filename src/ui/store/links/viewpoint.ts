@@ -1,0 +1,35 @@
+/** What the user has chosen to look at in a run, which a link holds beside the run and the instant. */
+
+import type { LinkState, LinkView } from '../../../share/state.ts'
+import type { AppState, Viewpoint } from '../app-state.ts'
+import { USUAL_VIEWPOINT } from '../initial-state.ts'
+import { experimentHere } from '../modes/mode.ts'
+
+/** What belongs to a tab that is not shown is left out. */
+export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
+  const { tab, pane, figure, topic, chosenEvent, layer, diagramZoom, timeRange, unfolded } = state
+  return {
+    layer,
+    ...(state.mode.kind === 'map' && { whatIf: state.whatIf }),
+    ...(state.listsSuggestions && { pane: 'try' }),
+    ...(pane !== 'story' && pane !== 'why' && { pane }),
+    ...(figure !== null && { figure }),
+    ...(topic !== null && { topic }),
+    ...(chosenEvent !== null && { chosenEvent }),
+    ...(tab === 'diagram'
+      ? diagramZoom && { diagramZoom }
+      : { tab, ...(timeRange && { timeRange }) }),
+    ...(unfolded.length > 0 && (tab !== 'diagram' || experimentHere(state)) && { unfolded }),
+  }
+}
+
+export function viewpointOf({ view, why }: LinkState): Viewpoint {
+  const { tab, isToScale, code, compare, pane = 'story', ...chosen } = view
+  return {
+    ...USUAL_VIEWPOINT,
+    ...chosen,
+    // The list of suggestions was once a pane of its own, and keeps that name in links.
+    ...(pane === 'try' ? { listsSuggestions: true } : { pane }),
+    ...(why !== undefined && { pane: 'why' }),
+  }
+}

@@ -1,0 +1,71 @@
+/** Revealing an answer: the run that gave it replaces the story's run until the story continues. */
+import type { StoreApi } from 'zustand/vanilla'
+import { BEGIN, compareCursors } from '../../../analysis/steps.ts'
+import { rangeStart, stepCursors } from '../../../analysis/story-steps.ts'
+import type { Prediction, StoryStep } from '../../../document/document.ts'
+import { answeringInputs } from '../../../document/pages.ts'
+import { playsNothing } from '../../../document/pictures.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
+import type { AppState, Store } from '../app-state.ts'
+import { endOf, finishApproach, playTo } from '../playback/lesson-playback.ts'
+import { isOfThisRun, questionHere, runAnswer } from '../story/questions.ts'
+import { currentStep, stepHere } from '../story/steps.ts'
+import { bookmarkOf } from './bookmark.ts'
+import { go, returnTo, updateMode } from './go.ts'
+import { answerHere } from './mode.ts'
+
+export function cursorOf(
+  { run }: Pick<AppState, 'run'>,
+  at: StoryStep['at'] | undefined,
+): Cursor | null {
+  return (run && at && stepCursors(run.trace, [{ at }])[0]) ?? null
+}
+
+/** `asked` is the question's cursor, if the answer is in the same run. */
+function playAnswer(store: StoreApi<Store>, question: Prediction, asked: Cursor | null): void {
+  const state = store.getState()
+  const { reveal, untilMs } = question
+  const until = untilMs === undefined ? undefined : { ms: untilMs }
+  const isPaused = asked && question.run !== undefined
+  const from = (isPaused ? asked : cursorOf(state, reveal?.from)) ?? asked ?? BEGIN
+  const to = playsNothing(question) ? from : (cursorOf(state, reveal?.to ?? until) ?? endOf(state))
+  store.setState({ cursor: from })
+  updateMode(store, (mode) => (mode.kind === 'answer' ? { ...mode, from, to } : mode))
+  // As a step does, an answer skips what precedes its range, so that it plays in one picture.
+  const first = state.run && rangeStart(state.run.trace, reveal?.from)
+  playTo(store, to, null, first && compareCursors(from, first) < 0 ? first : from)
+}
+
+export function showAnswer(store: StoreApi<Store>): void {
+  finishApproach(store)
+  const state = store.getState()
+  const { inputs, cursor, document, answers } = state
+  const [storyStep, question] = [stepHere(state), questionHere(state)]
+  if (answerHere(state) || !storyStep || !question || !inputs || !document) return
+  const given = answers[question.id]
+  const isSameRun = isOfThisRun(state, question)
+  const threshold = (): unknown => runAnswer(state, question)?.value
+  go(
+    store,
+    {
+      mode: { kind: 'answer', storyStep },
+      back: { ...bookmarkOf(state), pinned: currentStep(state), compared: null },
+      inputs: isSameRun ? inputs : answeringInputs(document, inputs, question, threshold),
+      answers: {
+        ...answers,
+        [question.id]: given?.revealed ? given : { choice: null, ...given, revealed: true },
+      },
+      selection: null,
+      hiddenFrom: null,
+      other: null,
+      pane: 'story',
+    },
+    () => playAnswer(store, question, isSameRun ? cursor : null),
+  )
+}
+
+/** Returns to the question, if its answer is on screen. */
+export function leaveAnswer(store: StoreApi<Store>): void {
+  const { mode, back } = store.getState()
+  if (mode.kind === 'answer' && back) returnTo(store, back)
+}

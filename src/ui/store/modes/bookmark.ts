@@ -1,0 +1,65 @@
+/** A bookmark holds everything that is needed to return to a mode. It holds no trace, because a run can be made again. */
+import type { AppState } from '../app-state.ts'
+import { answerHere } from './mode.ts'
+
+type Scenario = Pick<
+  AppState,
+  'document' | 'authored' | 'annotation' | 'base' | 'challenge' | 'lecture' | 'answers'
+>
+
+type Position = Pick<AppState, 'mode' | 'back' | 'inputs' | 'named' | 'main' | 'changes'> &
+  Pick<AppState, 'cursor' | 'pinned' | 'storySteps' | 'backgroundResults'> &
+  Pick<AppState, 'figure' | 'topic' | 'chosenEvent' | 'timeRange' | 'unfolded'>
+
+export interface Bookmark extends Position {
+  /** It is restored only if another scenario has been opened since. */
+  readonly scenario: Scenario
+  /** The run that this one was compared with. */
+  readonly compared: AppState['inputs']
+  /** The page to which Next led from here, if it left the lesson or an experiment. Back on that page returns. */
+  readonly ledTo?: string
+}
+
+export function bookmarkOf(state: AppState): Bookmark {
+  const { document, authored, annotation, base, challenge, lecture, answers } = state
+  const { mode, back, inputs, named, main, changes, pinned, storySteps, approach } = state
+  const { backgroundResults, figure, topic, chosenEvent, timeRange, unfolded } = state
+  return {
+    scenario: { document, authored, annotation, base, challenge, lecture, answers },
+    ...{ mode, back, inputs, named, main, changes, pinned, storySteps, backgroundResults },
+    ...{ figure, topic, chosenEvent, timeRange, unfolded },
+    // A step's text holds only at the step, so one that is still being played is marked at its end.
+    cursor: typeof approach?.storyStep === 'number' ? approach.to : state.cursor,
+    compared: state.other?.inputs ?? null,
+  }
+}
+
+/** Adds the bookmark of a mode that is being left, in place of an older one of that mode. */
+export const withBookmark = (all: readonly Bookmark[], added: Bookmark): Bookmark[] => [
+  ...all.filter(({ mode, ledTo }) => ledTo !== undefined || mode.kind !== added.mode.kind),
+  added,
+]
+
+/** The latest bookmark in this scenario that passes the test. */
+export const lastBookmark = (
+  { bookmarks }: AppState,
+  isWanted: (bookmark: Bookmark) => boolean,
+): Bookmark | undefined => bookmarks.findLast((each) => each.ledTo === undefined && isWanted(each))
+
+/** The question from which the answer on screen was revealed; null if no answer is shown. */
+export function questionBookmark(state: Pick<AppState, 'mode' | 'back'>): Bookmark | null {
+  if (!answerHere(state)) return null
+  return (state.mode.kind === 'map' ? state.back?.back : state.back) ?? null
+}
+
+/** An answer may play in another run, but it belongs to the step of its question. */
+export function inStory(state: AppState): AppState {
+  const question = questionBookmark(state)
+  if (!question) return state
+  const { inputs, storySteps, cursor, pinned } = question
+  return { ...state, inputs, storySteps, cursor, pinned, run: null, approach: null }
+}
+
+/** The run of the step, also while its answer is shown. */
+export const storyInputs = (state: AppState): AppState['inputs'] =>
+  (questionBookmark(state) ?? state).inputs

@@ -1,0 +1,85 @@
+/** The store's actions whose meaning depends on the mode. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import type { AppActions } from '../app-actions.ts'
+import type { Answer, Store } from '../app-state.ts'
+import { editIntervention } from '../changes/by-hand.ts'
+import { applySuggestion, injectFault, withinRules } from '../changes/interventions.ts'
+import { setParameter } from '../changes/parameter-actions.ts'
+import { typeAtCursor } from '../changes/typing.ts'
+import { finishApproach } from '../playback/lesson-playback.ts'
+import { whenReady } from '../runs/when-ready.ts'
+import { questionHere } from '../story/questions.ts'
+import { leaveAnswer, showAnswer } from './answer.ts'
+import type { Turn } from './behaviour.ts'
+import { behaviourOf } from './behaviours.ts'
+import { changeRun } from './change-run.ts'
+import { LEFT_EXPERIMENT } from './experiment.ts'
+import { returnToLeftPage } from './left-pages.ts'
+import { closeMap, watchChoice } from './map.ts'
+import { answerHere } from './mode.ts'
+import { resume, visit } from './places.ts'
+import { skipMotion } from './story.ts'
+
+type ModeActions = Pick<AppActions, 'storyStep' | 'play' | 'undo' | 'resume' | 'visit'> &
+  Pick<AppActions, 'choose' | 'guess' | 'reveal' | 'watchChoice' | 'setPane' | 'listSuggestions'> &
+  Pick<AppActions, 'change' | 'intervene' | 'removeIntervention' | 'setParameter'> &
+  Pick<AppActions, 'applySuggestion' | 'typeLine'>
+
+export function modeActions(store: StoreApi<Store>): ModeActions {
+  const get = store.getState
+  return {
+    storyStep: (direction, isDirect = false) => turnPage(store, { direction, isDirect }),
+    play: (on = !get().playing) =>
+      on ? behaviourOf(get()).play(store) : store.setState({ playing: false, approach: null }),
+    undo: () => behaviourOf(get()).undo(store),
+    resume: () => resume(store),
+    visit: (place) => whenReady(store, () => visit(store, place)),
+    choose: (choice) => answer(store, { choice }),
+    guess: (guess) => answer(store, { guess }),
+    reveal: () => whenReady(store, () => showAnswer(store)),
+    watchChoice: () => watchChoice(store),
+    setPane: (pane) => {
+      finishApproach(store)
+      closeMap(store)
+      // The parameters to change are the story's, not those that a question fixed.
+      if (pane === 'parameters') leaveAnswer(store)
+      store.setState({ pane, dialog: null, playing: false, listsSuggestions: false })
+    },
+    listSuggestions: (listsSuggestions) => {
+      get().setPane('story')
+      store.setState({ listsSuggestions, selection: null })
+    },
+    change: (changes) => {
+      const { inputs } = get()
+      if (inputs) changeRun(store, { ...inputs, ...changes })
+    },
+    intervene: (fault, replaced, first) =>
+      withinRules(store, () => injectFault(store, fault, [], replaced, first))(fault),
+    removeIntervention: (index) => editIntervention(store, index),
+    setParameter: (key, value) => setParameter(store, key, value),
+    applySuggestion: (suggestion) => whenReady(store, () => applySuggestion(store, suggestion)),
+    typeLine: (host, text, fault) => whenReady(store, () => typeAtCursor(store, host, text, fault)),
+  }
+}
+
+function turnPage(store: StoreApi<Store>, turn: Turn): void {
+  const { run, notice, notify } = store.getState()
+  // A slide remote cannot reach Dismiss. A notice stays if it alone offers an action.
+  if (run && notice && (!notice.action || notice.sentence === LEFT_EXPERIMENT)) notify(null)
+  if (turn.direction > 0 && !turn.isDirect && skipMotion(store)) return
+  // A press that waits for a run belongs to the mode in which its turn comes.
+  whenReady(store, () => {
+    if (turn.direction < 0 && !turn.isDirect && returnToLeftPage(store)) return
+    behaviourOf(store.getState()).turn(store, turn)
+  })
+}
+
+function answer(store: StoreApi<Store>, change: Partial<Answer>): void {
+  const state = store.getState()
+  const question = questionHere(state)
+  if (!question || answerHere(state) || (change.choice ?? 0) >= question.choices.length) return
+  store.setState({
+    answers: { ...state.answers, [question.id]: { choice: null, revealed: false, ...change } },
+  })
+}

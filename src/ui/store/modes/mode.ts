@@ -1,0 +1,101 @@
+/** The modes of a scenario: what the user is doing with it. `behaviours.ts` says what each one does. */
+import type { StoryStep } from '../../../document/document.ts'
+import type { Explanation } from '../../../experiment/explanation.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
+import type { Intervention, RunInputs } from '../../../trace/run-inputs.ts'
+
+/** A run with the user's changes, and its explanation. */
+export interface Experiment {
+  /** The run without those changes. */
+  readonly baseline: RunInputs
+  /** The id of the step at which they were made, or `TAKEAWAY`. */
+  readonly page: string | undefined
+  /** Which of its steps is shown where several share an instant. */
+  readonly step: number | null
+  /** Absent until it is known; null if there is nothing to explain. */
+  readonly explanation?: Explanation | null
+  /** The runs that each omit a fault, while they are being simulated. */
+  readonly omissions: readonly RunInputs[]
+  /** A link waits for those runs, because it names a step of the final explanation. */
+  readonly isLinked?: boolean
+  /** The user has gone from the result to a line of its list. */
+  readonly isRevealed?: boolean
+}
+
+/** A revealed question, whose answering run is on screen. */
+export interface AnswerMode {
+  readonly kind: 'answer'
+  readonly storyStep: StoryStep
+  /** The range that is played; known once the run has arrived. */
+  readonly from?: Cursor
+  readonly to?: Cursor
+}
+
+/** The modes that show a run at a cursor. */
+export type RunMode =
+  /** The lesson's steps and their questions. */
+  | { readonly kind: 'story' }
+  | AnswerMode
+  | { readonly kind: 'takeaway' }
+  /** A step's run with the user's faults or values. */
+  | { readonly kind: 'experiment'; readonly experiment: Experiment }
+  /** A sandbox of operations. If it `stays`, an action does not move the cursor. */
+  | { readonly kind: 'operations'; readonly experiment: Experiment; readonly stays: boolean }
+  /** A sandbox of typed commands. It has an experiment while a scene or a fault is explained. */
+  | { readonly kind: 'shell'; readonly experiment: Experiment | null }
+  /** The map's run with one of its faults. */
+  | { readonly kind: 'watch'; readonly experiment: Experiment; readonly fault: Intervention }
+  | { readonly kind: 'challenge'; readonly experiment: Experiment | null }
+  /** A teacher is writing steps or a challenge. */
+  | { readonly kind: 'draft' }
+  /** A protocol without a story. It is always explained, because it may fail without a fault. */
+  | { readonly kind: 'code'; readonly experiment: Experiment }
+
+/** The “What if?” map keeps the mode of the run that it maps, which gives it its baseline and its link. */
+export type Mode = RunMode | { readonly kind: 'map'; readonly of: RunMode }
+
+/** The three places of the switch in the side column. */
+export type Place = 'lesson' | 'sandbox' | 'map'
+
+const PLACES: Readonly<Record<Mode['kind'], Place>> = {
+  story: 'lesson',
+  answer: 'lesson',
+  takeaway: 'lesson',
+  experiment: 'lesson',
+  challenge: 'lesson',
+  draft: 'lesson',
+  code: 'lesson',
+  operations: 'sandbox',
+  shell: 'sandbox',
+  map: 'map',
+  watch: 'map',
+}
+
+export const STORY: RunMode = { kind: 'story' }
+
+interface InMode {
+  readonly mode: Mode
+}
+
+export const placeOf = ({ mode }: InMode): Place => PLACES[mode.kind]
+
+export const runModeOf = ({ mode }: InMode): RunMode => (mode.kind === 'map' ? mode.of : mode)
+
+export function answerHere(state: InMode): AnswerMode | null {
+  const mode = runModeOf(state)
+  return mode.kind === 'answer' ? mode : null
+}
+
+export function experimentHere(state: InMode): Experiment | null {
+  const mode = runModeOf(state)
+  return 'experiment' in mode ? mode.experiment : null
+}
+
+export const isAtTakeaway = (state: InMode): boolean => runModeOf(state).kind === 'takeaway'
+
+export const newExperiment = (baseline: RunInputs, page: string | undefined): Experiment => ({
+  baseline,
+  page,
+  step: null,
+  omissions: [],
+})

@@ -1,0 +1,71 @@
+/** Moves between the Lesson, the Sandbox and “What if?”. Each is found as it was left. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import type { AppState, Store } from '../app-state.ts'
+import { offersMap } from '../changes/what-if.ts'
+import { finishApproach } from '../playback/lesson-playback.ts'
+import { hasStory } from '../scenario.ts'
+import { behaviourOf } from './behaviours.ts'
+import { lastBookmark } from './bookmark.ts'
+import { undoBookmark } from './change-run.ts'
+import { returnTo } from './go.ts'
+import { openMap } from './map.ts'
+import { type Place, placeOf } from './mode.ts'
+import { beginOperations, offersOperations } from './operations.ts'
+import { beginShell, offersShell } from './shell.ts'
+
+/** What a change of place closes. */
+const ARRIVAL = { pane: 'story', selection: null, notice: null, listsSuggestions: false } as const
+
+/** A new sandbox does not take the view that was chosen for the lesson's run. */
+const NEW_VIEW = { figure: null, topic: null, chosenEvent: null, timeRange: null, unfolded: [] }
+
+/** The places that a scenario has. A challenge or a draft has only its own. */
+export function placesHere(state: AppState): Place[] {
+  const { document } = state
+  if (!document || !hasStory(state)) return ['lesson']
+  const hasSandbox = offersOperations(state) || offersShell(state)
+  return [
+    'lesson',
+    ...(hasSandbox ? (['sandbox'] as const) : []),
+    ...(document.exercise ? [] : (['map'] as const)),
+  ]
+}
+
+export const mayVisit = (state: AppState, place: Place): boolean =>
+  placesHere(state).includes(place) &&
+  (place !== 'map' || placeOf(state) === 'map' || offersMap(state))
+
+function beginSandbox(store: StoreApi<Store>, back: AppState['back']): void {
+  const state = store.getState()
+  const along = { ...ARRIVAL, ...NEW_VIEW, back, waiting: state.waiting }
+  if (offersShell(state)) beginShell(store, along)
+  else beginOperations(store, along)
+}
+
+/** Empties the sandbox. Undo brings its contents back. */
+export function startAgain(store: StoreApi<Store>): void {
+  beginSandbox(store, undoBookmark(store.getState()))
+}
+
+/** The run is ready. */
+export function visit(store: StoreApi<Store>, place: Place): void {
+  if (!mayVisit(store.getState(), place)) return
+  if (place === 'map') return openMap(store)
+  if (placeOf(store.getState()) === place) return store.setState(ARRIVAL)
+  finishApproach(store)
+  const state = store.getState()
+  const bookmark = lastBookmark(state, (each) => placeOf(each) === place)
+  if (bookmark) return returnTo(store, bookmark, ARRIVAL)
+  if (place === 'sandbox') return beginSandbox(store, null)
+  store.setState(ARRIVAL)
+  behaviourOf(state).resume(store)
+}
+
+/** Shows the lesson's own run, where the user left it. */
+export function resume(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const bookmark = lastBookmark(state, (each) => placeOf(each) === 'lesson')
+  if (bookmark && placeOf(state) !== 'lesson') returnTo(store, bookmark, ARRIVAL)
+  behaviourOf(store.getState()).resume(store)
+}

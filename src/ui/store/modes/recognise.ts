@@ -1,0 +1,90 @@
+/** Finds the mode of a run that the user has changed, or that a link holds. */
+import { extendsRun, namedInputs, TAKEAWAY } from '../../../document/pictures.ts'
+import { sessionBaseline } from '../../../experiment/session-baseline.ts'
+import { formatIntervention } from '../../../share/interventions.ts'
+import { isByHand } from '../../../trace/calls.ts'
+import type { RunInputs } from '../../../trace/run-inputs.ts'
+import type { AppState, Opening } from '../app-state.ts'
+import { hasTyped } from '../changes/faults.ts'
+import { baselineOf, differingValues, isSameRun, withoutKeys } from '../changes/values.ts'
+import { draftOf, isOnlyCode } from '../scenario.ts'
+import { pageHere } from '../story/steps.ts'
+import {
+  type Experiment,
+  experimentHere,
+  isAtTakeaway,
+  newExperiment,
+  type RunMode,
+  runModeOf,
+  STORY,
+} from './mode.ts'
+
+export const sessionExperiment = (inputs: RunInputs): Experiment =>
+  newExperiment(sessionBaseline(inputs), undefined)
+
+/** The mode in which `inputs` is shown with this experiment, or with none. */
+export function modeWith(
+  state: AppState,
+  inputs: RunInputs,
+  experiment: Experiment | null,
+): RunMode {
+  if (draftOf(state)) return { kind: 'draft' }
+  if (state.challenge !== null) return { kind: 'challenge', experiment }
+  if (hasTyped({ ...state, inputs })) return { kind: 'shell', experiment }
+  if (!experiment) return STORY
+  // A teacher's lesson may itself consist of operations.
+  if (!isByHand(inputs.parameters) || isByHand(experiment.baseline.parameters))
+    return { kind: isOnlyCode(state) ? 'code' : 'experiment', experiment }
+  const mode = runModeOf(state)
+  return { kind: 'operations', experiment, stays: mode.kind === 'operations' && mode.stays }
+}
+
+/** The experiment that `inputs` would be. A typed session is explained only on request. */
+function experimentFor(state: AppState, inputs: RunInputs): Experiment | null {
+  const { document } = state
+  if (!document || hasTyped({ ...state, inputs })) return null
+  const experiment = experimentHere(state)
+  const replaced =
+    experiment && state.inputs ? differingValues(document, experiment.baseline, state.inputs) : {}
+  const baseline = baselineOf({ ...state, document }, inputs, replaced)
+  if (isSameRun(document, baseline, inputs) && !isOnlyCode(state)) return null
+  return newExperiment(baseline, isAtTakeaway(state) ? TAKEAWAY : pageHere(state))
+}
+
+/** The mode and the named run after a change to `inputs`. */
+export function modeAfter(
+  state: AppState,
+  inputs: RunInputs,
+): { readonly mode: RunMode; readonly named: string | null } {
+  const { document } = state
+  // Another seed, or the loss of a fault that the lesson placed, makes it another run.
+  const isExtended = document && state.named !== null && extendsRun(document, inputs, state.named)
+  const named = isExtended ? state.named : null
+  const found = experimentFor({ ...state, named }, inputs)
+  const experiment = found && named !== state.named ? { ...found, page: undefined } : found
+  return { named, mode: modeWith({ ...state, named }, inputs, experiment) }
+}
+
+/** A link that names no step of an experiment shows one if its run is not that of its step. */
+function linkedExperiment(state: AppState, opening: Opening): Experiment | null {
+  const { document, inputs, main, experiment: number, step: page } = opening
+  const found = experimentFor(state, inputs)
+  const linked = { page, step: number === undefined ? null : number - 1, isLinked: !opening.isEdit }
+  if (number === undefined) return found && { ...found, ...linked }
+  if (hasTyped(state)) return { ...sessionExperiment(inputs), ...linked }
+  const parameters = withoutKeys(inputs.parameters, ['byHand'])
+  const baseline =
+    state.named === null
+      ? { ...inputs, parameters, ...main, interventions: [] }
+      : (found?.baseline ?? namedInputs(document, state.named))
+  return { ...newExperiment(baseline, page), ...linked }
+}
+
+/** `state` has the link's scenario and run already. */
+export function linkedMode(state: AppState, opening: Opening): RunMode {
+  const { inputs, watch } = opening
+  const mode = modeWith(state, inputs, linkedExperiment(state, opening))
+  const experiment = mode.kind === 'challenge' ? null : experimentHere({ mode })
+  const fault = inputs.interventions.find((each) => formatIntervention(each) === watch)
+  return experiment && fault ? { kind: 'watch', experiment, fault } : mode
+}

@@ -1,0 +1,151 @@
+/** The sandbox of typed commands, with its scenes and the explanation of its faults. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { BEGIN } from '../../../analysis/steps.ts'
+import { defaultInputs } from '../../../document/default-inputs.ts'
+import { type Scene, sceneInputs, sceneOfRun } from '../../../document/scenes.ts'
+import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
+import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
+import type { AppState, Store } from '../app-state.ts'
+import { explanationHere } from '../changes/experiment.ts'
+import { hasTyped } from '../changes/faults.ts'
+import {
+  canPageExperiment,
+  pageExperiment,
+  playExperiment,
+  showResult,
+} from '../playback/experiment-playback.ts'
+import { endOf, finishApproach } from '../playback/lesson-playback.ts'
+import { playLive, skipAhead } from '../playback/session-clock.ts'
+import { returnToPage } from '../story/step-runs.ts'
+import type { Behaviour } from './behaviour.ts'
+import { type Bookmark, lastBookmark } from './bookmark.ts'
+import { changeRun, undoBookmark } from './change-run.ts'
+import { announceEdge, EXPERIMENT } from './experiment.ts'
+import { go, returnTo } from './go.ts'
+import { experimentHere, placeOf } from './mode.ts'
+import { removeLastEntry } from './operations.ts'
+import { modeWith, sessionExperiment } from './recognise.ts'
+import { showText } from './story.ts'
+
+const CLEARED = { selection: null, topic: null, figure: null, notice: null } as const
+
+export const offersShell = ({ document }: AppState): boolean =>
+  document?.processes.some(({ program }) => program === SHELL_PROGRAM) ?? false
+
+export const sceneHere = (state: AppState): Scene | undefined =>
+  state.document && state.inputs && hasTyped(state)
+    ? sceneOfRun(state.document, state.inputs)
+    : undefined
+
+/** A scenario types its own commands until the user's first line, so an empty sandbox begins with an empty line. */
+export const isOpeningLine = (line: Intervention): boolean =>
+  isTyped(line) && line.time === 0 && line.text === ''
+
+export function beginShell(store: StoreApi<Store>, along: Partial<AppState>): void {
+  const { document, run } = store.getState()
+  const shell = Object.entries(run?.setup.programs ?? {}).find(
+    ([, { program }]) => program === SHELL_PROGRAM,
+  )
+  const target = shell?.[0].split('.')[0]
+  if (!document || !target) return
+  const inputs = {
+    ...defaultInputs(document),
+    parameters: { ...document.sessionParameters, ...store.getState().changes },
+    interventions: [{ time: 0, action: 'type', target, text: '' } as const],
+  }
+  changeRun(store, inputs, { ...along, named: null, cursor: BEGIN }, () => skipAhead(store))
+}
+
+/**
+ * Where Undo leads after a line or a scene. One that is entered in the Lesson begins a new session, and the way back to
+ * an earlier session must not be lost.
+ */
+export function beforeLine(state: AppState): Pick<AppState, 'back' | 'notice'> {
+  const hasWork = ({ mode, inputs }: Bookmark): boolean =>
+    mode.kind === 'shell' && !inputs?.interventions.every(isOpeningLine)
+  const earlier = hasTyped(state) ? undefined : lastBookmark(state, hasWork)
+  return earlier
+    ? {
+        back: earlier,
+        notice: { sentence: 'This is a new session. Undo returns to the last one.' },
+      }
+    : { back: undoBookmark(state), notice: null }
+}
+
+/** Starts the run again with a scene. One Undo takes back several scenes in a row. */
+export function playScene(store: StoreApi<Store>, scene: Scene): void {
+  const state = store.getState()
+  if (!state.document) return
+  const inputs = sceneInputs(state.document, scene)
+  const cursor = { time: scene.scene[0]?.time ?? 0, ordinal: -1 }
+  const mode = modeWith({ ...state, named: null }, inputs, sessionExperiment(inputs))
+  const undo = sceneHere(state) ? { back: state.back } : beforeLine(state)
+  changeRun(store, inputs, { ...CLEARED, ...undo, mode, named: null, changes: {}, cursor }, () =>
+    explanationHere(store.getState()) ? playExperiment(store, cursor, 0) : resumeSession(store),
+  )
+}
+
+/** Shows what the latest faults changed, and why. */
+export function explainFaults(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const { inputs } = state
+  if (!inputs) return
+  const mode = modeWith(state, inputs, sessionExperiment(inputs))
+  go(store, { ...CLEARED, mode, back: undoBookmark(state), pane: 'story' }, () => {
+    if (!showResult(store)) resumeSession(store)
+  })
+}
+
+/** Leaves the explanation. Its lines and faults stay, and the session goes on where it was. */
+export function resumeSession(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const { back, inputs } = state
+  if (!inputs) return
+  if (back?.inputs === inputs) return returnTo(store, back)
+  go(store, { mode: modeWith(state, inputs, null) })
+  playLive(store)
+}
+
+/** Shows the lesson from its start. */
+export function resumeTour(store: StoreApi<Store>): void {
+  const { inputs } = store.getState()
+  if (!inputs) return
+  const along = { ...CLEARED, named: null, changes: {}, back: null, cursor: BEGIN }
+  changeRun(store, { ...inputs, parameters: {}, interventions: [] }, along)
+  returnToPage(store, undefined)
+}
+
+/** Takes back a line, a fault or a whole scene. */
+export function undoInSession(store: StoreApi<Store>): void {
+  const state = store.getState()
+  // The explanation of a fault has a bookmark in the same run.
+  const back = state.back?.inputs === state.inputs ? state.back?.back : state.back
+  if (back) {
+    // A session whose first line is taken back is not kept.
+    const leaves = placeOf(back) === 'lesson'
+    const bookmarks = state.bookmarks.filter(({ mode }) => mode.kind !== 'shell')
+    returnTo(store, back, { notice: null, waiting: [], ...(leaves && { bookmarks }) })
+  } else if (sceneHere(state)) resumeTour(store)
+  else if (!state.inputs?.interventions.every(isOpeningLine)) removeLastEntry(store)
+}
+
+export const SHELL: Behaviour = {
+  // A press on a slide remote must not discard a typed session, so Next only skips ahead.
+  turn(store, { direction, isDirect }) {
+    const state = store.getState()
+    showText(store)
+    if (pageExperiment(store, direction)) return
+    if (direction < 0) return isDirect ? state.undo() : announceEdge(store, direction)
+    if (state.approach) finishApproach(store)
+    else if (!experimentHere(state)) skipAhead(store)
+  },
+  isAtEdge: (state, { direction, isDirect }) =>
+    direction > 0
+      ? state.cursor.time >= endOf(state).time
+      : !isDirect && !canPageExperiment(state, direction),
+  play: EXPERIMENT.play,
+  showAction: (store) => playLive(store),
+  undo: undoInSession,
+  resume: resumeTour,
+}

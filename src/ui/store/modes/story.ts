@@ -1,0 +1,118 @@
+/** The modes of a lesson's own pages. One button leads through its steps, questions, answers and takeaway. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { BEGIN } from '../../../analysis/steps.ts'
+import { isComposed } from '../../../document/pictures.ts'
+import type { Store } from '../app-state.ts'
+import { userFaults } from '../changes/faults.ts'
+import { endOf, finishApproach, jump, playTo } from '../playback/lesson-playback.ts'
+import { playRun } from '../playback/run-playback.ts'
+import { playStory } from '../playback/story-playback.ts'
+import { afterThisMove } from '../runs/when-ready.ts'
+import { isAnswerShown, questionHere } from '../story/questions.ts'
+import { showStep, showTakeaway, stepAhead } from '../story/step-runs.ts'
+import { adjacentStep, currentStep, sideOfStep, stepOrder } from '../story/steps.ts'
+import { leaveAnswer, showAnswer } from './answer.ts'
+import type { Behaviour, Turn } from './behaviour.ts'
+import { go } from './go.ts'
+import { leaveLesson } from './left-pages.ts'
+import { answerHere, STORY } from './mode.ts'
+
+/** A turn of the page shows its text, in place of a pane or the inspector. */
+export function showText(store: StoreApi<Store>): void {
+  store.setState({ selection: null, pane: 'story', listsSuggestions: false })
+}
+
+/** A press that skips an animation must not also skip its text. False if nothing is being played to a page. */
+export function skipMotion(store: StoreApi<Store>): boolean {
+  const state = store.getState()
+  const answer = answerHere(state)
+  const isOnWay = answer
+    ? state.approach !== null
+    : typeof state.approach?.storyStep === 'number' && sideOfStep(state) === 'before'
+  if (isOnWay) finishApproach(store)
+  else if (answer?.to && !isAnswerShown(state) && state.mode === answer) jump(store, answer.to)
+  else return false
+  return true
+}
+
+function showNextStep(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const index = stepAhead(state)
+  if (index !== null) showStep(store, index, 1)
+  else if (userFaults(state).length > 0) playTo(store, endOf(state))
+  else showTakeaway(store)
+}
+
+function next(store: StoreApi<Store>): void {
+  const { approach } = store.getState()
+  finishApproach(store)
+  const state = store.getState()
+  if (!questionHere(state) || sideOfStep(state) === 'before') return showNextStep(store)
+  // A press that skips the animation must not also give the answer away.
+  if (!approach) showAnswer(store)
+}
+
+/** Next passed through the answer of a step's question, so Back does too. */
+function returnToAnswer(store: StoreApi<Store>, { isDirect }: Turn): void {
+  if (isDirect) return
+  afterThisMove(store, () => {
+    const state = store.getState()
+    if (!state.answers[questionHere(state)?.id ?? '']?.revealed) return
+    afterThisMove(store, () => finishApproach(store))
+    showAnswer(store)
+  })
+}
+
+function back(store: StoreApi<Store>, turn: Turn): void {
+  finishApproach(store)
+  const state = store.getState()
+  const index = sideOfStep(state) === 'after' ? currentStep(state) : adjacentStep(state, -1)
+  if (index !== null && index !== currentStep(state)) returnToAnswer(store, turn)
+  if (index !== null) showStep(store, index, -1)
+  else if (!isComposed(state.document)) jump(store, BEGIN)
+}
+
+/** An action always starts another mode, so a page has nothing of the user's to show or to take back. */
+const PAGE: Omit<Behaviour, 'turn' | 'isAtEdge'> = {
+  play: (store) => playStory(store) || playRun(store),
+  showAction: (store, { at }) => jump(store, at),
+  undo: () => undefined,
+  resume: () => undefined,
+}
+
+export const STEPS: Behaviour = {
+  ...PAGE,
+  turn(store, turn) {
+    showText(store)
+    if (turn.direction > 0) next(store)
+    else back(store, turn)
+  },
+  isAtEdge: (state, { direction }) =>
+    direction < 0 &&
+    adjacentStep(state, -1) === null &&
+    (state.cursor.time === 0 || isComposed(state.document)),
+}
+
+export const ANSWER: Behaviour = {
+  ...PAGE,
+  turn(store, { direction }) {
+    showText(store)
+    leaveAnswer(store)
+    if (direction > 0) showNextStep(store)
+  },
+  isAtEdge: () => false,
+}
+
+export const TAKEAWAY_PAGE: Behaviour = {
+  ...PAGE,
+  turn(store, turn) {
+    showText(store)
+    if (turn.direction > 0) return leaveLesson(store)
+    returnToAnswer(store, turn)
+    const state = store.getState()
+    if (state.document?.takeaway?.picture) showStep(store, stepOrder(state).at(-1) ?? 0, -1)
+    else go(store, { mode: STORY })
+  },
+  isAtEdge: (_, { direction }) => direction > 0,
+}

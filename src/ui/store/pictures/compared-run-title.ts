@@ -1,0 +1,90 @@
+import { driftWords, jumpWords, linkWords } from '../../../analysis/describe-intervention.ts'
+import { duration } from '../../../analysis/durations.ts'
+import { capital, entityTitle } from '../../../analysis/names.ts'
+import { count, length } from '../../../analysis/numbers.ts'
+import type { ScenarioDocument } from '../../../document/document.ts'
+import { actsOn } from '../../../trace/actions.ts'
+import { EntityType } from '../../../trace/entities.ts'
+import type { ActionName } from '../../../trace/kinds.ts'
+import { NONE } from '../../../trace/record.ts'
+import { type Intervention, isTyped, written } from '../../../trace/run-inputs.ts'
+import type { RunView } from '../app-state.ts'
+import { describeValues, differingValues } from '../changes/values.ts'
+
+const DONE: Readonly<Record<ActionName, (amount: number) => string>> = {
+  lose: () => 'is lost',
+  corrupt: () => 'is corrupted',
+  delay: (us) => `is delayed by ${length(us * 1000)}`,
+  duplicate: () => 'is duplicated',
+  crash: () => 'crashes',
+  reboot: () => 'reboots',
+  slow: (percent) => `runs at ${percent} %`,
+  pause: (us) => `pauses${us > 0 ? ` for ${length(us * 1000)}` : ''}`,
+  cut: (metre) => `is cut at ${metre} m`,
+  isolate: () => 'is isolated',
+  heal: () => 'is reconnected',
+  destroy: () => 'is killed',
+  pin: (slots) => `waits ${count(slots, 'slot')}`,
+  decay: (block) => `loses block ${block}`,
+  tear: () => 'tears its next write',
+  wreck: () => 'breaks',
+  replace: () => 'is replaced',
+  type: () => 'gets a command',
+  halt: () => 'has a dead processor',
+  disconnect: () => 'fails',
+  reconnect: () => 'is repaired',
+  hold: (us) => `is held back for ${length(us * 1000)}`,
+  fire: () => 'fires early',
+  call: () => 'is asked for an operation',
+  stall: (us) => `leaves after a pause of ${length(us * 1000)}`,
+  drift: (ppm) => `has a clock that runs ${driftWords(ppm)}`,
+  jump: (us) => `has a clock that jumps ${jumpWords(us)}`,
+}
+
+function doneWords({ action, amount, text }: Intervention): string {
+  if (text !== undefined) return `runs “${text}”`
+  return DONE[action](amount ?? 0)
+}
+
+/** These strike when their frame is on the cable, or at the next write: not when the reader asked for them. */
+const LATER: Partial<Record<ActionName, true>> = {
+  lose: true,
+  corrupt: true,
+  delay: true,
+  duplicate: true,
+  hold: true,
+  stall: true,
+  pin: true,
+  tear: true,
+}
+
+function whenWords({ action, time }: Intervention): string {
+  if (action in LATER) return ''
+  return time === 0 ? ' from the start' : ` at ${duration(time)}`
+}
+
+/** As a person says it: an address in a trace is none. */
+function nameOf({ trace }: RunView, target: string): string {
+  if (/^cable/.test(target)) return 'The cable'
+  const entity = trace.find(target)
+  if (entity === NONE) return target
+  return trace.typeOf(entity) === EntityType.host ? target : capital(entityTitle(trace, entity))
+}
+
+/** Names a run by what it has and the other lacks. */
+export function comparedRunTitle(run: RunView, other: RunView, document: ScenarioDocument): string {
+  const key = (fault: Intervention): string => `${written(fault)} ${fault.amount} ${fault.text}`
+  const onlyIn = (a: RunView, b: RunView): Intervention[] =>
+    a.inputs.interventions.filter((own) => !b.inputs.interventions.map(key).includes(key(own)))
+  const values = describeValues(document, differingValues(document, run.inputs, other.inputs))
+  const [first, ...more] = onlyIn(run, other)
+  if (first) {
+    if (run.summary?.didNotApply.includes(written(first)) && more.length === 0)
+      return 'The fault had no effect'
+    const what = `${actsOn(first.action, 'link') ? capital(linkWords(first.target)) : nameOf(run, first.target)} ${doneWords(first)}${whenWords(first)}`
+    return more.length > 0 ? `${what}, and ${more.length} more` : what
+  }
+  const lacked = onlyIn(other, run)
+  if (values || lacked.length === 0) return values || 'The same run'
+  return `Without the ${lacked.every(isTyped) ? 'command' : 'fault'}${lacked.length > 1 ? 's' : ''}`
+}

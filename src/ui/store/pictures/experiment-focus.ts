@@ -1,0 +1,100 @@
+/** What the picture shows of an explanation: the experiment's step, or the answer of the "Why" pane. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { compareCursors } from '../../../analysis/steps.ts'
+import type { Cause, ExplanationStep } from '../../../experiment/explanation.ts'
+import { withRetriesFolded } from '../../../experiment/retries.ts'
+import { isByHand } from '../../../trace/calls.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
+import type { RecordIndex } from '../../../trace/record.ts'
+import { countWhile } from '../../../trace/search.ts'
+import type { PictureRun, PictureStep } from '../../picture/moment.ts'
+import type { AppState, Store } from '../app-state.ts'
+import { experimentStep, explanationHere, isRevealed } from '../changes/experiment.ts'
+import { hasTyped } from '../changes/faults.ts'
+import { jump } from '../playback/lesson-playback.ts'
+
+function withOpenFolds(picture: PictureStep, { unfolded: opened }: AppState): PictureStep {
+  const history = picture.show?.history
+  return history && opened.length > 0
+    ? { ...picture, show: { ...picture.show, history: { ...history, opened } } }
+    : picture
+}
+
+/** Outside the step's range the picture follows the cursor. */
+export function experimentFocus(state: AppState): PictureStep | null {
+  const { cursor } = state
+  const picture = experimentStep(state)?.picture
+  // A typed session keeps its own picture, which follows the commands.
+  if (!picture || hasTyped(state)) return null
+  const { first, to, until = to, figures, show } = picture
+  const isInRange =
+    compareCursors(cursor, until) <= 0 && (!first || compareCursors(first, cursor) <= 0)
+  // A counterexample draws only its own range, so the rest of the run needs the ordinary diagram.
+  const outside = {
+    to: cursor,
+    figures,
+    show: show?.rounds ? ({ labels: 'names' } as const) : show,
+  }
+  return withOpenFolds(isInRange ? picture : outside, state)
+}
+
+const NO_CAUSES: readonly Cause[] = []
+
+/** The name in `unfolded` of the fold that holds the plain account. */
+export const PLAIN_ACCOUNT = 'plain-account'
+
+/** Beneath a case, the list shows only on request, and so do its numbers in the picture. */
+export const isListFolded = (state: AppState): boolean =>
+  !!explanationHere(state)?.plain && isRevealed(state) && !state.unfolded.includes(PLAIN_ACCOUNT)
+
+/** A selector must return the same list each time. */
+const lists = new WeakMap<readonly Cause[], readonly Cause[]>()
+
+/** By hand no line is folded into another, because the user asks about each decision. */
+export function listHere(state: AppState): readonly Cause[] {
+  const causes = explanationHere(state)?.steps.at(-1)?.causes ?? NO_CAUSES
+  if (isByHand(state.inputs?.parameters ?? {})) return causes
+  const list = lists.get(causes) ?? withRetriesFolded(causes)
+  lists.set(causes, list)
+  return list
+}
+
+/** How many lines of the list have happened at the cursor. */
+export function countHappened(state: AppState): number {
+  const prefix = state.run?.trace.prefix(state.cursor) ?? 0
+  return countWhile(listHere(state), ({ at }) => at < prefix)
+}
+
+export const whyStep = ({ pane, whyAnswer }: AppState): ExplanationStep | undefined =>
+  pane === 'why' ? whyAnswer?.steps.at(-1) : undefined
+
+/** The "Why" pane shows its event without moving the cursor, so that closing it returns to the step. */
+export const shownCursor = (state: AppState): Cursor =>
+  (state.other ? undefined : whyStep(state)?.picture.to) ?? state.cursor
+
+export function withCauses(state: AppState, runs: readonly PictureRun[]): readonly PictureRun[] {
+  const why = whyStep(state)
+  const [first, ...others] = runs
+  if (!first || first.model.trace !== state.run?.trace) return runs
+  if (!why) {
+    const causes = listHere(state)
+      .slice(0, isListFolded(state) ? 0 : countHappened(state))
+      .map(({ repeats: _repeats, ...mark }) => mark)
+    return causes.length === 0 ? runs : [{ ...first, causes }, ...others]
+  }
+  const { causes, picture } = why
+  if (!state.other)
+    return [{ model: first.model, cursor: picture.to, step: withOpenFolds(picture, state), causes }]
+  const explained = state.selection?.comparedRun === 2 ? 1 : 0
+  return runs.map((run, i) => (i === explained ? { ...run, causes } : run))
+}
+
+/** Goes to a record of the run on screen, and explains it. */
+export function showWhy(store: StoreApi<Store>, record: RecordIndex): void {
+  const { run, select, setPane } = store.getState()
+  if (!run) return
+  jump(store, run.trace.cursorAfter(record))
+  select({ entity: run.trace.nameOf(run.trace.entity(record)), record })
+  setPane('why')
+}

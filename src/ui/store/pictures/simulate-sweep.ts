@@ -1,0 +1,36 @@
+/** Runs a scenario's sweep in the worker pool. Only lessons that show one load this. */
+import type { Figure } from '../../../analysis/lesson/figure.ts'
+import type { ScenarioDocument } from '../../../document/document.ts'
+import { planPlot, plotRequests } from '../../../lab/plot-plan.ts'
+import { keyOf, type RunResult, type RunResults } from '../../../lab/run-request.ts'
+import { type PoolJob, runAll } from '../../../worker/client-pool.ts'
+import { sweepFigure } from '../../picture/figures/sweep-figure.ts'
+
+/** Plots of different metrics over the same runs simulate them once. A signal belongs to one document. */
+const started = new WeakMap<AbortSignal, Map<string, Promise<RunResults>>>()
+
+function simulate(jobs: readonly PoolJob[], signal: AbortSignal): Promise<RunResults> {
+  const results = new Map<string, RunResult>()
+  return new Promise((resolve) => {
+    const cancel = runAll(jobs, {
+      answered: (key, result) => results.set(key, result),
+      ended: () => resolve(results),
+    })
+    signal.addEventListener('abort', cancel)
+  })
+}
+
+export async function simulateSweep(
+  document: ScenarioDocument,
+  id: string,
+  signal: AbortSignal,
+): Promise<Figure> {
+  signal.throwIfAborted()
+  const plan = planPlot(document, id)
+  const jobs = plotRequests(plan).map((request) => ({ request, document }))
+  const key = jobs.map(({ request }) => keyOf(request)).join()
+  const known = started.get(signal) ?? new Map<string, Promise<RunResults>>()
+  const results = known.get(key) ?? simulate(jobs, signal)
+  started.set(signal, known.set(key, results))
+  return sweepFigure(plan, await results)
+}

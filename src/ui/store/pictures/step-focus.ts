@@ -1,0 +1,138 @@
+/** What the picture shows for the text in the story panel. */
+
+import { latest } from '../../../analysis/lesson/sorted.ts'
+import { compareCursors } from '../../../analysis/steps.ts'
+import { pictureOfStep } from '../../../document/annotated-runs.ts'
+import { comparedPicture, figuresOf, isComposed, type Picture } from '../../../document/pictures.ts'
+import { stepOfPicture, withSecondRun } from '../../picture/composition.ts'
+import { lessonModelOf } from '../../picture/load-model.ts'
+import type { PictureRun, PictureStep } from '../../picture/moment.ts'
+import type { AppState, RunView } from '../app-state.ts'
+import { hasTyped, isChangedHere } from '../changes/faults.ts'
+import type { RunMode } from '../modes/mode.ts'
+import { answerHere, isAtTakeaway, runModeOf } from '../modes/mode.ts'
+import { draftOf, replacesCards } from '../scenario.ts'
+import { preparedRun } from '../story/step-runs.ts'
+import { currentStep, pictureHere, sideOfStep, storyOf } from '../story/steps.ts'
+import { comparedRunTitle } from './compared-run-title.ts'
+import { experimentFocus } from './experiment-focus.ts'
+import { plotsOf } from './sweep-plots.ts'
+
+/** The step being written looks as it will when it is shown. */
+function draftFocus(state: AppState): PictureStep | null {
+  const { document, run, cursor, pinned } = state
+  const steps = draftOf(state)?.steps ?? []
+  const step = steps[pinned]
+  if (!document || !run || step?.time !== cursor.time) return null
+  const earlier = steps.findLast(({ time }) => time < step.time)
+  const from = earlier && { time: earlier.time, ordinal: -1 }
+  return { ...stepOfPicture(document, pictureOfStep(step), run, cursor), from }
+}
+
+export function stepFocus(state: AppState): PictureStep {
+  const focus = chosenFocus(state)
+  const isOnlyCards = focus.figures?.length === 1 && focus.figures[0] === 'topology'
+  return replacesCards(state) && !isOnlyCards
+    ? { ...focus, show: { ...focus.show, cards: false } }
+    : focus
+}
+
+const explainedFocus = (state: AppState): PictureStep => experimentFocus(state) ?? storyFocus(state)
+
+/** A map opens at the picture of the mode that it maps. */
+const FOCUS: Readonly<Record<RunMode['kind'], (state: AppState) => PictureStep>> = {
+  story: storyFocus,
+  answer: storyFocus,
+  takeaway: storyFocus,
+  experiment: explainedFocus,
+  operations: explainedFocus,
+  shell: storyFocus,
+  watch: explainedFocus,
+  challenge: explainedFocus,
+  draft: (state) => draftFocus(state) ?? storyFocus(state),
+  code: explainedFocus,
+}
+
+function chosenFocus(state: AppState): PictureStep {
+  const { figure, topic } = state
+  const focus = FOCUS[runModeOf(state).kind](state)
+  if (topic !== null) return { to: focus.to, figures: [figure ?? 'sequence'], show: { topic } }
+  return figure === null || figure === focus.figures?.[0]
+    ? focus
+    : { to: focus.to, figures: [figure] }
+}
+
+function storyFocus(state: AppState): PictureStep {
+  const { storySteps, document, run, cursor } = state
+  const [answer, finished] = [answerHere(state), isAtTakeaway(state)]
+  const to = state.approach?.to ?? cursor
+  if (!document || !run) return { to }
+  if (hasTyped(state) && isChangedHere(state)) {
+    const section = latest(lessonModelOf(run)?.sections ?? [], run.trace.prefix(cursor))
+    return { to: cursor, figures: [section?.figure ?? 'sequence'] }
+  }
+  const picture = pictureHere(state)
+  if (!picture) {
+    // A run without a step here keeps the figures of the last one.
+    const step = isComposed(document) ? storyOf(state)[state.pinned] : undefined
+    return { to, figures: figuresOf(document, step).filter((name) => !name.startsWith('plot:')) }
+  }
+  const end = finished ? cursor : answer ? answer.to : storySteps[currentStep(state)]
+  const focus = stepOfPicture(document, picture, run, end ?? to, cursor)
+  const { figures, show, first } = focus
+  const isOwn = !finished || document.takeaway?.picture !== undefined
+  // Where no step lies ahead, the picture follows the cursor.
+  if (!end || !isOwn || (answer ? compareCursors(cursor, end) > 0 : sideOfStep(state) === 'after'))
+    return { to, figures, show }
+  const from = answer
+    ? answer.from
+    : storySteps.findLast((begin) => begin && compareCursors(begin, end) < 0)
+  if (!first || compareCursors(first, cursor) <= 0) return { ...focus, from }
+  // What a step leaves out before its range is a range too.
+  const start = from && compareCursors(from, cursor) <= 0 ? from : { time: 0, ordinal: 0 }
+  return { first: start, to: first, figures, show, highlight: [] }
+}
+
+/** The run that is drawn beside the one on screen: the user's comparison, or else the step's. */
+export function secondRunOf(state: AppState): RunView | null {
+  const picture = state.other ? null : pictureHere(state)
+  const second = picture && comparedPicture(picture)
+  if (!second) return state.other
+  return second.run === undefined || second.run === picture.run
+    ? state.run
+    : preparedRun(state, second.run)
+}
+
+/** The names of the figures of both runs. */
+export function figuresHere(state: AppState): string[] {
+  const picture = pictureHere(state)
+  const second = picture && comparedPicture(picture)
+  const others = second && state.document ? figuresOf(state.document, second) : []
+  return [...(stepFocus(state).figures ?? []), ...others]
+}
+
+/** The models must have been loaded; a second run is left out until its model is. */
+export function pictureRuns(state: AppState, model = lessonModelOf(state.run)): PictureRun[] {
+  const { document } = state
+  const runs = runsOf(state, model)
+  return document?.sweeps
+    ? runs.map((run) => ({ ...run, plots: plotsOf(document, run.step?.figures) }))
+    : runs
+}
+
+function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): PictureRun[] {
+  const { run, other, cursor, document } = state
+  if (!model || !document) return []
+  const first = { model, cursor, step: stepFocus(state) }
+  const second = lessonModelOf(secondRunOf(state))
+  if (!second) return [first]
+  if (!run || !other) return withSecondRun(document, pictureHere(state) as Picture, first, second)
+  const title = (a: RunView, b: RunView): string => comparedRunTitle(a, b, document)
+  // The step's range, history and marks were located in the first run only.
+  const { history: _history, additions: _additions, ...show } = first.step.show ?? {}
+  const step = { ...first.step, first: undefined, show }
+  return [
+    { model, cursor, step, title: `Run 1: ${title(run, other)}` },
+    { model: second, cursor, step, title: `Run 2: ${title(other, run)}` },
+  ]
+}

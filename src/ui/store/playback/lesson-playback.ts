@@ -1,0 +1,206 @@
+/** Moves the cursor: to a step or an answer by the schedule of its motion, and otherwise event by event. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import type { Keyframe } from '../../../analysis/lesson/motion.ts'
+import { compareCursors } from '../../../analysis/steps.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
+import { countWhile } from '../../../trace/search.ts'
+import type { Approach, AppState, EventScale, Store } from '../app-state.ts'
+import { hasTyped, isChangedHere } from '../changes/faults.ts'
+import { isVaried } from '../changes/values.ts'
+import { go } from '../modes/go.ts'
+import { answerHere, experimentHere, STORY } from '../modes/mode.ts'
+import { drawnTimeline } from '../pictures/timeline-zoom.ts'
+import { endOnScreen, scaleOf } from '../runs/on-screen.ts'
+import { nextQuestionCursor, syncQuestion } from '../story/questions.ts'
+import { storyOf } from '../story/steps.ts'
+import { motionOf, passagesHere, secondsToRead } from '../story/voice.ts'
+import { livePace } from './live-pace.ts'
+import { paceToScale } from './timeline-pace.ts'
+
+export const RATES: readonly number[] = [0.5, 1, 2, 4, 16]
+const EVENTS_PER_SECOND = 2.5
+/** An approach by events speeds up so that it takes no longer than this. */
+const LONGEST_APPROACH_S = 6
+const READING_SECONDS = { least: 2, most: 15 }
+
+export const readingSeconds = ({ title, text }: { title: string; text: string }): number =>
+  Math.min(READING_SECONDS.most, secondsToRead(`${title} ${text}`))
+
+export const endOf = (state: AppState): Cursor => ({ time: endOnScreen(state), ordinal: -1 })
+
+/** A varied step's title is announced once it is known to hold. */
+function announced(state: AppState, storyStep: number | null): Partial<AppState> {
+  if (storyStep === null) return {}
+  return { announcement: isVaried(state) ? '' : (storyOf(state)[storyStep]?.title ?? '') }
+}
+
+/** The takeaway is about one instant, so any move of the cursor returns to the steps. */
+export function leaveTakeaway(store: StoreApi<Store>): void {
+  if (store.getState().mode.kind === 'takeaway') go(store, { mode: STORY })
+}
+
+export function jump(
+  store: StoreApi<Store>,
+  cursor: Cursor,
+  storyStep: number | null = null,
+): void {
+  leaveTakeaway(store)
+  const state = store.getState()
+  store.setState({
+    cursor,
+    layer: storyOf(state)[storyStep ?? -1]?.layer ?? state.layer,
+    approach: null,
+    playing: false,
+    openQuestion: null,
+    ...(storyStep === null ? {} : { pinned: storyStep }),
+    ...announced(state, storyStep),
+  })
+  syncQuestion(store)
+}
+
+export const prefersNoAnimation = (): boolean =>
+  globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false
+
+/** Plays up to `to`. Unless playback goes on with `next`, it jumps if the user prefers reduced motion. */
+export function playTo(
+  store: StoreApi<Store>,
+  to: Cursor,
+  storyStep: number | null = null,
+  start = store.getState().cursor,
+  next?: Approach['next'],
+): void {
+  const from = compareCursors(start, to) < 0 ? start : to
+  if (!next && (prefersNoAnimation() || from === to)) return jump(store, to, storyStep)
+  leaveTakeaway(store)
+  store.setState({
+    cursor: from,
+    approach: { from, to, storyStep, ...(next && { next }) },
+    ...(storyStep === null ? {} : { pinned: storyStep }),
+    playing: true,
+    openQuestion: null,
+  })
+}
+
+export function finishApproach(store: StoreApi<Store>): void {
+  const { approach } = store.getState()
+  if (approach) jump(store, approach.to, approach.storyStep)
+}
+
+/** A cursor cannot express progress between two events of one instant, so that is kept beside it. */
+const exactPositions = new WeakMap<Cursor, number>()
+/** How long each approach has played. It is kept outside the state, because each change of that is rendered. */
+const playedSeconds = new WeakMap<Approach, number>()
+const schedules = new WeakMap<Approach, readonly Keyframe[] | null>()
+
+function scheduleOf(
+  state: AppState,
+  scale: EventScale,
+  approach: Approach,
+): readonly Keyframe[] | null {
+  if (!schedules.has(approach)) {
+    const motion = motionOf(state, approach)
+    schedules.set(approach, motion && scale.keyframes(motion))
+  }
+  return schedules.get(approach) ?? null
+}
+
+/** Null once the motion has ended. */
+function cursorAtSecond(keyframes: readonly Keyframe[], second: number): Cursor | null {
+  const passed = countWhile(keyframes, (each) => each.second <= second)
+  const [last, next] = [keyframes[passed - 1] as Keyframe, keyframes[passed]]
+  if (!next) return null
+  const share = (second - last.second) / (next.second - last.second)
+  const elapsed = Math.floor(share * (next.cursor.time - last.cursor.time))
+  return elapsed > 0 ? { time: last.cursor.time + elapsed, ordinal: -1 } : last.cursor
+}
+
+/** The cursor `seconds` later, where every event takes the same time. Null once it has reached `to`. */
+function advanceByEvents(
+  store: StoreApi<Store>,
+  scale: EventScale,
+  to: Cursor,
+  seconds: number,
+): Cursor | null {
+  const state = store.getState()
+  const { approach } = state
+  const last = scale.positionAt(to)
+  const distance = approach ? last - scale.positionAt(approach.from) : 0
+  const realFrom = approach?.isLive ? state.inputs?.interventions.at(-1)?.time : undefined
+  const byEvents =
+    approach && (approach.isLive || hasTyped(state))
+      ? livePace(scale, approach, realFrom)
+      : () => Math.max(EVENTS_PER_SECOND, distance / LONGEST_APPROACH_S)
+  const drawn = state.timeRange ? undefined : drawnTimeline.get(store)
+  const pace =
+    drawn && approach ? paceToScale(byEvents, drawn, scale, approach, realFrom) : byEvents
+  let position = exactPositions.get(state.cursor) ?? scale.positionAt(state.cursor)
+  // The pace may change at every event.
+  for (let left = seconds; left > 1e-9 && position < last; ) {
+    const speed = pace(position)
+    const ahead = Math.min(left * speed, Math.floor(position) + 1 - position)
+    position += ahead
+    left -= ahead / speed
+  }
+  if (position >= last) return null
+  const next = scale.cursorAt(position)
+  const moved = { ...(compareCursors(next, state.cursor) > 0 ? next : state.cursor) }
+  exactPositions.set(moved, position)
+  return moved
+}
+
+/** Rests at the end of an approach for the `unread` seconds of its text, and for the tied passage that appeared last. */
+function rest(store: StoreApi<Store>, approach: Approach, unread: number): void {
+  const state = store.getState()
+  const lastPassage = passagesHere(state).slice(1).at(-1) ?? ''
+  const restSeconds = Math.max(READING_SECONDS.least, unread, secondsToRead(lastPassage))
+  store.setState({
+    cursor: approach.to,
+    approach: { ...approach, restSeconds },
+    ...announced(state, approach.storyStep),
+  })
+}
+
+export function playLesson(store: StoreApi<Store>, realSeconds: number): void {
+  const state = store.getState()
+  const scale = scaleOf(state)
+  if (!scale) return
+  const { approach } = state
+  const seconds = realSeconds * state.rate
+  const played = seconds + ((approach && playedSeconds.get(approach)) ?? 0)
+  if (approach) playedSeconds.set(approach, played)
+  if (approach?.restSeconds)
+    return played < approach.restSeconds ? undefined : approach.next?.move()
+  const to = approach?.to ?? nextQuestionCursor(state) ?? endOf(state)
+  const schedule = approach && scheduleOf(state, scale, approach)
+  const cursor = schedule
+    ? cursorAtSecond(schedule, played)
+    : advanceByEvents(store, scale, to, seconds)
+  if (cursor) return cursor === state.cursor ? undefined : store.setState({ cursor })
+  if (approach?.next?.seconds) return rest(store, approach, approach.next.seconds - played)
+  const first = state.storySteps.findIndex((begin) => begin && compareCursors(begin, to) === 0)
+  jump(store, to, approach ? approach.storyStep : first < 0 || experimentHere(state) ? null : first)
+}
+
+/** The cursor after an event. The last event before a step stands for that step, so that its text is not passed over. */
+export function stopAt(state: AppState, scale: EventScale, position: number): Cursor {
+  const isThere = (step: Cursor | null): boolean =>
+    step !== null && Math.floor(scale.positionAt(step)) === position
+  const steps = answerHere(state) || isChangedHere(state) ? [] : state.storySteps
+  return [steps[state.pinned] ?? null, ...steps].find(isThere) ?? scale.cursorAt(position)
+}
+
+export function stepEvent(store: StoreApi<Store>, direction: 1 | -1): void {
+  const state = store.getState()
+  const scale = scaleOf(state)
+  if (!scale) return
+  const exact = scale.positionAt(state.cursor)
+  const isAtStop = compareCursors(state.cursor, stopAt(state, scale, Math.floor(exact))) <= 0
+  const now = isAtStop ? Math.floor(exact) : exact
+  const position = direction > 0 ? Math.floor(now) + 1 : Math.max(0, Math.ceil(now) - 1)
+  const atEnd = position > scale.events.length
+  jump(store, atEnd ? endOf(state) : stopAt(state, scale, position))
+  store.setState({
+    announcement: atEnd ? 'The end of the run.' : scale.describe(position),
+  })
+}

@@ -1,0 +1,65 @@
+/** Play in a lesson goes from step to step, with each step's text beside its motion, and stops at a question. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import type { StoryStep } from '../../../document/document.ts'
+import { isComposed } from '../../../document/pictures.ts'
+import type { Approach, AppState, Store } from '../app-state.ts'
+import { userFaults } from '../changes/faults.ts'
+import { leaveAnswer } from '../modes/answer.ts'
+import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
+import { hasStory, showsCode } from '../scenario.ts'
+import { isAnswerShown, questionHere } from '../story/questions.ts'
+import { motionStart, showStep, showTakeaway, stepAhead } from '../story/step-runs.ts'
+import { currentStep, sideOfStep, stepOrder } from '../story/steps.ts'
+import { endOf, finishApproach, playTo, readingSeconds } from './lesson-playback.ts'
+
+/** Whoever reads the code or compares runs wants to watch the run that is on screen. */
+const followsStory = (state: AppState): boolean =>
+  hasStory(state) &&
+  state.stepsLocated &&
+  !(isAtTakeaway(state) || experimentHere(state) || state.other || showsCode(state)) &&
+  userFaults(state).length === 0
+
+function playAhead(store: StoreApi<Store>): void {
+  finishApproach(store)
+  leaveAnswer(store)
+  const state = store.getState()
+  const index = stepAhead(state)
+  if (index === null)
+    return isComposed(state.document) ? showTakeaway(store) : playTo(store, endOf(state))
+  playStep(store, index)
+}
+
+function playStep(store: StoreApi<Store>, index: number): void {
+  const after = (step: StoryStep): Approach['next'] =>
+    step.ask
+      ? { seconds: 0, move: () => finishApproach(store) }
+      : { seconds: readingSeconds(step), move: () => playAhead(store) }
+  showStep(store, index, 1, after)
+}
+
+/** A lesson opens at the end of its first step, so nobody has seen that step's motion yet. */
+function isAfterOpeningMotion(state: AppState): boolean {
+  const { cursor } = state
+  const index = currentStep(state)
+  const isAtFirst =
+    !answerHere(state) && index === stepOrder(state)[0] && sideOfStep(state) === 'at'
+  return isAtFirst && !questionHere(state) && motionStart(state, index, cursor).time < cursor.time
+}
+
+/** False if the story has nothing ahead of the cursor, so that the run itself is to be played. */
+export function playStory(store: StoreApi<Store>): boolean {
+  const state = store.getState()
+  const answer = answerHere(state)
+  const question = questionHere(state)
+  const isAsking = question && !state.answers[question.id]?.revealed
+  const side = sideOfStep(state)
+  if (!followsStory(state) || side === 'after') return false
+  if (answer && !isAnswerShown(state)) {
+    if (answer.to) playTo(store, answer.to)
+  } else if (!answer && side === 'at' && isAsking) state.reveal()
+  else if (isAfterOpeningMotion(state)) playStep(store, currentStep(state))
+  else if (!answer && stepAhead(state) === null) return false
+  else playAhead(store)
+  return true
+}

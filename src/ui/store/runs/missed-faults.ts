@@ -1,0 +1,42 @@
+/** The notice about faults that had no effect. */
+
+import { actWords } from '../../../analysis/describe-intervention.ts'
+import { moment } from '../../../analysis/numbers.ts'
+import { type Intervention, isTyped, written } from '../../../trace/run-inputs.ts'
+import type { RunView } from '../app-state.ts'
+
+/** Reports the user's faults, and those in the user's own file if its run is unchanged. */
+export function missedFaultsNotice(
+  run: RunView,
+  authored: boolean,
+  ofLesson: readonly Intervention[] = [],
+): string | null {
+  const { inputs, summary, interventions = [], given = 0 } = run
+  const missed = (all: readonly Intervention[]) =>
+    all.filter((fault) => summary?.didNotApply.includes(written(fault)))
+  const isUsers = (fault: Intervention): boolean =>
+    !isTyped(fault) && !ofLesson.some((each) => written(each) === written(fault))
+  const own = missed(inputs.interventions.filter(isUsers))
+  const refusal = summary?.refusedCalls?.find(({ call }) =>
+    own.some((each) => written(each) === call),
+  )
+  if (refusal) return refusal.says
+  if (own.length > 0) return `${describeMissed(run, own, 'you')}. Remove it under “Your faults”.`
+  if (summary?.cutShort) return summary.cutShort
+  const placed = authored && inputs.interventions.length === 0 ? interventions.slice(0, given) : []
+  const missedInFile = missed(placed)
+  return missedInFile.length > 0
+    ? `${describeMissed(run, missedInFile, 'the scenario')}. The file has it under “interventions”.`
+    : null
+}
+
+function describeMissed(
+  { trace }: RunView,
+  all: readonly Intervention[],
+  actor: 'you' | 'the scenario',
+): string {
+  const first = all[0] as Intervention
+  const more = all.length > 1 ? ` and ${all.length - 1} more` : ''
+  const description = actWords(trace, first, actor).replaceAll('**', '')
+  return `“${description}” at ${moment(first.time)}${more} had no effect in this run`
+}

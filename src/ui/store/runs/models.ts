@@ -1,0 +1,56 @@
+/** Builds the models of the runs on screen, and gives the store the scale of events that its moves need. */
+import type { StoreApi } from 'zustand/vanilla'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import type { RecordIndex } from '../../../trace/record.ts'
+import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
+import type { Trace } from '../../../trace/trace.ts'
+import { lessonModelOf, loadLessonModel } from '../../picture/load-model.ts'
+import type { AppState, RunView, Store } from '../app-state.ts'
+import { loadFailure } from '../load-failure.ts'
+import { experimentHere } from '../modes/mode.ts'
+import { secondRunOf } from '../pictures/step-focus.ts'
+import { eventScale } from './event-scale.ts'
+
+const LONG_SESSION = 20
+const RECENT_LINES = 3
+
+/** Where the model of a long session may begin: a few lines back, until the user looks at something earlier. */
+export function recentFrom(state: AppState): RecordIndex {
+  const { run, cursor, topic, other, mode } = state
+  const lines: readonly Intervention[] = run?.inputs.interventions.filter(isTyped) ?? []
+  const time = lines.at(-RECENT_LINES)?.time ?? 0
+  const needsAll = topic !== null || other !== null || mode.kind === 'map' || experimentHere(state)
+  const isEnough = lines.length > LONG_SESSION && cursor.time >= time && !needsAll
+  return run && isEnough ? run.trace.firstAt(time) : 0
+}
+
+export function loadModels(store: StoreApi<Store>): void {
+  /** The earliest record from which each trace's model has been asked for. */
+  const requested = new WeakMap<Trace, RecordIndex>()
+  let scaled: LessonModel | null = null
+  const fail = (error: unknown): void => {
+    console.error(error)
+    const notice = loadFailure('The picture')
+    store.setState({ notice, refused: notice.sentence })
+  }
+  const load = (run: RunView | null, since: RecordIndex): void => {
+    const model = lessonModelOf(run)
+    if (!run?.summary || (model && (model.since ?? 0) <= since)) return
+    if ((requested.get(run.trace) ?? Number.POSITIVE_INFINITY) <= since) return
+    requested.set(run.trace, since)
+    loadLessonModel({ ...run, since }).then(
+      () => store.setState(({ traceVersion }) => ({ traceVersion: traceVersion + 1 })),
+      fail,
+    )
+  }
+  store.subscribe(() => {
+    const state = store.getState()
+    if (!state.run) return
+    load(state.run, recentFrom(state))
+    load(secondRunOf(state), 0)
+    const model = lessonModelOf(state.run)
+    if (!model || (model === scaled && state.scale?.trace === model.trace)) return
+    scaled = model
+    store.setState({ scale: eventScale(model) })
+  })
+}

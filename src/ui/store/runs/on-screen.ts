@@ -1,0 +1,70 @@
+/** The one or two runs that the cursor moves through. */
+
+import { hasOneCable } from '../../../trace/networks.ts'
+import type { RunInputs } from '../../../trace/run-inputs.ts'
+import type { Trace } from '../../../trace/trace.ts'
+import type { AppState, EventScale, Mark, RunView } from '../app-state.ts'
+import { isSameRun, withoutChanges } from '../changes/values.ts'
+import { questionBookmark } from '../modes/bookmark.ts'
+import { experimentHere } from '../modes/mode.ts'
+
+export function runsOnScreen({ run, other }: Pick<AppState, 'run' | 'other'>): readonly RunView[] {
+  if (!run) return []
+  return other ? [run, other] : [run]
+}
+
+/** The time of the last record, in ns; 0 for an empty trace. */
+export function lastTime(trace: Trace): number {
+  return trace.length > 0 ? trace.time(trace.length - 1) : 0
+}
+
+/** The later end of the runs on screen, in ns. */
+export function endOnScreen(state: Pick<AppState, 'run' | 'other'>): number {
+  return Math.max(0, ...runsOnScreen(state).map(({ trace }) => lastTime(trace)))
+}
+
+/** Python protocols run on abstract nodes, which have no cable. */
+export const hasWire = ({ run }: Pick<AppState, 'run'>): boolean =>
+  run !== null && hasOneCable(run.setup) && run.setup.hosts.length > 1 && !run.setup.protocol
+
+/** A run without a cable shows its timeline in place of the wire. */
+export const tabHere = (state: AppState): AppState['tab'] =>
+  state.tab === 'wire' && !hasWire(state) ? 'timeline' : state.tab
+
+/** The run without the user's latest change, or the story's while an answer is shown. Null if nothing was changed. */
+export function runToCompare(state: AppState): RunInputs | null {
+  const { document, inputs, comparisonCandidate: previous } = state
+  if (!document || !inputs) return null
+  const differs = (other: RunInputs): boolean => !isSameRun(document, inputs, other)
+  const asked = questionBookmark(state)?.inputs
+  if (asked) return differs(asked) ? asked : null
+  const unchanged =
+    experimentHere(state)?.baseline ?? withoutChanges({ ...state, document }, inputs)
+  // The parameters of a link are changes too.
+  const own = differs(unchanged) || state.named !== null ? unchanged : { ...inputs, parameters: {} }
+  if (!differs(own)) return null
+  return previous && differs(previous.inputs) ? previous.inputs : own
+}
+
+/** The run that a mark belongs to. */
+export function runOf(state: Pick<AppState, 'run' | 'other'>, mark: Mark | null): RunView | null {
+  return mark?.comparedRun === 2 ? state.other : state.run
+}
+
+export const NOTHING_SELECTED: Pick<AppState, 'selection'> = { selection: null }
+
+/** Whether the requested run has arrived completely and its steps are placed. */
+export function isRunComplete({ run, inputs, stepsLocated }: AppState): boolean {
+  return run !== null && run.inputs === inputs && stepsLocated
+}
+
+export const scaleOf = ({ scale, run }: AppState): EventScale | null =>
+  scale?.trace === run?.trace ? scale : null
+
+/** Ends a comparison, moving the selection to the first run. */
+export function withoutComparison({ selection }: AppState): Pick<AppState, 'other' | 'selection'> {
+  return {
+    other: null,
+    selection: selection?.comparedRun === 2 ? { entity: selection.entity } : selection,
+  }
+}

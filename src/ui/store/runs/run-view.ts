@@ -1,0 +1,60 @@
+/** Puts a simulated run into the form that the page reads. */
+
+import type { ScenarioDocument } from '../../../document/document.ts'
+import { ownInterventions } from '../../../document/placed-faults.ts'
+import type { Chunk } from '../../../trace/record.ts'
+import type { RunInputs } from '../../../trace/run-inputs.ts'
+import type { RunSetup, RunSummary } from '../../../trace/setup.ts'
+import { Trace } from '../../../trace/trace.ts'
+import type { RunListener } from '../../../worker/client.ts'
+import type { RunView } from '../app-state.ts'
+import { whenIdle, workOn } from './slices.ts'
+
+export function runViewOf(
+  inputs: RunInputs,
+  document: ScenarioDocument,
+  { setup, trace, summary }: Pick<RunView, 'setup' | 'trace' | 'summary'>,
+): RunView {
+  const own = ownInterventions(document, inputs.parameters)
+  const interventions = [...own, ...inputs.interventions]
+  return { inputs, setup, trace, summary, interventions, given: own.length }
+}
+
+/** Collects a run that is shown only when it is complete. */
+export function collect(
+  inputs: RunInputs,
+  document: ScenarioDocument,
+  done: (run: RunView) => void,
+  failed: (sentence: string) => void,
+): RunListener {
+  let setup: RunSetup | null = null
+  let trace = new Trace()
+  let waiting: Chunk[] = []
+  let whole: RunSummary | null = null
+  const next = (): boolean => {
+    const chunk = waiting.shift()
+    if (chunk) trace.append(chunk)
+    if (waiting.length > 0) return true
+    if (setup && whole) done(runViewOf(inputs, document, { setup, trace, summary: whole }))
+    whole = null
+    return false
+  }
+  return {
+    setup: (its) => {
+      setup = its
+      waiting = []
+      trace = new Trace()
+    },
+    chunk: (chunk) => {
+      waiting.push(chunk)
+      workOn(next)
+      return whenIdle()
+    },
+    done: (summary) => {
+      whole = summary
+      workOn(next)
+    },
+    failed,
+    died: (_, __, last) => last && failed('The second run failed: the simulator stopped.'),
+  }
+}

@@ -1,0 +1,348 @@
+/** Brings runs from the workers to the store: the main run, the compared run and the background runs. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { moment } from '../../../analysis/numbers.ts'
+import { isObserved, resultsFor } from '../../../analysis/observed.ts'
+import { type StepPlace, StepSearch, stepCursors } from '../../../analysis/story-steps.ts'
+import type { Prediction, ScenarioDocument } from '../../../document/document.ts'
+import { questionInputs } from '../../../document/pages.ts'
+import { runKey } from '../../../document/pictures.ts'
+import { linkFingerprint } from '../../../share/same-run.ts'
+import type { Chunk } from '../../../trace/record.ts'
+import type { RunInputs } from '../../../trace/run-inputs.ts'
+import type { RunSetup, RunSummary } from '../../../trace/setup.ts'
+import { Trace } from '../../../trace/trace.ts'
+import { SimulationClient } from '../../../worker/client.ts'
+import { EarlyRuns } from '../../../worker/client-early-runs.ts'
+import type { RunView, Store } from '../app-state.ts'
+import { lessonFaults } from '../changes/faults.ts'
+import { stepPlaces } from '../changes/values.ts'
+import { linkedCursor } from '../links/linked-cursor.ts'
+import { bookmarkOf, storyInputs } from '../modes/bookmark.ts'
+import { returnTo } from '../modes/go.ts'
+import { answerHere } from '../modes/mode.ts'
+import { showsCode } from '../scenario.ts'
+import { isOfSweep, needsBackgroundRun, syncQuestion } from '../story/questions.ts'
+import { runToPrepare } from '../story/step-runs.ts'
+import { storyOf } from '../story/steps.ts'
+import { missedFaultsNotice } from './missed-faults.ts'
+import { collect, runViewOf } from './run-view.ts'
+import { whenIdle, workOn } from './slices.ts'
+
+/** Steps are searched for after each of the first chunks, and then only when the run is complete. */
+const EARLY_CHUNKS = 4
+
+/** The number of records to search before yielding to other work. */
+const RECORDS_PER_SLICE = 1 << 13
+
+/** A growing run redraws all views, so the interval doubles between these bounds. */
+const REDRAW_MS = { first: 300, most: 2000 }
+
+interface Incoming {
+  setup: RunSetup | null
+  trace: Trace
+  chunks: number
+  summary: RunSummary | null
+  /** When the run was requested. */
+  since: number
+}
+
+export class Runs {
+  private readonly store: StoreApi<Store>
+  private readonly main = new SimulationClient()
+  readonly early = new EarlyRuns(this.main)
+  private otherClient: SimulationClient | null = null
+  private backgroundClient: SimulationClient | null = null
+  /** The document whose run is being prepared. */
+  private preparing: ScenarioDocument | null = null
+  private stopMain: (() => void) | null = null
+
+  constructor(store: StoreApi<Store>) {
+    this.store = store
+  }
+
+  private isRedrawScheduled = false
+
+  /** The fingerprint in the link that was opened last. If the run has another, its records may have moved. */
+  linkedFingerprint: string | undefined
+
+  /** Starts the worker early, so that the first run is posted before the screen is drawn. */
+  startWorker(): void {
+    this.main.ensure()
+  }
+
+  /** Returns to this scenario's last finished run, if it has one. */
+  cancel(): void {
+    const { notify } = this.store.getState()
+    this.stop()
+    if (this.returnToHeld())
+      return notify({ sentence: 'Simulation cancelled. The previous settings are restored.' })
+    const sentence = 'Simulation cancelled.'
+    this.store.setState({ refused: sentence, awaitsLinkCursor: false })
+    notify({ sentence, action: { label: 'Run again', run: () => this.retry() } })
+  }
+
+  /** Drops the run that is being simulated for the screen. */
+  stop(): void {
+    this.stopMain?.()
+    this.stopMain = null
+  }
+
+  /** Goes back to the run that the picture still shows. False if there is none in this scenario. */
+  private returnToHeld(): boolean {
+    const { held, document, awaitsLinkCursor, awaitedPage } = this.store.getState()
+    if (!held || held.document !== document || awaitsLinkCursor || awaitedPage) return false
+    returnTo(this.store, bookmarkOf(held), { bookmarks: held.bookmarks, waiting: [] })
+    return true
+  }
+
+  /** Simulates the run for the screen. */
+  start(inputs: RunInputs, document: ScenarioDocument): void {
+    // This run displaces one that is being prepared, which is asked for again afterwards.
+    this.preparing = null
+    const incoming: Incoming = {
+      setup: null,
+      trace: new Trace(),
+      chunks: 0,
+      summary: null,
+      since: performance.now(),
+    }
+    const show = (): void => {
+      if (!incoming.setup) return
+      const { setup, trace, summary } = incoming
+      const run = runViewOf(inputs, document, { setup, trace, summary })
+      this.store.setState((state) => ({ run, traceVersion: state.traceVersion + 1 }))
+      this.locateSteps(incoming, summary !== null)
+      const { authored, notify } = this.store.getState()
+      const missed = missedFaultsNotice(run, authored, lessonFaults(this.store.getState()))
+      // Beside the code, such faults are usual after an edit, and its panel counts them.
+      if (missed !== null && !showsCode(this.store.getState())) notify({ sentence: missed })
+    }
+    this.stop()
+    this.stopMain = this.early.run(
+      { inputs, document, level: 'everything' },
+      {
+        setup: (setup) => Object.assign(incoming, { setup, trace: new Trace(), chunks: 0 }),
+        chunk: (chunk) => {
+          this.append(incoming, chunk, show)
+          // The worker waits until the views have indexed the chunk.
+          return whenIdle()
+        },
+        done: (summary) => {
+          incoming.summary = summary
+          show()
+        },
+        failed: (sentence) => this.fail(sentence),
+        died: (cause, ns, last) => this.reportWorkerDeath(cause, ns, last),
+      },
+    )
+  }
+
+  private append(incoming: Incoming, chunk: Chunk, show: () => void): void {
+    incoming.trace.append(chunk)
+    if (incoming.chunks++ === 0) {
+      show()
+    } else {
+      this.scheduleRedraw(incoming)
+      this.locateSteps(incoming, false)
+    }
+  }
+
+  /** Many chunks may arrive while the views draw once. */
+  private scheduleRedraw({ since }: Incoming): void {
+    if (this.isRedrawScheduled) return
+    this.isRedrawScheduled = true
+    const pause = Math.min(REDRAW_MS.most, Math.max(REDRAW_MS.first, performance.now() - since))
+    setTimeout(() => {
+      this.isRedrawScheduled = false
+      this.store.setState((state) => ({ traceVersion: state.traceVersion + 1 }))
+    }, pause)
+  }
+
+  private locateSteps(incoming: Incoming, whole: boolean): void {
+    const { trace, chunks } = incoming
+    const state = this.store.getState()
+    const { document } = state
+    if (!document || (!whole && chunks > EARLY_CHUNKS)) return
+    const story = stepPlaces({ ...state, document }, storyOf(state))
+    if (whole && chunks > EARLY_CHUNKS) return this.searchInBackground(trace, story)
+    const storySteps = stepCursors(trace, story)
+    // Each update redraws all views.
+    const hasChanged =
+      whole || chunks === 1 || !isSameSteps(storySteps, this.store.getState().storySteps)
+    if (hasChanged) this.setStorySteps(storySteps, whole)
+  }
+
+  /** Searches a long run for its steps between frames. */
+  private searchInBackground(trace: Trace, story: readonly StepPlace[]): void {
+    const search = new StepSearch(trace, story)
+    workOn(() => {
+      if (this.store.getState().run?.trace !== trace) return false
+      if (search.look(RECORDS_PER_SLICE)) return true
+      this.setStorySteps(search.cursors, true)
+      return false
+    })
+  }
+
+  private setStorySteps(storySteps: Store['storySteps'], whole: boolean): void {
+    const { awaitsLinkCursor, document, cursor, pinned, run } = this.store.getState()
+    const isEdited =
+      document?.protocol !== undefined &&
+      this.linkedFingerprint !== linkFingerprint(run?.summary?.fingerprint ?? '')
+    const isLinked = whole && awaitsLinkCursor && isEdited
+    this.store.setState({
+      storySteps,
+      stepsLocated: whole,
+      ...(isLinked ? { cursor: linkedCursor(cursor, storySteps[pinned]) } : {}),
+      ...(whole ? { awaitsLinkCursor: false } : {}),
+    })
+    syncQuestion(this.store)
+  }
+
+  private fail(sentence: string): void {
+    // An answer is shown without its run, so that the lesson can go on.
+    if (!answerHere(this.store.getState()) && this.returnToHeld())
+      return this.store
+        .getState()
+        .notify({ sentence: `${asSentence(sentence)} Nothing was changed.` })
+    this.store.setState({ refused: sentence, awaitsLinkCursor: false })
+    const { notify, run, inputs } = this.store.getState()
+    // Without a run the page lists no faults, so the notice must offer to remove them.
+    const stuck = run === null && inputs !== null && inputs.interventions.length > 0
+    const without = { label: 'Run without the faults', run: () => this.retryWithoutFaults() }
+    notify({ sentence: asSentence(sentence), ...(stuck ? { action: without } : {}) })
+  }
+
+  private retryWithoutFaults(): void {
+    const { change, notify } = this.store.getState()
+    notify(null)
+    change({ interventions: [] })
+  }
+
+  private reportWorkerDeath(cause: 'silent' | 'error', ns: number, last: boolean): void {
+    const how = cause === 'silent' ? 'did not respond' : 'stopped with an error'
+    const where = ns > 0 ? `at ${moment(ns)} of the run` : 'before the run began'
+    if (!last) {
+      this.store.getState().notify({
+        sentence: `The simulator ${how} ${where}. It was restarted; your place is kept.`,
+      })
+      return
+    }
+    this.store.setState({ awaitsLinkCursor: false, refused: 'The simulator stopped.' })
+    this.store.getState().play(false)
+    this.store.getState().notify({
+      sentence: `The simulator ${how} again, ${where}, and stays stopped.`,
+      action: { label: 'Try again', run: () => this.retry() },
+    })
+  }
+
+  private retry(): void {
+    const { inputs, document } = this.store.getState()
+    this.store.setState({ notice: null, refused: null, stepsLocated: false })
+    if (inputs && document) this.start(inputs, document)
+  }
+
+  /** Simulates the run to compare with. */
+  startOther(inputs: RunInputs): void {
+    const { document, prepared } = this.store.getState()
+    if (!document) return
+    const known = prepared.get(runKey(document, inputs))
+    if (known) return this.store.setState({ comparisonCandidate: known, other: known })
+    this.store.setState({ pendingOther: inputs })
+    this.otherClient ??= new SimulationClient()
+    this.otherClient.run(
+      { inputs, document, level: 'everything' },
+      collect(
+        inputs,
+        document,
+        (other) => {
+          if (this.store.getState().document !== document) return
+          const shown = { comparisonCandidate: other, other, pendingOther: null }
+          this.store.setState((state) => ({ ...shown, traceVersion: state.traceVersion + 1 }))
+        },
+        (sentence) => {
+          this.store.setState({ pendingOther: null })
+          this.store.getState().notify({ sentence: asSentence(sentence) })
+        },
+      ),
+    )
+  }
+
+  /**
+   * Simulates the lesson's other runs one after another, so that a step does not wait for its own. They use the main
+   * worker while it is idle, because another would have to compile the simulator again.
+   */
+  prepare(): void {
+    const state = this.store.getState()
+    const { document, run } = state
+    const isBusy = this.preparing === document || !this.main.isIdle
+    const inputs = isBusy ? undefined : runToPrepare(state)
+    if (!document || !inputs) return
+    const key = runKey(document, inputs)
+    const put = (result: RunView | null): void => {
+      if (this.preparing === document) this.preparing = null
+      const { prepared, needed, document: now } = this.store.getState()
+      if (now !== document) return
+      const isNeeded = needed !== null && runKey(document, needed) === key
+      this.store.setState({
+        prepared: new Map(prepared).set(key, result),
+        needed: isNeeded ? null : needed,
+      })
+    }
+    if (run?.summary && runKey(document, run.inputs) === key) return put(run)
+    this.preparing = document
+    const fail = (sentence: string): void => {
+      this.store.getState().notify({ sentence: asSentence(sentence) })
+      put(null)
+    }
+    this.main.run({ inputs, document, level: 'everything' }, collect(inputs, document, put, fail))
+  }
+
+  /** Simulates the run that a question is about, if it is not on screen. Only its results are kept. */
+  startBackgroundRun(prediction: Prediction): void {
+    const { document, backgroundResults } = this.store.getState()
+    const inputs = storyInputs(this.store.getState())
+    if (
+      !inputs ||
+      !document ||
+      !needsBackgroundRun(document, prediction) ||
+      prediction.id in backgroundResults
+    )
+      return
+    const asked = questionInputs(inputs, prediction)
+    const until = prediction.untilMs
+    const its = until === undefined ? document : { ...document, until: { timeMs: until } }
+    const put = (metrics: Store['backgroundResults'][string]): void => {
+      if (storyInputs(this.store.getState()) === inputs)
+        this.store.setState((state) => ({
+          backgroundResults: { ...state.backgroundResults, [prediction.id]: metrics },
+        }))
+    }
+    put(null)
+    this.backgroundClient ??= new SimulationClient()
+    if (isObserved(prediction)) {
+      const read = (run: RunView): void =>
+        put(resultsFor(prediction, run, run.summary?.metrics ?? {}))
+      const listener = collect(asked, its, read, () => put('broken-off'))
+      this.backgroundClient.run({ inputs: asked, document: its, level: 'everything' }, listener)
+      return
+    }
+    this.backgroundClient.run(
+      { inputs: asked, document: its, level: 'nothing', derived: isOfSweep(document, prediction) },
+      {
+        done: (summary) => put(summary.metrics),
+        failed: () => put('broken-off'),
+        died: (_, __, last) => last && put('broken-off'),
+      },
+    )
+  }
+}
+
+function isSameSteps(one: Store['storySteps'], other: Store['storySteps']): boolean {
+  return one.every((at, i) => at?.time === other[i]?.time && at?.ordinal === other[i]?.ordinal)
+}
+
+function asSentence(sentence: string): string {
+  const capital = sentence.charAt(0).toUpperCase() + sentence.slice(1)
+  return /[.!?]$/.test(capital) ? capital : `${capital}.`
+}

@@ -1,0 +1,59 @@
+/** Defers moves until the requested run has arrived. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import type { Store } from '../app-state.ts'
+import { awaitsExplanation } from '../changes/experiment.ts'
+import { questionHere } from '../story/questions.ts'
+import { mayRelease } from './held.ts'
+import { isRunComplete, scaleOf } from './on-screen.ts'
+
+/** A threshold must be found before the run at that threshold can be shown. */
+function isSearching(state: Store): boolean {
+  const question = questionHere(state)
+  if (!question || state.backgroundResults[question.id] !== null) return false
+  return (
+    state.document?.metrics.some(({ name, finds }) => finds && name === question.metric) ?? false
+  )
+}
+
+export const isReady = (state: Store): boolean =>
+  state.refused !== null ||
+  (isRunComplete(state) &&
+    state.needed === null &&
+    !isSearching(state) &&
+    scaleOf(state) !== null &&
+    !awaitsExplanation(state))
+
+/** `move` completes the action that requested the run, so it goes before any queued key press. */
+export function afterRun(store: StoreApi<Store>, move: () => void): void {
+  if (isReady(store.getState())) move()
+  else afterThisMove(store, move)
+}
+
+/** Called from a waiting move: `move` follows it and whatever it still waits for. */
+export function afterThisMove(store: StoreApi<Store>, move: () => void): void {
+  store.setState(({ waiting }) => ({ waiting: [move, ...waiting] }))
+}
+
+export function whenReady(store: StoreApi<Store>, move: () => void): void {
+  store.setState(({ waiting }) => ({ waiting: [...waiting, move] }))
+}
+
+export function runWaitingMoves(store: StoreApi<Store>): void {
+  let running = false
+  store.subscribe(() => {
+    if (running) return
+    running = true
+    try {
+      while (store.getState().waiting.length > 0 && isReady(store.getState())) {
+        const [move, ...waiting] = store.getState().waiting
+        store.setState({ waiting })
+        move?.()
+      }
+      // The moves come first, so that the picture goes from the old state straight to the final one.
+      if (store.getState().held && mayRelease(store.getState())) store.setState({ held: null })
+    } finally {
+      running = false
+    }
+  })
+}

@@ -1,0 +1,42 @@
+/** What is open: a lesson, a teacher's draft, a challenge or a protocol's code. */
+
+import type { Annotation } from '../../document/annotation-schema.ts'
+import type { Challenge } from '../../document/challenge-schema.ts'
+import { allows } from '../../search/results/challenge.ts'
+import type { ActionName } from '../../trace/kinds.ts'
+import type { AppState } from './app-state.ts'
+
+export const draftOf = ({
+  annotation,
+}: Partial<Pick<AppState, 'annotation'>>): Annotation | null =>
+  annotation && !annotation.run ? annotation : null
+
+/** A draft or a challenge takes the story's place. */
+export const hasStory = (
+  state: Partial<Pick<AppState, 'document' | 'annotation' | 'challenge'>>,
+): boolean => !draftOf(state) && !state.challenge
+
+export const challengeHere = ({ document, challenge }: AppState): Challenge | undefined =>
+  document?.challenges?.find(({ id }) => id === challenge)
+
+/** A protocol without a story shows only its code. */
+export const isOnlyCode = (state: AppState): boolean =>
+  state.document?.protocol !== undefined && state.document.story.length === 0 && hasStory(state)
+
+export const showsCode = (state: AppState): boolean =>
+  state.screen === 'protocol' ||
+  isOnlyCode(state) ||
+  (state.code && state.document?.protocol !== undefined)
+
+export const showsVariables = (state: AppState): boolean =>
+  showsCode(state) && state.document !== null && state.other === null
+
+/** The table of variables takes the place of a protocol's default cards. */
+export const replacesCards = (state: AppState): boolean =>
+  showsVariables(state) && !state.run?.setup.protocol?.hasCards
+
+/** A challenge allows only some actions. */
+export function mayUse(state: AppState, action: ActionName): boolean {
+  const challenge = challengeHere(state)
+  return !challenge || allows(challenge.budget, action)
+}

@@ -1,0 +1,97 @@
+/** Opens a scenario, or one of the other screens. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import type { AppActions } from './app-actions.ts'
+import type { AppState, FindScenario, Store } from './app-state.ts'
+import { openLecture } from './links/lecture.ts'
+import { linkOf } from './links/link.ts'
+import { openRun } from './links/opening.ts'
+import { notLoaded } from './load-failure.ts'
+import { rememberPresenting } from './memory.ts'
+import { go } from './modes/go.ts'
+import { STORY } from './modes/mode.ts'
+
+type ScreenActions = Pick<
+  AppActions,
+  | 'open'
+  | 'openRun'
+  | 'gallery'
+  | 'openLab'
+  | 'openEditor'
+  | 'openProtocol'
+  | 'openSyllabus'
+  | 'openMarking'
+  | 'openLecture'
+>
+
+const NO_SCENARIO: Partial<AppState> = {
+  document: null,
+  inputs: null,
+  annotation: null,
+  base: null,
+  challenge: null,
+  lecture: null,
+  selection: null,
+}
+
+export function screenActions(store: StoreApi<Store>, find: FindScenario): ScreenActions {
+  return {
+    open: (id) => open(store, find, id),
+    openRun: (opening) => openRun(store, opening),
+    gallery: () => leave(store, { screen: 'gallery' }),
+    openLab: (labQuery = '') => leave(store, { screen: 'lab', labQuery }),
+    openEditor: () => leave(store, { screen: 'editor' }),
+    openProtocol: () => {
+      leave(store, { screen: 'protocol' })
+      go(store, { ...NO_SCENARIO, mode: STORY, screen: 'protocol' })
+    },
+    openSyllabus: () => leave(store, { screen: 'syllabus' }),
+    openMarking: (markedLink) => leave(store, { screen: 'marking', markedLink }),
+    openLecture: (lecture) => openLecture(store, find, lecture),
+  }
+}
+
+function leave(store: StoreApi<Store>, to: Pick<AppState, 'screen'> & Partial<AppState>): void {
+  // Otherwise a reload would open the next scenario in presentation mode.
+  rememberPresenting(false)
+  const state = store.getState()
+  const left = state.screen === 'scenario' && state.document
+  const origin = left ? { title: left.title, link: linkOf(state) } : state.origin
+  store.setState({
+    ...to,
+    origin: to.screen === 'gallery' ? null : origin,
+    tab: 'diagram',
+    bookmarks: [],
+    waiting: [],
+    approach: null,
+    needed: null,
+    playing: false,
+    presenting: false,
+    dialog: null,
+    notice: null,
+  })
+}
+
+function open(store: StoreApi<Store>, find: FindScenario, id: string): void {
+  const { notify, openRun } = store.getState()
+  const found = find(id)
+  if (!found) {
+    store.setState({ screen: 'gallery' })
+    return notify({ sentence: `There is no scenario “${id}”. Choose one below.` })
+  }
+  const start = (document: ScenarioDocument): void =>
+    openRun({ document, authored: false, inputs: defaultInputs(document) })
+  if (!(found instanceof Promise)) return start(found)
+  const { screen, document: before } = store.getState()
+  // The user may have navigated away meanwhile.
+  const isWaiting = (): boolean => {
+    const now = store.getState()
+    return now.screen === screen && now.document === before
+  }
+  found.then(
+    (document) => isWaiting() && start(document),
+    () => isWaiting() && notify(notLoaded(id)),
+  )
+}

@@ -1,0 +1,89 @@
+import { expect, test, vi } from 'vitest'
+import { defaultInputs } from '../../../document/default-inputs.ts'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { trial } from '../../../testing/trial.ts'
+import { finishDraft, startAnnotating } from './annotating.ts'
+import '../links/own-document.ts'
+import { Runs } from '../runs/runs.ts'
+import { createAppStore } from '../store.ts'
+
+globalThis.requestAnimationFrame ??= () => 0
+vi.spyOn(Runs.prototype, 'start').mockImplementation(() => {})
+
+/** A store with a draft whose run has arrived. */
+function drafting(draft, interventions = [], id = 'two-phase-commit') {
+  const store = createAppStore(libraryDocument)
+  const document = libraryDocument(id)
+  const inputs = { ...defaultInputs(document), interventions }
+  const annotation = { title: '', steps: [], takeaway: '', ...draft }
+  store.getState().openRun({ document, authored: false, inputs, annotation })
+  store.setState({ run: { inputs, ...trial(document, inputs) } })
+  return store
+}
+
+const step = { time: 1e6, title: '', text: 'A caption.' }
+const asking = (...values) => {
+  const choices = values.map((value) => ({ text: value, is: '=', value }))
+  return {
+    ...step,
+    question: { text: 'Which state?', metric: 'participantState', choices, because: '' },
+  }
+}
+const goal = { goal: 'Block them.', hint: '', faults: 1, actions: ['crash'], is: '=' }
+const reaching = (value) => ({ challenge: { ...goal, metric: 'participantState', value } })
+
+test.each([
+  [{ steps: [step, { ...step, time: 1e12 }] }, /^Step 2: the run now ends at/],
+  [{ steps: [asking('aborted', 'in-doubt')] }, /^Step 1: no choice is correct/],
+  [reaching('committed'), /reached without any fault/],
+])('a draft that its run contradicts stays a draft: %#', (draft, sentence) => {
+  const store = drafting(draft)
+  expect(finishDraft(store)).toBe(false)
+  expect(store.getState().notice.sentence).toMatch(sentence)
+  expect(store.getState().annotation).toMatchObject(draft)
+})
+
+test('Edit selects the step on screen', async () => {
+  const store = drafting({ steps: [step, { ...asking('aborted', 'committed'), time: 2e6 }] })
+  expect(finishDraft(store)).toBe(true)
+  store.setState({ cursor: { time: 2e6, ordinal: -1 } })
+  await startAnnotating(store)
+  expect(store.getState().pinned).toBe(1)
+})
+
+test('students do not get the author’s solution, but Edit brings it back', async () => {
+  const crash = { time: 120e6, action: 'crash', target: 'C' }
+  const store = drafting(reaching('in-doubt'), [crash])
+  expect(finishDraft(store)).toBe(true)
+  expect(store.getState().annotation.run.interventions).toEqual([])
+  await startAnnotating(store)
+  expect(store.getState().inputs.interventions).toEqual([crash])
+})
+
+test.each([
+  [['crash'], true],
+  [['type'], false],
+])('a challenge that allows %j has the typed commands as its workload: %s', (actions, given) => {
+  const line = { time: 0, action: 'type', target: 'W1', text: 'echo workload' }
+  const challenge = { ...goal, actions, metric: 'commandsFailed', value: '9' }
+  const store = drafting({ challenge }, [line], 'whole-system')
+  expect(finishDraft(store)).toBe(true)
+  const { interventions = [] } = store.getState().document
+  expect(interventions.some(({ text }) => text === line.text)).toBe(given)
+})
+
+test('a challenge whose rules forbid its author’s faults is not shared', () => {
+  const store = drafting(reaching('in-doubt'), [{ time: 120e6, action: 'reboot', target: 'C' }])
+  expect(finishDraft(store)).toBe(false)
+  expect(store.getState().notice.sentence).toMatch(/does not allow you to reboot/)
+})
+
+test('a challenge refuses a fault that it forbids', () => {
+  const store = drafting(reaching('in-doubt'))
+  finishDraft(store)
+  store.getState().intervene({ time: 1e6, action: 'heal', target: 'cable' })
+  expect(store.getState().inputs.interventions).toEqual([])
+  expect(store.getState().notice.sentence).toMatch(/does not allow you to/)
+  store.getState().intervene({ time: 1e6, action: 'crash', target: 'C' })
+  expect(store.getState().inputs.interventions).toHaveLength(1)
+})

@@ -1,0 +1,77 @@
+/** The page of a lesson that is on screen or that an opening asks for, and the move to a page. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { BEGIN, compareCursors } from '../../../analysis/steps.ts'
+import { activeSteps, stepIndex } from '../../../document/active-steps.ts'
+import { defaultInputs } from '../../../document/default-inputs.ts'
+import { type LessonPage, lessonInputs, pageIndex } from '../../../document/pages.ts'
+import { isComposed, TAKEAWAY } from '../../../document/pictures.ts'
+import type { AppState, Opening, Store } from '../app-state.ts'
+import { isSameRun } from '../changes/values.ts'
+import { leaveAnswer, showAnswer } from '../modes/answer.ts'
+import { storyInputs } from '../modes/bookmark.ts'
+import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
+import { finishApproach } from '../playback/lesson-playback.ts'
+import { hasStory } from '../scenario.ts'
+import { mainInputs, showStep, showTakeaway } from './step-runs.ts'
+import { currentStep, storyOf } from './steps.ts'
+
+/** Whether the run on screen is one of the lesson's own, or the answer to a question about one. */
+export function isLessonRun(state: AppState): boolean {
+  const { document, named } = state
+  const inputs = storyInputs(state)
+  if (!document || !inputs || experimentHere(state)) return false
+  return isSameRun(document, inputs, lessonInputs(document, named))
+}
+
+/** The page at whose resting place the cursor stands, or to which a link is on its way. */
+export function restingPage(state: AppState): LessonPage | null {
+  const { cursor, storySteps, awaitedPage } = state
+  const answer = answerHere(state)
+  if (!isLessonRun(state) || storyOf(state).length === 0) return null
+  if (awaitedPage) return awaitedPage
+  if (isAtTakeaway(state)) return { step: TAKEAWAY }
+  const index = currentStep({ ...state, approach: null })
+  const step = answer?.storyStep ?? storyOf(state)[index]
+  const rest = answer ? answer.to : storySteps[index]
+  if (!step || !rest || compareCursors(cursor, rest) !== 0) return null
+  return {
+    step: step.id,
+    ...(step.ask && { question: step.ask }),
+    ...(answer && { isAnswer: true }),
+  }
+}
+
+/**
+ * Null if the opening is at an instant. A composed lesson opens on its first page instead of on the start of the main run.
+ * If a link to that start names a step that has been replaced, it opens the step that took its place.
+ */
+export function openedPage(opening: Opening): LessonPage | null {
+  if (opening.page) return opening.page
+  const { document, inputs, cursor = BEGIN, step, compare, selection, tab = 'diagram' } = opening
+  const isReplaced = stepIndex(document, step) >= 0 && !document.story.some(({ id }) => id === step)
+  const isAtStep = cursor.time === 0 && (!step || (isReplaced && !opening.answer))
+  const isPlain = isAtStep && !compare && !selection && tab === 'diagram'
+  const isDefault = isSameRun(document, inputs, defaultInputs(document))
+  if (!(isPlain && isDefault && hasStory(opening) && isComposed(document))) return null
+  const name = step ?? activeSteps(document, opening.main?.parameters)[0]?.id
+  return name === undefined ? null : { step: name }
+}
+
+/** Once the run is ready, goes to a page's resting place as the user would, and then makes the move `after`. */
+export function showPage(store: StoreApi<Store>, page: LessonPage, after: () => void): void {
+  const state = store.getState()
+  const { document } = state
+  if (!document) return
+  const index = pageIndex(document, page, mainInputs(state, document).parameters)
+  const isTakeaway = page.step === TAKEAWAY
+  const moves = [
+    () => leaveAnswer(store),
+    // A takeaway without a picture keeps that of the last step.
+    ...(isTakeaway && document.takeaway?.picture ? [] : [() => showStep(store, index)]),
+    ...(isTakeaway ? [() => showTakeaway(store)] : []),
+    ...(page.isAnswer ? [() => showAnswer(store), () => finishApproach(store)] : []),
+    after,
+  ]
+  store.setState(({ waiting }) => ({ waiting: [...moves, ...waiting] }))
+}

@@ -1,0 +1,182 @@
+/** Which step of the story is on screen. */
+
+import { compareCursors } from '../../../analysis/steps.ts'
+import { storyStepAt } from '../../../analysis/story-steps.ts'
+import { activeSteps } from '../../../document/active-steps.ts'
+import type { Prediction, ScenarioDocument, StoryStep } from '../../../document/document.ts'
+import {
+  answerPicture,
+  isComposed,
+  type Picture,
+  runOfStep,
+  stepPicture,
+  TAKEAWAY,
+  takeawayPicture,
+} from '../../../document/pictures.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
+import type { AppState } from '../app-state.ts'
+import { isChangedHere } from '../changes/faults.ts'
+import { isVaried } from '../changes/values.ts'
+import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
+import { hasStory } from '../scenario.ts'
+
+type StoryPosition = Pick<AppState, 'storySteps' | 'cursor'> &
+  Partial<
+    Pick<
+      AppState,
+      'pinned' | 'approach' | 'document' | 'named' | 'main' | 'run' | 'inputs' | 'changes'
+    >
+  >
+
+/** The steps that occur in this run, in the order in which they are shown. */
+export function stepOrder(position: StoryPosition): readonly number[] {
+  const { storySteps, document, named = null, run = null, inputs = null } = position
+  // A step that a varied run lacks is shown with the lesson's own values.
+  const hasAll = isVaried(position)
+  if (document && isComposed(document))
+    return storyOf({ ...position, document, run, inputs }).flatMap((step, i) =>
+      hasAll || storySteps[i] || runOfStep(document, step) !== named ? i : [],
+    )
+  return storySteps
+    .flatMap((begin, i) => (begin ? [{ begin, i }] : []))
+    .sort((a, b) => (document?.storyOrder === 'listed' ? 0 : compareCursors(a.begin, b.begin)))
+    .map(({ i }) => i)
+}
+
+/** The pinned step stays until the cursor reaches a later step of the same run, or goes back to the step before it. */
+function composedStep(position: StoryPosition): number {
+  const { storySteps, cursor, pinned = 0 } = position
+  const here = storySteps[pinned]
+  if (!here) return storySteps.some(Boolean) ? storyStepAt(storySteps, cursor, true) : pinned
+  if (compareCursors(cursor, here) < 0) {
+    const previous = adjacentStep(position, -1, pinned) ?? -1
+    const begin = storySteps[previous]
+    return begin && compareCursors(begin, here) < 0 && !isBeyond(cursor, begin)
+      ? composedStep({ ...position, pinned: previous })
+      : pinned
+  }
+  const next = stepAfter(position, pinned)
+  if (next !== null)
+    return compareCursors(cursor, storySteps[next] as Cursor) < 0
+      ? pinned
+      : composedStep({ ...position, pinned: next })
+  const isPassed = (begin: Cursor | null, i: number): boolean =>
+    !!begin && i > pinned && compareCursors(begin, here) > 0 && compareCursors(cursor, begin) >= 0
+  const passed = storySteps.map((begin, i) => (isPassed(begin, i) ? begin : null))
+  return passed.some(Boolean) ? storyStepAt(passed, cursor, true) : pinned
+}
+
+/** The end of a step's own instant does not count, so that Back always changes something. */
+function isBeyond(cursor: Cursor, begin: Cursor): boolean {
+  const isWholeInstant = cursor.time === begin.time && cursor.ordinal < 0
+  return compareCursors(cursor, begin) > 0 && !isWholeInstant
+}
+
+/** The step that the cursor is at or approaches. A question stays until the next step is reached. */
+export function currentStep(position: StoryPosition): number {
+  const { storySteps, cursor, approach, document = null, run = null, inputs = null } = position
+  if (approach && approach.storyStep !== null) return approach.storyStep
+  const last = lastStep(position)
+  const here = storySteps[last]
+  if (!here || !isBeyond(cursor, here)) return last
+  if (storyOf({ ...position, document, run, inputs })[last]?.ask) return last
+  return stepAfter(position, last) ?? last
+}
+
+/** The next step at another instant, if that is later in the same run. */
+function stepAfter(position: StoryPosition, index: number): number | null {
+  const { storySteps } = position
+  const offset = (i: number): number =>
+    storySteps[i] ? compareCursors(storySteps[i], storySteps[index] as Cursor) : -1
+  const order = stepOrder(position)
+  const next = order.slice(order.indexOf(index) + 1).find((i) => offset(i) !== 0) ?? -1
+  return offset(next) > 0 ? next : null
+}
+
+/** Where the cursor is in relation to the current step, whose text holds only at its own instant. */
+export function sideOfStep(state: AppState): 'before' | 'at' | 'after' {
+  const { storySteps, cursor } = state
+  const here = answerHere(state) || isAtTakeaway(state) ? null : storySteps[currentStep(state)]
+  if (!here) return 'at'
+  return compareCursors(cursor, here) < 0 ? 'before' : isBeyond(cursor, here) ? 'after' : 'at'
+}
+
+function lastStep(position: StoryPosition): number {
+  const { storySteps, cursor, pinned = 0, document } = position
+  if (isComposed(document)) return composedStep(position)
+  const latest = storyStepAt(storySteps, cursor)
+  const [a, b] = [storySteps[pinned], storySteps[latest]]
+  const isPinned = a && b && compareCursors(a, b) === 0
+  // Steps that go back in time start with the first listed, not with the earliest.
+  const isAtStart = b && (compareCursors(cursor, b) < 0 || (cursor.time === 0 && !isPinned))
+  if (document?.storyOrder === 'listed' && isAtStart) return stepOrder(position)[0] ?? latest
+  return isPinned ? pinned : latest
+}
+
+export function adjacentStep(
+  position: StoryPosition,
+  direction: 1 | -1,
+  from = currentStep(position),
+): number | null {
+  const order = stepOrder(position)
+  if (order.includes(from) || !isComposed(position.document))
+    return order[order.indexOf(from) + direction] ?? null
+  return (direction > 0 ? order.find((i) => i > from) : order.findLast((i) => i < from)) ?? null
+}
+
+/** Whether the first step has been reached. */
+export function hasBegun(state: AppState): boolean {
+  if (answerHere(state) || typeof state.approach?.storyStep === 'number') return true
+  const begin = state.storySteps[lastStep(state)]
+  if (isComposed(state.document)) return Boolean(begin)
+  return begin ? compareCursors(begin, state.cursor) <= 0 : state.stepsLocated
+}
+
+/** The step at the cursor. There is none after a user's fault: its text may have become false. */
+export function stepHere(state: AppState): StoryStep | undefined {
+  const answer = answerHere(state)
+  if (answer) return answer.storyStep
+  if (state.awaitsLinkCursor || !hasBegun(state) || isChangedHere(state)) return undefined
+  return storyOf(state)[currentStep(state)]
+}
+
+/** The picture that accompanies the text in the story panel. */
+export function pictureHere(state: AppState): Picture | null {
+  const { document } = state
+  if (!document || !hasStory(state)) return null
+  const [step, question] = [stepHere(state), predictionOf(state, answerHere(state)?.storyStep.ask)]
+  const last = isAtTakeaway(state) ? takeawayPicture(document) : null
+  if (last || !step) return last
+  return question ? answerPicture(document, step, question) : stepPicture(document, step)
+}
+
+/** The id of the page on screen, to which Undo returns. */
+export function pageHere(state: AppState): string | undefined {
+  const experiment = experimentHere(state)
+  if (experiment) return experiment.page
+  return isAtTakeaway(state) && state.document?.takeaway?.picture ? TAKEAWAY : stepHere(state)?.id
+}
+
+const NO_STEPS: readonly StoryStep[] = []
+const storyCache = new WeakMap<
+  ScenarioDocument,
+  { parameters: object | null; story: readonly StoryStep[] }
+>()
+
+/** The steps of the run on screen, indexed like `storySteps`. */
+export function storyOf(
+  state: Pick<AppState, 'document' | 'run' | 'inputs'> & Partial<Pick<AppState, 'named' | 'main'>>,
+): readonly StoryStep[] {
+  const { document, run, inputs } = state
+  if (!document || !hasStory(state)) return NO_STEPS
+  const parameters = (state.named ? state.main : (run?.inputs ?? inputs))?.parameters ?? null
+  const known = storyCache.get(document)
+  if (known && known.parameters === parameters) return known.story
+  const story = activeSteps(document, parameters ?? {})
+  storyCache.set(document, { parameters, story })
+  return story
+}
+
+export function predictionOf(state: AppState, id: string | undefined | null): Prediction | null {
+  return state.document?.predictions.find((each) => each.id === id) ?? null
+}

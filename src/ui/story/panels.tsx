@@ -1,0 +1,37 @@
+/** What the side column shows in each mode. */
+import type { ComponentType, ReactElement } from 'react'
+import { ExperimentPane, WatchPane } from '../experiment/experiment-pane.tsx'
+import { part } from '../loading/part.tsx'
+import { loadWhatIf } from '../loading/parts.ts'
+import { OperationsPanel } from '../sandbox/operations-panel.tsx'
+import { ShellPanel } from '../sandbox/shell-panel.tsx'
+import { isChangedHere } from '../store/changes/faults.ts'
+import { useApp } from '../store/context.ts'
+import type { Mode } from '../store/modes/mode.ts'
+import { Challenge, Draft } from './activity.tsx'
+import { StoryPane } from './story-pane.tsx'
+
+export const MapPane = part(() => loadWhatIf().then((module) => module.MapPane))
+
+/** Faults without an effect have no explanation, so the story stays. */
+const ExplanationOrStory = (): ReactElement =>
+  useApp(isChangedHere) ? <ExperimentPane /> : <StoryPane />
+
+const PANELS: Readonly<Record<Mode['kind'], ComponentType>> = {
+  story: StoryPane,
+  answer: StoryPane,
+  takeaway: StoryPane,
+  experiment: ExplanationOrStory,
+  operations: OperationsPanel,
+  shell: ShellPanel,
+  map: MapPane,
+  watch: WatchPane,
+  challenge: Challenge,
+  draft: Draft,
+  code: ExplanationOrStory,
+}
+
+export function ModePanel(): ReactElement {
+  const Panel = PANELS[useApp((s) => s.mode.kind)]
+  return <Panel />
+}

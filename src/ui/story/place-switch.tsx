@@ -1,0 +1,53 @@
+/** The switch between the Lesson, the Sandbox and “What if?”. */
+import type { ReactElement } from 'react'
+import { Button } from '../controls/button.tsx'
+import { loadWhatIf } from '../loading/parts.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { type Place, placeOf } from '../store/modes/mode.ts'
+import { mayVisit, placesHere } from '../store/modes/places.ts'
+import { isOnlyCode } from '../store/scenario.ts'
+import './place-switch.css'
+
+const LABELS: Readonly<Record<Place, string>> = {
+  lesson: 'Lesson',
+  sandbox: 'Sandbox',
+  map: 'What if?',
+}
+
+/** A failure is reported when the map is shown. */
+const prepareMap = (): void =>
+  void loadWhatIf().then(
+    (its) => its.prepareMap(),
+    () => undefined,
+  )
+
+function PlaceButton({ place }: { readonly place: Place }): ReactElement | null {
+  const { visit, notify } = useAppStore().getState()
+  const isOffered = useApp((s) => placesHere(s).includes(place))
+  const isHere = useApp((s) => placeOf(s) === place)
+  const isOpen = useApp((s) => mayVisit(s, place))
+  const refused = useApp((s) => s.refused)
+  // A protocol without a story has a run, but no lesson.
+  const label = useApp((s) => (place === 'lesson' && isOnlyCode(s) ? 'Run' : LABELS[place]))
+  const sentence = refused ?? 'The map would give the answer away. Reveal the answer first.'
+  return isOffered ? (
+    <Button
+      aria-pressed={isHere}
+      aria-disabled={!isOpen}
+      onClick={() => (isOpen ? visit(place) : notify({ sentence }))}
+      onPointerEnter={place === 'map' ? prepareMap : undefined}
+    >
+      {label}
+    </Button>
+  ) : null
+}
+
+export function PlaceSwitch(): ReactElement | null {
+  return useApp((s) => placesHere(s).length > 1) ? (
+    <div className="place-switch" role="group" aria-label="Place">
+      <PlaceButton place="lesson" />
+      <PlaceButton place="sandbox" />
+      <PlaceButton place="map" />
+    </div>
+  ) : null
+}

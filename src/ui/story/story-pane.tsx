@@ -1,0 +1,77 @@
+/** The side column on a page of the lesson: its text, its buttons and its suggestions. */
+
+import type { ReactElement } from 'react'
+import { Button } from '../controls/button.tsx'
+import { movingFocus } from '../controls/focus.ts'
+import { KeptValues } from '../experiment/kept-values.tsx'
+import type { AppState } from '../store/app-state.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
+import { questionHere } from '../store/story/questions.ts'
+import { hasBegun, sideOfStep } from '../store/story/steps.ts'
+import { ChallengeButtons, ExerciseLinks } from './activity.tsx'
+import { Done } from './done.tsx'
+import { InvariantList } from './invariant-list.tsx'
+import { Progress } from './progress.tsx'
+import { Results } from './results.tsx'
+import { progressLabel, Step } from './step.tsx'
+import { StepSuggestions, useOpening } from './suggestions.tsx'
+
+function nextLabel(state: AppState): string {
+  if (isAtTakeaway(state)) return 'Next lesson'
+  if (!hasBegun(state)) return 'Start'
+  if (sideOfStep(state) === 'before') return state.playing ? 'Skip' : 'Next'
+  return questionHere(state) && !answerHere(state) ? 'Reveal' : 'Next'
+}
+
+export function StoryPane(): ReactElement {
+  const { storyStep, reveal, applySuggestion } = useAppStore().getState()
+  const progress = useApp(progressLabel)
+  const lecture = useApp((s) => s.lecture)
+  const next = useApp(nextLabel)
+  const isLast = useApp(
+    (s) => isAtTakeaway(s) && s.successor === null && !lecture?.lessons[lecture.index + 1],
+  )
+  const replaying = useApp((s) => answerHere(s) !== null)
+  const finished = useApp((s) => isAtTakeaway(s))
+  const comparing = useApp((s) => s.other !== null)
+  const opening = useOpening()
+  const asking = next === 'Reveal'
+  return (
+    <>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen */}
+      <div className="step-text" key={`${progress} ${replaying}`} tabIndex={0}>
+        <Progress />
+        <KeptValues />
+        <Step />
+        {opening ? (
+          <Button
+            look="solid"
+            className="opening"
+            onClick={movingFocus(() => applySuggestion(opening))}
+          >
+            {opening.label}
+          </Button>
+        ) : null}
+        {comparing && !asking && !finished ? <Results /> : null}
+      </div>
+      <div className="step-buttons">
+        <Button look="line" onClick={() => storyStep(-1)}>
+          Back
+        </Button>
+        <Button
+          look={isLast || opening ? 'line' : 'solid'}
+          aria-disabled={isLast}
+          onClick={() => (asking ? reveal() : storyStep(1))}
+        >
+          {isLast ? 'Finished' : next}
+        </Button>
+      </div>
+      <InvariantList failedOnly={asking || finished} />
+      {replaying ? null : <Done />}
+      {opening || finished ? null : <StepSuggestions />}
+      {finished ? <ChallengeButtons /> : null}
+      {finished ? <ExerciseLinks /> : null}
+    </>
+  )
+}

@@ -1,0 +1,118 @@
+/** The faults and parameter changes that the lesson suggests: those of the step, and on request all of them. */
+
+import type { ReactElement } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import type { Suggestion } from '../../document/document.ts'
+import { holds, valuesOf } from '../../document/parameters.ts'
+import { MenuButton } from '../act/menu-button.tsx'
+import { Button } from '../controls/button.tsx'
+import { movingFocus } from '../controls/focus.ts'
+import type { AppState } from '../store/app-state.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { leftExperiment, returnToExperiment } from '../store/modes/experiment.ts'
+import { hasStory } from '../store/scenario.ts'
+import { isAnswerShown, questionHere } from '../store/story/questions.ts'
+import { stepHere } from '../store/story/steps.ts'
+import { hasMakefile, Makefiles } from './makefiles.tsx'
+
+const MOST_BESIDE_CAPTION = 3
+
+/** Those that apply to the run on screen, and would change it. */
+function applicable({ document, run }: AppState, all: readonly Suggestion[] = []): Suggestion[] {
+  if (!document || !run || all.length === 0) return []
+  const values = valuesOf(document, run.inputs.parameters)
+  return all
+    .filter(({ when = [] }) => when.every((condition) => holds(condition, values)))
+    .filter(
+      (each) =>
+        !('set' in each) || Object.entries(each.set).some(([key, value]) => values[key] !== value),
+    )
+}
+
+/** Suggestions wait for a question's answer, which they could give away. */
+const isAsking = (state: AppState): boolean => questionHere(state) !== null && !isAnswerShown(state)
+
+function stepSuggestions(state: AppState): Suggestion[] {
+  const own = isAsking(state) ? [] : applicable(state, stepHere(state)?.suggestions)
+  return own.filter((each, i) => i < MOST_BESIDE_CAPTION || 'scene' in each)
+}
+
+/** The step's own come first, and then those of the whole lesson. */
+export function allSuggestions(state: AppState): Suggestion[] {
+  const all = [...(stepHere(state)?.suggestions ?? []), ...(state.document?.suggestions ?? [])]
+  return applicable(state, isAsking(state) ? [] : all).filter(
+    ({ label }, i, list) => list.findIndex((each) => each.label === label) === i,
+  )
+}
+
+/** At the start of a run there is nothing to break yet, so a step's one suggested command is its main action. */
+export function useOpening(): Suggestion | undefined {
+  return useApp((s) => {
+    const [first, second] = (s.cursor.time === 0 && stepHere(s)?.suggestions) || []
+    return first && !second && 'text' in first && !first.when ? first : undefined
+  })
+}
+
+interface ListProps {
+  readonly select: (state: AppState) => Suggestion[]
+  /** The one whose run is on screen. */
+  readonly chosen?: Suggestion | undefined
+}
+
+export function SuggestionButtons({ select, chosen }: ListProps): ReactElement[] {
+  const { applySuggestion } = useAppStore().getState()
+  return useApp(useShallow(select)).map((suggestion) => (
+    <Button
+      key={suggestion.label}
+      look={suggestion === chosen ? 'solid' : 'line'}
+      aria-current={suggestion === chosen || undefined}
+      data-suggestion
+      onClick={movingFocus(() => applySuggestion(suggestion))}
+    >
+      {suggestion.label}
+    </Button>
+  ))
+}
+
+export function StepSuggestions(): ReactElement | null {
+  return useApp((s) => s.listsSuggestions) ? null : (
+    <div className="suggestions">
+      <SuggestionButtons select={stepSuggestions} />
+    </div>
+  )
+}
+
+/** Whether the whole list has more than the step shows. */
+const hasMore = (state: AppState): boolean =>
+  allSuggestions(state).length > stepSuggestions(state).length ||
+  hasMakefile(state) ||
+  leftExperiment(state) !== undefined
+
+export function SuggestionsButton({ look }: { readonly look?: 'line' }): ReactElement | null {
+  const listSuggestions = useApp((s) => s.listSuggestions)
+  const isOpen = useApp((s) => s.listsSuggestions)
+  return useApp((s) => isOpen || (hasStory(s) && hasMore(s))) ? (
+    <Button look={look ?? 'quiet'} aria-expanded={isOpen} onClick={() => listSuggestions(!isOpen)}>
+      Things to try
+    </Button>
+  ) : null
+}
+
+export function SuggestionList(): ReactElement | null {
+  const store = useAppStore()
+  const left = useApp(leftExperiment)
+  if (!useApp((s) => s.listsSuggestions && s.run !== null)) return null
+  return (
+    <div className="suggestions all-suggestions" role="group" aria-label="Things to try">
+      {left ? (
+        <Button look="line" onClick={movingFocus(() => returnToExperiment(store, left))}>
+          Return to your experiment
+        </Button>
+      ) : null}
+      <SuggestionButtons select={allSuggestions} />
+      <Makefiles />
+      <MenuButton look="line" />
+      <small>You can also click any machine or message in the picture.</small>
+    </div>
+  )
+}

@@ -1,0 +1,131 @@
+/** The picture of the chosen tab. */
+
+import { shareOf } from '../picture/stage/room.ts'
+import { shownState } from '../store/runs/held.ts'
+import './stage-place.css'
+import type { ReactElement } from 'react'
+import { detailsOf } from '../../analysis/lesson/details.ts'
+import { LaneGestures } from '../act/lane-gestures.tsx'
+import { pick } from '../act/pick.ts'
+import { part } from '../loading/part.tsx'
+import { loadTimeline } from '../loading/parts.ts'
+import { withoutExtraFigure } from '../picture/composition.ts'
+import { lanesOfDiagram } from '../picture/lanes.ts'
+import { LessonPicture } from '../picture/lesson-picture.tsx'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { PictureRun } from '../picture/moment.ts'
+import type { Picked } from '../picture/targets.tsx'
+import { awaitsExplanation } from '../store/changes/experiment.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { withCauses } from '../store/pictures/experiment-focus.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { usePlots } from '../store/pictures/use-plots.ts'
+import { tabHere } from '../store/runs/on-screen.ts'
+import { replacesCards } from '../store/scenario.ts'
+
+const TIMED = ['sequence', 'topology', 'gantt', 'space-time']
+
+const Timeline = part(() => loadTimeline().then((its) => its.Timeline))
+
+/** A step that shows a figure in place of the cards does so above the Timeline too. */
+const ownFigure = ({ step }: PictureRun): string | undefined =>
+  step?.show?.cards === false &&
+  step.figures?.length === 1 &&
+  !TIMED.includes(step.figures[0] ?? '')
+    ? step.figures[0]
+    : undefined
+
+/** What stands above the Timeline, which numbers the causes itself. */
+const above = (
+  { causes: _, step, ...run }: PictureRun,
+  figure = 'topology',
+  isLarge = false,
+): PictureRun => ({
+  ...run,
+  step: {
+    to: run.cursor,
+    ...step,
+    // The Timeline has a row for the network, so larger cards can take its room.
+    show: { ...step?.show, cards: figure === 'topology', ...(isLarge && { network: false }) },
+    figures: [figure],
+    place: 'right',
+  },
+})
+
+/** Every machine with all its processes and groups, whatever the step is about. */
+const detailed = ({ model, cursor, title, isReadOnly = false }: PictureRun): PictureRun => ({
+  model: detailsOf(model),
+  cursor,
+  title,
+  isReadOnly,
+  step: { to: cursor, figures: ['topology'], place: 'right' },
+})
+
+export function Picture(): ReactElement {
+  const store = useAppStore()
+  const live = useApp((s) => s)
+  // The held picture follows the tabs, because a long run may take a while.
+  const state = { ...shownState(live), tab: live.tab, presenting: live.presenting }
+  const { selection } = state
+  const model = lessonModelOf(state.run)
+  usePlots()
+  if (!model || (awaitsExplanation(state) && state.refused === null))
+    return <p className="picture-wait">{state.refused ?? 'Simulating…'}</p>
+  const onPick = (picked: Picked): void => pick(store, model, picked)
+  const runs = withCauses(state, pictureRuns(state, model))
+  const tab = tabHere(state)
+  if (tab === 'diagram' && state.pane === 'run' && state.figure === null)
+    return <LessonPicture runs={runs.map(detailed)} selection={selection} onPick={onPick} />
+  if (tab === 'diagram')
+    return (
+      <LessonPicture
+        scrolls
+        overlay={(svg, panels) =>
+          runs[0] && !runs[0].isReadOnly ? (
+            <LaneGestures
+              svg={svg}
+              run={runs[0]}
+              panels={panels}
+              lanes={lanesOfDiagram(runs[0], panels)}
+            />
+          ) : null
+        }
+        view={state.diagramZoom ?? undefined}
+        onView={(diagramZoom) => store.setState({ diagramZoom })}
+        runs={runs}
+        selection={selection}
+        event={state.chosenEvent ?? undefined}
+        onPick={onPick}
+      />
+    )
+  const timed = withoutExtraFigure(runs)
+  const figure = timed.length === 1 ? timed.map(ownFigure)[0] : undefined
+  const stage = figure ? undefined : model.stage
+  const isLarge = state.presenting && tab === 'timeline' && !stage
+  return (
+    <div
+      className="stage-and-timeline"
+      data-staged={stage !== undefined}
+      data-history={timed.length === 1 && stage?.history}
+    >
+      {replacesCards(state) ? null : (
+        <div
+          className="machines-place"
+          data-figure={figure}
+          style={stage && { flexBasis: `${100 * shareOf(stage)}%` }}
+        >
+          <LessonPicture
+            runs={timed.map((each) => above(each, figure, isLarge))}
+            isStrip={isLarge && !figure && timed.length === 1}
+            selection={selection}
+            event={state.chosenEvent ?? undefined}
+            onPick={onPick}
+          />
+        </div>
+      )}
+      <div className="timeline-place">
+        <Timeline tab={tab} runs={timed} selection={selection} onPick={onPick} />
+      </div>
+    </div>
+  )
+}
