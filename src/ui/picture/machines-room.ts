@@ -6,6 +6,7 @@ import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { type Content, contentOf } from './content.ts'
 import { withStandardCards } from './machines/other-run.ts'
 import { type Section, sectionsOf } from './machines/sections.ts'
+import type { PictureRun } from './moment.ts'
 import type { Size } from './scene.ts'
 import { LANE_PITCH } from './sequence/lanes.ts'
 import { type Box, clamp } from './sketch.ts'
@@ -37,6 +38,8 @@ export function cardsOf(
   return sectionsOf(model, space, show.network, width < PHONE_WIDTH ? undefined : placed)
 }
 
+const origins = new WeakMap<PictureRun, Content>()
+
 const hasAll = (model: LessonModel, { cards }: LessonModel): boolean =>
   cards.every(({ id }) => model.cards.some((each) => each.id === id))
 
@@ -46,9 +49,11 @@ export function originOf(
   width: number,
 ): Content | undefined {
   const run = show.seating?.origin?.()
-  const origin = run && contentOf(run, undefined, { zoom: 1, pan: 0 }, width)
-  const isAlike = (origin?.figures.length === 0) === (figures.length === 0)
-  return isAlike && origin?.moment.show.cards !== false ? origin : undefined
+  if (!run) return undefined
+  const origin = origins.get(run) ?? contentOf(run, undefined, { zoom: 1, pan: 0 }, width)
+  origins.set(run, origin)
+  const isAlike = (origin.figures.length === 0) === (figures.length === 0)
+  return isAlike && origin.moment.show.cards !== false ? origin : undefined
 }
 
 /** The content that the cards are sized for. Nothing in it depends on the user's actions. */

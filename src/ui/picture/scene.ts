@@ -173,7 +173,7 @@ function panelsOf(
   const addMachines = (): Box =>
     isCards ? addCards(content, room, rest, add) : addStage(content, room, add)
   const boxes = parts || divide(addMachines(), final, other && { ...other, moment: other.end })
-  const machines = panels.findLast(({ sketch }) => sketch.isStage)?.sketch
+  const machines = panels.findLast(({ sketch }) => sketch.isStage)
   if (machines && hasHistoryButton(moment.show) && moment.figures?.includes('sequence'))
     drawHistoryButton(machines, moment.show, isCards ? [] : room.layout.slots)
   for (const [i, part] of boxes.entries()) {

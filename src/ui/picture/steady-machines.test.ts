@@ -1,8 +1,14 @@
 // An action does not move or resize the machines, so a second click in the same place hits the same machine.
 import { describe, expect, test } from 'vitest'
+import { stepCursors } from '../../analysis/story-steps.ts'
+import { explain } from '../../experiment/explain.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
-import { explainedOnce } from '../../testing/experiments.ts'
+import { withFaults } from '../../testing/experiment-sweep/plans.ts'
+import { explainedOnce, explainedRun } from '../../testing/experiments.ts'
 import { movesByHand, movesFromSteps, movesIn, SIZES } from '../../testing/library/machine-moves.ts'
+import { inputsOf } from '../../testing/library/slides.ts'
+import { sceneOf } from './scene.ts'
+import { startingPicture } from './stage/seating.ts'
 
 describe.each(library.map((document) => [document.id, document]))('%s', (_, document) => {
   test('no fault moves a machine of the step', { timeout: 120_000 }, async () => {
@@ -31,4 +37,27 @@ test('no command or fault moves a machine of the typed session', { timeout: 120_
     frames.push({ name: `${text ?? 'a crash'} ${step.figures}`, run: { model, cursor, step } })
   }
   expect(movesIn(frames, [...SIZES, { width: 1006, height: 480 }])).toEqual([])
+})
+
+test('where the stage has the whole picture, a button opens the history of an experiment', async () => {
+  const document = libraryDocument('paxos')
+  const [page] = document.story
+  const baseline = await explainedRun(document, inputsOf(document, page.run))
+  const [to] = stepCursors(baseline.model.trace, [page])
+  const picture = startingPicture(document, page, baseline.model, to)
+  const crash = { time: to.time, action: 'crash', target: 'A2' }
+  const run = await explainedOnce(document, withFaults(baseline, [crash]))
+  const step = explain({ document, run, baseline, picture }).steps.at(-1).picture
+  const sceneWith = (opened) => {
+    const show = { ...step.show, history: { ...step.show.history, opened } }
+    const panels = sceneOf([{ model: run.model, cursor: step.to }], { ...step, show }, SIZES[0])
+    const button = panels[0].sketch.targets.find(({ type }) => type === 'fold')
+    return { names: panels.map(({ name }) => name), button }
+  }
+  const folded = sceneWith([])
+  expect(folded).toMatchObject({ names: ['Machines'], button: { label: 'Show history' } })
+  expect(sceneWith([folded.button.entity])).toMatchObject({
+    names: ['Machines', 'Sequence diagram'],
+    button: { label: 'Hide history' },
+  })
 })

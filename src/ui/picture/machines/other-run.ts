@@ -4,7 +4,7 @@ import { type NetworkSetup, networksOf } from '../../../trace/networks.ts'
 import type { Placement } from './placement.ts'
 import type { Topology } from './topology-placement.ts'
 
-/** A standard card has room for this many rows, or for all that a protocol declares. */
+/** A standard card has room for a status and this many rows, or else the rows that a protocol declares. */
 const STANDARD_ROWS = 2
 
 const standards = new WeakMap<LessonModel, LessonModel>()
@@ -16,10 +16,11 @@ export function withStandardCards(model: LessonModel): LessonModel {
   const standardOf = ({ id, name, host, metre, roles, rows }: LessonNode): LessonNode => ({
     ...{ id, name, host, metre, roles },
     statuses: [{ at: 0, text: '–', tone: 'plain' }],
-    rows: Array.from(
-      { length: Math.max(STANDARD_ROWS, model.setup.protocol ? rows.length : 0) },
-      () => ({ label: '', durable: false, history: [] }),
-    ),
+    rows: Array.from({ length: model.setup.protocol ? rows.length : STANDARD_ROWS }, () => ({
+      label: '',
+      durable: false,
+      history: [],
+    })),
   })
   const cards = model.cards.map(standardOf)
   const groups = model.groups

@@ -7,14 +7,16 @@ import type { StartingPicture } from '../../../experiment/explanation.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import { stepOfPicture } from '../composition.ts'
 import { momentOf, type PictureRun } from '../moment.ts'
-import { type Box, grown, overlap, type Sketch } from '../sketch.ts'
+import type { Panel } from '../scene.ts'
+import { type Box, centreOf } from '../sketch.ts'
+import { TONES } from '../tones.ts'
 import { namedMachines } from './highlighted-machines.ts'
 import { actorsOf, type Slot } from './slots.ts'
 
 /** The name of the fold that holds the history, where the stage has the whole picture. */
 export const HISTORY_FOLD = 'history'
 
-const BUTTON = { width: 112, height: 24 }
+const BUTTON = { width: 112, height: 27, type: 15 }
 const MARGIN = 6
 
 /** The picture of a step, as the explanation of an experiment needs it. */
@@ -47,16 +49,38 @@ export const hasHistoryButton = ({ seating, history }: Subject = {}): boolean =>
 export const isHistoryFolded = (show: Subject = {}): boolean =>
   hasHistoryButton(show) && !show.history?.opened?.includes(HISTORY_FOLD)
 
-/** The button that opens or folds the history. It stands in a corner that no machine and no other button takes. */
-export function drawHistoryButton(sketch: Sketch, show: Subject, slots: readonly Slot[]): void {
-  const corners = [sketch.height - BUTTON.height - MARGIN, MARGIN].flatMap((y) =>
-    [sketch.width - BUTTON.width - MARGIN, MARGIN].map((x) => ({ x, y, ...BUTTON })),
+const sharedArea = (a: Box, b: Box): number =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y))
+
+/**
+ * The button that opens or folds the history. It keeps its size however much the machines are magnified, and stands in a
+ * corner that no machine and no other button takes.
+ */
+export function drawHistoryButton(
+  { sketch, scale }: Panel,
+  show: Subject,
+  slots: readonly Slot[],
+): void {
+  const [width, height, margin] = [BUTTON.width / scale, BUTTON.height / scale, MARGIN / scale]
+  const corners = [margin, sketch.height - height - margin].flatMap((y) =>
+    [sketch.width - width - margin, margin].map((x) => ({ x, y, width, height })),
   )
-  const taken = [...slots, ...sketch.targets.filter(({ type }) => type !== 'message')]
-  const box =
-    corners.find((corner) => !taken.some((each) => overlap(grown(corner, 2), each.box))) ??
-    (corners[0] as Box)
+  const taken = [
+    ...slots.map(({ extent }) => extent),
+    ...sketch.targets.filter(({ type }) => type !== 'message').map(({ box }) => box),
+  ]
+  const covered = (corner: Box): number =>
+    taken.reduce((sum, other) => sum + sharedArea(corner, other), 0)
+  const box = corners.reduce((best, corner) => (covered(corner) < covered(best) ? corner : best))
   const label = isHistoryFolded(show) ? 'Show history' : 'Hide history'
-  sketch.chip(box, label, 'plain')
+  const { ink, ...paint } = TONES.plain
+  sketch.rect(box, paint, 4)
+  sketch.text(centreOf(box), label, {
+    size: BUTTON.type / scale,
+    bold: true,
+    anchor: 'middle',
+    ink,
+  })
   sketch.targets.push({ type: 'fold', entity: HISTORY_FOLD, label, description: label, box })
 }
