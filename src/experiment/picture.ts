@@ -75,8 +75,8 @@ function figuresFor(context: Context, to: Cursor, subject?: Operation): readonly
   )
   const figure = name && figureAt(model, name, to)
   if (!name || !figure) return ['sequence']
+  if (declared) return !hasMessages || drawsEntries(context, figure) ? declared : [name, 'sequence']
   if (!hasMessages) return [name]
-  if (declared) return drawsEntries(context, figure) ? declared : [name, 'sequence']
   if (lacksSubject(model, figure, subject)) return ['sequence']
   const isHistory =
     !own.includes('sequence') &&

@@ -29,8 +29,14 @@ export interface Frame {
   readonly run: PictureRun
 }
 
-/** The box of each machine on the stage or among the cards, in px on the screen. */
-export function machineBoxes(run: PictureRun, box: Size): Map<string, string> {
+interface Place {
+  /** The left, top, width and height, in px on the screen. */
+  readonly box: readonly number[]
+  readonly isInFigure: boolean
+}
+
+/** The place of each machine on the stage, among the cards, or else in the first figure. */
+function placesOf(run: PictureRun, box: Size): Map<string, Place> {
   const size = legibleSize(atStepEnd([run]), box)
   const zoom = scaleFor(size)
   const panels = sceneOf([run], undefined, unzoomed(size, zoom))
@@ -39,31 +45,44 @@ export function machineBoxes(run: PictureRun, box: Size): Map<string, string> {
     (staged[0] ? staged : panels.slice(0, 1)).flatMap(({ x, y, scale, sketch }) =>
       sketch.targets
         .filter(({ type }) => type === 'machine')
-        .map(({ entity, box: own }) => [
-          entity,
-          [x + own.x * scale, y + own.y * scale, own.width * scale, own.height * scale]
-            .map((each) => Math.round(each * zoom))
-            .join(),
-        ]),
+        .map(({ entity, box: own }) => {
+          const box = [x + own.x * scale, y + own.y * scale, own.width * scale, own.height * scale]
+          return [
+            entity,
+            { box: box.map((each) => Math.round(each * zoom)), isInFigure: !staged[0] },
+          ]
+        }),
     ),
   )
+}
+
+/** A figure scales itself to fit its labels. There, a click on the middle of the old place must hit the new one. */
+function stays({ box: old, isInFigure }: Place, { box }: Place): boolean {
+  if (!isInFigure) return old.join() === box.join()
+  return [0, 1].every((axis) => {
+    const middle = old[axis] + old[axis + 2] / 2
+    return box[axis] < middle && middle < box[axis] + box[axis + 2]
+  })
 }
 
 /** Compares each frame with the first. Machines may make room for one that is added. */
 export function movesIn([first, ...others]: readonly Frame[], sizes = SIZES): string[] {
   return sizes.flatMap((size) => {
-    const usual = machineBoxes(first.run, size)
+    const usual = placesOf(first.run, size)
+    if (usual.size === 0) return [`At ${size.width} px, ${first.name} has no machines.`]
     return others
       .flatMap(({ name, run }) => {
-        const boxes = machineBoxes(run, size)
-        const isAdded = boxes.size > usual.size
-        const [machine, box] =
-          [...usual].find(
-            ([each, own]) => !boxes.has(each) || (!isAdded && boxes.get(each) !== own),
-          ) ?? []
-        return machine
-          ? `At ${size.width} px, ${machine} moves from ${box} (${first.name}) to ${boxes.get(machine)} (${name}).`
-          : []
+        const places = placesOf(run, size)
+        const isAdded = places.size > usual.size
+        return [...usual]
+          .filter(
+            ([machine, old]) =>
+              !places.has(machine) || !(isAdded || stays(old, places.get(machine))),
+          )
+          .map(
+            ([machine, { box }]) =>
+              `At ${size.width} px, ${machine} moves from ${box} (${first.name}) to ${places.get(machine)?.box} (${name}).`,
+          )
       })
       .slice(0, 1)
   })
@@ -109,7 +128,7 @@ export async function movesFromSteps(document: ScenarioDocument): Promise<string
     const [to] = stepCursors(model.trace, [page])
     const step = startingPicture(document, page, model, to)
     const start = { name: `${page.id}: ${step.figures}`, run: { model, cursor: to, step } }
-    const drawn = machineBoxes(start.run, SIZES[0])
+    const drawn = placesOf(start.run, SIZES[0])
     const machines = hostsOf(model).filter((name) => drawn.has(name))
     const faults = [0, NS_PER_MS].map((ns) => drawFault(random, machines, Math.round(to.time) + ns))
     const frames = [
