@@ -7,7 +7,7 @@ import { type Figure, nowAt } from '../analysis/lesson/figure.ts'
 import { machinesInFigure, messagesInFigure } from '../analysis/lesson/figure-entities.ts'
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
-import type { Subject } from '../analysis/lesson/subject.ts'
+import { type Subject, withOrigin } from '../analysis/lesson/subject.ts'
 import { isCall } from '../trace/calls.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import { EntityType } from '../trace/entities.ts'
@@ -150,12 +150,10 @@ export function withSeating(context: Context, picture: ExplanationPicture): Expl
   if (!given) return picture
   const isOnlyStage = picture.figures?.join() === 'topology'
   const figures = isOnlyStage && picture.show?.history ? ['sequence'] : picture.figures
-  const seating = {
-    ...given,
-    fills: given.fills && figures?.join() === 'sequence' && picture.show?.cards !== false,
-    // Another value may change the machines and their networks.
-    origin: parameterChanges(context).length === 0 ? given.origin : undefined,
-  }
+  const fills = given.fills && figures?.join() === 'sequence' && picture.show?.cards !== false
+  // Another value may change the machines and their networks.
+  const origin = parameterChanges(context).length === 0 ? given.origin : undefined
+  const seating = withOrigin({ ...given, fills }, origin)
   return { ...picture, figures, show: { ...picture.show, seating } }
 }
 

@@ -33,8 +33,8 @@ export interface Seating {
   readonly fills: boolean
   /** The machines that stay on the stage even if the run no longer involves them. */
   readonly machines: readonly string[]
-  /** The picture that the experiment began from. It is a function so that the keys of caches, which are JSON, omit it. */
-  readonly origin?: (() => Origin) | undefined
+  /** The picture that the experiment began from. Only `withOrigin` sets it. */
+  readonly origin?: Origin | undefined
   /** A run by hand has no origin, so its cards have a standard size. */
   readonly isStandard?: boolean
 }
@@ -44,6 +44,10 @@ interface Origin {
   readonly cursor: Cursor
   readonly step: { readonly to: Cursor }
 }
+
+/** The origin holds a whole run. It is not enumerable, so that pictures can still be compared and used as keys of caches. */
+export const withOrigin = (seating: Seating, origin: Origin | undefined): Seating =>
+  Object.defineProperty({ ...seating }, 'origin', { value: origin })
 
 /** A mark, or with an `end` a bar, that only an explanation draws. */
 export interface Addition extends Pick<Item, 'at' | 'label' | 'tone'> {

@@ -29,14 +29,11 @@ export interface Frame {
   readonly run: PictureRun
 }
 
-interface Place {
-  /** The left, top, width and height, in px on the screen. */
-  readonly box: readonly number[]
-  readonly isInFigure: boolean
-}
-
-/** The place of each machine on the stage, among the cards, or else in the first figure. */
-function placesOf(run: PictureRun, box: Size): Map<string, Place> {
+/**
+ * The left, top, width and height of each machine on the stage or among the cards, in px on the screen. A figure that stands
+ * for them fits itself to its labels, so there it is the figure's own box.
+ */
+function placesOf(run: PictureRun, box: Size): Map<string, string> {
   const size = legibleSize(atStepEnd([run]), box)
   const zoom = scaleFor(size)
   const panels = sceneOf([run], undefined, unzoomed(size, zoom))
@@ -45,24 +42,18 @@ function placesOf(run: PictureRun, box: Size): Map<string, Place> {
     (staged[0] ? staged : panels.slice(0, 1)).flatMap(({ x, y, scale, sketch }) =>
       sketch.targets
         .filter(({ type }) => type === 'machine')
-        .map(({ entity, box: own }) => {
-          const box = [x + own.x * scale, y + own.y * scale, own.width * scale, own.height * scale]
-          return [
-            entity,
-            { box: box.map((each) => Math.round(each * zoom)), isInFigure: !staged[0] },
+        .map(({ entity, box: shape }) => {
+          const own = staged[0] ? shape : { x: 0, y: 0, width: sketch.width, height: sketch.height }
+          const place = [
+            x + own.x * scale,
+            y + own.y * scale,
+            own.width * scale,
+            own.height * scale,
           ]
+          return [entity, place.map((each) => Math.round(each * zoom)).join()]
         }),
     ),
   )
-}
-
-/** A figure scales itself to fit its labels. There, a click on the middle of the old place must hit the new one. */
-function stays({ box: old, isInFigure }: Place, { box }: Place): boolean {
-  if (!isInFigure) return old.join() === box.join()
-  return [0, 1].every((axis) => {
-    const middle = old[axis] + old[axis + 2] / 2
-    return box[axis] < middle && middle < box[axis] + box[axis + 2]
-  })
 }
 
 /** Compares each frame with the first. Machines may make room for one that is added. */
@@ -76,12 +67,11 @@ export function movesIn([first, ...others]: readonly Frame[], sizes = SIZES): st
         const isAdded = places.size > usual.size
         return [...usual]
           .filter(
-            ([machine, old]) =>
-              !places.has(machine) || !(isAdded || stays(old, places.get(machine))),
+            ([machine, old]) => !places.has(machine) || !(isAdded || places.get(machine) === old),
           )
           .map(
-            ([machine, { box }]) =>
-              `At ${size.width} px, ${machine} moves from ${box} (${first.name}) to ${places.get(machine)?.box} (${name}).`,
+            ([machine, box]) =>
+              `At ${size.width} px, ${machine} moves from ${box} (${first.name}) to ${places.get(machine)} (${name}).`,
           )
       })
       .slice(0, 1)

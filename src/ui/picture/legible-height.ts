@@ -49,7 +49,7 @@ function steadyHeight(run: PictureRun, box: Size): number | undefined {
   const seating = step?.show?.seating
   if (!seating || (step.show?.cards === false && !seating.isStandard)) return undefined
   const width = box.width / scaleFor(box)
-  const origin = originOf(contentOf(run, undefined, AT_REST, width), width) && seating.origin?.()
+  const origin = originOf(contentOf(run, undefined, AT_REST, width), width) && seating.origin
   if (origin) return leastHeight([origin], box, WHOLE)
   const beginning = { ...step, first: undefined, until: undefined, to: BEGIN }
   return leastHeight([{ ...run, cursor: BEGIN, step: beginning }], box, MACHINES)

@@ -48,7 +48,7 @@ export function originOf(
   { moment: { show }, figures }: Content,
   width: number,
 ): Content | undefined {
-  const run = show.seating?.origin?.()
+  const run = show.seating?.origin
   if (!run) return undefined
   const origin = origins.get(run) ?? contentOf(run, undefined, { zoom: 1, pan: 0 }, width)
   origins.set(run, origin)
@@ -63,7 +63,7 @@ function sizingOf(content: Content, origin: Content | undefined, { width }: Size
   const { whole = moment.model } = moment.model
   const placed = origin && ((width >= PHONE_WIDTH && origin.placed) || origin.moment.model)
   if (origin && placed && hasAll(placed, whole)) return origin
-  const model = seating?.isStandard ? withStandardCards(whole) : seating?.origin?.().model
+  const model = seating?.isStandard ? withStandardCards(whole) : seating?.origin?.model
   if (!model || !hasAll(model, whole)) return content
   return {
     ...content,

@@ -1,6 +1,11 @@
 /** Carries the stage of a step into the experiments that begin there, so that no action moves a machine. */
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { type Subject, summarised, withSubject } from '../../../analysis/lesson/subject.ts'
+import {
+  type Subject,
+  summarised,
+  withOrigin,
+  withSubject,
+} from '../../../analysis/lesson/subject.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import type { Picture } from '../../../document/pictures.ts'
 import type { StartingPicture } from '../../../experiment/explanation.ts'
@@ -29,7 +34,7 @@ export function startingPicture(
   const step = stepOfPicture(document, picture, model, to)
   const run = { model, cursor: to, step }
   const fills = !!model.stage && step.figures?.join() === 'topology' && !picture.compare
-  return { ...step, seating: { fills, machines: guestsOf(run), origin: () => run } }
+  return { ...step, seating: withOrigin({ fills, machines: guestsOf(run) }, run) }
 }
 
 /** Those machines on the stage that another run might leave out. */
