@@ -261,25 +261,17 @@ export class Sketch {
     })
   }
 
-  /** Replies have hollow heads and lost messages end in a cross, so colour is never the only sign. */
-  arrow(
-    from: Point,
-    to: Point,
-    tone: Tone,
-    { lost, ...paint }: Paint & { readonly lost?: boolean } = {},
-  ): void {
+  /** Replies have hollow heads, so colour is never the only sign. */
+  arrow(from: Point, to: Point, tone: Tone, paint: Paint = {}): void {
     const stroke = tone === 'muted' ? 'edge' : TONES[tone].stroke
     const length = Math.hypot(to[0] - from[0], to[1] - from[1])
     if (length < 1) return
     const base = along(to, from, 11 / length)
-    this.line(from, lost ? to : base, { stroke, weight: 2, ...paint })
+    this.line(from, base, { stroke, weight: 2, ...paint })
     const [dx, dy] = [(to[1] - base[1]) * 0.42, (base[0] - to[0]) * 0.42]
     const head = `${pathThrough(to, [base[0] + dx, base[1] + dy], [base[0] - dx, base[1] - dy])}Z`
-    if (lost) this.cross(to)
-    else {
-      this.path(head, { stroke, fill: tone === 'reply' ? 'surface' : stroke })
-      this.signs.push(boxAround(along(base, to, 0.5), 12, 12))
-    }
+    this.path(head, { stroke, fill: tone === 'reply' ? 'surface' : stroke })
+    this.signs.push(boxAround(along(base, to, 0.5), 12, 12))
   }
 
   cross([x, y]: Point): void {
