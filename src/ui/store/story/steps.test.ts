@@ -37,13 +37,12 @@ test('a run that did not come to its end is no answer', async () => {
   vi.unstubAllGlobals()
 })
 
-test('the story gives way to a fault, unless that has no effect', async () => {
+test('the story gives way to a fault, also before its instant, until it is taken back', async () => {
   const { state, act, open } = testPage(fixtureDocument)
-  const isChangedBy = async (fault) => {
-    await open(fixtureDocument('lost-reply'))
-    await act((s) => s.intervene({ time: 1000, ...fault }))
-    return isChangedHere(state())
-  }
-  expect(await isChangedBy({ action: 'crash', target: 'S' })).toBe(true)
-  expect(await isChangedBy({ action: 'lose', target: 'A.client/send9/SEND.1' })).toBe(false)
+  await open(fixtureDocument('lost-reply'))
+  await act((s) => s.intervene({ time: 1000, action: 'crash', target: 'S' }))
+  await act((s) => s.seek(BEGIN))
+  expect(isChangedHere(state())).toBe(true)
+  await act((s) => s.undo())
+  expect(isChangedHere(state())).toBe(false)
 })

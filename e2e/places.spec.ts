@@ -1,0 +1,72 @@
+// The switch between the Lesson, the Sandbox and “What if?”, on a desktop, a tablet and a phone.
+import { expect, test } from './page.ts'
+
+const SIZES = { desktop: [1366, 768], tablet: [820, 1180], phone: [390, 844] }
+
+const button = (page, name) => page.getByRole('button', { name, exact: true })
+
+for (const [name, [width, height]] of Object.entries(SIZES))
+  test(`on a ${name}, each place is in view, and is found as it was left`, async ({
+    app,
+    page,
+  }) => {
+    await page.setViewportSize({ width, height })
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await app.openLesson('stale-cache')
+    const heading = app.story.getByRole('heading').first()
+    const visit = async (place) => {
+      await expect(button(page, place)).toBeInViewport({ ratio: 1 })
+      await button(page, place).click()
+      await expect(button(page, place)).toHaveAttribute('aria-pressed', 'true')
+      await app.settled()
+      expect(await app.tooWide()).toBe(0)
+      return heading.innerText()
+    }
+    await expect(button(page, 'Next')).toBeInViewport({ ratio: 1 })
+    const step = await heading.innerText()
+    const empty = await visit('Sandbox')
+    await app.story.getByRole('button', { name: /^W1: Read/ }).click()
+    await app.settled()
+    const work = await heading.innerText()
+    expect(work).not.toBe(empty)
+    expect(await app.findings()).toEqual([])
+    expect(await visit('What if?')).toMatch(/^What if/)
+    expect(await visit('Lesson')).toBe(step)
+    expect(await visit('Sandbox')).toBe(work)
+  })
+
+test('a tablet shows a step’s suggestions and Parameters without scrolling', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 820, height: 1180 })
+  await app.openLesson('two-phase-commit')
+  for (const name of ['Crash P2 now', 'Next', 'Parameters'])
+    await expect(button(page, name)).toBeInViewport({ ratio: 1 })
+})
+
+test('in Present, a result shows its first cause, and Escape ends a comparison first', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await app.openLesson('two-phase-commit')
+  await app.playTo('The commit point')
+  await app.story.getByRole('button', { name: 'Crash the coordinator now' }).click()
+  await app.settled()
+  await page.keyboard.press('p')
+  const lines = app.story.getByRole('list', { name: 'Events' }).getByRole('listitem')
+  await expect(lines.first()).toBeInViewport({ ratio: 1 })
+  // The run retries hundreds of times, but the picture rests after the first few.
+  expect(await lines.allInnerTexts()).not.toContainEqual(
+    expect.stringMatching(/\d{3}\s(times|more)/),
+  )
+  expect((await page.getByRole('slider').boundingBox()).width).toBeGreaterThan(300)
+  await expect(button(page, 'Next')).toBeDisabled()
+  await page.keyboard.press('c')
+  await expect(button(page, 'Stop comparing')).toBeAttached()
+  await page.keyboard.press('Escape')
+  await expect(button(page, 'Stop comparing')).toHaveCount(0)
+  await expect(button(page, 'Exit')).toBeAttached()
+})

@@ -1,0 +1,111 @@
+// Every frame after an action has the stage, with each machine where it was.
+import type { Page } from '@playwright/test'
+import { choose, openMenu } from './menu.ts'
+import { expect, test } from './page.ts'
+
+declare global {
+  interface Window {
+    layouts: Set<string>
+  }
+}
+
+/** From now on, notes where the machines of the stage are in every frame. */
+async function watchMachines(page: Page): Promise<() => Promise<string[]>> {
+  await page.evaluate(() => {
+    window.layouts = new Set()
+    const note = (): void => {
+      const machines = document.querySelectorAll('[data-machine] > rect')
+      const boxes = [...machines].map((each) => {
+        const { x, y, width, height } = each.getBoundingClientRect()
+        return [x, y, width, height].map(Math.round).join()
+      })
+      window.layouts.add(boxes.join(' '))
+      requestAnimationFrame(note)
+    }
+    note()
+  })
+  return () => page.evaluate(() => [...window.layouts])
+}
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'no-preference' })
+
+const button = (page, name) => page.getByRole('button', { name, exact: true })
+
+/** Waits for the new run, and lets a few frames of its motion pass. */
+async function runHasArrived(app): Promise<void> {
+  await app.whole()
+  await app.page.evaluate(async () => {
+    for (let frame = 0; frame < 10; frame++) await new Promise(requestAnimationFrame)
+  })
+}
+
+async function crash(app, machine): Promise<void> {
+  await openMenu(app.page, machine)
+  await choose(app.page, 'Crash it')
+  await runHasArrived(app)
+}
+
+async function undo(app): Promise<void> {
+  await button(app.page, 'Undo').click()
+  await runHasArrived(app)
+}
+
+async function expectOneLayout(layouts): Promise<void> {
+  const [first, ...others] = await layouts()
+  expect(first.split(' ').length).toBeGreaterThan(2)
+  expect(others).toEqual([])
+}
+
+for (const where of ['the page', 'Present'])
+  test(`in ${where}, two faults and their Undo leave the machines in place`, async ({
+    app,
+    page,
+  }) => {
+    await app.openLesson('two-phase-commit')
+    if (where === 'Present') await page.keyboard.press('p')
+    await runHasArrived(app)
+    const layouts = await watchMachines(page)
+    for (const machine of ['P2', 'C']) await crash(app, machine)
+    for (const _ of [1, 2]) await undo(app)
+    await expect(
+      app.story.getByRole('heading', { name: 'The atomic commit problem' }),
+    ).toBeVisible()
+    await expectOneLayout(layouts)
+  })
+
+test('in the Sandbox, an operation, a fault and Undo leave the machines in place @fast', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('raft-election')
+  await button(page, 'Sandbox').click()
+  await runHasArrived(app)
+  const layouts = await watchMachines(page)
+  await app.story.getByRole('button', { name: /^S1: / }).click()
+  await runHasArrived(app)
+  await crash(app, 'S2')
+  for (const _ of [1, 2]) await undo(app)
+  await expect(button(page, 'Undo')).toBeDisabled()
+  await expectOneLayout(layouts)
+})
+
+test('a typed line enters the Sandbox, and moves neither the machines nor the terminal', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('whole-system')
+  const prompt = page.getByLabel('Command on W1')
+  const terminal = page.getByRole('region', { name: 'Terminal on W1' })
+  const box = await terminal.boundingBox()
+  const layouts = await watchMachines(page)
+  await prompt.fill('echo hello > note')
+  await prompt.press('Enter')
+  await expect(button(page, 'Sandbox')).toHaveAttribute('aria-pressed', 'true')
+  await expect(prompt).toBeFocused()
+  await runHasArrived(app)
+  await prompt.blur()
+  await crash(app, 'F1')
+  await undo(app)
+  expect(await terminal.boundingBox()).toEqual(box)
+  await expectOneLayout(layouts)
+})

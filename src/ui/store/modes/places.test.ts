@@ -1,0 +1,168 @@
+// The three places keep their state, and the picture is held while a run is simulated.
+import { expect, test, vi } from 'vitest'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { signed } from '../../../share/signed.ts'
+import { testPage } from '../../../testing/page.ts'
+import { SimulationClient } from '../../../worker/client.ts'
+import { explanationHere } from '../changes/experiment.ts'
+import { linkOf, readLink } from '../links/link.ts'
+import { shownState } from '../runs/held.ts'
+import { questionHere } from '../story/questions.ts'
+import { pageHere } from '../story/steps.ts'
+import { placeOf } from './mode.ts'
+import { setStays, staysHere } from './operations.ts'
+import { placesHere, startAgain } from './places.ts'
+
+async function opened(id) {
+  const page = testPage()
+  await page.open(libraryDocument(id))
+  const link = () => linkOf(page.state())
+  const visit = (place) => page.act((s) => s.visit(place))
+  const crash = (target) =>
+    page.act((s) => s.intervene({ time: s.cursor.time, action: 'crash', target }))
+  const call = (text) =>
+    page.act((s) => s.intervene({ time: s.cursor.time, action: 'call', target: 'C', text }))
+  const openLink = async (text) => {
+    const { opening } = await readLink(text, libraryDocument)
+    await page.act((s) => s.openRun(opening))
+  }
+  return { ...page, link, visit, crash, call, openLink }
+}
+
+const toQuestion = async ({ state, act }) => {
+  while (!questionHere(state())) await act((s) => s.storyStep(1))
+}
+
+const LESSON_STATES = {
+  'a step': (page) => page.act((s) => s.storyStep(1)),
+  'an answer': async (page) => {
+    await toQuestion(page)
+    await page.act((s) => s.reveal())
+  },
+  'an experiment': (page) => page.crash('P2'),
+  'the takeaway': async ({ state, act }) => {
+    while (state().mode.kind !== 'takeaway') await act((s) => s.storyStep(1))
+  },
+}
+
+test.each(Object.keys(LESSON_STATES))(
+  'from %s, every place is found as it was left',
+  async (name) => {
+    const page = await opened('two-phase-commit')
+    await LESSON_STATES[name](page)
+    const lesson = page.link()
+    await page.visit('sandbox')
+    await page.call('begin T')
+    const sandbox = page.link()
+    for (const place of ['map', 'lesson', 'map', 'sandbox', 'lesson', 'sandbox']) {
+      await page.visit(place)
+      expect(placeOf(page.state())).toBe(place)
+      if (place !== 'map') expect(page.link()).toBe(place === 'lesson' ? lesson : sandbox)
+    }
+    await page.act((s) => s.undo())
+    expect([page.state().mode.kind, page.state().inputs.interventions]).toEqual(['operations', []])
+  },
+)
+
+test('an open question is still open after a visit to the Sandbox, and keeps the map closed', async () => {
+  const page = await opened('two-phase-commit')
+  await toQuestion(page)
+  const { openQuestion } = page.state()
+  for (const place of ['sandbox', 'lesson', 'map']) await page.visit(place)
+  expect(page.state()).toMatchObject({ mode: { kind: 'story' }, openQuestion })
+  expect(openQuestion).not.toBeNull()
+})
+
+test('“Stay at this instant” ends with the Sandbox', async () => {
+  const page = await opened('two-phase-commit')
+  await page.visit('sandbox')
+  setStays(page.store, true)
+  await page.call('begin T')
+  expect(staysHere(page.state())).toBe(true)
+  await page.visit('lesson')
+  await page.crash('P2')
+  expect(page.state().cursor).toEqual(explanationHere(page.state()).steps.at(-1).picture.to)
+})
+
+test('Start again empties the Sandbox, and Undo fills it again', async () => {
+  const page = await opened('two-phase-commit')
+  await page.visit('sandbox')
+  await page.call('begin T')
+  const link = page.link()
+  await page.act(() => startAgain(page.store))
+  expect(page.state().inputs.interventions).toEqual([])
+  await page.act((s) => s.undo())
+  expect(page.link()).toBe(link)
+})
+
+test('a typed session outlasts the Lesson, and also a new session that is begun there', async () => {
+  const page = await opened('whole-system')
+  const type = (text) => page.act((s) => s.typeLine('W1', text))
+  const lesson = page.link()
+  await type('ls')
+  const session = page.link()
+  await page.visit('lesson')
+  await page.act((s) => s.notify(null))
+  expect(page.link()).toBe(lesson)
+  await page.visit('sandbox')
+  expect(page.link()).toBe(session)
+  await page.visit('lesson')
+  await type('pwd')
+  await page.act((s) => s.undo())
+  expect(page.link()).toBe(session)
+})
+
+test.each([
+  [
+    'two-phase-commit@3~byHand=on!do=60ms:call:C:begin$20T!t=61000000!step=problem!experiment=2',
+    'sandbox',
+  ],
+  ['whole-system@2!do=0ms:type:W1:ls!t=1000000', 'sandbox'],
+  ['two-phase-commit@3!t=5!pane=try', 'lesson'],
+  ['two-phase-commit@3!t=5!whatif=crash', 'map'],
+])(
+  'the released link %s opens in the %s, from which the Lesson is one press away',
+  async (text, place) => {
+    const page = await opened('lost-reply')
+    await page.openLink(signed(`p.${text}`))
+    expect(placeOf(page.state())).toBe(place)
+    expect(page.state().listsSuggestions).toBe(text.includes('pane=try'))
+    const link = page.link()
+    await page.visit('lesson')
+    expect(page.state().mode.kind).toBe('story')
+    if (place !== 'sandbox') return
+    await page.visit('sandbox')
+    expect(page.link()).toBe(link)
+  },
+)
+
+test('a challenge has no other place', async () => {
+  const document = libraryDocument('two-phase-commit')
+  const page = testPage()
+  await page.open(document, { challenge: document.challenges[0].id })
+  expect(placesHere(page.state())).toEqual(['lesson'])
+})
+
+test('the picture is held until the changed run is explained', async () => {
+  const page = await opened('two-phase-commit')
+  const { run } = page.state()
+  const shown = []
+  page.store.subscribe(() => shown.push(shownState(page.state())))
+  await page.crash('P2')
+  const isWhole = (state) => state.run === run || explanationHere(state) !== null
+  expect(shown.some((state) => state.run === run)).toBe(true)
+  expect(shown.every(isWhole)).toBe(true)
+  expect(page.state().held).toBeNull()
+})
+
+test('a run that fails leaves the old one on screen, and the page names the cause', async () => {
+  const page = await opened('two-phase-commit')
+  const [link, step] = [page.link(), pageHere(page.state())]
+  vi.mocked(SimulationClient.prototype.run).mockImplementationOnce((_, listener) => {
+    queueMicrotask(() => listener.failed('the run has too many events'))
+    return () => undefined
+  })
+  await page.crash('P2')
+  expect([page.link(), pageHere(page.state())]).toEqual([link, step])
+  expect(page.state().notice.sentence).toBe('The run has too many events. Nothing was changed.')
+})
