@@ -10,18 +10,20 @@ interface Props {
   readonly lines: readonly Cause[]
   /** How many lines have happened at the cursor. */
   readonly happened?: number
-  /** Counts are about the whole run, and so would give its result away. */
-  readonly hasCounts: boolean
+  /** Repeats are counted up to this record, so that the words and the picture describe the same instant. */
+  readonly countedUntil: RecordIndex
+  /** Whether it shows its beginning, and not the line at the cursor. */
+  readonly isAtTop?: boolean
   readonly onChoose?: ((record: RecordIndex) => void) | undefined
 }
 
 function Line({
   line,
-  hasCounts,
+  countedUntil,
   onChoose,
-}: Pick<Props, 'hasCounts' | 'onChoose'> & { readonly line: Cause }): ReactElement {
+}: Pick<Props, 'countedUntil' | 'onChoose'> & { readonly line: Cause }): ReactElement {
   const [isOpen, setOpen] = useState(false)
-  const repeats = (hasCounts && line.repeats) || []
+  const repeats = line.repeats?.filter(({ at }) => at < countedUntil) ?? []
   const isExact = repeats.every(({ sentence }) => sentence === line.sentence)
   const count = isExact && repeats.length > 0 ? ` (${repeats.length + 1}\u00a0times)` : ''
   const origin = line.isRedirected
@@ -51,15 +53,21 @@ function Line({
   )
 }
 
-export function EventList({ label, lines, happened, ...props }: Props): ReactElement | null {
+export function EventList({
+  label,
+  lines,
+  happened,
+  isAtTop,
+  ...props
+}: Props): ReactElement | null {
   const list = useRef<HTMLOListElement>(null)
   useLayoutEffect(() => {
     const box = list.current
     const current = box?.children[Math.min(happened ?? 0, lines.length) - 1]
     if (!box || !(current instanceof HTMLElement)) return
     // scrollIntoView would also scroll the page, and so move the picture on a phone.
-    box.scrollTop = current.offsetTop + current.offsetHeight - box.clientHeight
-  }, [happened, lines])
+    box.scrollTop = isAtTop ? 0 : current.offsetTop + current.offsetHeight - box.clientHeight
+  }, [happened, lines, isAtTop])
   if (lines.length === 0) return null
   return (
     <ol className="causes event-list" aria-label={label} ref={list}>

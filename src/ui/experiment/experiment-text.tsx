@@ -10,6 +10,7 @@ import {
   experimentIndex,
   experimentStep,
   explanationHere,
+  isAtResult,
   isRevealed,
   passedViolationNs,
 } from '../store/changes/experiment.ts'
@@ -99,6 +100,9 @@ export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolea
   const passedNs = useApp(passedViolationNs)
   const refused = useApp((s) => s.refused)
   const pending = useApp(pendingAction)
+  const countedUntil = useApp((s) => (isRevealed(s) && s.run?.trace.prefix(s.cursor)) || 0)
+  // A result is read with its first causes, which the retries after them would push out of view. A sandbox goes on.
+  const showsCauses = useApp((s) => isAtResult(s) && placeOf(s) !== 'sandbox')
   const isPredicting = useApp((s) => s.presenting && !s.playing && here?.kind === 'change')
   const step = isDecided ? explanation?.steps.at(-1) : here
   if (!explanation || !step)
@@ -133,7 +137,8 @@ export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolea
           label="Events"
           lines={isDecided ? lines : lines.slice(0, happened)}
           happened={happened}
-          hasCounts={isDecided}
+          countedUntil={countedUntil}
+          isAtTop={showsCauses}
           onChoose={(record) => showEvent(store, record)}
         />
       </PlainFold>

@@ -16,7 +16,7 @@ export function WhyPane(): ReactElement {
   return (
     <div aria-live="polite">
       {isListed ? null : <h3>{step.title}</h3>}
-      <EventList label="Causes" lines={step.causes} hasCounts />
+      <EventList label="Causes" lines={step.causes} countedUntil={Number.POSITIVE_INFINITY} />
       <Prose text={step.text} />
     </div>
   )
