@@ -5,9 +5,8 @@ import { TAKEAWAY, takeawayPicture } from '../../document/pictures.ts'
 import { isByHand } from '../../trace/calls.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
-import { part } from '../loading/part.tsx'
 import type { AppState } from '../store/app-state.ts'
-import { isByHandHere, presentOf } from '../store/changes/by-hand.ts'
+import { presentOf } from '../store/changes/by-hand.ts'
 import { experimentIndex, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { hasTyped } from '../store/changes/faults.ts'
 import { keepTriedValues } from '../store/changes/parameter-actions.ts'
@@ -21,10 +20,6 @@ import { InvariantList } from '../story/invariant-list.tsx'
 import { Results } from '../story/results.tsx'
 import { ExperimentText, experimentProgress } from './experiment-text.tsx'
 import { KeptValues } from './kept-values.tsx'
-
-const ParameterValues = part(() =>
-  import('../story/parameters.tsx').then((its) => its.ParameterValues),
-)
 
 /** The values that the experiment tries, unless they stay through the steps already. */
 function triedValues(state: AppState): string {
@@ -83,7 +78,6 @@ export function ExperimentAccount(): ReactElement {
   const compared = useApp(comparedRun)
   const tried = useApp(triedValues)
   const comparing = useApp((s) => s.other !== null)
-  const isEmpty = useApp((s) => isByHandHere(s) && s.inputs?.interventions.length === 0)
   return (
     <div
       className="step-text experiment-text"
@@ -98,7 +92,6 @@ export function ExperimentAccount(): ReactElement {
       {tried && isDecided ? <p className="kept-values">{tried}</p> : null}
       <KeptValues />
       <ExperimentText hasTable={!comparing && !scene} />
-      {isEmpty ? <ParameterValues /> : null}
       {comparing && isDecided ? <Results /> : null}
       {isDecided && !isSession ? <InvariantList failedOnly={false} /> : null}
     </div>

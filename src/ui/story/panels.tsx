@@ -13,7 +13,7 @@ import { StoryPane } from './story-pane.tsx'
 
 export const MapPane = part(() => loadWhatIf().then((module) => module.MapPane))
 
-/** Faults without an effect have no explanation, so the story stays. */
+/** If the run cannot be explained, the story stays. */
 const ExplanationOrStory = (): ReactElement =>
   useApp(isChangedHere) ? <ExperimentPane /> : <StoryPane />
 

@@ -37,13 +37,12 @@ function stepSuggestions(state: AppState): Suggestion[] {
   return own.filter((each, i) => i < MOST_BESIDE_CAPTION || 'scene' in each)
 }
 
-/** The step's own come first, and then those of the whole lesson. */
-export function allSuggestions(state: AppState): Suggestion[] {
-  const all = [...(stepHere(state)?.suggestions ?? []), ...(state.document?.suggestions ?? [])]
-  return applicable(state, isAsking(state) ? [] : all).filter(
-    ({ label }, i, list) => list.findIndex((each) => each.label === label) === i,
+/** A step's own suggestions take the place of the whole lesson's. */
+export const allSuggestions = (state: AppState): Suggestion[] =>
+  applicable(
+    state,
+    isAsking(state) ? [] : (stepHere(state)?.suggestions ?? state.document?.suggestions),
   )
-}
 
 /** At the start of a run there is nothing to break yet, so a step's one suggested command is its main action. */
 export function useOpening(): Suggestion | undefined {
@@ -98,12 +97,21 @@ export function SuggestionsButton({ look }: { readonly look?: 'line' }): ReactEl
   ) : null
 }
 
+/** On a phone the list lies below the buttons. */
+const scrollIntoView = (list: HTMLElement | null): void =>
+  list?.scrollIntoView({ block: 'nearest' })
+
 export function SuggestionList(): ReactElement | null {
   const store = useAppStore()
   const left = useApp(leftExperiment)
   if (!useApp((s) => s.listsSuggestions && s.run !== null)) return null
   return (
-    <div className="suggestions all-suggestions" role="group" aria-label="Things to try">
+    <div
+      ref={scrollIntoView}
+      className="suggestions all-suggestions"
+      role="group"
+      aria-label="Things to try"
+    >
       {left ? (
         <Button look="line" onClick={movingFocus(() => returnToExperiment(store, left))}>
           Return to your experiment

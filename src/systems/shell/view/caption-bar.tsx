@@ -4,6 +4,7 @@ import { Button } from '../../../ui/controls/button.tsx'
 import type { AppState, RunView } from '../../../ui/store/app-state.ts'
 import { hasTyped } from '../../../ui/store/changes/faults.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
+import { isOpeningLine } from '../../../ui/store/modes/shell.ts'
 import { isWaitingForUser } from '../../../ui/store/playback/session-clock.ts'
 import { shownState } from '../../../ui/store/runs/held.ts'
 import { captionAt } from '../analysis/captions.ts'
@@ -14,7 +15,10 @@ const INVITATION =
 
 function captionHere(state: AppState): string | null {
   const { run, cursor } = state
-  return run?.summary && hasTyped(state) ? captionAt(run, run.trace.prefix(cursor)) : null
+  const isEmpty = run?.inputs.interventions.every(isOpeningLine)
+  return run?.summary && hasTyped(state) && !isEmpty
+    ? captionAt(run, run.trace.prefix(cursor))
+    : null
 }
 
 export function CommandCaption(): ReactElement {

@@ -28,7 +28,7 @@ export const hasTyped = (state: AppState): boolean =>
   state.inputs?.interventions.some((each) => isFromTerminal(each) && !isGivenFault(state, each)) ??
   false
 
-/** Whether the story gives way to an explanation or a typed session. Faults without an effect have no explanation. */
+/** Whether the story gives way to an explanation or a typed session. It stays if the run cannot be explained. */
 export function isChangedHere(state: AppState): boolean {
   const experiment = experimentHere(state)
   return experiment ? experiment.explanation !== null : !answerHere(state) && hasTyped(state)

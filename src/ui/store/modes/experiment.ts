@@ -104,7 +104,7 @@ export function announceEdge(store: StoreApi<Store>, direction: 1 | -1): void {
 export const EXPERIMENT: Behaviour = {
   turn(store, turn) {
     const state = store.getState()
-    // Faults without an effect have no explanation, so the story goes on without them.
+    // If the run cannot be explained, the story stays on screen, and goes on without the changes.
     if (!isChangedHere(state)) return offeringReturn(store, () => STEPS.turn(store, turn))
     showText(store)
     if (pageExperiment(store, turn.direction)) return

@@ -61,7 +61,7 @@ function stepLane(store: StoreApi<Store>, direction: 1 | -1): void {
 function toDifference(store: StoreApi<Store>): void {
   const { run, other, comparisonCandidate, notify } = store.getState()
   const second = other ?? comparisonCandidate
-  if (!run || !second) return notify({ sentence: 'There is only one run. Inject a fault first.' })
+  if (!run || !second) return notify({ sentence: 'There is only one run. Add a fault first.' })
   const complete = run.summary !== null && second.summary !== null
   const found = firstDifference(run.trace, second.trace, complete)
   if (!found) return notify({ sentence: 'The two runs are identical.' })

@@ -11,7 +11,7 @@ export function compare(store: StoreApi<Store>, on: boolean): void {
   const wanted = runToCompare(state)
   if (!wanted)
     return notify({
-      sentence: 'There is only one run. Inject a fault or change a parameter first.',
+      sentence: 'There is only one run. Add a fault or change a parameter first.',
     })
   const known = comparisonCandidate?.inputs === wanted ? comparisonCandidate : null
   store.setState({ selection: null, other: known })
