@@ -15,11 +15,11 @@ export function step(id: string, title: string, rest: StepFields): StoryStep {
   return { id, title, ...rest }
 }
 
-/** A step that offers no “Try it” buttons, not even the document’s. */
+/** A step that offers no suggestions, not even the document’s. */
 step.withoutButtons = (id: string, title: string, rest: StepFields): StoryStep =>
   step(id, title, { ...rest, suggestions: [] })
 
-/** Describes only the runs of “Try it” buttons. The explainer describes all others. */
+/** Describes only the runs of suggestions. The explainer describes all others. */
 export function outcome(title: string, rest: OutcomeFields): Outcome {
   return { title, when: [], ...rest, onlySuggested: true }
 }

@@ -259,7 +259,7 @@ export const documentSchema = objectOf({
     list(checkId, 4),
     'The checks that the lesson is about. A composed step lists one only if it fails there, or if the step names it.',
   ),
-  suggestions: optional(list(suggestion, 12), 'The “Try it” buttons.'),
+  suggestions: optional(list(suggestion, 12), 'The changes that “Things to try” offers.'),
   sessionParameters: optional(
     table(parameterKey, parameterValue),
     'The parameters of scenes, and of a typed session that begins while no command runs.',

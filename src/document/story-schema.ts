@@ -215,7 +215,7 @@ export const outcome = objectOf({
     predicate,
     'The event that makes the heading true, at which playback stops. Without it in the run, the outcome is not chosen.',
   ),
-  onlySuggested: optional(yesOrNo, 'Whether it describes only the runs of “Try it” buttons.'),
+  onlySuggested: optional(yesOrNo, 'Whether it describes only the runs of suggestions.'),
   figures: composition.figures,
   highlight: composition.highlight,
   show: composition.show,
@@ -226,7 +226,7 @@ const suggestionBase = {
   label: required(label, 'The text on the button.'),
   when: optional(list(condition, 8, 1), 'The button is offered only if these hold.'),
 }
-/** A "Try it" button: a change of parameters, or a fault. */
+/** A suggested change of parameters, or a fault. */
 export const suggestion = variant(
   [
     [
@@ -289,7 +289,10 @@ export const storyStep = objectOf({
     list(instant, 8),
     'Where the step or its answer used to rest. Links to its suggestions there keep their outcomes.',
   ),
-  suggestions: optional(list(suggestion, 6), '“Try it” buttons, in place of the document’s.'),
+  suggestions: optional(
+    list(suggestion, 6),
+    'Suggestions under the step’s caption, in place of the document’s.',
+  ),
   ...picture,
   try: optional(text(300), 'A hint that is appended to the text.'),
   look: optional(

@@ -1,4 +1,4 @@
-/** Keeps an outcome that was written for a “Try it” button away from other experiments, of which it may be false. */
+/** Keeps an outcome that was written for a suggestion away from other experiments, of which it may be false. */
 import { stepCursors } from '../analysis/story-steps.ts'
 import type { StoryStep, Suggestion } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
