@@ -8,6 +8,7 @@ import { explainedOnce, explainedRun } from '../../testing/experiments.ts'
 import { movesByHand, movesFromSteps, movesIn, SIZES } from '../../testing/library/machine-moves.ts'
 import { inputsOf } from '../../testing/library/slides.ts'
 import { sceneOf } from './scene.ts'
+import { overlap } from './sketch.ts'
 import { startingPicture } from './stage/seating.ts'
 
 describe.each(library.map((document) => [document.id, document]))('%s', (_, document) => {
@@ -52,6 +53,10 @@ test('where the stage has the whole picture, a button opens the history of an ex
     const show = { ...step.show, history: { ...step.show.history, opened } }
     const panels = sceneOf([{ model: run.model, cursor: step.to }], { ...step, show }, SIZES[0])
     const button = panels[0].sketch.targets.find(({ type }) => type === 'fold')
+    const covered = panels[0].sketch.shapes.filter(
+      ({ text, box }) => text && overlap(box, button.box),
+    )
+    expect(covered.map(({ text }) => text)).toEqual([button.label])
     return { names: panels.map(({ name }) => name), button }
   }
   const folded = sceneWith([])

@@ -23,6 +23,17 @@ export const HISTORY_FOLD = 'history'
 
 const BUTTON = { width: 112, height: 27, type: 15 }
 const MARGIN = 6
+/** Where the button may stand, as parts of the width and the height. The first free place is taken. */
+const EDGES = [
+  [1, 0],
+  [0, 0],
+  [1, 1],
+  [0, 1],
+  [0.5, 0],
+  [0.5, 1],
+  [1, 0.5],
+  [0, 0.5],
+] as const
 
 /** The picture of a step, as the explanation of an experiment needs it. */
 export function startingPicture(
@@ -59,8 +70,8 @@ const sharedArea = (a: Box, b: Box): number =>
   Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y))
 
 /**
- * The button that opens or folds the history. It keeps its size however much the machines are magnified, and stands in a
- * corner that no machine and no other button takes.
+ * The button that opens or folds the history. It keeps its size however much the machines are magnified, and stands at an
+ * edge that no machine and no other button takes.
  */
 export function drawHistoryButton(
   { sketch, scale }: Panel,
@@ -68,16 +79,19 @@ export function drawHistoryButton(
   slots: readonly Slot[],
 ): void {
   const [width, height, margin] = [BUTTON.width / scale, BUTTON.height / scale, MARGIN / scale]
-  const corners = [margin, sketch.height - height - margin].flatMap((y) =>
-    [sketch.width - width - margin, margin].map((x) => ({ x, y, width, height })),
-  )
+  const places = EDGES.map(([across, down]) => ({
+    x: margin + across * (sketch.width - width - 2 * margin),
+    y: margin + down * (sketch.height - height - 2 * margin),
+    width,
+    height,
+  }))
   const taken = [
     ...slots.map(({ extent }) => extent),
     ...sketch.targets.filter(({ type }) => type !== 'message').map(({ box }) => box),
   ]
-  const covered = (corner: Box): number =>
-    taken.reduce((sum, other) => sum + sharedArea(corner, other), 0)
-  const box = corners.reduce((best, corner) => (covered(corner) < covered(best) ? corner : best))
+  const covered = (place: Box): number =>
+    taken.reduce((sum, other) => sum + sharedArea(place, other), 0)
+  const box = places.reduce((best, place) => (covered(place) < covered(best) ? place : best))
   const label = isHistoryFolded(show) ? 'Show history' : 'Hide history'
   const { ink, ...paint } = TONES.plain
   sketch.rect(box, paint, 4)
