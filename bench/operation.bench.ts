@@ -26,8 +26,7 @@ async function compare(
 ): Promise<void> {
   const page = await open(browser, site)
   await page.locator(`#scn-${id}`).press('Enter')
-  await page.getByRole('button', { name: 'Try it' }).click()
-  await page.getByRole('button', { name: 'Try your own' }).click()
+  await page.getByRole('button', { name: 'Sandbox' }).click()
   await page.getByRole('heading', { name: 'Nothing has been asked for yet' }).waitFor()
   const empty = await sharedLink(page)
   for (let entry = 1; entry < 30; entry++) {
@@ -79,7 +78,7 @@ async function firstFrame(
   name: string,
   expected: string,
 ): Promise<number> {
-  await page.getByRole('button', { name: 'Resume the story' }).waitFor()
+  await page.waitForSelector('[data-settled="true"]')
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   const dialog = await chooseMachine(page, machine)
   await page.waitForTimeout(READING_MS)
