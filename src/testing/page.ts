@@ -67,6 +67,3 @@ export function testPage(find = libraryDocument, { plays = true } = {}) {
     )
   return { store, state, act, open }
 }
-
-/** An experiment's picture has a function that leads to its step's run, and no two functions are equal. */
-export const asData = (value) => JSON.parse(JSON.stringify(value))

@@ -10,6 +10,7 @@ import { linkOf } from './links/link.ts'
 import { openRun } from './links/opening.ts'
 import { notLoaded } from './load-failure.ts'
 import { rememberPresenting } from './memory.ts'
+import { isLeftPage } from './modes/bookmark.ts'
 import { go } from './modes/go.ts'
 import { STORY } from './modes/mode.ts'
 
@@ -63,7 +64,7 @@ function leave(store: StoreApi<Store>, to: Pick<AppState, 'screen'> & Partial<Ap
     ...to,
     origin: to.screen === 'gallery' ? null : origin,
     tab: 'diagram',
-    bookmarks: [],
+    bookmarks: state.bookmarks.filter((each) => !isLeftPage(each)),
     waiting: [],
     approach: null,
     needed: null,

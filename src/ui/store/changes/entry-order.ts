@@ -109,7 +109,7 @@ export function watchOrder(store: StoreApi<Store>): () => void {
       changeRun(
         store,
         { ...inputs, interventions },
-        { back: null, notice: null, announcement },
+        { back: store.getState().back, notice: null, announcement },
         () => showResult(store),
       )
     })

@@ -5,7 +5,6 @@ import { runKey } from '../../../document/pictures.ts'
 import { ownInterventions } from '../../../document/placed-faults.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { signed } from '../../../share/signed.ts'
-import { asData } from '../../../testing/page.ts'
 import { trial } from '../../../testing/trial.ts'
 import { loadLessonModel } from '../../picture/load-model.ts'
 import { linkOf, readLink } from '../links/link.ts'
@@ -86,17 +85,16 @@ function open(opening) {
 const openLink = async (link) => open((await readLink(link, libraryDocument)).opening)
 
 /** Everything that a link must bring back. */
-const screen = () =>
-  asData({
-    cursor: state().cursor,
-    step: shown(),
-    index: experimentIndex(state()),
-    explanation: explanationHere(state()),
-    picture: stepFocus(state()),
-    why: whyStep(state()),
-    caption: [state().caption?.title, state().caption?.text].filter(() => !experimentHere(state())),
-    fingerprint: state().run.summary.fingerprint,
-  })
+const screen = () => ({
+  cursor: state().cursor,
+  step: shown(),
+  index: experimentIndex(state()),
+  explanation: explanationHere(state()),
+  picture: stepFocus(state()),
+  why: whyStep(state()),
+  caption: [state().caption?.title, state().caption?.text].filter(() => !experimentHere(state())),
+  fingerprint: state().run.summary.fingerprint,
+})
 
 async function expectSameAfterReload() {
   const [before, kept, link] = [screen(), store, linkOf(state())]

@@ -6,7 +6,7 @@ import { bindDocument } from '../../../document/bind.ts'
 import type { Values } from '../../../document/parameters.ts'
 import { TAKEAWAY } from '../../../document/pictures.ts'
 import type { ParameterValue } from '../../../trace/run-inputs.ts'
-import type { Store } from '../app-state.ts'
+import type { AppState, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'
 import { resumeStory } from '../modes/experiment.ts'
 import { go } from '../modes/go.ts'
@@ -29,15 +29,13 @@ import {
   withValues,
 } from './values.ts'
 
-/** The main run takes the values too, unless it would be refused. */
-function keepValues(store: StoreApi<Store>, values: Values): void {
-  const state = store.getState()
+/** The values that stay through the steps, with these among them. The main run takes them too, unless it would be refused. */
+function withKept(state: AppState, values: Values): Pick<AppState, 'changes' | 'main'> {
   const { document, named } = state
-  if (!document) return
   const changes = { ...state.changes, ...values }
-  const main = withValues(mainInputs(state, document), changes)
-  const isValid = named !== null && bindDocument(document, main.parameters).ok
-  store.setState({ changes, ...(isValid ? { main } : {}) })
+  const main = document && withValues(mainInputs(state, document), changes)
+  const isValid = main && named !== null && bindDocument(document, main.parameters).ok
+  return { changes, main: isValid ? main : state.main }
 }
 
 /** Starts an experiment on the values that stay through the steps. */
@@ -61,11 +59,15 @@ export function setParameter(store: StoreApi<Store>, key: string, value: Paramet
     return state.visit(value === 'on' ? 'sandbox' : 'lesson')
   const page = pageHere(state)
   const own = withoutChanges({ ...state, document, changes: { [key]: value } }, inputs)
-  const stays = hasStory(state) && !showsCode(state) && !hasTyped(state)
-  if (parameterIn(document, own, key) === value) store.setState(withoutValues(state, [key]))
-  else if (stays) keepValues(store, { [key]: value })
+  const isKept = hasStory(state) && !showsCode(state) && !hasTyped(state)
+  const isUsual = parameterIn(document, own, key) === value
+  const kept = isUsual
+    ? withoutValues(state, [key])
+    : isKept
+      ? withKept(state, { [key]: value })
+      : {}
   const keepOrder = isByHandHere(state) ? watchOrder(store) : undefined
-  state.change(withValues(inputs, { [key]: value }))
+  changeRun(store, withValues(inputs, { [key]: value }), kept)
   if (keepOrder && !hasTyped(state)) {
     keepOrder()
     return afterRun(store, () => showResult(store))
@@ -107,7 +109,7 @@ export function keepTriedValues(store: StoreApi<Store>): void {
   const { document, inputs } = store.getState()
   const experiment = experimentHere(store.getState())
   if (!document || !inputs || !experiment) return
-  keepValues(store, differingValues(document, inputs, experiment.baseline))
+  store.setState((state) => withKept(state, differingValues(document, inputs, experiment.baseline)))
   resumeStory(store)
 }
 
@@ -129,8 +131,8 @@ export function tryParameters(store: StoreApi<Store>, values: Values): void {
     if (index < 0 && !hasTyped(now)) return returnToPage(store, experiment.page)
     jump(store, BEGIN)
     if (index < 0) return playTo(store, endOf(now))
-    go(store, { mode: modeWith(now, varied, null) })
-    keepValues(store, values)
+    go(store, { mode: modeWith(now, varied, null), back: null })
+    store.setState((later) => withKept(later, values))
     showStep(store, index, 1)
   })
 }

@@ -207,3 +207,23 @@ test('a released link opens the map of its own run, although that has no cases',
   expect(showsMap(page.state())).toBe(true)
   expect(mapJobOf(page.state()).inputs.parameters).toEqual({ quorum: '1' })
 })
+
+test('a watched fault is still watched after a visit to the Lesson', async () => {
+  const page = await opened('lost-reply')
+  await page.act((s) => s.storyStep(1))
+  await page.act((s) => s.watchChoice())
+  const link = linkOf(page.state())
+  for (const place of ['lesson', 'map']) await page.act((s) => s.visit(place))
+  expect(linkOf(page.state())).toBe(link)
+})
+
+test('a link to a watched fault of the Sandbox keeps the Sandbox’s operations', async () => {
+  const sender = await opened(...RUNS['a run by hand'])
+  const { interventions } = sender.state().inputs
+  await sender.act((s) => s.storyStep(1))
+  await sender.act((s) => s.watchChoice())
+  const page = testPage()
+  await page.act((s) => s.openRun(readLink(linkOf(sender.state()), libraryDocument).opening))
+  await page.act((s) => s.visit('sandbox'))
+  expect(page.state().inputs.interventions).toEqual(interventions)
+})

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { FAULT_KINDS } from '../../../document/case-schema.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { signed } from '../../../share/signed.ts'
-import { asData, testPage } from '../../../testing/page.ts'
+import { testPage } from '../../../testing/page.ts'
 import { sweepCases, sweepSize } from '../../../testing/sweep-size.ts'
 import { triesAsShown } from '../../../what-if/as-shown.ts'
 import { faultMapOf } from '../../../what-if/fault-map.ts'
@@ -163,9 +163,7 @@ async function checkLinks(id, seed, choices = actionsOf) {
     const link = linkOf(sender.state())
     const recipient = testPage()
     await recipient.act((s) => s.openRun(readLink(link, libraryDocument).opening))
-    expect
-      .soft(asData(seen(recipient.state())), `${done} ${link}`)
-      .toEqual(asData(seen(sender.state())))
+    expect.soft(seen(recipient.state()), `${done} ${link}`).toEqual(seen(sender.state()))
   }
 }
 

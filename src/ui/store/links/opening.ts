@@ -17,18 +17,17 @@ import type { AppState, Opening, Store } from '../app-state.ts'
 import { isSameRun } from '../changes/values.ts'
 import { NEW_SCENARIO } from '../initial-state.ts'
 import { showAnswer } from '../modes/answer.ts'
-import { bookmarkOf, withBookmark } from '../modes/bookmark.ts'
 import { go } from '../modes/go.ts'
 import { mapThisRun } from '../modes/map.ts'
-import { experimentHere, placeOf } from '../modes/mode.ts'
+import { experimentHere, isOnPage } from '../modes/mode.ts'
 import { linkedMode, modeWith } from '../modes/recognise.ts'
 import { jump } from '../playback/lesson-playback.ts'
-import { heldAfter } from '../runs/held.ts'
 import { afterRun, isReady, whenReady } from '../runs/when-ready.ts'
 import { draftOf, hasStory } from '../scenario.ts'
 import { isLessonRun, openedPage, showPage } from '../story/pages.ts'
 import { showStep, showTakeaway } from '../story/step-runs.ts'
 import { storyOf } from '../story/steps.ts'
+import { carriedOver } from './carried-over.ts'
 import { mainOf } from './link.ts'
 
 /** The named run that an opening shows. */
@@ -75,7 +74,7 @@ export function openRun(store: StoreApi<Store>, linked: Opening): void {
   }
   const to = {
     ...scenario,
-    ...keptBy(before, scenario, opening),
+    ...carriedOver(before, scenario, opening),
     named,
     main: opening.main ? main : null,
     changes: opening.changes ?? {},
@@ -102,23 +101,6 @@ export function openRun(store: StoreApi<Store>, linked: Opening): void {
   if (page) openPage(store, page, opening)
   else if (opening.answer) afterRun(store, () => openAnswer(store, opening))
   else openInstant(store, opening)
-}
-
-/**
- * The browser's Back button opens another link of the same scenario. That loses neither the picture nor the work in
- * the other places. An edit of the code keeps only the picture.
- */
-function keptBy(
-  before: AppState,
-  scenario: Partial<AppState>,
-  { isEdit }: Opening,
-): Pick<AppState, 'held' | 'bookmarks'> {
-  const isSame =
-    before.screen === 'scenario' &&
-    Object.entries(scenario).every(([key, value]) => before[key as keyof AppState] === value)
-  const held = isSame || isEdit ? heldAfter(before) : null
-  if (isSame) return { held, bookmarks: withBookmark(before.bookmarks, bookmarkOf(before)) }
-  return { held, bookmarks: before.bookmarks.filter(({ ledTo }) => ledTo !== undefined) }
 }
 
 /** Shows what the sender of the link was looking at. */
@@ -153,8 +135,7 @@ function isPageOfThisLesson(state: Store, opening: Opening): boolean {
   if (!opening.page || !isSameLesson || challenge || annotation || refused !== null) return false
   const hasSettings = Object.keys({ ...changes, ...mainOf(document, state.main) }).length > 0
   const isSameLecture = JSON.stringify(state.lecture) === JSON.stringify(opening.lecture ?? null)
-  const isOnPage = placeOf(state) === 'lesson' && isLessonRun(state)
-  return isSameLecture && !hasSettings && isOnPage && isReady(state)
+  return isSameLecture && !hasSettings && isOnPage(state) && isLessonRun(state) && isReady(state)
 }
 
 function turnPage(store: StoreApi<Store>, page: LessonPage, opening: Opening): void {

@@ -26,7 +26,7 @@ export interface Behaviour {
   play(store: StoreApi<Store>): void
   /** Shows what an action has caused. The run that holds it is ready. */
   showAction(store: StoreApi<Store>, action: Action): void
-  /** Takes back the latest change. */
+  /** Takes back the latest change. In the map, that is its opening. */
   undo(store: StoreApi<Store>): void
   /** Shows the lesson's own run without the user's faults, where no bookmark leads there. */
   resume(store: StoreApi<Store>): void

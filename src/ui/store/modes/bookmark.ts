@@ -1,4 +1,4 @@
-/** A bookmark holds everything that is needed to return to a mode. It holds no trace, because a run can be made again. */
+/** A bookmark holds a mode with its run's inputs, its cursor and its view. It holds no trace, because a run can be made again. */
 import type { AppState } from '../app-state.ts'
 import { answerHere } from './mode.ts'
 
@@ -18,11 +18,15 @@ export interface Bookmark extends Position {
   readonly compared: AppState['inputs']
   /** The page to which Next led from here, if it left the lesson or an experiment. Back on that page returns. */
   readonly ledTo?: string
+  /** The other places of the lesson that Next has left. */
+  readonly companions?: readonly Bookmark[]
 }
 
 export function bookmarkOf(state: AppState): Bookmark {
   const { document, authored, annotation, base, challenge, lecture, answers } = state
-  const { mode, back, inputs, named, main, changes, pinned, storySteps, approach } = state
+  const { mode, back, named, main, changes, pinned, storySteps, approach } = state
+  // Refused parameters have no run to return to.
+  const { inputs } = (state.refused !== null && state.run) || state
   const { backgroundResults, figure, topic, chosenEvent, timeRange, unfolded } = state
   return {
     scenario: { document, authored, annotation, base, challenge, lecture, answers },
@@ -36,19 +40,23 @@ export function bookmarkOf(state: AppState): Bookmark {
 
 /** Adds the bookmark of a mode that is being left, in place of an older one of that mode. */
 export const withBookmark = (all: readonly Bookmark[], added: Bookmark): Bookmark[] => [
-  ...all.filter(({ mode, ledTo }) => ledTo !== undefined || mode.kind !== added.mode.kind),
+  ...all.filter((each) => isLeftPage(each) || each.mode.kind !== added.mode.kind),
   added,
 ]
+
+/** Whether it marks a page that Next has left, perhaps in another lesson, rather than a mode of this scenario. */
+export const isLeftPage = ({ ledTo }: Bookmark): boolean => ledTo !== undefined
 
 /** The latest bookmark in this scenario that passes the test. */
 export const lastBookmark = (
   { bookmarks }: AppState,
   isWanted: (bookmark: Bookmark) => boolean,
-): Bookmark | undefined => bookmarks.findLast((each) => each.ledTo === undefined && isWanted(each))
+): Bookmark | undefined => bookmarks.findLast((each) => !isLeftPage(each) && isWanted(each))
 
 /** The question from which the answer on screen was revealed; null if no answer is shown. */
 export function questionBookmark(state: Pick<AppState, 'mode' | 'back'>): Bookmark | null {
   if (!answerHere(state)) return null
+  // The map of an answer leads back to that answer, and the answer to its question.
   return (state.mode.kind === 'map' ? state.back?.back : state.back) ?? null
 }
 

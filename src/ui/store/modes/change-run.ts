@@ -1,14 +1,16 @@
 /** The transition that follows a user's change of the run: a fault, an operation, a typed line or a value. */
+
 import type { StoreApi } from 'zustand/vanilla'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { namedInputs, runKey } from '../../../document/pictures.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
+import { userFaults } from '../changes/faults.ts'
 import { isRunComplete } from '../runs/on-screen.ts'
 import { syncQuestion } from '../story/questions.ts'
-import { type Bookmark, bookmarkOf } from './bookmark.ts'
+import { type Bookmark, bookmarkOf, isLeftPage } from './bookmark.ts'
 import { go } from './go.ts'
-import { experimentHere, type Mode } from './mode.ts'
+import { experimentHere, isOnPage, type Mode } from './mode.ts'
 import { modeAfter } from './recognise.ts'
 
 /** The bookmark to which Undo returns. A comparison ends with a change, and is not brought back. */
@@ -18,18 +20,21 @@ export const undoBookmark = (state: AppState): Bookmark => ({
 })
 
 /**
- * An experiment knows the page at which it began, so that page needs no bookmark. After a new value the earlier runs
- * would bring the old value back, so Undo then goes by the list of faults.
+ * An experiment knows the page at which it began, so that page needs no bookmark, and nor does an experiment that
+ * only tries values. Several values in a row, as from a slider, are one change.
  */
 function backAfter(before: AppState, inputs: RunInputs, mode: Mode): Bookmark | null {
-  const isPage = ({ kind }: Mode): boolean => ['story', 'answer', 'takeaway'].includes(kind)
-  const hasNewValue = inputs.parameters !== before.inputs?.parameters
-  return isPage(mode) || isPage(before.mode) || hasNewValue ? null : undoBookmark(before)
+  if (isOnPage({ mode }) || isOnPage(before)) return null
+  const { interventions } = inputs
+  const isNewValue = interventions === before.inputs?.interventions
+  const triesValues = mode.kind === 'experiment' && userFaults(before).length === 0
+  const continues = triesValues || before.back?.inputs?.interventions === interventions
+  return isNewValue && continues ? before.back : undoBookmark(before)
 }
 
 /** Keeps the runs that a step, the experiment or another place may show again, and lets go of the others. */
 function keptRuns(state: AppState, document: ScenarioDocument, mode: Mode): AppState['prepared'] {
-  const marked = state.bookmarks.filter(({ ledTo }) => ledTo === undefined)
+  const marked = state.bookmarks.filter((each) => !isLeftPage(each))
   const keys = [
     ...(document.runs ?? []).map(({ id }) => namedInputs(document, id)),
     ...marked.flatMap(({ inputs, back }) => [inputs, back?.inputs]),

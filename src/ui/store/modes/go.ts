@@ -1,4 +1,5 @@
-/** The only code that writes `mode`. `go` makes every transition, and `returnTo` is the one way back. */
+/** The only code that writes `mode`. `go` makes every transition, and `returnTo` restores a bookmark through it. */
+
 import type { StoreApi } from 'zustand/vanilla'
 import { stepCursors } from '../../../analysis/story-steps.ts'
 import { bindDocument } from '../../../document/bind.ts'
@@ -12,7 +13,7 @@ import { runViewOf } from '../runs/run-view.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { syncQuestion } from '../story/questions.ts'
 import { storyOf } from '../story/steps.ts'
-import { type Bookmark, bookmarkOf, storyInputs, withBookmark } from './bookmark.ts'
+import { type Bookmark, bookmarkOf, isLeftPage, storyInputs, withBookmark } from './bookmark.ts'
 import { type Experiment, type RunMode, runModeOf } from './mode.ts'
 
 /** A mode, and whatever changes with it. One that names a document opens that scenario afresh. */
@@ -92,17 +93,20 @@ export function returnTo(
   along: Partial<AppState> = {},
 ): void {
   const state = store.getState()
-  const { scenario, compared, ledTo: _ledTo, ...position } = bookmark
-  const isElsewhere = scenario.document !== state.document || scenario.lecture !== state.lecture
+  const { scenario, compared, ledTo: _ledTo, companions = [], ...position } = bookmark
+  const isElsewhere =
+    isLeftPage(bookmark) &&
+    (scenario.document !== state.document || scenario.lecture !== state.lecture)
   const others = state.bookmarks.filter((each) => each !== bookmark)
   // Two experiments can take each other's place, so the one that is left needs a bookmark although the mode stays.
   const isSwap = state.bookmarks.includes(bookmark) && !isElsewhere
   go(store, {
-    ...(isElsewhere && { ...scenario, bookmarks: others.filter(({ ledTo }) => ledTo) }),
+    ...(isElsewhere && { ...scenario, bookmarks: [...others.filter(isLeftPage), ...companions] }),
     ...(isSwap && { bookmarks: withBookmark(others, bookmarkOf(state)) }),
     ...position,
     selection: null,
     other: null,
+    comparisonCandidate: null,
     hiddenFrom: null,
     ...along,
   })

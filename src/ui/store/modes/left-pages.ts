@@ -1,10 +1,11 @@
 /** When Next leaves a lesson or an experiment, that page gets a bookmark, so that Back can undo one press too many. */
+
 import type { StoreApi } from 'zustand/vanilla'
 import type { AppState, Store } from '../app-state.ts'
 import { experimentIndex } from '../changes/experiment.ts'
 import { whenReady } from '../runs/when-ready.ts'
 import { pageHere } from '../story/steps.ts'
-import { bookmarkOf } from './bookmark.ts'
+import { bookmarkOf, isLeftPage } from './bookmark.ts'
 import { returnTo } from './go.ts'
 
 function nameOfPage(state: AppState): string {
@@ -17,11 +18,12 @@ function nameOfPage(state: AppState): string {
 /** `leave` requests another run, perhaps only after its scenario has loaded. */
 export function leavePage(store: StoreApi<Store>, leave: () => void): void {
   const left = store.getState()
+  const companions = left.bookmarks.filter((each) => !isLeftPage(each))
   const keep = (): void =>
     store.setState((state) => {
       const ledTo = nameOfPage(state)
       const others = state.bookmarks.filter((each) => each.ledTo !== ledTo)
-      return { bookmarks: [...others, { ...bookmarkOf(left), ledTo }] }
+      return { bookmarks: [...others, { ...bookmarkOf(left), ledTo, companions }] }
     })
   const stop = store.subscribe(({ inputs, cursor }) => {
     if (inputs !== left.inputs || cursor !== left.cursor) stop()
@@ -34,7 +36,7 @@ export function leavePage(store: StoreApi<Store>, leave: () => void): void {
 /** False unless the page on screen is the one to which such a press led. */
 export function returnToLeftPage(store: StoreApi<Store>): boolean {
   const state = store.getState()
-  const left = state.bookmarks.findLast(({ ledTo }) => ledTo !== undefined)
+  const left = state.bookmarks.findLast(isLeftPage)
   if (!left || left.ledTo !== nameOfPage(state)) return false
   returnTo(store, left, { notice: null })
   return true

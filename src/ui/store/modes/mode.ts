@@ -16,7 +16,10 @@ export interface Experiment {
   readonly explanation?: Explanation | null
   /** The runs that each omit a fault, while they are being simulated. */
   readonly omissions: readonly RunInputs[]
-  /** A link waits for those runs, because it names a step of the final explanation. */
+  /**
+   * Whether it comes from a link. It then waits for those runs, because the link names a step of the final
+   * explanation, and it does not hold up a lecture.
+   */
   readonly isLinked?: boolean
   /** The user has gone from the result to a line of its list. */
   readonly isRevealed?: boolean
@@ -57,18 +60,19 @@ export type Mode = RunMode | { readonly kind: 'map'; readonly of: RunMode }
 /** The three places of the switch in the side column. */
 export type Place = 'lesson' | 'sandbox' | 'map'
 
-const PLACES: Readonly<Record<Mode['kind'], Place>> = {
-  story: 'lesson',
-  answer: 'lesson',
-  takeaway: 'lesson',
-  experiment: 'lesson',
-  challenge: 'lesson',
-  draft: 'lesson',
-  code: 'lesson',
-  operations: 'sandbox',
-  shell: 'sandbox',
-  map: 'map',
-  watch: 'map',
+/** Where each mode belongs, and whether it is one of the lesson's own pages. */
+const TRAITS: Readonly<Record<Mode['kind'], { place: Place; isPage: boolean }>> = {
+  story: { place: 'lesson', isPage: true },
+  answer: { place: 'lesson', isPage: true },
+  takeaway: { place: 'lesson', isPage: true },
+  experiment: { place: 'lesson', isPage: false },
+  challenge: { place: 'lesson', isPage: false },
+  draft: { place: 'lesson', isPage: false },
+  code: { place: 'lesson', isPage: false },
+  operations: { place: 'sandbox', isPage: false },
+  shell: { place: 'sandbox', isPage: false },
+  map: { place: 'map', isPage: false },
+  watch: { place: 'map', isPage: false },
 }
 
 export const STORY: RunMode = { kind: 'story' }
@@ -77,7 +81,9 @@ interface InMode {
   readonly mode: Mode
 }
 
-export const placeOf = ({ mode }: InMode): Place => PLACES[mode.kind]
+export const placeOf = ({ mode }: InMode): Place => TRAITS[mode.kind].place
+
+export const isOnPage = ({ mode }: InMode): boolean => TRAITS[mode.kind].isPage
 
 export const runModeOf = ({ mode }: InMode): RunMode => (mode.kind === 'map' ? mode.of : mode)
 

@@ -1,6 +1,7 @@
 /** The sandbox of operations: the lesson's system without its workload, which does what the user asks. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { isGivenFault } from '../changes/faults.ts'
 import { withValues } from '../changes/values.ts'
@@ -8,7 +9,7 @@ import { showExperimentStep, showResult } from '../playback/experiment-playback.
 import { jump } from '../playback/lesson-playback.ts'
 import { mainInputs } from '../story/step-runs.ts'
 import { pageHere } from '../story/steps.ts'
-import type { Behaviour } from './behaviour.ts'
+import type { Behaviour, Turn } from './behaviour.ts'
 import { changeRun } from './change-run.ts'
 import { EXPERIMENT, resumeStory, undoToBookmark } from './experiment.ts'
 import { updateMode } from './go.ts'
@@ -61,8 +62,23 @@ export function removeLastEntry(store: StoreApi<Store>): void {
   )
 }
 
+/** A scenario types its own commands until the user's first line, so an empty shell sandbox begins with an empty line. */
+export const isOpeningLine = (line: Intervention): boolean =>
+  isTyped(line) && line.time === 0 && line.text === ''
+
+export const isEmptySandbox = ({ inputs }: AppState): boolean =>
+  inputs?.interventions.every(isOpeningLine) ?? true
+
+/** A program that pages back takes the user's actions back, and then reaches the lesson. False unless it has done that. */
+export function leavesEmptySandbox(store: StoreApi<Store>, { direction, isDirect }: Turn): boolean {
+  const state = store.getState()
+  const leaves = direction < 0 && isDirect && !state.back && isEmptySandbox(state)
+  if (leaves) state.resume()
+  return leaves
+}
+
 export const OPERATIONS: Behaviour = {
-  turn: EXPERIMENT.turn,
+  turn: (store, turn) => leavesEmptySandbox(store, turn) || EXPERIMENT.turn(store, turn),
   isAtEdge: EXPERIMENT.isAtEdge,
   play: EXPERIMENT.play,
   showAction(store, { at, shownNs }) {

@@ -166,3 +166,95 @@ test('a run that fails leaves the old one on screen, and the page names the caus
   expect([page.link(), pageHere(page.state())]).toEqual([link, step])
   expect(page.state().notice.sentence).toBe('The run has too many events. Nothing was changed.')
 })
+
+/** A page with one operation in its Sandbox, back in the Lesson. */
+async function withSandbox() {
+  const page = await opened('two-phase-commit')
+  await page.visit('sandbox')
+  await page.call('begin T')
+  const { interventions } = page.state().inputs
+  await page.visit('lesson')
+  return { ...page, interventions }
+}
+
+const DETOURS = {
+  'the next lesson': async (page) => {
+    page.store.setState({ successor: 'lost-reply' })
+    await LESSON_STATES['the takeaway'](page)
+    for (const direction of [1, -1]) await page.act((s) => s.storyStep(direction))
+  },
+  'the lab': async (page) => {
+    await page.act((s) => s.openLab())
+    await page.openLink(page.state().origin.link)
+  },
+  'the browser’s Back button': async (page) => {
+    const link = page.link()
+    await page.crash('P2')
+    await page.openLink(link)
+  },
+  'an edit': (page) => page.open({ ...page.state().document }, { isEdit: true }),
+}
+
+test.each(Object.keys(DETOURS))('the Sandbox outlasts %s', async (name) => {
+  const page = await withSandbox()
+  await DETOURS[name](page)
+  await page.visit('sandbox')
+  expect(page.state().inputs.interventions).toEqual(page.interventions)
+  expect(explanationHere(page.state()).title).toBe('T begins')
+})
+
+test('Compare in the Lesson does not show a run of the Sandbox', async () => {
+  const page = await opened('two-phase-commit')
+  const { inputs } = page.state()
+  await page.crash('P2')
+  await page.visit('sandbox')
+  await page.call('begin T')
+  await page.visit('lesson')
+  await page.act((s) => s.compare(true))
+  expect(page.state().other.inputs).toEqual(inputs)
+})
+
+test.each(['lesson', 'sandbox'])(
+  'in the %s, one Undo takes back a slider’s values and nothing else',
+  async (place) => {
+    const page = await opened('two-phase-commit')
+    await page.visit(place)
+    await page.crash('P2')
+    const link = page.link()
+    for (const value of [4, 5]) await page.act((s) => s.setParameter('participants', value))
+    await page.act((s) => s.undo())
+    expect(page.link()).toBe(link)
+  },
+)
+
+test('Cancel restores a value that would have stayed through the steps', async () => {
+  const page = await opened('two-phase-commit')
+  const link = page.link()
+  await page.act((s) => {
+    s.setParameter('participants', 5)
+    s.cancelRun()
+  })
+  expect([page.link(), page.state().changes]).toEqual([link, {}])
+})
+
+test('a link whose run is cancelled says so, and neither keeps the old picture nor skips to the takeaway', async () => {
+  const page = await opened('two-phase-commit')
+  const { opening } = await readLink(page.link(), libraryDocument)
+  await page.visit('sandbox')
+  await page.act((s) => {
+    s.openRun(opening)
+    s.cancelRun()
+  })
+  expect(page.state()).toMatchObject({
+    held: null,
+    mode: { kind: 'story' },
+    refused: 'Simulation cancelled.',
+  })
+})
+
+test('a program that pages back leaves an empty Sandbox for the lesson', async () => {
+  const page = await opened('two-phase-commit')
+  await page.visit('sandbox')
+  await page.act((s) => s.storyStep(-1, true))
+  expect(page.state().mode.kind).toBe('story')
+})

@@ -4,9 +4,10 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { AppState, Store } from '../app-state.ts'
 import { offersMap } from '../changes/what-if.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
+import { whenReady } from '../runs/when-ready.ts'
 import { hasStory } from '../scenario.ts'
 import { behaviourOf } from './behaviours.ts'
-import { lastBookmark } from './bookmark.ts'
+import { bookmarkOf, lastBookmark } from './bookmark.ts'
 import { undoBookmark } from './change-run.ts'
 import { returnTo } from './go.ts'
 import { openMap } from './map.ts'
@@ -48,10 +49,26 @@ export function startAgain(store: StoreApi<Store>): void {
   beginSandbox(store, undoBookmark(store.getState()))
 }
 
+/** Returns to a fault that was being watched, if its map was opened from the run that is on screen again. */
+function returnToWatched(store: StoreApi<Store>): boolean {
+  const state = store.getState()
+  const last = lastBookmark(state, (each) => placeOf(each) === 'map')
+  const map = last?.mode.kind === 'watch' && placeOf(state) !== 'map' ? last.back : null
+  if (!last || !map || map.back?.inputs !== state.inputs) return false
+  returnTo(store, last, { ...ARRIVAL, back: { ...map, back: bookmarkOf(state) } })
+  return true
+}
+
 /** The run is ready. */
 export function visit(store: StoreApi<Store>, place: Place): void {
   if (!mayVisit(store.getState(), place)) return
-  if (place === 'map') return openMap(store)
+  if (place === 'map') return returnToWatched(store) ? undefined : openMap(store)
+  const { mode, back } = store.getState()
+  // After a link to a watched fault, the mapped run has no bookmark until the map has been shown.
+  if (mode.kind === 'watch' && !back) {
+    openMap(store)
+    return whenReady(store, () => visit(store, place))
+  }
   if (placeOf(store.getState()) === place) return store.setState(ARRIVAL)
   finishApproach(store)
   const state = store.getState()

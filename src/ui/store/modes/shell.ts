@@ -4,7 +4,6 @@ import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/steps.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { type Scene, sceneInputs, sceneOfRun } from '../../../document/scenes.ts'
-import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { explanationHere } from '../changes/experiment.ts'
@@ -24,7 +23,7 @@ import { changeRun, undoBookmark } from './change-run.ts'
 import { announceEdge, EXPERIMENT } from './experiment.ts'
 import { go, returnTo } from './go.ts'
 import { experimentHere, placeOf } from './mode.ts'
-import { removeLastEntry } from './operations.ts'
+import { isEmptySandbox, isOpeningLine, leavesEmptySandbox, removeLastEntry } from './operations.ts'
 import { modeWith, sessionExperiment } from './recognise.ts'
 import { showText } from './story.ts'
 
@@ -37,10 +36,6 @@ export const sceneHere = (state: AppState): Scene | undefined =>
   state.document && state.inputs && hasTyped(state)
     ? sceneOfRun(state.document, state.inputs)
     : undefined
-
-/** A scenario types its own commands until the user's first line, so an empty sandbox begins with an empty line. */
-export const isOpeningLine = (line: Intervention): boolean =>
-  isTyped(line) && line.time === 0 && line.text === ''
 
 export function beginShell(store: StoreApi<Store>, along: Partial<AppState>): void {
   const { document, run } = store.getState()
@@ -127,7 +122,7 @@ export function undoInSession(store: StoreApi<Store>): void {
     const bookmarks = state.bookmarks.filter(({ mode }) => mode.kind !== 'shell')
     returnTo(store, back, { notice: null, waiting: [], ...(leaves && { bookmarks }) })
   } else if (sceneHere(state)) resumeTour(store)
-  else if (!state.inputs?.interventions.every(isOpeningLine)) removeLastEntry(store)
+  else if (!isEmptySandbox(state)) removeLastEntry(store)
 }
 
 export const SHELL: Behaviour = {
@@ -135,7 +130,8 @@ export const SHELL: Behaviour = {
   turn(store, { direction, isDirect }) {
     const state = store.getState()
     showText(store)
-    if (pageExperiment(store, direction)) return
+    if (leavesEmptySandbox(store, { direction, isDirect }) || pageExperiment(store, direction))
+      return
     if (direction < 0) return isDirect ? state.undo() : announceEdge(store, direction)
     if (state.approach) finishApproach(store)
     else if (!experimentHere(state)) skipAhead(store)

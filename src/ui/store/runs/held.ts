@@ -11,12 +11,9 @@ const isDrawable = (state: AppState): boolean =>
 export const heldAfter = (state: AppState): AppState | null =>
   state.held ?? (isDrawable(state) ? state : null)
 
-/** Refused parameters leave the old run in place. Edited code that does not run has no picture to fall back on. */
-export function mayRelease(state: AppState): boolean {
-  const { held, refused, needed, document } = state
-  if (refused === null) return isDrawable(state) && needed === null
-  return scaleOf(state) !== null || held?.document !== document
-}
+/** After a refusal no run will arrive, so the picture must not wait for one. */
+export const mayRelease = (state: AppState): boolean =>
+  state.refused !== null || (isDrawable(state) && state.needed === null)
 
 /** The state that the picture and the playback bar show. */
 export const shownState = (state: AppState): AppState => state.held ?? state

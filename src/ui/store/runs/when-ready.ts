@@ -35,6 +35,7 @@ export function afterThisMove(store: StoreApi<Store>, move: () => void): void {
   store.setState(({ waiting }) => ({ waiting: [move, ...waiting] }))
 }
 
+/** Puts `move` at the end of the queue, behind the key presses that wait already. */
 export function whenReady(store: StoreApi<Store>, move: () => void): void {
   store.setState(({ waiting }) => ({ waiting: [...waiting, move] }))
 }

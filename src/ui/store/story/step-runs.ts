@@ -190,6 +190,8 @@ export function showStep(
   inRunOfStep(store, index, (step) => {
     const state = store.getState()
     const to = state.storySteps[index]
+    // Without a run no step is found, which is no reason to pass over them all.
+    if (!to && state.refused !== null && !state.run?.summary) return
     if (!to) {
       const other = adjacentStep(state, direction || 1, index)
       if (other !== null) return showStep(store, other, direction, after)
