@@ -27,6 +27,7 @@ import { loadFailure } from '../load-failure.ts'
 import { updateExperiment } from '../modes/go.ts'
 import type { Experiment } from '../modes/mode.ts'
 import { experimentHere } from '../modes/mode.ts'
+import { unfoldedAtFirst } from '../pictures/history-fold.ts'
 import { stepFocus } from '../pictures/step-focus.ts'
 import { showExperimentStep } from '../playback/experiment-playback.ts'
 import { isRunComplete, runOf } from '../runs/on-screen.ts'
@@ -120,7 +121,8 @@ class Explainer {
       omissions: isFinal ? omissions.flatMap((each) => each ?? []) : undefined,
     })
     updateExperiment(this.store, { explanation, omissions: isFinal ? [] : wanted })
-    if (!isFirst) this.stayOnStep(state)
+    if (isFirst) this.store.setState((now) => ({ unfolded: unfoldedAtFirst(now) }))
+    else this.stayOnStep(state)
   }
 
   /** The final explanation may stop at other instants than the one that it replaces. */

@@ -4,10 +4,12 @@ import type { LinkState, LinkView } from '../../../share/state.ts'
 import type { AppState, Viewpoint } from '../app-state.ts'
 import { USUAL_VIEWPOINT } from '../initial-state.ts'
 import { experimentHere } from '../modes/mode.ts'
+import { unfoldedInLink } from '../pictures/history-fold.ts'
 
 /** What belongs to a tab that is not shown is left out. */
 export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
-  const { tab, pane, figure, topic, chosenEvent, layer, diagramZoom, timeRange, unfolded } = state
+  const { tab, pane, figure, topic, chosenEvent, layer, diagramZoom, timeRange } = state
+  const unfolded = unfoldedInLink(state)
   return {
     layer,
     ...(state.mode.kind === 'map' && { whatIf: state.whatIf }),

@@ -6,6 +6,7 @@ import type { AppState, Store } from '../app-state.ts'
 import { explanationHere } from '../changes/experiment.ts'
 import { isChangedHere } from '../changes/faults.ts'
 import { differingValues, withoutValues, withValues } from '../changes/values.ts'
+import { unfoldedInStory } from '../pictures/history-fold.ts'
 import {
   canPageExperiment,
   pageExperiment,
@@ -64,6 +65,7 @@ export function resumeStory(store: StoreApi<Store>, dropped: readonly string[] =
     ...kept,
     ...modeAfter({ ...state, ...kept, mode: STORY }, inputs),
     back: null,
+    unfolded: unfoldedInStory(state),
     cursor: fault ? { time: fault.time, ordinal: -1 } : BEGIN,
     selection: null,
     notice: null,

@@ -1,11 +1,15 @@
 // The three places keep their state, and the picture is held while a run is simulated.
 import { expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
+import { decodeLink, encodeLink } from '../../../share/link.ts'
 import { signed } from '../../../share/signed.ts'
+import { USUAL_VIEW } from '../../../share/state.ts'
 import { testPage } from '../../../testing/page.ts'
 import { SimulationClient } from '../../../worker/client.ts'
+import { isHistoryFolded } from '../../picture/stage/seating.ts'
 import { explanationHere } from '../changes/experiment.ts'
 import { linkOf, readLink } from '../links/link.ts'
+import { stepFocus } from '../pictures/step-focus.ts'
 import { shownState } from '../runs/held.ts'
 import { questionHere } from '../story/questions.ts'
 import { pageHere } from '../story/steps.ts'
@@ -257,4 +261,17 @@ test('a program that pages back leaves an empty Sandbox for the lesson', async (
   await page.visit('sandbox')
   await page.act((s) => s.storyStep(-1, true))
   expect(page.state().mode.kind).toBe('story')
+})
+
+test('a link shows an experiment’s history unless its sender saw the stage alone', async () => {
+  const page = await opened('paxos')
+  const isFolded = () => isHistoryFolded(stepFocus(page.state()).show)
+  await page.act((s) => s.intervene({ time: 0, action: 'crash', target: 'A1' }))
+  const link = page.link()
+  expect(isFolded()).toBe(true)
+  await page.openLink(link)
+  expect([isFolded(), page.link()]).toEqual([true, link])
+  const { state } = decodeLink(link)
+  await page.openLink(encodeLink({ ...state, view: USUAL_VIEW }))
+  expect(isFolded()).toBe(false)
 })
