@@ -112,7 +112,7 @@ function describePrograms(lesson: Lesson): Activity[] {
     if (current) {
       current.to = index
       if (type === 'processDestroyed')
-        current.ending = { label: `${current.label}: killed`, tone: 'loss' }
+        current.ending = { label: `${current.label}, until it is killed`, word: '✗', tone: 'loss' }
       running.delete(entity)
     } else if (label !== undefined) {
       const activity = {
