@@ -1,5 +1,5 @@
 // Questions that a user stages with operations of their own.
-import { choose, openList, openMenu, openMenuByButton } from './menu.ts'
+import { choose, openList, openMenu, openMenuByMore } from './menu.ts'
 import { chooseMore, expect, test } from './page.ts'
 import { defaultInputs, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
 
@@ -9,13 +9,13 @@ const heading = (app) => app.story.getByRole('heading', { level: 2 })
 
 async function begin(app, lesson) {
   await app.openLesson(lesson)
-  await app.story.getByRole('button', { name: 'Try your own' }).click()
+  await app.place('Sandbox').click()
   await expect(heading(app)).toHaveText('Nothing has been asked for yet')
   await app.settled()
 }
 
 async function ask(app, machine, name, argument?) {
-  const dialog = await openMenuByButton(app.page, machine)
+  const dialog = await openMenuByMore(app.page, machine)
   if (argument) await dialog.getByRole('form', { name }).getByRole('textbox').fill(argument)
   await dialog.getByRole('button', { name }).click()
   await app.settled()
@@ -73,7 +73,7 @@ test('a clock diagram is entered, kept by Home and by its link, and edited', asy
   await app.story.getByRole('textbox', { name: /New time.*local/ }).fill('1')
   await page.keyboard.press('Enter')
   await expect(heading(app)).toHaveText('P2’s local event has the timestamp 1')
-  await app.story.getByRole('button', { name: 'Resume the story' }).click()
+  await app.place('Lesson').click()
   await expect(app.story).toContainText('Step 1 of')
 })
 
@@ -83,7 +83,7 @@ test('who wins if the coordinator of eight crashes, and P5 notices first?', asyn
 }) => {
   await openWith(app, 'leader-election', { processes: '8' })
   await ask(app, 'P8', 'Crash it')
-  const dialog = await openMenuByButton(app.page, 'P8')
+  const dialog = await openMenuByMore(app.page, 'P8')
   await expect(dialog.locator('.act')).toHaveText(['Restart it', 'More faults…', 'Details'])
   await page.keyboard.press('Escape')
   await ask(app, 'P5', 'Hold an election')
@@ -209,7 +209,7 @@ test('a Chord ring is entered, kept by its link, and asked for a key', async ({ 
   await expect(page).toHaveURL(/ring=1/)
   await page.reload()
   await expect(ring).toHaveValue('1,8,14')
-  await page.getByRole('button', { name: /^Back to/ }).click()
+  await app.story.getByRole('button', { name: 'Back', exact: true }).click()
   await ask(app, 'N8', 'Look up a key')
   await expect(heading(app)).toHaveText('N8 finds K54 at N1 in 1 hop')
   await expect(picture(app)).toContainText('N8 looks up K54')

@@ -6,6 +6,7 @@ test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
 
 const heading = (app: AppPage) => app.story.getByRole('heading', { level: 2 })
 const button = (app: AppPage, name: string | RegExp) => app.story.getByRole('button', { name })
+const nextButton = (app: AppPage) => button(app, /^Next$/)
 
 async function press(app: AppPage, key: string) {
   await app.page.keyboard.press(key)
@@ -54,7 +55,7 @@ test('a fault plays to its result, whose verdict waits for the picture, and the 
     ).observe(panel, { subtree: true, childList: true, characterData: true })
   })
   await crash(app, 'P2')
-  await expect(button(app, 'Resume the story')).toBeVisible({ timeout: 60_000 })
+  await expect(nextButton(app)).toBeDisabled({ timeout: 60_000 })
   const seen = (await page.evaluate('window.seen')).filter(({ step }) => step)
   const result = seen.at(-1)
   expect(result.hasVerdict).toBe(true)
@@ -145,7 +146,7 @@ test('Earlier scrolls, a line of the list moves the cursor under the same headli
 }) => {
   await openDecision(app)
   await crash(app, 'P2')
-  await expect(button(app, 'Resume the story')).toBeVisible()
+  await expect(nextButton(app)).toBeDisabled()
   await app.settled()
   const clock = page.getByRole('timer')
   const [headline, end] = [await heading(app).textContent(), await clock.textContent()]
@@ -226,7 +227,7 @@ test('a long result is not clipped by the buttons below it', async ({ app, page 
   })
   await expect(button(app, 'Undo')).toBeVisible()
   await app.settled()
-  while (await button(app, /^Next$/).isVisible()) await press(app, 'PageDown')
+  while (await nextButton(app).isEnabled()) await press(app, 'PageDown')
   await expect(app.story.getByRole('list', { name: 'Events' })).toBeInViewport({ ratio: 1 })
   await expect(button(app, 'Resume the story')).toBeInViewport({ ratio: 1 })
 })

@@ -40,7 +40,7 @@ for (const [mode, back, forward] of [
   ['at a desk', 'PageUp', 'PageDown'],
   ['in Present', 'ArrowLeft', 'ArrowRight'],
 ])
-  test(`${mode}, keys only move through an experiment, and leaving it can be undone`, async ({
+  test(`${mode}, keys only move through the Sandbox, which is found as it was left`, async ({
     app,
     page,
   }) => {
@@ -59,17 +59,37 @@ for (const [mode, back, forward] of [
     await press(app, forward, 8)
     await expect(heading).toHaveText(title)
 
-    for (const way of ['Return to it', 'Return to your experiment']) {
-      await button(app, 'Resume the story').click()
-      await expect(page.getByText('You have left your experiment.')).toBeVisible()
+    for (const turns of [0, 1]) {
+      await app.place('Lesson').click()
       await expect(entries).not.toBeAttached()
-      if (way !== 'Return to it') await press(app, forward, 1)
-      if (way !== 'Return to it') await press(app, 'i', 1)
-      await button(app, way).click()
+      await press(app, forward, turns)
+      await app.place('Sandbox').click()
       await expect(heading).toHaveText(title)
       await expect(page).toHaveURL(/call:P1:send.*call:P2:send/)
     }
   })
+
+test('leaving an experiment can be undone, also after the story has gone on', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('two-phase-commit')
+  await button(app, 'Make P1 vote NO').click()
+  await expect(app.story).toContainText('Your experiment')
+  await app.settled()
+  const heading = app.story.getByRole('heading', { level: 2 })
+  const title = await heading.textContent()
+  for (const way of ['Return to it', 'Return to your experiment']) {
+    await button(app, 'Resume the story').click()
+    await expect(page.getByText('You have left your experiment.')).toBeVisible()
+    await expect(app.story).not.toContainText('Your experiment ·')
+    if (way !== 'Return to it') await press(app, 'PageDown', 1)
+    if (way !== 'Return to it') await press(app, 'i', 1)
+    await button(app, way).click()
+    await expect(heading).toHaveText(title)
+    await expect(page).toHaveURL(/!experiment=/)
+  }
+})
 
 test('Check finds a bug while the lesson is run by hand, and the staged run can be restored', async ({
   app,

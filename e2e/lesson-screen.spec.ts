@@ -97,7 +97,7 @@ for (const [mode, width, height] of [
 test('a fault replaces the step with its outcome, also after a reload', async ({ app, page }) => {
   await openAt(app, 'instant')
   const before = await heading(app).textContent()
-  await app.tryIt(lesson.suggestions[0].label)
+  await app.tryThing(lesson.suggestions[0].label)
   const { title, lesson: explains } = lesson.outcomes.find((each) => /blocks/.test(each.title))
   await expect(heading(app)).toHaveText(title)
   await expect(app.story.getByRole('link', { name: libraryDocument(explains).title })).toBeVisible()

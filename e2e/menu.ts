@@ -23,7 +23,18 @@ export async function chooseInList(list: Locator, subject: string | RegExp): Pro
 export const openMenu = async (page: Page, subject: string | RegExp): Promise<Locator> =>
   chooseInList(await openList(page), subject)
 
-/** Opens it through the panel's button, which works wherever the focus is. */
+/** Opens it through the More menu, which works wherever the focus is. */
+export async function openMenuByMore(
+  page: Page | FrameLocator,
+  subject: string | RegExp,
+): Promise<Locator> {
+  await page.getByRole('button', { name: 'More', exact: true }).click()
+  const more = page.getByRole('group', { name: 'More' })
+  await more.getByRole('button', { name: 'Choose a fault…' }).click()
+  return chooseInList(menuIn(page), subject)
+}
+
+/** Opens it through the button of a challenge or a draft. */
 export async function openMenuByButton(
   page: Page | FrameLocator,
   subject: string | RegExp,

@@ -133,10 +133,16 @@ export class AppPage {
     return chooseMore(this.page, name)
   }
 
-  /** Opens the Try it pane, and presses one of its buttons. */
-  async tryIt(name: string): Promise<void> {
-    await this.page.getByRole('button', { name: 'Try it', exact: true }).click()
-    await this.story.getByRole('button', { name }).click()
+  /** A button of the switch between the Lesson, the Sandbox and “What if?”. */
+  place(name: 'Lesson' | 'Run' | 'Sandbox' | 'What if?'): Locator {
+    return this.page.getByRole('group', { name: 'Place' }).getByRole('button', { name })
+  }
+
+  /** Lists the things to try, and presses one of them. */
+  async tryThing(name: string): Promise<void> {
+    await this.more('Things to try')
+    const list = this.story.getByRole('group', { name: 'Things to try' })
+    await list.getByRole('button', { name }).click()
   }
 
   /** Opens the plain account beneath a written case. */

@@ -130,7 +130,7 @@ test('quick clicks give the run of slow ones, and a read stays after its write',
   await app.story.getByRole('slider', { name: /Write quorum/ }).fill('5')
   await expect.poll(times).not.toEqual(slow)
   await app.settled()
-  await button(app.story, 'Back to').click()
+  await button(app.story, /^Back$/).click()
   const [acknowledged, handle] = [
     await textOf(app, /^ACK/),
     app.picture.locator('.entry-handle').last(),

@@ -20,7 +20,7 @@ export const expectEntries = (app, ...all) => expect.poll(() => entries(app)).to
 export async function begin(app, lesson) {
   await app.openLesson(lesson)
   for (const faster of ']]]') await app.page.keyboard.press(faster)
-  await app.tryIt('Try your own')
+  await app.place('Sandbox').click()
   await expect(bar(app)).toBeVisible()
   await app.settled()
 }

@@ -1,4 +1,4 @@
-// “Try your own” starts from a ready system, and takes an exercise's own data.
+// The Sandbox starts from a ready system, and takes an exercise's own data.
 import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 import { ask, bar, begin, button, laneOf, menuOf, textOf } from './pointing.ts'
@@ -24,6 +24,7 @@ test('a bank takes an opening balance, forgets a refusal, and names its client a
   await app.settled()
   await expect(app.picture).toContainText('237')
   await expect(page.getByText('Crash, after the commit begins')).toHaveCount(0)
+  await button(app.story, /^Back$/).click()
   const field = bar(app).getByRole('textbox')
   const { width } = await field.boundingBox()
   await field.fill('123456789')

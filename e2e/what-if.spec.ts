@@ -39,7 +39,7 @@ test('the map shows where two-phase commit blocks, and that fault can be watched
   await expect(events).toBeHidden()
   await button(page, 'What happens in this run').click()
   await expect(events).toContainText('C crashes')
-  await expect(button(page, 'Resume the story')).toBeVisible()
+  await expect(app.place('What if?')).toHaveAttribute('aria-pressed', 'true')
   await button(page, 'Back to the map').click()
   await expect(chosen(page)).toContainText(blocks.situation)
 })
@@ -146,7 +146,7 @@ test('a long run’s map can be cancelled and continued, and leaving ends its wo
   await button(page, 'Try more').click()
   const progress = page.getByRole('progressbar', { name: 'Faults tried' })
   await expect(progress).toHaveAttribute('max', String(tried + 300))
-  await button(page, 'Back to the story').click()
+  await app.place('Lesson').click()
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(before)
 })
 
@@ -155,7 +155,7 @@ test('the user’s own run is mapped by its results, also on a phone', async ({ 
   await app.openLesson('two-phase-commit')
   await page.getByRole('button', { name: 'Make P1 vote NO' }).click()
   await app.settled()
-  await app.more('What if?')
+  await app.place('What if?').click()
   await expect(lines(page).filter({ hasText: '(failed)' }).first()).toBeVisible()
   await expect(app.story).not.toContainText(caseOf('two-phase-commit', 'harms').situation)
   expect(await app.tooWide()).toBe(0)
@@ -181,15 +181,17 @@ test('a question, a challenge and an exercise hide the map, also from its key an
   async function isHidden(): Promise<void> {
     await page.keyboard.press('k')
     await expect(page.locator('[data-settled="true"]')).toBeVisible()
-    await expect(button(page, 'What if?')).toHaveCount(0)
+    await expect(page.getByRole('button', { name: 'What if?', disabled: false })).toHaveCount(0)
     await expect(page.locator('.map-kinds')).toHaveCount(0)
   }
   await app.openLesson('lost-reply')
   const { story } = libraryDocument('lost-reply')
   await app.playTo(story.find(({ ask }) => ask).title)
+  await app.place('What if?').press('Enter')
+  await expect(page.getByText('The map would give the answer away.').first()).toBeVisible()
   await isHidden()
   await app.answer()
-  await expect(button(page, 'What if?')).toBeVisible()
+  await expect(app.place('What if?')).toBeEnabled()
   const lesson = libraryDocument('leader-election')
   const link = encodeLink({
     inputs: defaultInputs(lesson),

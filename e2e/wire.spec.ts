@@ -96,9 +96,9 @@ test('a build fits on one screen, a commit opens, and the tour can be resumed', 
   await expect(commit).toBeInViewport()
   await commit.press('Enter')
   await expect(region(page)).toContainText('PREPARE')
-  await button(page, 'Resume the tour').click()
+  await app.place('Lesson').click()
   await expect(app.story).toContainText('Every write is a transaction')
-  await button(page, 'Return to it').click()
+  await app.place('Sandbox').click()
   await expect(commit).toBeVisible()
 })
 

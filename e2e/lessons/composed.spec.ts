@@ -58,7 +58,7 @@ test('an answer waits for the picture', async ({ app, page }) => {
   await expect(app.story.getByRole('button', { name: /correct$/ })).toBeVisible()
 })
 
-test('Try it is reachable when presenting, ends on before and after, and can be undone', async ({
+test('a thing to try is reachable when presenting, ends on before and after, and can be undone', async ({
   app,
   page,
 }) => {

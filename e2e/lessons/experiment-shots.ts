@@ -225,7 +225,7 @@ export async function shoot(
         await reopen(page, stop.link)
         await page.keyboard.press('i')
         await page.getByRole('button', { name: label, exact: true }).click()
-        await record(`Try it: ${label}`, stop)
+        await record(`Suggestion: ${label}`, stop)
       })
     for (const wanted of random ? Array<undefined>(random) : KINDS)
       await attempt(async () => {

@@ -65,7 +65,7 @@ test('a step invites a selection only if it has something to select', async ({ a
   await settled(page)
   await expect(page.locator(PICTURE).getByRole('button')).toHaveCount(0)
   await page.keyboard.press('i')
-  await expect(page.getByRole('heading', { name: 'Try it' })).toBeVisible()
+  await expect(page.getByRole('group', { name: 'Things to try' })).toBeVisible()
   await expect(invitation).toBeHidden()
   await app.openLesson('byzantine-generals')
   await page.keyboard.press('i')

@@ -50,7 +50,7 @@ async function question(page) {
   // Tall enough for the reasons and the results.
   await page.setViewportSize({ width: 1366, height: 900 })
   await page.locator('#scn-paxos').click()
-  await press(page, 'Try your own')
+  await press(page, 'Sandbox')
   await page.getByRole('heading', { name: 'Nothing has been asked for yet' }).waitFor()
   for (const [proposer, value] of Object.entries({ P1: 'X', P2: 'Y' })) {
     const name = `${proposer}: Propose a value`
