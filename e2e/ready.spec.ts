@@ -42,6 +42,8 @@ test('a bank takes an opening balance, forgets a refusal, and names its client a
 })
 
 test('a click in a quiet stretch means just after the event on its left', async ({ app, page }) => {
+  // Wide enough for the history to begin before the quiet stretch.
+  await page.setViewportSize({ width: 1500, height: 768 })
   const inputs = {
     ...defaultInputs(libraryDocument('paxos')),
     parameters: { byHand: 'on' },
