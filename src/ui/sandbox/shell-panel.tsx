@@ -1,5 +1,6 @@
 /** The side column of a typed session. Nothing in it moves when a line or a fault is added. */
 import type { ReactElement } from 'react'
+import type { Scene } from '../../document/scenes.ts'
 import { loadTerminal } from '../../registry/views.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
@@ -8,7 +9,7 @@ import { part } from '../loading/part.tsx'
 import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { experimentHere } from '../store/modes/mode.ts'
-import { explainFaults, resumeSession } from '../store/modes/shell.ts'
+import { explainFaults, resumeSession, sceneHere } from '../store/modes/shell.ts'
 import { canSkip, skipAhead } from '../store/playback/session-clock.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
@@ -17,6 +18,19 @@ import { SandboxButtons } from './sandbox-buttons.tsx'
 import './sandbox.css'
 
 const CommandCaption = part(async () => (await loadTerminal()).CommandCaption)
+
+function Scenes({ chosen }: { readonly chosen?: Scene }): ReactElement {
+  return (
+    <div
+      className="suggestions session-suggestions"
+      role="group"
+      aria-label="Things to try"
+      data-compact={chosen !== undefined}
+    >
+      <SuggestionButtons select={allSuggestions} chosen={chosen} />
+    </div>
+  )
+}
 
 function Session(): ReactElement {
   const store = useAppStore()
@@ -31,9 +45,7 @@ function Session(): ReactElement {
         <InvariantList failedOnly />
         <Done isFolded />
       </div>
-      <div className="suggestions session-suggestions" role="group" aria-label="Things to try">
-        <SuggestionButtons select={allSuggestions} />
-      </div>
+      <Scenes />
       <div className="step-buttons even">
         <Button
           look="line"
@@ -56,10 +68,12 @@ function Session(): ReactElement {
 
 function ExplainedSession(): ReactElement {
   const store = useAppStore()
+  const scene = useApp(sceneHere)
   return (
     <>
       <ExperimentAccount />
       <NextMoves />
+      {scene ? <Scenes chosen={scene} /> : null}
       <PageButtons exit="Continue typing" onExit={() => resumeSession(store)} />
     </>
   )
