@@ -164,7 +164,7 @@ test('a scene ends on its causes, one Undo restores the session, and a selected 
   await page.getByRole('button', { name: 'Conflict', exact: true }).click()
   await expect(output(page, 'W2')).toContainText('Conflict with another transaction')
   await app.settled()
-  await expect(app.story).toContainText(/^Conflict.*W2’s transaction aborts/)
+  await expect(page.locator('.experiment-text')).toContainText(/^Conflict.*W2’s transaction aborts/)
   const fresh = await openInFreshWindow(page, browser, baseURL)
   await expect(fresh.story).toHaveText(await app.story.textContent())
   await fresh.page.close()
