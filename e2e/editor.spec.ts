@@ -1,6 +1,7 @@
 // The editor, under the built page's content security policy.
 import { readFileSync } from 'node:fs'
 import type { Locator, Page } from '@playwright/test'
+import { choose, openMenu } from './menu.ts'
 import { type AppPage, expect, test } from './page.ts'
 
 const SCENARIO = `{
@@ -219,4 +220,17 @@ test('a machine of the stage that does not exist is a warning, and the preview s
   await openWith(app, SCENARIO.replace('"story"', `${view} ${runs} "story"`))
   await expect(problems(page)).toContainText('There is no machine "Anne"; the nearest is Ann.')
   await expect(preview(page)).toContainText('Ann sends.')
+})
+
+test('the preview has the map and the menu of a machine', async ({ app, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openWith(app, SCENARIO)
+  await expect(preview(page)).toContainText('Ann sends.')
+  await app.place('What if?').click()
+  await expect(preview(page).locator('.map-window').first()).toBeVisible()
+  await app.place('Lesson').click()
+  await app.settled()
+  await openMenu(page, 'Bob')
+  await choose(page, 'Crash it')
+  await expect(preview(page)).toContainText('Your experiment')
 })

@@ -1,20 +1,22 @@
 /** The lesson of the draft's last valid version. */
 import { type KeyboardEvent, type ReactElement, useEffect } from 'react'
+import { PlaceMenu } from '../act/place-menu.tsx'
 import { NoticeBar } from '../chrome/notice.tsx'
+import { Spoken } from '../chrome/spoken.tsx'
+import { Comparison } from '../chrome/top-bar.tsx'
 import { pressInPreview } from '../keyboard/keyboard.ts'
 import { DialogFailure } from '../loading/boundary.tsx'
 import { part } from '../loading/part.tsx'
 import { loadDialogs } from '../loading/parts.ts'
-import { Picture } from '../viewer/picture.tsx'
-import { Tabs } from '../viewer/tabs.tsx'
-import '../screens/lesson.tsx'
-import { Spoken } from '../chrome/spoken.tsx'
-import { Comparison } from '../chrome/top-bar.tsx'
+import { MapPicture } from '../screens/lesson.tsx'
+import { showsMap } from '../store/changes/what-if.ts'
 import { StoreContext, useApp } from '../store/context.ts'
 import { startPlayback } from '../store/playback/playback.ts'
 import { LessonPanel } from '../story/lesson-panel.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
+import { Picture } from '../viewer/picture.tsx'
 import { RunProgress } from '../viewer/run-progress.tsx'
+import { Tabs } from '../viewer/tabs.tsx'
 import { preview, useChecked } from './session.ts'
 
 const Dialogs = part(() => loadDialogs().then((its) => its.Dialogs), null, <DialogFailure />)
@@ -45,6 +47,8 @@ function Content(): ReactElement {
   const title = useApp((s) => s.document?.title)
   const dialog = useApp((s) => s.dialog)
   const isStale = useChecked((s) => s.isStale)
+  const isMap = useApp(showsMap)
+  const kind = useApp((s) => s.mode.kind)
   if (title === undefined)
     return (
       <p className="picture-wait">
@@ -52,20 +56,21 @@ function Content(): ReactElement {
       </p>
     )
   return (
-    <div className="lesson-screen" data-mode="page">
+    <div className="lesson-screen" data-mode="page" data-activity={kind} data-map={isMap}>
       <div className="preview-top">
         <h2>{title}</h2>
         {isStale ? <span className="badge loss">Showing the last valid version</span> : null}
         <Comparison isOffered />
       </div>
       <div className="picture-place">
-        <Tabs />
-        <Picture />
+        {isMap ? null : <Tabs />}
+        {isMap ? <MapPicture /> : <Picture />}
+        <PlaceMenu />
         <RunProgress />
         <NoticeBar />
       </div>
       <LessonPanel />
-      <LessonBar />
+      {isMap ? null : <LessonBar />}
       <Spoken />
       {dialog === null ? null : <Dialogs />}
     </div>

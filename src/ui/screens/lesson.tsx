@@ -25,7 +25,7 @@ import './lesson-small.css'
 const CodePanel = part(() => import('../protocol/code-panel.tsx').then((its) => its.CodePanel))
 const Variables = part(() => import('../protocol/variables.tsx').then((its) => its.Variables))
 
-const MapPicture = part(() => loadWhatIf().then((its) => its.MapPicture))
+export const MapPicture = part(() => loadWhatIf().then((its) => its.MapPicture))
 
 export function Lesson(): ReactElement {
   const mode = useApp((s) => (s.presenting ? 'presentation' : s.embed ? 'embed' : 'page'))
