@@ -111,6 +111,7 @@ export default defineConfig(({ mode }) => ({
   optimizeDeps: { entries: [], include: PAGE_PACKAGES, holdUntilCrawlEnd: false },
   test: {
     environment: 'node',
+    setupFiles: ['src/testing/after-each-file.ts'],
     chaiConfig: { truncateThreshold: 300 },
     sequence: { sequencer: LibraryFirst },
     projects: [
