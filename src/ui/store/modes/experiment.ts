@@ -12,6 +12,7 @@ import {
   pageExperiment,
   playExperiment,
   playExplanation,
+  playOperation,
   showResult,
 } from '../playback/experiment-playback.ts'
 import { jump } from '../playback/lesson-playback.ts'
@@ -119,8 +120,10 @@ export const EXPERIMENT: Behaviour = {
       ? holdsKeys(state, turn) && !canPageExperiment(state, turn.direction)
       : STEPS.isAtEdge(state, turn),
   play: (store) => playExplanation(store) || playRun(store),
-  showAction: (store, { at }) =>
-    explanationHere(store.getState()) ? playExperiment(store, at) : jump(store, at),
+  showAction(store, { at }) {
+    if (!explanationHere(store.getState())) jump(store, at)
+    else if (!playOperation(store, at)) playExperiment(store, at)
+  },
   undo: (store) => offeringReturn(store, () => undoExperiment(store)),
   resume: (store) => offeringReturn(store, () => resumeStory(store)),
 }

@@ -275,3 +275,9 @@ test('a link shows an experiment’s history unless its sender saw the stage alo
   await page.openLink(encodeLink({ ...state, view: USUAL_VIEW }))
   expect(isFolded()).toBe(false)
 })
+
+test('in the Lesson, an operation leaves time for the next, so that a transaction commits', async () => {
+  const page = await opened('two-phase-commit')
+  for (const text of ['begin T', 'write T a 1', 'commit T']) await page.call(text)
+  expect(explanationHere(page.state()).title).toBe('T commits')
+})

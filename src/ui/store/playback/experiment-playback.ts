@@ -4,12 +4,13 @@ import type { StoreApi } from 'zustand/vanilla'
 import { waitsAt } from '../../../analysis/lesson/waiting.ts'
 import { compareCursors } from '../../../analysis/steps.ts'
 import { readyNs } from '../../../document/by-hand.ts'
-import { isByHand } from '../../../trace/calls.ts'
+import { isByHand, isCall } from '../../../trace/calls.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
-import type { RecordIndex } from '../../../trace/record.ts'
+import { NONE, type RecordIndex } from '../../../trace/record.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { Store } from '../app-state.ts'
 import { experimentIndex, explanationHere, isAtResult, isRevealed } from '../changes/experiment.ts'
+import { userFaults } from '../changes/faults.ts'
 import { updateExperiment } from '../modes/go.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { returnToPage } from '../story/step-runs.ts'
@@ -67,6 +68,30 @@ export function playExperiment(
   store.setState({ cursor: from ?? picture.first ?? picture.to })
   const motion = state.presenting ? 'play' : 'play on'
   showExperimentStep(store, index < 0 ? steps.length - 1 : index, motion)
+}
+
+/**
+ * An operation in a lesson's run plays only until it is done, because its timeouts must not pass before the user can
+ * ask for the next. False if the latest action is none, or if no decision follows it.
+ */
+export function playOperation(store: StoreApi<Store>, at: Cursor): boolean {
+  const state = store.getState()
+  const model = lessonModelOf(state.run)
+  const call = userFaults(state).findLast(({ time }) => time === at.time)
+  const steps = explanationHere(state)?.steps ?? []
+  if (!model || !call || !isCall(call)) return false
+  const { trace } = model
+  const operation = model
+    .work()
+    .operations.find(
+      ({ host, start, isShared }) =>
+        !isShared && trace.nameOf(host) === call.target && trace.time(start) >= call.time,
+    )
+  if (!operation || operation.end === NONE) return false
+  const doneNs = trace.time(operation.end)
+  const goesOn = steps.at(-1)?.causes.some((cause) => trace.time(cause.at) > doneNs) ?? false
+  if (goesOn) playTo(store, { time: doneNs, ordinal: -1 }, null, at)
+  return goesOn
 }
 
 /** Plays on to the result. False if there is no explanation, or the cursor is at its result. */
