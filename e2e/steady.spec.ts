@@ -109,3 +109,24 @@ test('a typed line enters the Sandbox, and moves neither the machines nor the te
   expect(await terminal.boundingBox()).toEqual(box)
   await expectOneLayout(layouts)
 })
+
+test('on a phone, commands leave the machines in place, and a letter on an old line goes to the prompt', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await app.openLesson('whole-system')
+  const prompt = page.getByLabel('Command on W1')
+  const layouts = await watchMachines(page)
+  for (const line of ['echo one > note', 'crash F1', 'make']) {
+    await prompt.fill(line)
+    await prompt.press('Enter')
+    await runHasArrived(app)
+  }
+  await expectOneLayout(layouts)
+  await expect(button(page, 'Undo')).toBeInViewport({ ratio: 1 })
+  await page.getByRole('log').getByRole('button').last().focus()
+  await page.keyboard.type('cat')
+  await expect(prompt).toHaveValue('cat')
+})

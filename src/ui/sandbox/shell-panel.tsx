@@ -1,4 +1,5 @@
 /** The side column of a typed session. Nothing in it moves when a line or a fault is added. */
+
 import type { ReactElement } from 'react'
 import type { Scene } from '../../document/scenes.ts'
 import { loadTerminal } from '../../registry/views.ts'
@@ -6,7 +7,9 @@ import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
 import { ExperimentAccount, NextMoves, PageButtons } from '../experiment/experiment-pane.tsx'
 import { part } from '../loading/part.tsx'
+import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
+import { describeValues } from '../store/changes/values.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { experimentHere } from '../store/modes/mode.ts'
 import { explainFaults, resumeSession, sceneHere } from '../store/modes/shell.ts'
@@ -32,18 +35,32 @@ function Scenes({ chosen }: { readonly chosen?: Scene }): ReactElement {
   )
 }
 
+/** The values that a session takes in place of the lesson's. */
+function sessionValues({ document, inputs }: AppState): string {
+  const taken = Object.entries(document?.sessionParameters ?? {}).filter(
+    ([key, value]) => inputs?.parameters[key] === value,
+  )
+  return document ? describeValues(document, Object.fromEntries(taken)) : ''
+}
+
 function Session(): ReactElement {
   const store = useAppStore()
+  const values = useApp(sessionValues)
   const isSkippable = useApp(canSkip)
   const isExplainable = useApp((s) => !userFaults(s).every(isTyped))
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen */}
-      <div className="step-text" tabIndex={0}>
+      <div className="step-text session-text" tabIndex={0}>
         <h2>Your session</h2>
         <CommandCaption />
         <InvariantList failedOnly />
         <Done isFolded />
+        {values ? (
+          <p className="kept-values">
+            With <b>{values}</b>
+          </p>
+        ) : null}
       </div>
       <Scenes />
       <div className="step-buttons even">

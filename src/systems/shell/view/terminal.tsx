@@ -145,8 +145,12 @@ function Screen({ run, host, records, isCurrent, readOnly }: ScreenProps): React
   )
 }
 
-/** The lines are one tab stop; the arrow keys move between them. */
+/** The lines are one tab stop; the arrow keys move between them. A letter is meant for the prompt, and is no shortcut. */
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  if (/^\S$/u.test(event.key) && !event.ctrlKey && !event.metaKey) {
+    event.currentTarget.closest('.terminal')?.querySelector('input')?.focus()
+    return event.stopPropagation()
+  }
   if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return
   const next =
     event.currentTarget[event.key === 'ArrowUp' ? 'previousElementSibling' : 'nextElementSibling']
