@@ -171,7 +171,7 @@ test('a scene ends on its causes, one Undo restores the session, and a selected 
   await output(page)
     .getByRole('button', { name: /committed/ })
     .click()
-  await page.getByRole('button', { name: /^T\d+ note: committed/ }).click()
+  await page.getByRole('button', { name: /^T\d+ note: ends in commit/ }).click()
   await expect(page.getByRole('button', { name: /^F\d YES/ })).toHaveCount(3)
   await expect(picture(page)).not.toContainText('READ')
   await page.getByRole('button', { name: 'Undo' }).click()

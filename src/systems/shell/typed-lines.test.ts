@@ -134,7 +134,7 @@ test('a command’s effects, and completion', () => {
   const { topics } = buildLessonModel(shown, [describeLesson])
   const { sections, lessons } = effectsOf(shown, topics, 'command 1')
   const labels = sections.flatMap(({ items }) => items.map(({ label }) => label)).join('\n')
-  expect(labels).toMatch(/PREPARE ×3.*file-servers.*job on W1 P\d P\d.*mango: committed/s)
+  expect(labels).toMatch(/PREPARE ×3.*file-servers.*job on W1 P\d P\d.*mango: ends in commit/s)
   expect(labels).not.toContain('PS')
   expect(library.map(({ id }) => id)).toEqual(expect.arrayContaining(lessons))
   const completed = (line) => complete(shown, shown.trace.length, '/src', line).line

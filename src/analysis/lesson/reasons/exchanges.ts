@@ -231,9 +231,10 @@ function addGroupSends(context: ReasonContext): void {
     const isLate = (ends.get(entity) ?? NONE) < index
     // A lesson hides the replies that only confirm receipt.
     const isAnswer = packetsIn(entity).some((each) => each.isReply && isDrawn(each))
+    const member = name(replier) === name(entity) ? 'its own member of the group' : name(replier)
     const reason = isLate
       ? `it takes ${name(replier)}’s late reply to ${label(request)} for the first reply to this Send`
-      : `${name(replier)} has ${isAnswer ? 'answered' : 'acknowledged'} ${label(request)}, and a group Send ends at its first reply`
+      : `${member} has ${isAnswer ? 'answered' : 'acknowledged'} ${label(request)}, and a group Send ends at its first reply`
     state(
       index,
       entity,

@@ -1,7 +1,9 @@
 /** What a selected command or transaction consists of. */
+
 import type { LessonModel, LessonRun, Packet, RecordIndex } from '../../../analysis/api.ts'
 import { NONE, sentTo } from '../../../analysis/api.ts'
 import { packetsOf } from '../../../analysis/lesson/packets.ts'
+import { overWholeBar } from '../../../analysis/lesson/whole-bar.ts'
 import { messageNamer } from './message-names.ts'
 import { inDoubt, type Transaction, transactionsOf, transactionTopics } from './transactions.ts'
 import { baseName, commandTopic, jobsOf } from './work.ts'
@@ -38,7 +40,9 @@ const endOf = ({ decisions, votes, from, to }: Transaction): RecordIndex =>
 
 function summaryOf(transaction: Transaction): Effect {
   const { name, writes, outcome = 'undecided', topic } = transaction
-  return { label: `${[name, ...writes].join(' ')}: ${outcome}`, record: endOf(transaction), topic }
+  // The list is about the whole run, wherever the cursor is.
+  const ending = overWholeBar(outcome, true)
+  return { label: `${[name, ...writes].join(' ')}: ${ending}`, record: endOf(transaction), topic }
 }
 
 function transactionEffects(transaction: Transaction): Effects {

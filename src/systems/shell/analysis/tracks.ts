@@ -59,7 +59,7 @@ function describeGroups(lesson: Lesson): void {
       .map((at): Stage => {
         const hosts = hostsAt(at)
         const where = hosts.length > 6 ? `${hosts.length} machines` : hosts.join(', ')
-        return { at, tone: 'group', text: where ? `${name} on ${where}` : `${name} has ended` }
+        return { at, tone: 'group', text: where ? `${name} on ${where}` : `${name} · now ended` }
       })
     lesson.span(from, to, laneFor(from, to), name, {
       stages,

@@ -4,6 +4,7 @@ import { capital, entityTitle } from '../../../analysis/names.ts'
 import { count, length } from '../../../analysis/numbers.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { actsOn } from '../../../trace/actions.ts'
+import { isCall } from '../../../trace/calls.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import type { ActionName } from '../../../trace/kinds.ts'
 import { NONE } from '../../../trace/record.ts'
@@ -86,5 +87,8 @@ export function comparedRunTitle(run: RunView, other: RunView, document: Scenari
   }
   const lacked = onlyIn(other, run)
   if (values || lacked.length === 0) return values || 'The same run'
-  return `Without the ${lacked.every(isTyped) ? 'command' : 'fault'}${lacked.length > 1 ? 's' : ''}`
+  const kinds = new Set(
+    lacked.map((each) => (isTyped(each) ? 'command' : isCall(each) ? 'operation' : 'fault')),
+  )
+  return `Without the ${kinds.size === 1 ? [...kinds][0] : 'change'}${lacked.length > 1 ? 's' : ''}`
 }

@@ -116,6 +116,9 @@ test('a second thing that is done stands against the first, not against nothing'
   expect(comparedRunTitle(more, early, document)).toBe('S crashes at 4.7 ms')
   expect(comparedRunTitle(early, more, document)).toBe('Without the fault')
   expect(comparedRunTitle(whole, early, document)).toBe('Without the fault')
+  const call = { time: 0, action: 'call', target: 'A', text: 'add 1' }
+  const asked = { ...whole, inputs: { ...whole.inputs, interventions: [call] } }
+  expect(comparedRunTitle(whole, asked, document)).toBe('Without the operation')
   const lose = (target: string) => runView([{ time: 0, action: 'lose', target }])
   // It is lost when it is sent, not when that was asked for.
   const title = comparedRunTitle(lose('A.client/send1/SEND.1'), whole, document)

@@ -45,7 +45,7 @@ export const lesson: Lesson = {
       at: DONE,
       figure: 'costs',
       show,
-      text: 'Every message is copied into a kernel and out again, usually through a pipe. It also costs two system calls and a context switch in Unix. This work (the first three bars) takes {metric:hostSharePercent@hosted} of the time.\n\nTwelve of the fourteen messages are local, and only serve the daemons. The two bars for messages show what else all fourteen cost.',
+      text: 'Every message is copied into a kernel and out again, usually through a pipe. It also costs two system calls and a context switch in Unix. This work (the first three bars) takes {metric:hostSharePercent@hosted} of the time.\n\nTwelve of the fourteen messages are local, and only serve the daemons. The two bars for messages show the rest of the time that all fourteen take.',
     }),
     step.withoutButtons('bare', 'On bare hardware', {
       ...STRUCTURE,

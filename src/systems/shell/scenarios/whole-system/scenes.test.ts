@@ -82,7 +82,14 @@ test('a long session is drawn from a few lines back, until the cursor goes earli
     inputs: { interventions, parameters: {} },
     ...trial(wholeSystem, { interventions }),
   }
-  const sinceAt = (time) => recentFrom({ run, cursor: { time }, topic: null, other: null })
+  const sinceAt = (time) =>
+    recentFrom({
+      mode: { kind: 'shell', experiment: null },
+      run,
+      cursor: { time },
+      topic: null,
+      other: null,
+    })
   const since = sinceAt(23e9)
   const recent = await loadLessonModel({ ...run, since })
   const whole = await loadLessonModel({ ...run, since: sinceAt(5e9) })
