@@ -4,7 +4,7 @@ import { slidesOf } from '../../testing/library/slides.ts'
 import { legibleSize } from './legible-height.ts'
 
 /** The picture's box on a phone of 390×844. */
-const PHONE = { width: 390, height: 420 }
+const PHONE = { width: 390, height: 386 }
 
 test.each(['stale-cache', 'lost-reply'])(
   'on a phone, every lane of %s is in view without scrolling',

@@ -47,11 +47,11 @@ function leastHeight(runs: readonly PictureRun[], box: Size, part: Part): number
 function steadyHeight(run: PictureRun, box: Size): number | undefined {
   const { step } = run
   const seating = step?.show?.seating
-  const isSession = run.model.sections.length > 0 && run.model.stage !== undefined
-  if (!(seating || isSession) || (step?.show?.cards === false && !seating?.isStandard))
-    return undefined
+  // A session's figures come and go with its commands, and must stay in view beneath the stage.
+  if (!seating && run.model.sections.length > 0 && step?.show?.cards !== false) return box.height
+  if (!seating || (step.show?.cards === false && !seating.isStandard)) return undefined
   const width = box.width / scaleFor(box)
-  const origin = originOf(contentOf(run, undefined, AT_REST, width), width) && seating?.origin
+  const origin = originOf(contentOf(run, undefined, AT_REST, width), width) && seating.origin
   if (origin) return leastHeight([origin], box, WHOLE)
   const beginning = { ...step, first: undefined, until: undefined, to: BEGIN }
   return leastHeight([{ ...run, cursor: BEGIN, step: beginning }], box, MACHINES)
