@@ -1,7 +1,7 @@
 // The ways to the menu of a machine or a message. `page` may also be the frame of an embedded lesson.
 import type { FrameLocator, Locator, Page } from '@playwright/test'
 
-export const menuIn = (page: Page | FrameLocator): Locator => page.locator('.place-menu')
+export const menuIn = (page: Page | FrameLocator): Locator => page.locator('.action-menu')
 
 /** Opens the list of machines and messages by its key. */
 export async function openList(page: Page): Promise<Locator> {

@@ -4,8 +4,8 @@ import type { ChosenAmount, FaultChoice } from '../../analysis/fault-menu.ts'
 import { grouped } from '../../analysis/numbers.ts'
 import { ACTION_TABLE } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
+import { endHeldPlayback } from '../store/action-menu.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { endHeldPlayback } from '../store/place-menu.ts'
 import { keepArgument } from './asking.ts'
 
 interface Props {

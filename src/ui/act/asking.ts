@@ -7,11 +7,11 @@ import { downSentence, type Offer, type Offers, offersOf, parseCall } from '../.
 import { lineProblem } from '../../trace/terminal.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
+import { endHeldPlayback } from '../store/action-menu.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import { finishEntry, isByHandHere, presentOf } from '../store/changes/by-hand.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { staysHere } from '../store/modes/operations.ts'
-import { endHeldPlayback } from '../store/place-menu.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
 import { mayUse } from '../store/scenario.ts'
 

@@ -9,6 +9,7 @@ import type { Lane } from '../picture/lanes.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import type { Panel } from '../picture/scene.ts'
 import type { Point } from '../picture/sketch.ts'
+import type { ActionMenu } from '../store/action-menu.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import {
   delayFurther,
@@ -19,7 +20,6 @@ import {
 } from '../store/changes/by-hand.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { experimentHere } from '../store/modes/mode.ts'
-import type { PlaceMenu } from '../store/place-menu.ts'
 import { mayUse } from '../store/scenario.ts'
 import { type Arrowhead, arrowheadAt } from './arrowheads.ts'
 import { ask, offersNaming } from './asking.ts'
@@ -122,7 +122,7 @@ export class Pointing {
     else if (to && offer) this.open(svg, lane, from, { other: to.machine })
   }
 
-  open(svg: SVGSVGElement | null, lane: Lane, at: Point, more: Partial<PlaceMenu>): void {
+  open(svg: SVGSVGElement | null, lane: Lane, at: Point, more: Partial<ActionMenu>): void {
     const { x, y } = new DOMPoint(...at).matrixTransform(svg?.getScreenCTM() ?? undefined)
     // Beyond the last event, the menu acts at the instant on screen.
     const time = lane.timeAt(at[0]) === null ? {} : { time: this.timeAt(lane, at[0]) }

@@ -9,7 +9,7 @@ import { capital } from '../../analysis/names.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
-import type { PlaceMenu } from '../store/place-menu.ts'
+import type { ActionMenu } from '../store/action-menu.ts'
 
 /** The machine that the entity is, or whose process it is. */
 export function machineOf({ trace }: LessonModel, name: string): string | undefined {
@@ -20,7 +20,7 @@ export function machineOf({ trace }: LessonModel, name: string): string | undefi
     : undefined
 }
 
-export function titleOf(model: LessonModel, place: Place, menu: PlaceMenu): string {
+export function titleOf(model: LessonModel, place: Place, menu: ActionMenu): string {
   const { subject, receiver, isOnLane, time } = menu
   if (!subject) return `Machines and messages at ${moment(time)}`
   const { entity } = subject

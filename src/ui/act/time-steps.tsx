@@ -3,15 +3,15 @@ import { namedEventsOf } from '../../analysis/lesson/lane-events.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { formatTime } from '../../share/interventions.ts'
 import { Button } from '../controls/button.tsx'
+import type { ActionMenu } from '../store/action-menu.ts'
 import { isByHandHere, presentOf } from '../store/changes/by-hand.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { useAppStore } from '../store/context.ts'
-import type { PlaceMenu } from '../store/place-menu.ts'
 import { readTime } from '../story/move-form.tsx'
 import { entityOf } from './pointing.ts'
 
 interface Props {
-  readonly menu: PlaceMenu
+  readonly menu: ActionMenu
   readonly model: LessonModel
   readonly machine: string
 }

@@ -1,6 +1,6 @@
 /** The lesson of the draft's last valid version. */
 import { type KeyboardEvent, type ReactElement, useEffect } from 'react'
-import { PlaceMenu } from '../act/place-menu.tsx'
+import { ActionMenu } from '../act/action-menu.tsx'
 import { NoticeBar } from '../chrome/notice.tsx'
 import { Spoken } from '../chrome/spoken.tsx'
 import { Comparison } from '../chrome/top-bar.tsx'
@@ -65,7 +65,7 @@ function Content(): ReactElement {
       <div className="picture-place">
         {isMap ? null : <Tabs />}
         {isMap ? <MapPicture /> : <Picture />}
-        <PlaceMenu />
+        <ActionMenu />
         <RunProgress />
         <NoticeBar />
       </div>

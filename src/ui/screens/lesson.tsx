@@ -1,7 +1,7 @@
 /** The screen of a scenario, which is also the presentation and the embedded view. */
 
 import { type ReactElement, useState } from 'react'
-import { PlaceMenu } from '../act/place-menu.tsx'
+import { ActionMenu } from '../act/action-menu.tsx'
 import { TopBar } from '../chrome/top-bar.tsx'
 import { Button } from '../controls/button.tsx'
 import { Inspector } from '../inspector/lazy.ts'
@@ -75,7 +75,7 @@ export function Lesson(): ReactElement {
         ) : (
           <p className="picture-wait">The run appears when the code has no errors.</p>
         )}
-        <PlaceMenu />
+        <ActionMenu />
         {floats ? <Inspector isFloating /> : null}
       </div>
       <SystemPanels hidden={isMap || (foldsTerminals && !wantsTerminals)} />

@@ -14,11 +14,11 @@ import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { MapProgress } from '../../what-if/results/window-list.ts'
+import type { ActionMenu } from './action-menu.ts'
 import type { AppActions } from './app-actions.ts'
 import type { Theme } from './first-theme.ts'
 import type { Bookmark } from './modes/bookmark.ts'
 import type { Mode } from './modes/mode.ts'
-import type { PlaceMenu } from './place-menu.ts'
 import type { Runs } from './runs/runs.ts'
 
 /** A run on the page. Its trace is still growing until `summary` is set. */
@@ -212,7 +212,7 @@ export interface AppState {
   readonly singleKeys: boolean
   /** A message for the user, with an optional action. */
   readonly notice: Notice | null
-  readonly menu: PlaceMenu | null
+  readonly menu: ActionMenu | null
   /** What the user has last typed or chosen for each argument of an operation or fault. */
   readonly lastArguments: Readonly<Record<string, string>>
   /** `plot:` and the name of one of the scenario’s own plots. */

@@ -7,7 +7,7 @@ import { awaitsExplanation } from './changes/experiment.ts'
 import { isRunComplete } from './runs/on-screen.ts'
 import { whenReady } from './runs/when-ready.ts'
 
-export interface PlaceMenu {
+export interface ActionMenu {
   /** A machine, a message or a part of either. Without one, the menu lists the machines and messages. */
   readonly subject?: Mark | undefined
   /** What Details shows, if that is an event of the subject. */
@@ -31,7 +31,7 @@ export const instantOnScreen = (state: AppState): number =>
   Math.max(Math.round(state.cursor.time), readyTimeOf(state))
 
 /** By default a menu acts at the instant on screen. */
-export function openMenu(store: StoreApi<Store>, menu: Partial<PlaceMenu>): void {
+export function openMenu(store: StoreApi<Store>, menu: Partial<ActionMenu>): void {
   const open = (): void => {
     const state = store.getState()
     if (state.run) store.setState({ menu: { time: instantOnScreen(state), ...menu } })

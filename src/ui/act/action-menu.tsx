@@ -14,10 +14,10 @@ import { Button } from '../controls/button.tsx'
 import { Popup } from '../controls/popup.tsx'
 import { keyOf } from '../keyboard/keyboard.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
+import type { ActionMenu as Menu } from '../store/action-menu.ts'
 import type { RunView } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import type { PlaceMenu as Menu } from '../store/place-menu.ts'
 import { challengeHere } from '../store/scenario.ts'
 import { Faults, type MenuPlace, placeOf } from './faults.tsx'
 import { MenuList } from './menu-list.tsx'
@@ -27,13 +27,13 @@ import { showDetails } from './pick.ts'
 import { entityOf } from './pointing.ts'
 import { machineOf, titleOf } from './subject.ts'
 import { TimeSteps } from './time-steps.tsx'
-import './place-menu.css'
+import './action-menu.css'
 
 /** The page's keys that work on the selection. In a menu they mean its subject. */
 const SELECTION_KEYS = ['w', ',', '.', 'Shift+ArrowLeft', 'Shift+ArrowRight']
 
 /** It stands in the picture's frame, where it looks for its machine. */
-export function PlaceMenu(): ReactElement {
+export function ActionMenu(): ReactElement {
   const menu = useApp((s) => s.menu)
   const run = useApp((s) => s.run)
   const model = lessonModelOf(run)
@@ -116,7 +116,7 @@ function OpenMenu({ frame, ...props }: Props & { readonly frame: HTMLElement }):
     <Popup
       {...{ anchor, onKeyDown }}
       label={title}
-      className="place-menu"
+      className="action-menu"
       page={`${subject?.entity} ${isMore}`}
       focus={isPointedAt && !isMore ? [] : [...first, '.act']}
       onClose={() => store.setState({ menu: null })}
