@@ -18,33 +18,48 @@ const userNamesOf = perTrace((trace): ReadonlyMap<string, string> => {
   return names
 })
 
+/** An id, and the path of a child below it. An entity's name, such as `P1/T50`, does not match. */
+const PATH = /(?<![\w/])(T\d+)((?:\.\d+)*)\b/g
+
+/** The user calls the first child of `T` `T1`. */
+const userPath = (trace: Trace, id: string, below: string): string | undefined =>
+  userNamesOf(trace)
+    .get(id)
+    ?.replace(/^\w+/, (top) => top + below.replaceAll('.', ''))
+
 /** Replaces ids such as `T50` and `T50.1` in a text by the user's names, `T` and `T1`. */
 export function userNames({ trace }: { readonly trace: Trace }): (text: string) => string {
-  const names = userNamesOf(trace)
-  return (text) =>
-    text.replace(
-      /\b(T\d+)((?:\.\d+)*)\b/g,
-      (path, id, below) =>
-        names.get(id)?.replace(/^\w+/, (top) => top + below.replaceAll('.', '')) ?? path,
-    )
+  return (text) => text.replace(PATH, (path, id, below) => userPath(trace, id, below) ?? path)
 }
 
+/** By id. The user's transactions are not counted, so that they do not change the number of the lesson's own. */
 const namesOf = perTrace((trace): ReadonlyMap<string, string> => {
-  // The user's transactions and a shell's have names already.
-  if (indexesOf(trace, 'userBegan').length + indexesOf(trace, 'changeProposed').length > 0)
-    return new Map()
+  // A shell's transactions have names already.
+  if (indexesOf(trace, 'changeProposed').length > 0) return new Map()
+  const users = userNamesOf(trace)
+  const children = recordsOf(trace, ['treeNodeBegun']).flatMap(({ label }) => {
+    const name = userNames({ trace })(label)
+    return name === label ? [] : name
+  })
   const ids = [...new Set(recordsOf(trace, ['change:branchState']).map(({ name }) => name))]
-  const names = new Map(ids.map((id, i) => [id, `T${i + 1}`]))
-  return [...names.values()].some((name) => names.has(name)) ? new Map() : names
+  const numbers = ids.filter((id) => !users.has(id)).map((id, i) => [id, `T${i + 1}`] as const)
+  // Ids stay if a number is also the name of a user's child, or if a name could be taken for an id.
+  const isTaken = numbers.some(([, name]) => children.includes(name))
+  const names = new Map([...(isTaken ? [] : numbers), ...users])
+  return [...names.values(), ...children].some((name) => names.has(name)) ? new Map() : names
 })
+
+function nameOfPath(trace: Trace, id: string, below: string): string {
+  return userPath(trace, id, below) ?? (namesOf(trace).get(id) ?? id) + below
+}
 
 export const hasNumbers = (trace: Trace): boolean => trace.isWhole && namesOf(trace).size > 0
 
-/** Replaces the ids in a text, or in all texts of plain data. An entity's name, such as `P1/T50`, stays. */
+/** Replaces the ids in a text, or in all texts of plain data. */
 export function numbered<T>(trace: Trace, value: T): T {
   if (!hasNumbers(trace)) return value
   if (typeof value === 'string')
-    return value.replace(/(?<![\w/])T\d+\b/g, (id) => namesOf(trace).get(id) ?? id) as T
+    return value.replace(PATH, (_, id, below) => nameOfPath(trace, id, below)) as T
   if (Array.isArray(value)) return value.map((each) => numbered(trace, each)) as T
   if (value?.constructor !== Object) return value
   const entries = Object.entries(value).map(([key, each]) => [key, numbered(trace, each)])

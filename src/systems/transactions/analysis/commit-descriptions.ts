@@ -53,8 +53,7 @@ export const COMMIT_SENTENCES = {
   lockDenied: ({ trace, entity, waiter }) =>
     `${processName(trace, waiter)} stops waiting for ${entityTitle(trace, entity)}: its transaction has aborted.`,
   userAsked: ({ who, request }) => `${who} starts **${request}**.`,
-  userBegan: ({ transaction, label }) =>
-    `the user’s transaction **${label}** gets the id T${transaction}.`,
+  userBegan: ({ transaction }) => `the user’s transaction **T${transaction}** begins.`,
   itemSeen: ({ trace, entity, host, reader }) =>
     `${processName(trace, reader)} **reads** ${trace.localName(entity)} of ${host}.`,
 } satisfies Descriptions

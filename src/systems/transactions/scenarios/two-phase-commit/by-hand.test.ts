@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
+import { recordSentence } from '../../../../analysis/describe-record.ts'
+import { invariantsAt } from '../../../../analysis/invariants.ts'
 import { RandomStream } from '../../../../engine/random.ts'
+import type { ExplainedRun } from '../../../../experiment/explanation.ts'
 import { parseFault } from '../../../../search/mutants.ts'
+import { explainedRun } from '../../../../testing/experiments.ts'
 import { figureOf } from '../../../../testing/lesson-run.ts'
 import { told } from '../../../../testing/told.ts'
 import { records, trial } from '../../../../testing/trial.ts'
@@ -107,4 +111,42 @@ test('a lost vote is followed by the resend that recovers it', async () => {
   const steps = schedule(`begin T, write T a 1, write T b 1, commit T, ${vote}`)
   const { causes } = await told(twoPhaseCommit, steps, { parameters: { byHand: 'on' } })
   expect(causes).toMatch(/YES from P2 to C is lost.*C resends PREPARE.*C commits T/s)
+})
+
+/** The lesson's own transaction commits everywhere, and the user's T aborts at C and P1. */
+const BESIDE_LESSON = {
+  parameters: { fanOut: 'parallel' },
+  interventions: schedule(
+    '58.2ms:call:C:begin T, 115ms:call:C:write T a 1, 857ms:call:C:commit T',
+  ).map(parseFault),
+}
+
+/** All sentences of a run's records, reasons and operations, and the labels of its picture. */
+function textsOf({ model, interventions }: ExplainedRun): string[] {
+  const { trace, setup, items, phases, cards } = model
+  const { decisions, operations } = model.work()
+  return [
+    ...Array.from({ length: trace.length }, (_, i) =>
+      recordSentence({ trace, setup, interventions }, i),
+    ),
+    ...decisions.map(({ act, reason }) => `${act} ${reason}`),
+    ...operations.map(({ sentence }) => sentence ?? ''),
+    ...items.all.map(({ label }) => label),
+    JSON.stringify([phases, cards.map(({ rows, statuses }) => [rows, statuses])]),
+  ]
+}
+
+test('the lesson’s transaction is still T1 after the user has begun T', async () => {
+  const texts = textsOf(await explainedRun(twoPhaseCommit, BESIDE_LESSON))
+  expect(texts).toEqual(expect.arrayContaining(['T1 commits', 'T aborts']))
+  expect(texts.filter((text) => /\bT([2-9]|\d\d)/.test(text))).toEqual([])
+})
+
+test('the events and the checks call the user’s transaction T', async () => {
+  const interventions = schedule('write T a, commit T, crash:C').map(parseFault)
+  const blocked = await explainedRun(twoPhaseCommit, { parameters, interventions })
+  const { model } = blocked
+  const checks = invariantsAt(model, model.trace.length).map(({ sentence }) => sentence ?? '')
+  expect(checks.join()).toMatch(/\bT\b/)
+  expect([...checks, ...textsOf(blocked)].filter((text) => /\bT\d/.test(text))).toEqual([])
 })
