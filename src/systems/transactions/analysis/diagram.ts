@@ -63,6 +63,8 @@ export function describeLogs(lesson: Lesson, withIds = true, onCards = true): vo
 export function describeBranches(lesson: Lesson, unreported?: ReadonlySet<number>): void {
   const readOnlyVotes = lesson.records('voted').filter(({ vote }) => vote === 'readOnly')
   const readOnly = new Set(readOnlyVotes.map(({ entity }) => entity))
+  // Beside a user's transaction, a bare “committed” would be read as its outcome.
+  const hasUsers = lesson.records('userBegan').length > 0
   const named = userNames(lesson)
   const inDoubt = new Map<number, LessonRecord>()
   for (const record of lesson.records('change:branchState', 'recovered', 'logForced')) {
@@ -79,7 +81,7 @@ export function describeBranches(lesson: Lesson, unreported?: ReadonlySet<number
     const { entity } = record
     const since = inDoubt.get(entity)
     const text = record.type === 'recovered' ? record.state : record.after
-    const whose = named(record.name) === record.name ? '' : `${named(record.name)} `
+    const whose = hasUsers ? `${named(record.name)} ` : ''
     if (text !== 'none') lesson.status(record, entity, whose + text, TONES[text])
     else if (readOnly.has(entity)) lesson.status(record, entity, `${whose}read-only`, 'muted')
     if (since && text === 'prepared' && record.type !== 'recovered') continue

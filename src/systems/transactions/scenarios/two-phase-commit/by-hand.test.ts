@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { recordSentence } from '../../../../analysis/describe-record.ts'
 import { invariantsAt } from '../../../../analysis/invariants.ts'
+import { withoutName } from '../../../../analysis/transaction-names.ts'
 import { RandomStream } from '../../../../engine/random.ts'
 import type { ExplainedRun } from '../../../../experiment/explanation.ts'
 import { parseFault } from '../../../../search/mutants.ts'
@@ -149,4 +150,13 @@ test('the events and the checks call the user’s transaction T', async () => {
   const checks = invariantsAt(model, model.trace.length).map(({ sentence }) => sentence ?? '')
   expect(checks.join()).toMatch(/\bT\b/)
   expect([...checks, ...textsOf(blocked)].filter((text) => /\bT\d/.test(text))).toEqual([])
+})
+
+test('beside the user’s transaction, each state names its own', async () => {
+  const statesIn = ({ model }: ExplainedRun) =>
+    model.cards.map(({ statuses }) => statuses.at(-1)?.text)
+  const both = await explainedRun(twoPhaseCommit, BESIDE_LESSON)
+  expect(statesIn(both)).toEqual(['T aborted', 'T aborted', 'T1 committed', 'T1 committed'])
+  expect(withoutName(both.model.trace, 'T1 committed')).toBe('committed')
+  expect(statesIn(await explainedRun(twoPhaseCommit, {}))).toEqual(Array(4).fill('committed'))
 })
