@@ -90,7 +90,7 @@ function describeSuccess(work: WorkDraft, { start, end }: UserCall, name: string
   const state = (act: string, reason: string): void =>
     end && work.because(end, end.host, act, reason)
   if (end?.type === 'userBegan')
-    state(`takes no lock for ${name}`, 'a transaction locks an item only when it first uses it')
+    state(`begins ${name} without a lock`, 'a transaction locks an item only when it first uses it')
   else if (end?.type === 'clientRead')
     state(`reads ${item} for ${name}`, `no other transaction has an exclusive lock on ${item}`)
   else if (end?.type === 'clientWrote')

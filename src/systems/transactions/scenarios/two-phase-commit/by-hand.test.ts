@@ -160,3 +160,12 @@ test('beside the user’s transaction, each state names its own', async () => {
   expect(withoutName(both.model.trace, 'T1 committed')).toBe('committed')
   expect(statesIn(await explainedRun(twoPhaseCommit, {}))).toEqual(Array(4).fill('committed'))
 })
+
+test('a begin that ends after the user has asked for a write is not told as that write', async () => {
+  const { causes } = await told(
+    twoPhaseCommit,
+    schedule('58.2ms:call:C:begin T, 115ms:call:C:write T a 1'),
+    { parameters: BESIDE_LESSON.parameters },
+  )
+  expect(causes).toMatch(/“write T a 1”.*C begins T without a lock.*C writes a for T/s)
+})
