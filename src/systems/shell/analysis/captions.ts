@@ -227,7 +227,9 @@ function sentenceOf(run: LessonRun, record: Captioned, prefix: number): string |
     case 'printBegun':
       return `${host} prints the file ${baseName(record.file)}.`
     case 'replicaCaughtUp':
-      return `${host} has copied the versions that it missed.`
+      return record.files > 0
+        ? `${host} has copied the versions that it missed.`
+        : `${host} has looked for newer versions of its files, and has found none.`
     default:
       return ofFault(record)
   }

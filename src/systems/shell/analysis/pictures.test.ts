@@ -183,3 +183,18 @@ test.each([WIDE, PHONE])(
     expect(machines.shapes.filter(({ stroke }) => stroke === 'group')).toHaveLength(1)
   },
 )
+
+const captionsOf = (model) => model.events.map((at) => captionAt(model, at + 1)).join('\n')
+
+test.each([
+  [100, 'F1 has looked for newer versions of its files, and has found none.'],
+  [600, 'F1 has copied the versions that it missed.'],
+])('after a write at %i ms, the caption of a restarted server is “%s”', async (ms, caption) => {
+  const lines = [
+    [ms, 'W1', 'echo one > note'],
+    [500, 'crash', 'F1'],
+    [5000, 'reboot', 'F1'],
+  ]
+  const model = await session(...lines.sort((a, b) => a[0] - b[0]))
+  expect(captionAt(model, model.trace.length)).toBe(caption)
+})
