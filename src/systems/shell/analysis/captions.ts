@@ -4,7 +4,7 @@ import type { EntityId, LessonRecord, LessonRun, Trace } from '../../../analysis
 import { countWhile, hostName, perTrace, pushTo, recordsOf } from '../../../analysis/api.ts'
 import { machinesIn } from '../../../trace/run-inputs.ts'
 import { FAULT } from '../records.ts'
-import { inDoubt, transactionsOf, transactionWithId } from './transactions.ts'
+import { inDoubt, type Transaction, transactionsOf, transactionWithId } from './transactions.ts'
 import { baseName, errorOf, isReplicated, jobsOf, lineOf, listed, shortLabel } from './work.ts'
 
 const KINDS = [
@@ -73,6 +73,17 @@ function lasts(trace: Trace, record: Captioned, prefix: number, ...ends: string[
   )
 }
 
+/** Such as `write b and delete a`, given the verb for the files that stay. Without a commit, either may be meant. */
+function changesOf({ writes, deletes, outcome }: Transaction, verb: string): string {
+  if (outcome !== 'committed') return `change ${listed(writes, 'files')}`
+  const kept = writes.filter((file) => !deletes.includes(file))
+  const parts = [
+    ...(kept.length > 0 ? [`${verb} ${listed(kept, 'files')}`] : []),
+    ...(deletes.length > 0 ? [`delete ${listed(deletes, 'files')}`] : []),
+  ]
+  return parts.join(' and ')
+}
+
 function ofTransaction(
   trace: Trace,
   record: Captioned<'changeProposed' | 'voted' | 'decided'>,
@@ -84,10 +95,10 @@ function ofTransaction(
     type === 'changeProposed' ? `T${record.transaction}` : record.name,
   )
   if (!transaction) return null
-  const { name, writes, coordinator, votes, stale } = transaction
-  const files = listed(writes, 'files')
+  const { name, coordinator, votes, stale } = transaction
+  const changes = changesOf(transaction, 'write')
   if (type === 'changeProposed')
-    return `${host} sends ${files} to the file servers, as transaction ${name}.`
+    return `${host} asks the file servers to ${changes}, as transaction ${name}.`
   const voters = machines([
     ...new Set(
       votes
@@ -98,10 +109,10 @@ function ofTransaction(
   if (type === 'voted')
     return record.vote === 'no'
       ? `${host} votes NO on ${name}.`
-      : `${coordinator} collects the votes on ${name}, which writes ${files}: YES from ${voters}.`
+      : `${coordinator} collects the votes on ${name}, which is to ${changes}: YES from ${voters}.`
   if (host !== coordinator) return null
   if (record.decision === 'commit')
-    return `${host} commits ${name}, and tells ${voters} to keep ${files}.`
+    return `${host} commits ${name}, and tells ${voters} to ${changesOf(transaction, 'keep')}.`
   return stale && stale.index < record.index
     ? `${host} aborts ${name}, because ${baseName(stale.path)} has changed since ${name} read it.`
     : `${host} aborts ${name}, so no file changes.`

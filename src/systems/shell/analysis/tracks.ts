@@ -111,7 +111,7 @@ function describeTransactions(lesson: Lesson): void {
   for (const transaction of transactionsOf(lesson.trace).toSorted(
     (a, b) => startOf(a) - startOf(b),
   )) {
-    const { name, ids, to, writes, votes, decisions, command, coordinator } = transaction
+    const { name, ids, to, writes, deletes, votes, decisions, command, coordinator } = transaction
     const topics = (at: RecordIndex): void =>
       lesson.topic(at, commandTopic(command), ...transactionTopics(transaction))
     const from = startOf(transaction)
@@ -120,7 +120,8 @@ function describeTransactions(lesson: Lesson): void {
       transaction,
       Math.min(NONE, ...ids.flatMap((id) => prepares.get(id) ?? [])),
     )
-    const label = writes.length > 0 ? `${name}: write ${cut(writes.join(', '))}` : name
+    const verb = deletes.length === writes.length ? 'delete' : 'write'
+    const label = writes.length > 0 ? `${name}: ${verb} ${cut(writes.join(', '))}` : name
     lesson.span(from, to, laneFor(from, to), label, { tone: 'timer', durable: true, stages })
     topics(from)
     const decision = decisions.find(

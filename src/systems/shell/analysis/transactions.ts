@@ -27,6 +27,8 @@ export interface Transaction {
   outcome?: 'committed' | 'aborted' | undefined
   readonly reads: Read[]
   writes: string[]
+  /** Those of its writes that are deletions. The trace shows them only once it has committed. */
+  deletes: string[]
   readonly votes: LessonRecord<'voted'>[]
   readonly decisions: LessonRecord<'decided'>[]
   /** The first write by another transaction to a file that this one has read. */
@@ -53,6 +55,8 @@ type Relevant = LessonRecord<(typeof KINDS)[number]>
 class Reader {
   readonly all: Transaction[] = []
   readonly byId = new Map<string, Transaction>()
+  /** The versions that each transaction's latest attempt writes. */
+  readonly versions = new Map<Transaction, LessonRecord<'changeWrites'>[]>()
   private readonly trace: Trace
   /** By process: the transaction that it may still continue. */
   private readonly current = new Map<EntityId, Transaction>()
@@ -80,6 +84,7 @@ class Reader {
       to: NONE,
       ids: [],
       writes: [],
+      deletes: [],
       votes: [],
       decisions: [],
     }
@@ -96,6 +101,7 @@ class Reader {
     const transaction = known && known.outcome !== 'committed' ? known : this.open(record, false)
     transaction.ids.push(`T${record.transaction}`)
     this.byId.set(`T${record.transaction}`, transaction)
+    this.versions.delete(transaction)
     Object.assign(transaction, {
       command: commandOf(this.trace, entity, index),
       coordinator: this.trace.localName(this.trace.parentOf(record.coordinator)),
@@ -141,8 +147,10 @@ class Reader {
     else if (type === 'changeProposed') this.propose(record)
     else if (type === 'changeReads' && !own?.reads.some(({ path }) => path === record.path))
       own?.reads.push(record)
-    else if (type === 'changeWrites') own?.writes.push(baseName(record.path))
-    else if (type === 'voted') this.byId.get(record.name)?.votes.push(record)
+    else if (type === 'changeWrites' && own) {
+      own.writes.push(baseName(record.path))
+      pushTo(this.versions, own, record)
+    } else if (type === 'voted') this.byId.get(record.name)?.votes.push(record)
     else if (type === 'decided') {
       const transaction = this.byId.get(record.name)
       transaction?.decisions.push(record)
@@ -169,6 +177,10 @@ const read = perTrace((trace) => {
       .sort((a, b) => a.index - b.index)
     if (first && first.index < transaction.to && transaction.outcome !== 'committed')
       transaction.stale = first
+    if (transaction.outcome === 'committed')
+      transaction.deletes = (reader.versions.get(transaction) ?? [])
+        .filter(({ path, version }) => stored.get(path)?.some((each) => each.version === -version))
+        .map(({ path }) => baseName(path))
   }
   return reader
 })
