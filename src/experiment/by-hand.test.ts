@@ -200,3 +200,12 @@ test('equal decisions of separate calls each follow their own call', async () =>
   })
   expect(causes).toMatch(/^(You tell A: “add milk”\.\nA adds milk at once.*\n){2}/)
 })
+
+test('a restart that changes no operation does not bring back an earlier headline', async () => {
+  const document = libraryDocument('raft-election')
+  const crash = ['1us:call:S1:elect', '19.927ms:crash:S1']
+  for (const entries of [crash, [...crash, '209ms:reboot:S1']]) {
+    const { title } = await told(document, entries, { parameters: { byHand: 'on' } })
+    expect(title).toBe('S4 is elected leader of term 2')
+  }
+})

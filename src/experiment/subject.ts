@@ -87,9 +87,12 @@ export function subjectOfValues({ pairs }: Context): Pair | undefined {
   )
 }
 
-/** What the latest entry asks for, or strikes, or else the first operation that ends after it. */
-export function subjectByHand(context: Context): Pair | undefined {
-  const { entries, asked, pairs } = context
+/**
+ * What the latest entry asks for, or strikes, or else the first operation that ends after it. A fault after which no
+ * operation ends leaves the subject as it was.
+ */
+export function subjectByHand(context: Context, entries = context.entries): Pair | undefined {
+  const { asked, pairs } = context
   const [entry, last] = [entries.at(-1), [...asked.values()].at(-1) ?? pairs.at(-1)]
   if (!entry || isCall(entry.intervention)) return last
   const endsLater = (pair: Pair): boolean => eitherOf(pair).end >= entry.record
@@ -97,6 +100,6 @@ export function subjectByHand(context: Context): Pair | undefined {
     [...asked.values()].findLast(endsLater) ??
     struckBy(context, entry)[0] ??
     pairs.find(endsLater) ??
-    last
+    subjectByHand(context, entries.slice(0, -1))
   )
 }
