@@ -209,3 +209,12 @@ test('the captions tell a deletion from a write', async () => {
   const undecided = await session([100, 'W2', 'rm util.c'], [170, 'crash', 'W2'])
   expect(captionsOf(undecided)).toContain('W2 asks the file servers to change util.c')
 })
+
+test.each([
+  ['succeeds', []],
+  ['fails', [[344, 'W2', 'rm util.c']]],
+])('a job is no longer drawn after its make %s', async (_, lines) => {
+  const model = await session([72, 'W1', 'make -j4'], ...lines, [9000, 'W1', 'jobs'])
+  expect(pictureOf(model, 1000).machines.description).toContain('job 1 “make -j4”')
+  expect(pictureOf(model, 9001).machines.description).not.toContain('job 1')
+})

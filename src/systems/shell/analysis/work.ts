@@ -89,12 +89,20 @@ export const jobsOf = perTrace((trace): readonly Job[] => {
   const jobs: Job[] = []
   const current = new Map<number, Job>()
   const members = new Map<EntityId, Member>()
+  const programs = programsOf(trace)
+  // The processes that run make's recipes may stay in the kernel's group after make has gone, but do nothing more.
+  const leavesWith = (process: EntityId, other: EntityId): boolean =>
+    process === other ||
+    (programs.get(process) === 'sh-recipe' &&
+      programs.get(other) === 'sh-make' &&
+      commands.get(process) === commands.get(other) &&
+      trace.parentOf(process) === trace.parentOf(other))
   for (const record of recordsOf(trace, ['joined', 'left', 'crash'])) {
     const { type, index } = record
     const command = type === 'crash' ? undefined : commands.get(record.member)
     if (type !== 'joined') {
       for (const [process, member] of members)
-        if (type === 'crash' ? member.host === record.host : process === record.member) {
+        if (type === 'crash' ? member.host === record.host : leavesWith(process, record.member)) {
           member.to = index
           members.delete(process)
         }
