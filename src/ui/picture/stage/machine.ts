@@ -23,9 +23,11 @@ function drawState(
   view: CardView,
   isDark: boolean,
 ): void {
+  const hasStatus = slot.things.some(({ thing }) => thing.state === 'status')
   for (const { thing, box, isInside } of slot.things) {
-    // The state that gives a machine its colour also tells of its crash.
+    // The state that gives a machine its colour also tells of its crash, unless the status does that.
     const tellsCrash = showsCrash(slot.set, view) && thing.state === slot.set.colour
+    if (tellsCrash && hasStatus && thing.state !== 'status') continue
     const state = stateOf(moment, view, tellsCrash ? 'status' : thing.state)
     if (!state) continue
     const before = sketch.highlights.length

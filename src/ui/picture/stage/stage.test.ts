@@ -298,3 +298,9 @@ test('a stage is drawn beside the code without a call of show', () => {
   const state = { screen: 'protocol', document, other: null, run: trial(document) }
   expect(replacesCards(state)).toBe(false)
 })
+
+test('a machine that shows both its status and the state that colours it says “crashed” once', async () => {
+  const crash = { time: 1e6, action: 'crash', target: 'H3' }
+  const at = await stageOf(libraryDocument('host-selection'), [crash], { hosts: 6 })
+  expect(textsOf(at(2)).filter((text) => text === 'crashed')).toHaveLength(1)
+})
