@@ -72,6 +72,15 @@ type Departure = Boundary & { readonly host: EntityId }
 const messageOf = ({ trace }: LessonModel, entity: EntityId): EntityId[] =>
   [EntityType.frame, EntityType.exchange].map((type) => trace.within(entity, type))
 
+/** Whether a record says that a frame of a drawn message has left its sender. */
+export function isDepartureOf(model: LessonModel, item: Item, record: RecordIndex): boolean {
+  const { trace, setup } = model
+  if (setup.protocol || record === NONE || item.entity === NONE || record < item.at) return false
+  if (trace.kind(record) !== Kind.frameDone) return false
+  const message = messageOf(model, item.entity).find((each) => each !== NONE)
+  return message !== undefined && messageOf(model, trace.entity(record)).includes(message)
+}
+
 /** The frame whose arrival begins a write, or NONE if the write follows from something else. */
 function frameBehind({ trace }: LessonModel, open: RecordIndex): EntityId {
   for (let at = trace.cause(open); at !== NONE; at = trace.cause(at)) {

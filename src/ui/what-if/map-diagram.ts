@@ -16,6 +16,7 @@ import { MARGIN } from '../picture/sequence/layout.ts'
 import { drawPartitions } from '../picture/sequence/partitions.ts'
 import { Sketch } from '../picture/sketch.ts'
 import { type BandedGrid, bandedGrid, NARROWEST } from './banded-grid.ts'
+import { type EdgeOf, laneEdges } from './lane-edges.ts'
 
 /** A page begins at the item `start`, and goes no further than `end`. Without a start, it ends there. */
 export interface PagePlace {
@@ -47,8 +48,8 @@ export interface MapDiagram {
   /** The adjacent pages. */
   readonly earlier: PagePlace | null
   readonly later: PagePlace | null
-  /** Where an event lies. One that is not drawn lies between its neighbours in time. */
-  xOf(record: RecordIndex, ns: number): number
+  /** Where an event of a machine lies on that machine's lane. */
+  readonly edgeOf: EdgeOf
 }
 
 /** A machine whose events lie on other lanes, such as those of its disks, needs one of its own for its band. */
@@ -120,6 +121,7 @@ export function mapDiagram(moment: Moment, size: Size, place: PagePlace): MapDia
   const { items, earlier, end } = scroll
   const grid = layout.grid as BandedGrid
   const right = size.width - MARGIN
+  /** An event that is not drawn lies between its neighbours in time. */
   const xOf = (record: RecordIndex, ns: number): number => {
     const own = ticks.find(({ at }) => at === record)
     if (own) return own.x
@@ -139,7 +141,8 @@ export function mapDiagram(moment: Moment, size: Size, place: PagePlace): MapDia
   // A quarter of the page stays in view, so that the eye finds its place again.
   const kept = Math.floor((end - earlier) / 4)
   return {
-    ...{ sketch, layout, grid, xOf },
+    ...{ sketch, layout, grid },
+    edgeOf: laneEdges(moment.model, layout.slots, xOf),
     fromNs: earlier > 0 ? timeOf(earlier) : 0,
     toNs: timeOf(end),
     earlier: earlier > 0 ? { end: earlier + kept } : null,

@@ -3,7 +3,7 @@ import { inputsOfRound } from '../../document/case-rounds.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { stretchOf } from '../../experiment/fault-points.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { faultMapOf } from '../../what-if/fault-map.ts'
+import { faultMapOf, tryPoint } from '../../what-if/fault-map.ts'
 import { linesOf } from '../../what-if/results/window-list.ts'
 import { overlap } from '../picture/sketch.ts'
 import { fitted } from './fitted.ts'
@@ -66,4 +66,47 @@ test.each(MAPS)('the pages of %s together place every window of %s', async (id, 
   }
   expect(lines.length).toBeGreaterThan(3)
   expect(lines.filter(({ number }) => !seen.has(number))).toEqual([])
+})
+
+/** The bands of one machine's crashes, and the things that are drawn on its lane. */
+async function laneOf(id, changes, machine) {
+  const document = libraryDocument(id)
+  const map = await faultMapOf(document, { ...defaultInputs(document), ...changes }, 'crash')
+  const { points, baseline } = map
+  const outcomes = new Map()
+  for (const [index, point] of points.entries())
+    if (point.machine === machine) outcomes.set(index, await tryPoint(map, index))
+  const moment = momentOfMap(baseline.model, 'crash')
+  const diagram = mapDiagram(moment, { width: 920, height: 590 }, { start: 0 })
+  const endNs = Math.max(...points.map(({ toNs }) => toNs))
+  const bands = placeWindows(diagram, linesOf([], { points, outcomes }), endNs)
+  return {
+    startOf: (name) =>
+      bands.find(({ window: { outcome } }) => [outcome.case, outcome.result].includes(name)).box.x,
+    drawn: (label) =>
+      diagram.layout.slots.findLast(
+        ({ item }) => item.node.name === machine && item.label.startsWith(label),
+      ),
+  }
+}
+
+const PARALLEL = { parameters: { fanOut: 'parallel' } }
+
+test('the coordinator’s band changes where its messages leave, and not where they arrive', async () => {
+  const { startOf, drawn } = await laneOf('two-phase-commit', PARALLEL, 'C')
+  expect(startOf('blocks')).toBeCloseTo(drawn('PREPARE').x)
+  expect(startOf('coordinator-after-commit')).toBeCloseTo(drawn('COMMIT').x)
+})
+
+test('a participant’s band changes where the box of its forced write ends', async () => {
+  const { startOf, drawn } = await laneOf('two-phase-commit', PARALLEL, 'P3')
+  const { box } = drawn('log COMMIT')
+  expect(startOf('ok')).toBeCloseTo(box.x + box.width)
+})
+
+test('a proposer’s band turns wrong where its ACCEPT leaves', async () => {
+  const interventions = [{ time: 0, action: 'isolate', target: 'A3,P2' }]
+  const changes = { parameters: { quorum: 1 }, seed: 6, interventions }
+  const { startOf, drawn } = await laneOf('paxos', changes, 'P1')
+  expect(startOf('wrong')).toBeCloseTo(drawn('ACCEPT').x)
 })

@@ -50,16 +50,17 @@ function bandsOf(
   own: readonly Listed[],
   endNs: number,
 ): PlacedWindow[] {
-  const { xOf, fromNs, toNs } = diagram
+  const { edgeOf, fromNs, toNs } = diagram
   const limits = [place.x, place.x + place.width] as const
   const inOrder = own.toSorted((a, b) => a.window.fromNs - b.window.fromNs)
   const edges = inOrder.map(({ window }, i): [number, number] => {
+    const { host } = window.point
     const next = inOrder[i + 1]?.window
     // Several events may share the instant at which two windows meet.
     const closing = next?.fromNs === window.toNs ? next.from : window.to
     return [
-      window.fromNs <= fromNs && i === 0 ? limits[0] : xOf(window.from, window.fromNs),
-      window.toNs >= Math.min(toNs, endNs) ? limits[1] : xOf(closing, window.toNs),
+      window.fromNs <= fromNs && i === 0 ? limits[0] : edgeOf(host, window.from, window.fromNs),
+      window.toNs >= Math.min(toNs, endNs) ? limits[1] : edgeOf(host, closing, window.toNs),
     ]
   })
   const least = Math.min(NARROWEST, place.width / own.length)
