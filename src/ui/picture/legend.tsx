@@ -3,10 +3,13 @@ import type { ReactElement } from 'react'
 import type { Fate } from '../../analysis/lesson/cable.ts'
 import type { Tone } from '../../analysis/lesson/figure.ts'
 import { drawFailure } from './failures.ts'
+import { drawBreak } from './machines/network.ts'
 import { drawBracket, drawCount } from './sequence/items.ts'
 import { shadeWait } from './sequence/waits.ts'
 import { Shapes } from './shapes.tsx'
-import { Sketch } from './sketch.ts'
+import { centreOf, Sketch } from './sketch.ts'
+import { drawBolt } from './stage/bodies.ts'
+import { TONES } from './tones.ts'
 import './legend.css'
 
 type Draw = (sketch: Sketch) => void
@@ -27,7 +30,7 @@ const failure =
     drawFailure(sketch, [44, 18], fate)
   }
 
-const ENTRIES: Readonly<Record<string, Draw>> = {
+export const ENTRIES: Readonly<Record<string, Draw>> = {
   'Request or one-way message': arrow('request'),
   'Reply or acknowledgement': arrow('reply'),
   Multicast: (sketch) => {
@@ -50,10 +53,21 @@ const ENTRIES: Readonly<Record<string, Draw>> = {
   },
   'What this step is about': (sketch) => sketch.chip(BOX, 'COMMIT', 'plain', ['COMMIT']),
   'Busy or decided': chip('running', 'strong'),
-  'Waiting or tentative': chip('in doubt', 'pending'),
+  'Waiting or tentative': chip('waiting', 'pending'),
+  'A state that holds up work': (sketch) => {
+    const { ink, ...paint } = TONES.timer
+    sketch.rect(BOX, paint, BOX.height / 2)
+    sketch.text(centreOf(BOX), 'in doubt', { bold: true, anchor: 'middle', ink })
+  },
   'A timer expires': chip('timeout', 'timer'),
   'The machine is down': chip('crashed', 'loss'),
-  'Network partition': (sketch) =>
+  'The machine has crashed': (sketch) => drawBolt(sketch, [44, 14]),
+  'Partition that breaks the cable': (sketch) => {
+    const cable = { x: 4, y: 9, width: 80, height: 10 }
+    sketch.rect(cable, { fill: 'sunken', stroke: 'wire' }, 5)
+    drawBreak(sketch, cable, 44, '')
+  },
+  'Partition between lanes or machines': (sketch) =>
     sketch.line([4, 14], [84, 14], { stroke: 'loss', weight: 3, dashed: true }),
   'Member of group 1': chip('① make', 'group'),
   'Hidden state; click to open': chip('+2', 'muted'),
