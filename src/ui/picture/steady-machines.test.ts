@@ -8,8 +8,8 @@ import { explainedOnce, explainedRun } from '../../testing/experiments.ts'
 import { movesByHand, movesFromSteps, movesIn, SIZES } from '../../testing/library/machine-moves.ts'
 import { inputsOf } from '../../testing/library/slides.ts'
 import { sceneOf } from './scene.ts'
-import { overlap } from './sketch.ts'
-import { startingPicture } from './stage/seating.ts'
+import { overlap, Sketch } from './sketch.ts'
+import { drawHistoryButton, startingPicture } from './stage/seating.ts'
 
 describe.each(library.map((document) => [document.id, document]))('%s', (_, document) => {
   test('no fault moves a machine of the step', { timeout: 120_000 }, async () => {
@@ -65,4 +65,16 @@ test('where the stage has the whole picture, a button opens the history of an ex
     names: ['Machines', 'Sequence diagram'],
     button: { label: 'Hide history' },
   })
+})
+
+test('the button for the history leaves the information sign free, even on a crowded stage', () => {
+  const sketch = new Sketch(550, 590)
+  const sign = { x: 520, y: 574, width: 24, height: 12 }
+  sketch.targets.push({ type: 'more', box: sign })
+  const slots = [
+    { extent: { x: 0, y: 0, width: 550, height: 530 } },
+    { extent: { x: 0, y: 530, width: 420, height: 60 } },
+  ]
+  drawHistoryButton({ sketch, scale: 1 }, {}, slots)
+  expect(overlap(sketch.targets.at(-1).box, sign)).toBe(false)
 })

@@ -13,7 +13,7 @@ import type { Cursor } from '../../../trace/cursor.ts'
 import { stepOfPicture } from '../composition.ts'
 import { momentOf, type PictureRun } from '../moment.ts'
 import type { Panel } from '../scene.ts'
-import { type Box, centreOf } from '../sketch.ts'
+import { type Box, centreOf, grown, type Sketch } from '../sketch.ts'
 import { TONES } from '../tones.ts'
 import { namedMachines } from './highlighted-machines.ts'
 import { actorsOf, type Slot } from './slots.ts'
@@ -69,6 +69,14 @@ const sharedArea = (a: Box, b: Box): number =>
   Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
   Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y))
 
+/** The information sign is so small that a button would hide all of it, so the button moves towards the middle. */
+function besideSign(sketch: Sketch, place: Box): Box {
+  const signs = sketch.targets.filter(({ type }) => type === 'more').map(({ box }) => grown(box, 4))
+  const sign = signs.find((box) => sharedArea(place, box) > 0)
+  if (!sign) return place
+  return { ...place, x: sign.x > sketch.width / 2 ? sign.x - place.width : sign.x + sign.width }
+}
+
 /**
  * The button that opens or folds the history. It keeps its size however much the machines are magnified, and stands at an
  * edge that no machine and no other button takes.
@@ -84,7 +92,7 @@ export function drawHistoryButton(
     y: margin + down * (sketch.height - height - 2 * margin),
     width,
     height,
-  }))
+  })).map((place) => besideSign(sketch, place))
   const taken = [
     ...slots.map(({ extent }) => extent),
     ...sketch.targets.filter(({ type }) => type !== 'message').map(({ box }) => box),
