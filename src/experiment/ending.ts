@@ -14,6 +14,8 @@ export interface Ending {
   readonly result: EndResult
   /** The sentence of the invariant or operation that decides it. Empty if the run ends well, or a case decides. */
   readonly evidence: string
+  /** The machines that wait as well as the one whose operation gives the evidence. */
+  readonly alsoWaiting?: readonly string[]
 }
 
 type EndedRun = Pick<ExplainedRun, 'model' | 'summary'>
@@ -72,7 +74,13 @@ export function endingOf(
   if (effect === 'harms')
     return { result: waiting || unmetGoal ? 'blocked' : 'wrong', evidence: '' }
   if (operations.length === 0) return { result: 'unknown', evidence: unmetGoal ?? '' }
-  if (waiting) return { result: 'blocked', evidence: fateSentence(waiting) }
+  if (waiting) {
+    const others = operations.filter(
+      ({ state, host, isShared }) => state === 'waiting' && !isShared && host !== waiting.host,
+    )
+    const alsoWaiting = [...new Set(others.map(({ machine }) => machine))]
+    return { result: 'blocked', evidence: fateSentence(waiting), alsoWaiting }
+  }
   const failed = operations.find(({ state }) => state === 'failed')
   if (failed) return { result: 'failed', evidence: fateSentence(failed) }
   // An unmet goal is work that waits, although no operation stands for it.

@@ -193,3 +193,28 @@ test('an open that fails without the name server is failed, whether that crashes
     expect(outcomeOf(without, run)).toMatchObject({ case: null, result: 'failed' })
   }
 })
+
+test('crashes that leave the same machines waiting share one window, whose line names them all', async () => {
+  const map = await mapWith('mutual-exclusion', { algorithm: 'central', entries: '1' }, 22)
+  const blocked = linesOf([], await progressOf(map, 'S')).filter(
+    ({ result }) => result === 'blocked',
+  )
+  expect(
+    blocked.map(({ heading, windows }) => [heading, windows.map(({ toNs }) => toNs / 1e6)]),
+  ).toEqual([
+    ['P1 cannot enter without a GRANT from S; P3 and P2 also wait', [3]],
+    ['P3 cannot enter without a GRANT from S; P2 also waits', [13]],
+    ['P2 cannot enter without a GRANT from S', [23]],
+  ])
+  const [first] = linesOf([], await progressOf(map, 'P1'))
+  expect([first.heading, first.result]).toEqual(['P1 crashes before its request to enter', 'ok'])
+})
+
+test('where the others commit, the line says who is blocked', async () => {
+  const map = await mapWith('two-phase-commit', { fanOut: 'parallel' })
+  const lines = linesOf(map.document.whatIf.cases, await progressOf(map, 'P1'))
+  expect(lines.find(({ result }) => result === 'blocked')).toMatchObject({
+    heading: 'A participant, after YES: only it stays in doubt',
+    label: 'the others commit',
+  })
+})

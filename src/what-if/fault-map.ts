@@ -16,6 +16,7 @@ import {
 import { differs, operationsOf, pairsOf } from '../experiment/operations.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
+import { headingOf } from './heading.ts'
 import { recorded } from './recorded-run.ts'
 import type { FaultOutcome } from './results/windows.ts'
 
@@ -58,13 +59,14 @@ export function runWith(
   return recorded(document, { ...inputs, interventions }, RECORDED_EVENTS_MAX)
 }
 
-/** Gives an outcome the words of an experiment's result. A title must be true of its whole window, so it is part of the key. */
+/** Gives an outcome the words of an experiment's result. What heads its line must be true of its whole window, and so is part of the key. */
 export function withWords(
   outcome: Omit<FaultOutcome, 'title' | 'text'>,
   { title }: ExplanationStep,
 ): FaultOutcome {
   const evidence = outcome.evidence === title ? '' : outcome.evidence
-  return { ...outcome, key: `${outcome.key} ${title}`, evidence, title, text: '' }
+  const key = `${outcome.key} ${outcome.heading ?? title}`
+  return { ...outcome, key, evidence, title, text: '' }
 }
 
 export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): FaultOutcome {
@@ -73,7 +75,8 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
   const { case: written, steps, failed } = explanation
   const verdict = explanation.verdict ?? 'no effect'
   const pairs = pairsOf(run, baseline)
-  const { result, evidence } = endingOf(run, pairs, written?.effect)
+  const ending = endingOf(run, pairs, written?.effect)
+  const { result, evidence } = ending
   if (written) {
     const { id, effect, title, text } = written
     const untold = effect === 'harms' ? '' : evidence
@@ -84,7 +87,9 @@ export function outcomeOf({ document, baseline }: FaultMap, run: ExplainedRun): 
     return [machine, label, before?.index, after?.state, after?.result]
   })
   const key = JSON.stringify([result, verdict, failed, fates])
-  return withWords({ key, case: null, verdict, result, evidence }, steps.at(-1) as ExplanationStep)
+  const heading = headingOf(run, pairs, ending)
+  const outcome = { key, case: null, verdict, result, evidence, ...(heading && { heading }) }
+  return withWords(outcome, steps.at(-1) as ExplanationStep)
 }
 
 export async function tryPoint(map: FaultMap, index: number): Promise<FaultOutcome> {

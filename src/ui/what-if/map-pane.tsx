@@ -37,6 +37,7 @@ function textOf({ outcome }: MapWindow): string {
     return id === null
       ? literal(asSentence(title))
       : `**${literal(asSentence(evidence))}**\n\n${asSentence(title)} ${text}`
+  if (outcome.heading) return ''
   const written = id === null ? [] : [`**${asSentence(title)}** ${text}`]
   return [...written, ...(evidence ? [literal(asSentence(evidence))] : [])].join('\n\n')
 }

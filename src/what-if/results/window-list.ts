@@ -40,7 +40,8 @@ export const RESULT_WORDS: Readonly<Record<EndResult, string>> = {
 export const untoldWrong = ({ result, evidence }: FaultOutcome): string =>
   result === 'wrong' ? evidence : ''
 
-const headlineOf = (outcome: FaultOutcome): string => untoldWrong(outcome) || outcome.title
+const headlineOf = (outcome: FaultOutcome): string =>
+  untoldWrong(outcome) || (outcome.heading ?? outcome.title)
 
 /** A line as one text, for a screen reader and for the key of a saved map. */
 export const lineText = ({ number, heading, result }: MapLine): string =>

@@ -30,6 +30,8 @@ export interface FaultOutcome {
   readonly result: EndResult
   /** The sentence that justifies the result, or empty if the title or the case does. */
   readonly evidence: string
+  /** Heads its line in place of the title. */
+  readonly heading?: string
   /** The case's words, or else the plain account's headline and no text. The text may contain `**bold**`. */
   readonly title: string
   readonly text: string

@@ -119,7 +119,7 @@ export const whatIf: WhatIf = {
     },
     {
       id: 'vote-cut-off',
-      situation: 'A participant, while it prepares',
+      situation: 'A preparing participant: only it stays in doubt',
       label: 'the others abort',
       effect: 'harms',
       title: 'The others abort, and {machine} stays in doubt',
@@ -130,7 +130,7 @@ export const whatIf: WhatIf = {
     },
     {
       id: 'others-commit',
-      situation: 'A participant, after YES',
+      situation: 'A participant, after YES: only it stays in doubt',
       label: 'the others commit',
       effect: 'harms',
       title: 'The others commit without {machine}',
@@ -141,7 +141,7 @@ export const whatIf: WhatIf = {
     },
     {
       id: 'decision-cut-off',
-      situation: 'A participant, after YES',
+      situation: 'A participant, after YES: only it stays in doubt',
       label: 'the others commit',
       effect: 'harms',
       title: 'The others commit, and {machine} stays in doubt',

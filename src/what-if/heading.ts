@@ -1,0 +1,31 @@
+/** A line's heading, for the outcomes that an experiment's headline would not describe well in the map's list. */
+import type { Ending } from '../experiment/ending.ts'
+import type { ExplainedRun } from '../experiment/explanation.ts'
+import { differs, type Pair } from '../experiment/operations.ts'
+import { NONE } from '../trace/record.ts'
+import { fewOrCounted } from '../trace/words.ts'
+
+/** A headline names only one of the machines that wait, and which one depends on the instant of the fault. */
+function allWaiting({ evidence, alsoWaiting: names = [] }: Ending): string | undefined {
+  if (names.length === 0) return undefined
+  const others = fewOrCounted(names, 'other machines')
+  return `${evidence}; ${others} also ${names.length === 1 ? 'waits' : 'wait'}`
+}
+
+/** The only effect of a crash may be that its machine never begins one operation. */
+function crashBeforeWork({ model }: ExplainedRun, pairs: readonly Pair[]): string | undefined {
+  const [only, ...others] = pairs.filter(differs)
+  if (!only?.before || only.after || only.before.isShared || others.length > 0) return undefined
+  const { host, machine, label, startNs } = only.before
+  const isDown = model.outages.some(
+    ({ host: its, at, end }) => its === host && end === NONE && model.trace.time(at) <= startNs,
+  )
+  const isRepeated = pairs.some(({ after }) => after?.host === host && after.label === label)
+  return isDown ? `${machine} crashes before its ${isRepeated ? 'next ' : ''}${label}` : undefined
+}
+
+export const headingOf = (
+  run: ExplainedRun,
+  pairs: readonly Pair[],
+  ending: Ending,
+): string | undefined => (ending.result === 'ok' ? crashBeforeWork(run, pairs) : allWaiting(ending))
