@@ -157,10 +157,10 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   const begun = moment.model.phases.filter(
     ({ at }) => at < Math.min(Math.max(1, moment.prefix), frame.until),
   )
-  drawPhases(sketch, moment, begun, (record) => xOf(frame, record), [
-    grid.left + (axis ? 8 : 0),
-    playhead,
-  ])
+  // The bars that a page carries over are drawn from its left edge, and must not bring back the phase in which they began.
+  const xOfPhase = (record: number): number =>
+    record < (frame.scroll?.from ?? 0) ? grid.left : xOf(frame, record)
+  drawPhases(sketch, moment, begun, xOfPhase, [grid.left + (axis ? 8 : 0), playhead])
   const nameSides = drawPartitions(sketch, moment, layout, (record) => xOf(frame, record))
   if (frame.until >= moment.prefix)
     sketch.line([playhead, grid.top + (axis ? -12 : 6)], [playhead, grid.bottom - 6], {

@@ -114,3 +114,24 @@ test('a long wait in a history has a band with its duration', async () => {
   const durations = shapes.flatMap(({ text = '' }) => /^([\d.]+)\ss$/.exec(text)?.[1] ?? [])
   expect(durations.map((seconds) => Math.round(Number(seconds)))).toEqual([71])
 })
+
+test('a page has whole rounds, and no phase that ended before it', async () => {
+  const document = libraryDocument('two-phase-commit')
+  const parameters = { fanOut: 'parallel' }
+  const baseline = await explainedRun(document, { parameters })
+  const run = await explainedRun(document, {
+    parameters,
+    interventions: faultsIn('70ms:isolate:C'),
+  })
+  const { picture } = explain({ document, run, baseline }).steps.at(-1)
+  const runs = [{ model: run.model, cursor: picture.to, step: picture }]
+  const pageAt = (width) => {
+    const { targets, shapes } = sceneOf(runs, undefined, { width, height: 590 }).at(-1).sketch
+    const count = (name) => ofType(targets, 'message').filter(({ label }) => label === name).length
+    const phases = shapes.flatMap(({ text = '' }) => /^Phase \d/.exec(text) ?? [])
+    return [count('DECISION?'), count('ABORT'), ...phases].join()
+  }
+  // A round has three of each message, and six ABORTs follow the last round.
+  for (const width of [850, 920, 1000])
+    expect(['3,9,Phase 2', '0,6,Phase 2']).toContain(pageAt(width))
+})

@@ -53,6 +53,27 @@ function itemsOf({ model }: Moment, { entries, end, opened = [] }: History): Int
   )
 }
 
+type Beginning = readonly [first: number, density: Density]
+
+/**
+ * A page that began inside a bracket would lack a part of each later round. It reaches back to the bracket's start if that
+ * fits, and otherwise begins after the bracket.
+ */
+function withWholeRound(
+  all: readonly Item[],
+  [first, density]: Beginning,
+  end: number,
+  densityFrom: (first: number) => Density | undefined,
+): Beginning {
+  const cycle = all[first]?.cycle
+  if (!cycle || all[first - 1]?.cycle !== cycle) return [first, density]
+  const start = all.findIndex((each) => each.cycle === cycle)
+  const denser = densityFrom(start)
+  if (denser) return [start, denser]
+  const after = all.findLastIndex((each) => each.cycle === cycle) + 1
+  return [after < end ? after : first, density]
+}
+
 export function layOut(
   moment: Moment,
   items: Intervals<Item>,
@@ -116,9 +137,13 @@ export function layOut(
   const denser = starts.includes(sent)
     ? [...densities, TIGHTEST].find((each) => fits(sent, each))
     : undefined
-  const earlier = denser ? sent : widest
-  const [selection, density] =
-    fitting > 0 ? [since(earlier), denser ?? whole ?? LEGIBLE] : [since(earlier, 0), FLOOR]
+  const [earlier, fitted] = withWholeRound(
+    all,
+    [denser ? sent : widest, denser ?? whole ?? LEGIBLE],
+    end,
+    (first) => [...densities, TIGHTEST].find((each) => starts.includes(first) && fits(first, each)),
+  )
+  const [selection, density] = fitting > 0 ? [since(earlier), fitted] : [since(earlier, 0), FLOOR]
   const grid = gridOf(selection.items)
   const scroll = { items: all, earlier, end, from: earlier > 0 ? (all[earlier]?.at ?? 0) : 0 }
   return { ...settled(selection, grid, stretched(selection, grid, density)), grid, until, scroll }
