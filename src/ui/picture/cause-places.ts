@@ -19,6 +19,8 @@ export const CAUSE_RADIUS = 11
 const SIDES = 4
 /** Beyond this many radii, a number no longer seems to belong to its event. */
 const NEAR = 4
+/** The places along a row, in steps from an instant. */
+const ROW_STEPS = [0, -1, 1, -2, 2, 3, 4]
 /** The places around an event, in degrees clockwise from its right. */
 const EVENT_ANGLES = [140, 40, 220, 320, 180, 0]
 
@@ -185,17 +187,32 @@ function candidatesAtEvent({ laneEvents, tips }: Sketch, box: Box, radius: numbe
   return [...own.filter((point) => !hidesTip(point)), ...own.filter(hidesTip)]
 }
 
+const alongRow = ([x, y]: Point, steps: readonly number[], radius: number): Point[] =>
+  steps.map((step) => [x + step * 1.2 * radius, y])
+
+/** The places on the nearest row of a cause's machine. It is undefined if the cause or the sketch has no machines. */
+function candidatesOnRow(
+  { rows }: Sketch,
+  { machine }: CauseMark,
+  box: Box,
+  radius: number,
+): Point[] | undefined {
+  if (!machine || !rows.some((row) => row.machine)) return undefined
+  const [x, y] = centreOf(box)
+  const [own] = rows
+    .filter((row) => row.machine === machine)
+    .sort((a, b) => Math.abs(a.y - y) - Math.abs(b.y - y))
+  const start = Math.min(x, box.x + radius)
+  return own ? alongRow([start, own.y], ROW_STEPS, radius) : []
+}
+
 /** Where machines stand close together, a number beside one would seem to belong to its neighbor. */
 function candidatesAt(sketch: Sketch, box: Box, radius: number): Point[] {
   const { targets, isHistory, laneEvents } = sketch
   if (laneEvents.some((each) => each.box === box)) return candidatesAtEvent(sketch, box, radius)
   const around = candidatesAround(box, radius)
   // The number of an instant stays on its row if it can.
-  if (box.width === 0)
-    return [
-      ...[0, -1, 1, -2, 2, 3, 4].map((step): Point => [box.x + step * 1.2 * radius, box.y]),
-      ...around,
-    ]
+  if (box.width === 0) return [...alongRow([box.x, box.y], ROW_STEPS, radius), ...around]
   const machines = targets.filter(({ type }) => type === 'machine')
   const own = machines.find((each) => each.box === box)
   const covers = (point: Point): boolean =>
@@ -242,7 +259,8 @@ export function placeCauses(
     const radius = CAUSE_RADIUS / scale
     const boxAt = (point: Point): Box => boxAround(point, 2 * radius, 2 * radius)
     const others = taken.get(panel) ?? sketch.signs
-    const free = candidatesAt(sketch, box, radius)
+    const onRow = candidatesOnRow(sketch, cause, box, radius)
+    const free = (onRow ?? candidatesAt(sketch, box, radius))
       .filter((point) => !isOnOtherLane(sketch, box, point, radius))
       .map(([x, y]) =>
         boxAt([clamp(x, radius, sketch.width - radius), clamp(y, radius, sketch.height - radius)]),
@@ -252,13 +270,21 @@ export function placeCauses(
     const rights = anchors
       .slice(i + 1)
       .flatMap((each) => (each?.[0] === panel ? each[1].x + each[1].width : []))
-    const after = free.filter(({ x }) => !sketch.pointAt || x >= (latest.get(panel) ?? 0))
+    const least = (latest.get(panel) ?? radius / 2) - (onRow ? 0 : radius / 2)
+    const after = free.filter(({ x }) => !(sketch.pointAt || onRow) || x >= least)
     const between = after.filter(({ x }) => !sketch.pointAt || x <= Math.min(...rights))
+    // In a diagram, the user's entry lies just before the message that it causes.
+    const isEntry = cause.isFault && box.width === 0 && !onRow
+    const before = between.filter((each) => isEntry && centreOf(each)[0] <= box.x)
     // Standing beside its event matters more than standing in order.
-    const ordered = [...between, ...after, ...free]
+    const ordered = [...before, ...between, ...after, ...free]
     const near = ordered.filter((each) => distanceTo(box, centreOf(each)) <= NEAR * radius)
-    const place = sketch.firstFree([...near, ...ordered]) ?? free[0] ?? boxAt([box.x, box.y])
-    latest.set(panel, place.x - radius / 2)
+    const place = onRow
+      ? (sketch.firstFree(between) ?? between[0] ?? sketch.firstFree(after) ?? after[0])
+      : (sketch.firstFree([...near, ...ordered]) ?? free[0] ?? boxAt([box.x, box.y]))
+    // A number that has no place on its own row is left out.
+    if (!place) return []
+    latest.set(panel, place.x)
     taken.set(panel, [...others, grown(place, radius / 4)])
     const [x, y] = centreOf(place)
     return [{ cause, at: [panel.x + x * scale, panel.y + y * scale] }]

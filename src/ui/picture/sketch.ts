@@ -129,6 +129,8 @@ export class Sketch {
     readonly y: number
     readonly left: number
   }[] = []
+  /** The machines' rows in a chart or a timeline. They lie so close together that a number must stay on its own. */
+  rows: readonly { readonly machine: string | undefined; readonly y: number }[] = []
   /** It is given the whole run, because a step may hide events that an instant must not cut short. */
   timeScaleOf?: (run: PictureRun, lane: string) => TimeScale
   /** `depth` is how far an event reaches below its lane. */

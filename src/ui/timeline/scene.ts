@@ -254,6 +254,11 @@ export function timelineScenes(): (
       const plot = plotAt(now)
       const layers = plot.layers.reveal(now)
       const sketch = joined(plot, layers, now)
+      sketch.rows = rows.flatMap(({ type, node, y }) =>
+        node && type !== 'track' && node.host < model.trace.entityCount
+          ? { machine: model.trace.nameOf(node.host), y }
+          : [],
+      )
       for (const cause of causes) anchor(cause, sketch, plot, rows, now)
       const name = [title, isWire ? 'Signals on the cable' : 'Events over time']
         .filter(Boolean)

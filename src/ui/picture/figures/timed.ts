@@ -178,6 +178,10 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
     }))
   })
   drawGanttBars(canvas, bars, pitch)
+  sketch.rows = rows.map(({ label }, i) => ({
+    machine: canvas.live.machineOf(label)?.name,
+    y: box.y + (i + 0.5) * pitch,
+  }))
   sketch.pointAt = (machine, _, time) => {
     const row = rows.findIndex(({ label }) => canvas.live.machineOf(label)?.name === machine)
     return row < 0 || time < gantt.from || time > gantt.to

@@ -10,6 +10,7 @@ import { sceneOf } from '../../../../ui/picture/scene.ts'
 import { livePace } from '../../../../ui/store/playback/live-pace.ts'
 import { eventScale } from '../../../../ui/store/runs/event-scale.ts'
 import { recentFrom } from '../../../../ui/store/runs/models.ts'
+import { timelineScenes } from '../../../../ui/timeline/scene.ts'
 import { captionAt } from '../../analysis/captions.ts'
 import { terminalRecords, terminalState } from '../../analysis/screen.ts'
 import { wholeSystem } from './document.ts'
@@ -144,10 +145,57 @@ test.each([
       height: 440,
     },
   )
-  const points = placeCauses(panels, causes, run.model).map(({ at }) => at)
+  const places = placeCauses(panels, causes, run.model)
+  const points = places.map(({ at }) => at)
   const xs = points.map(([x]) => x)
-  expect(new Set(points.map(String)).size).toBe(causes.length)
+  expect(new Set(points.map(String)).size).toBe(places.length)
+  // A chart leaves out the numbers for which a machine's row has no room.
+  expect(places.length).toBeGreaterThanOrEqual(causes.length / (figure === 'activity' ? 2 : 1))
   // Only the numbers of one instant may stand above each other.
-  for (const [i, x] of xs.entries()) expect(causes[xs.indexOf(x)].atNs).toBe(causes[i].atNs)
+  for (const [i, x] of xs.entries())
+    expect(places[xs.indexOf(x)].cause.atNs).toBe(places[i].cause.atNs)
   expect(xs).toEqual(xs.toSorted((a, b) => a - b))
+})
+
+async function resultOf(label) {
+  const scene = SCENES.find((each) => each.label === label)
+  const inputs = sceneInputs(wholeSystem, scene)
+  const run = await explainedRun(wholeSystem, inputs)
+  const baseline = await explainedRun(wholeSystem, sessionBaseline(inputs))
+  const { causes, picture } = explain({ document: wholeSystem, run, baseline }).steps.at(-1)
+  const { model } = run
+  const runs = [{ model, cursor: picture.to, causes }]
+  const size = { width: 920, height: 450 }
+  const panelsOf = (figure) => sceneOf(runs, { to: picture.to, figures: [figure] }, size)
+  return { model, causes, runs, panelsOf }
+}
+
+test.each(['Conflict', 'Killed job'])(
+  'each number of %s is on its machine’s row',
+  async (label) => {
+    const { model, causes, runs, panelsOf } = await resultOf(label)
+    const timeline = timelineScenes()(
+      runs,
+      { width: 920, height: 200 },
+      { tab: 'timeline', timeRange: null, unfolded: [] },
+    )
+    for (const panels of [panelsOf('activity'), timeline.panels]) {
+      const { sketch, y, scale } = panels.at(-1)
+      const places = placeCauses(panels, causes, model)
+      expect(places.length).toBeGreaterThan(1)
+      for (const { cause, at } of places)
+        expect(sketch.rows.find((row) => Math.abs(y + row.y * scale - at[1]) < 1)?.machine).toBe(
+          cause.machine,
+        )
+    }
+  },
+)
+
+test('the number of a command comes before the message that it causes', async () => {
+  const { model, causes, panelsOf } = await resultOf('Conflict')
+  const panels = panelsOf('sequence')
+  const { sketch, x, scale } = panels.at(-1)
+  const write = sketch.targets.findLast(({ label }) => label === 'WRITE note')
+  const [{ at }] = placeCauses(panels, causes, model)
+  expect(at[0]).toBeLessThanOrEqual(x + write.start[0] * scale)
 })
