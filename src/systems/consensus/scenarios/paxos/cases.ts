@@ -68,7 +68,7 @@ export const whatIf: WhatIf = {
       label: 'chosen anyway',
       effect: 'succeeds',
       title: 'A value is chosen, but {machine} never learns it',
-      text: 'A majority accepts the value in {machine}’s ACCEPT, which may be adopted from the other proposer. A value is **chosen** once a majority accepts it in one ballot, even if nobody learns that. Later ballots cannot change it.',
+      text: 'A majority accepts the value in {machine}’s ACCEPT. A value is **chosen** once a majority accepts it in one ballot, even if nobody learns that. Later ballots cannot change it.',
       domains: [crashOf('P*', { after: sends('ACCEPT'), before: DECIDED })],
       when: [ONE_VALUE, ONE_DECIDES, every('{machine}: *', { result: 'never learns*' })],
       until: LAST_DECISION,
