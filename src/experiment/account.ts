@@ -11,7 +11,7 @@ import type { Context } from './context.ts'
 import { byEntryAndWords, byMachineAndRule, isStatedIn } from './decisions.ts'
 import type { ComparisonRow, Verdict } from './explanation.ts'
 import { failureOf, newFailures } from './failures.ts'
-import { repeatsViolation } from './harms.ts'
+import { inheritedIn, repeatsViolation } from './harms.ts'
 import { aboutValues, metricHeadline, violationWords } from './headline.ts'
 import { type LineKey, listOf, stoppedBy } from './list.ts'
 import {
@@ -160,6 +160,24 @@ function withSecondAttempt({ pairs }: Context, account: Account): Account {
   return { ...account, words: { ...account.words, text }, settled: again.end }
 }
 
+/** If a fault changes no fate and a violation still follows it, a good fate in the headline would make the run seem correct. */
+function withInheritedViolation(context: Context, account: Account): Account {
+  const { operation, verdict } = account
+  const [entry] = context.entries
+  if (!entry || !operation || !isGood(operation)) return account
+  if (verdict === 'violation' || verdict === 'changed') return account
+  const failure = inheritedIn(context).find(({ record }) => (record ?? 0) > entry.record)
+  if (!failure) return account
+  const { title } = violationWords(context, failure)
+  return {
+    ...account,
+    operation: undefined,
+    isInherited: true,
+    words: { title, text: '' },
+    witness: Math.max(operation.end, failure.record ?? 0),
+  }
+}
+
 export function faultAccount(context: Context): Account {
   const subject = subjectOfFaults(context)
   const account = accountOf(context, subject)
@@ -172,7 +190,7 @@ export function faultAccount(context: Context): Account {
       : wordsWithoutSubject(context),
     comparison: isLater ? [delayRow(subject)] : [],
   })
-  return withSecondAttempt(context, told)
+  return withSecondAttempt(context, withInheritedViolation(context, told))
 }
 
 /** The rule that sets an operation's duration, if its system states one. */

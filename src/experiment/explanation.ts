@@ -134,6 +134,8 @@ export interface Harm {
   /** A violation that the baseline has too, or the fate of an operation. */
   readonly kind: 'violation' | 'operation'
   readonly sentence: string
+  /** What the check reports in the baseline, if the change has made the violation go further. */
+  readonly usual?: string | undefined
   /** How many operations have this fate. */
   readonly count: number
   /** Set if it precedes the user's change, or follows the instant at which the picture rests. */

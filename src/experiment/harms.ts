@@ -1,8 +1,11 @@
 /** Lists what goes wrong in a run besides its headline: the violations that the baseline has too, and the other operations' bad fates. */
+import type { LessonModel } from '../analysis/lesson/model.ts'
 import { inPictureWords } from '../analysis/lesson/picture-words.ts'
 import { literal } from '../analysis/marks.ts'
 import { capital } from '../analysis/names.ts'
+import { numbered } from '../analysis/transaction-names.ts'
 import { groupBy } from '../trace/group-by.ts'
+import { Kind } from '../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Context } from './context.ts'
 import type { Harm } from './explanation.ts'
@@ -33,12 +36,44 @@ export function inheritedIn(context: Context): ReturnType<typeof failuresIn> {
   return violationsIn(context).filter(({ id }) => !reported.has(id))
 }
 
-function inheritedViolations(context: Context, prefix: number): Harm[] {
-  return inheritedIn(context).map(({ label, sentence, record }) => ({
+/** Every violation that a check reports in a run. */
+function reportsOf(model: LessonModel, id: string): { at: RecordIndex; sentence: string }[] {
+  const { trace } = model
+  return [...trace.recordsOf(trace.find(id))]
+    .filter((at) => trace.kind(at) === Kind.violation)
+    .map((at) => ({
+      at,
+      sentence: inPictureWords(model, numbered(trace, trace.field(at, 'violation', 'explanation'))),
+    }))
+}
+
+/** A check may report again while the headline's operation lasts. Its first report, “2 times”, would then contradict the headline's “3 times”. */
+function laterReport(
+  context: Context,
+  prefix: number,
+  id: string,
+  subject: TimedOperation | undefined,
+): Pick<Harm, 'sentence' | 'usual' | 'when'> | undefined {
+  const { run, baseline } = context
+  if (!baseline || !subject?.isWrong) return undefined
+  const [first, ...later] = reportsOf(run.model, id)
+  const last = later.findLast(({ at }) => at <= subject.end && at < prefix)
+  if (!first || !last || first.at < subject.start) return undefined
+  const usual = reportsOf(baseline.model, id).map(({ sentence }) => sentence)
+  return {
+    sentence: last.sentence,
+    usual: usual.includes(last.sentence) ? undefined : usual.at(-1),
+    when: whenOf(context, [last.at], prefix),
+  }
+}
+
+function inheritedViolations(context: Context, prefix: number, subject?: TimedOperation): Harm[] {
+  return inheritedIn(context).map(({ id, label, sentence, record }) => ({
     kind: 'violation',
     sentence: sentence ? inPictureWords(context.run.model, sentence) : `${capital(label)}.`,
     count: 1,
     when: whenOf(context, [record ?? 0], prefix),
+    ...laterReport(context, prefix, id, subject),
   }))
 }
 
@@ -69,5 +104,5 @@ export function harmsOf(context: Context, account: Account, prefix: number): Har
         when: whenOf(context, alike.flatMap(recordsOf), prefix),
       }),
     )
-  return [...inheritedViolations(context, prefix), ...fates]
+  return [...inheritedViolations(context, prefix, account.operation), ...fates]
 }

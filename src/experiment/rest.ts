@@ -53,10 +53,11 @@ function waitsAt(
  */
 export function restOf(context: Context, account: Account, witness: RecordIndex): RecordIndex {
   const { run, baseline, pairs } = context
-  const { points, verdict, settled = 0, awaitsUser } = account
+  const { points, verdict, settled = 0, awaitsUser, isInherited } = account
   const [failure] = newFailures(context)
   const isUnmet = verdict === 'violation' && failure?.kind === 'liveness'
-  const isOnViolation = verdict === 'violation' && !isUnmet && account.witness === witness
+  const isOnViolation =
+    (isInherited || (verdict === 'violation' && !isUnmet)) && account.witness === witness
   if (awaitsUser || (baseline && isOnViolation)) return latestOf([witness, settled])
   const next =
     run.model.work().operations.find(({ start, isShared }) => !isShared && start > witness)

@@ -38,6 +38,8 @@ export interface Account {
   readonly settled?: RecordIndex
   /** Playback rests at the result, because the user is about to make another call. */
   readonly awaitsUser?: boolean
+  /** The headline is a violation that the baseline has too. */
+  readonly isInherited?: boolean
   /** The rule that sets the subject's duration, if the screen does not show it. */
   readonly timing?: string | undefined
   /** The headline compares a metric in the two runs. */

@@ -15,8 +15,10 @@ const LEADS = {
   operation: { earlier: 'Before your change: ', now: '', later: 'Later: ' },
 }
 
-export const harmSentence = ({ kind, sentence, count, when }: Harm): string =>
-  `${LEADS[kind][when ?? 'now']}${sentence}${count > 1 ? ` (${count}\u00a0times)` : ''}`
+export const harmSentence = ({ kind, sentence, usual, count, when }: Harm): string =>
+  usual
+    ? `**Violation**: ${sentence} Without your change: ${usual}`
+    : `${LEADS[kind][when ?? 'now']}${sentence}${count > 1 ? ` (${count}\u00a0times)` : ''}`
 
 interface Props {
   readonly harms: readonly Harm[] | undefined

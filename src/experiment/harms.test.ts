@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import { namedInputs } from '../document/pictures.ts'
+import { libraryDocument } from '../registry/catalogue.ts'
+import { explainedRun } from '../testing/experiments.ts'
+import { faultsIn } from '../testing/told.ts'
+import { explain } from './explain.ts'
+
+async function explained(id, name, faults) {
+  const document = libraryDocument(id)
+  const inputs = namedInputs(document, name)
+  const interventions = [...inputs.interventions, ...faultsIn(faults)].sort(
+    (a, b) => a.time - b.time,
+  )
+  const baseline = await explainedRun(document, inputs)
+  const run = await explainedRun(document, { ...inputs, interventions })
+  return explain({ document, run, baseline })
+}
+
+test('a violation that the change makes worse has the headline’s count, and the baseline’s', async () => {
+  const { title, harms } = await explained(
+    'lost-reply',
+    'unfiltered',
+    '3.754899ms:crash:S 110ms:reboot:S',
+  )
+  expect(title).toContain('executed 3 times')
+  expect(harms).toMatchObject([
+    { sentence: 'S executed ADD 5 (#1) 3 times.', usual: 'S executed ADD 5 (#1) 2 times.' },
+  ])
+})
+
+test('a fault that changes no fate has the violation that follows it as its headline', async () => {
+  const { title, verdict } = await explained('paxos', 'minority', '4.5ms:crash:A1')
+  expect(title).toBe('Both X and Y are chosen')
+  expect(verdict).not.toBe('violation')
+})
