@@ -173,7 +173,7 @@ function withInheritedViolation(context: Context, account: Account): Account {
     ...account,
     operation: undefined,
     isInherited: true,
-    words: { title, text: '' },
+    words: { title, text: `${literal(`${account.words.title}.`)} ${account.words.text}`.trim() },
     witness: Math.max(operation.end, failure.record ?? 0),
   }
 }

@@ -8,7 +8,8 @@ testReasons('gateway-firewall', [
   [
     ['0ms:lose:A.client/getpid1/GETPID-via-G1.1'],
     { outward: 'off' },
-    stays(/A’s call of service 1 succeeds/),
+    stays(/A local broadcast was forwarded/),
+    /A’s call of service 1 succeeds/,
     stated(/G1 answers LOCATE itself/),
   ],
 ])
