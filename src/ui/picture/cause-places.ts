@@ -274,14 +274,20 @@ export function placeCauses(
     const after = free.filter(({ x }) => !(sketch.pointAt || onRow) || x >= least)
     const between = after.filter(({ x }) => !sketch.pointAt || x <= Math.min(...rights))
     // In a diagram, the user's entry lies just before the message that it causes.
-    const isEntry = cause.isFault && box.width === 0 && !onRow
-    const before = between.filter((each) => isEntry && centreOf(each)[0] <= box.x)
+    const isEntry = cause.isFault && box.width === 0 && !onRow && !sketch.isHistory
+    const before = between.filter(
+      (each) => isEntry && Math.abs(centreOf(each)[1] - box.y) < 1 && centreOf(each)[0] <= box.x,
+    )
     // Standing beside its event matters more than standing in order.
-    const ordered = [...before, ...between, ...after, ...free]
+    const ordered = [...between, ...after, ...free]
     const near = ordered.filter((each) => distanceTo(box, centreOf(each)) <= NEAR * radius)
     const place = onRow
       ? (sketch.firstFree(between) ?? between[0] ?? sketch.firstFree(after) ?? after[0])
-      : (sketch.firstFree([...near, ...ordered]) ?? free[0] ?? boxAt([box.x, box.y]))
+      : (sketch.firstFree(before) ??
+        before[0] ??
+        sketch.firstFree([...near, ...ordered]) ??
+        free[0] ??
+        boxAt([box.x, box.y]))
     // A number that has no place on its own row is left out.
     if (!place) return []
     latest.set(panel, place.x)

@@ -194,8 +194,9 @@ test.each(['Conflict', 'Killed job'])(
 test('the number of a command comes before the message that it causes', async () => {
   const { model, causes, panelsOf } = await resultOf('Conflict')
   const panels = panelsOf('sequence')
-  const { sketch, x, scale } = panels.at(-1)
+  const { sketch, x, y, scale } = panels.at(-1)
   const write = sketch.targets.findLast(({ label }) => label === 'WRITE note')
   const [{ at }] = placeCauses(panels, causes, model)
   expect(at[0]).toBeLessThanOrEqual(x + write.start[0] * scale)
+  expect(at[1]).toBeCloseTo(y + sketch.lanes.find(({ machine }) => machine === 'W2').y * scale)
 })
