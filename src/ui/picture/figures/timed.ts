@@ -121,6 +121,23 @@ function extentOf(part: GanttBar['part'], y: number, thickness: number): Pick<Bo
   return { y: top, height: thickness }
 }
 
+/** Tells the sketch where each machine's row and instants are. */
+function placeRows(
+  { sketch, box, live }: Canvas,
+  { rows, from, to }: Gantt,
+  pitch: number,
+  x: (time: number) => number,
+): void {
+  sketch.rows = rows.map(({ label }, i) => ({
+    machine: live.machineOf(label)?.name,
+    y: box.y + (i + 0.5) * pitch,
+  }))
+  sketch.pointAt = (machine, _, time) => {
+    const row = sketch.rows.find((each) => each.machine === machine)
+    return !row || time < from || time > to ? undefined : [x(time), row.y]
+  }
+}
+
 export function drawGantt(whole: Canvas, gantt: Gantt): void {
   const markers = (gantt.markers ?? []).filter(({ at }) => at >= gantt.from && at <= gantt.to)
   const canvas = belowMarkers(whole, markers)
@@ -178,16 +195,7 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
     }))
   })
   drawGanttBars(canvas, bars, pitch)
-  sketch.rows = rows.map(({ label }, i) => ({
-    machine: canvas.live.machineOf(label)?.name,
-    y: box.y + (i + 0.5) * pitch,
-  }))
-  sketch.pointAt = (machine, _, time) => {
-    const row = rows.findIndex(({ label }) => canvas.live.machineOf(label)?.name === machine)
-    return row < 0 || time < gantt.from || time > gantt.to
-      ? undefined
-      : [x(time), box.y + (row + 0.5) * pitch]
-  }
+  placeRows(canvas, { ...gantt, rows }, pitch, x)
   for (const marker of markers) {
     drawMarker(canvas, marker, [x(marker.at), box.y + height], [x(marker.at), box.y])
     sketch.description += `${marker.label} at ${moment(marker.at)}. `

@@ -134,15 +134,11 @@ export function layOut(
   // A message that another has overtaken arrives on this page, so the page reaches back to its sending if that fits.
   const [overtaken] = flyingAt(widest).filter((each) => !latestFlyingAt(widest).includes(each))
   const sent = overtaken ? all.lastIndexOf(overtaken, widest) : -1
-  const denser = starts.includes(sent)
-    ? [...densities, TIGHTEST].find((each) => fits(sent, each))
-    : undefined
-  const [earlier, fitted] = withWholeRound(
-    all,
-    [denser ? sent : widest, denser ?? whole ?? LEGIBLE],
-    end,
-    (first) => [...densities, TIGHTEST].find((each) => starts.includes(first) && fits(first, each)),
-  )
+  const densityFrom = (first: number): Density | undefined =>
+    [...densities, TIGHTEST].find((each) => starts.includes(first) && fits(first, each))
+  const denser = densityFrom(sent)
+  const beginning: Beginning = denser ? [sent, denser] : [widest, whole ?? LEGIBLE]
+  const [earlier, fitted] = withWholeRound(all, beginning, end, densityFrom)
   const [selection, density] = fitting > 0 ? [since(earlier), fitted] : [since(earlier, 0), FLOOR]
   const grid = gridOf(selection.items)
   const scroll = { items: all, earlier, end, from: earlier > 0 ? (all[earlier]?.at ?? 0) : 0 }
