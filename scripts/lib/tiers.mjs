@@ -39,7 +39,6 @@ export const SLOW = [
   'ui/lecture/',
   'ui/picture/experiment-picture.',
   'ui/picture/machines/',
-  'ui/screens/',
   'ui/store/',
   'ui/timeline/',
   'what-if/',
