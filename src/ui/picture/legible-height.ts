@@ -48,7 +48,7 @@ function steadyHeight(run: PictureRun, box: Size): number | undefined {
   const { step } = run
   const seating = step?.show?.seating
   // A session's figures come and go with its commands, and must stay in view beneath the stage.
-  if (!seating && run.model.sections.length > 0 && step?.show?.cards !== false) return box.height
+  if (run.model.sections.length > 0 && step?.show?.cards !== false) return box.height
   if (!seating || (step.show?.cards === false && !seating.isStandard)) return undefined
   const width = box.width / scaleFor(box)
   const origin = originOf(contentOf(run, undefined, AT_REST, width), width) && seating.origin
