@@ -7,5 +7,6 @@ export const PAGE_PACKAGES: string[] = [
   // Only the command line uses sirv.
   ...Object.keys(dependencies).filter((name) => name !== 'sirv'),
   'react-dom/client',
+  'zustand/react/shallow',
   'zustand/vanilla',
 ]
