@@ -127,9 +127,9 @@ test('the caption of a conflict names it, and not a crash that has no part in it
 })
 
 test.each([
-  ['Crash in a build', 'activity'],
-  ['Migration', 'sequence'],
-])('the numbers of %s read from left to right', async (label, figure) => {
+  ['Crash in a build', 'activity', 5],
+  ['Migration', 'sequence', 0],
+])('the numbers of %s read from left to right', async (label, figure, omitted) => {
   const inputs = sceneInputs(
     wholeSystem,
     SCENES.find((each) => each.label === label),
@@ -150,7 +150,7 @@ test.each([
   const xs = points.map(([x]) => x)
   expect(new Set(points.map(String)).size).toBe(places.length)
   // A chart leaves out the numbers for which a machine's row has no room.
-  expect(places.length).toBeGreaterThanOrEqual(causes.length / (figure === 'activity' ? 2 : 1))
+  expect(causes.length - places.length).toBe(omitted)
   // Only the numbers of one instant may stand above each other.
   for (const [i, x] of xs.entries())
     expect(places[xs.indexOf(x)].cause.atNs).toBe(places[i].cause.atNs)
