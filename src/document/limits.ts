@@ -12,6 +12,7 @@ export const LIMITS = {
   processParts: 512,
   count: 1024,
   interventions: 64,
+  sandboxButtons: 3,
   ties: 3,
   storySteps: 40,
   predictions: 12,

@@ -50,6 +50,7 @@ import {
   type Term,
   term,
 } from './parameter-schema.ts'
+import { byHand } from './sandbox-schema.ts'
 import { stagePlan } from './stage-schema.ts'
 import {
   condition,
@@ -137,21 +138,6 @@ export const exercise = objectOf({
 export const caseStudy = objectOf({
   account: required(text(900), 'What happened, in one paragraph.'),
   omissions: required(text(900), 'What the model leaves out.'),
-})
-
-export const byHand = objectOf({
-  readyMs: optional(
-    milliseconds,
-    'The time by which the servers are up and any leader is elected. The user starts there.',
-  ),
-  unused: optional(
-    list(parameterKey, LIMITS.switches),
-    'The parameters that affect only the scenario’s own workload and faults. They are not offered.',
-  ),
-  values: optional(
-    table(parameterKey, parameterValue, LIMITS.switches),
-    'The values of parameters with which the page begins, in place of the lesson’s.',
-  ),
 })
 
 export const documentSchema = objectOf({

@@ -52,6 +52,8 @@ export interface Operation extends Fate {
   readonly start: RecordIndex
   /** NONE while it waits. */
   readonly end: RecordIndex
+  /** What it waits for from each record on, in a few words such as `waits for a majority`. The Sandbox shows them. */
+  readonly waits?: readonly { readonly at: RecordIndex; readonly words: string }[] | undefined
   /** The service's own aim, such as an election. It is paired whichever machine begins it. */
   readonly isShared?: boolean | undefined
   /** Otherwise a crash of its machine makes a waiting operation fail. */

@@ -10,8 +10,8 @@ import { assertion, expression } from '../../document/expression-schema.ts'
 import * as machines from '../../document/machine-schema.ts'
 import * as measurements from '../../document/measurement-schema.ts'
 import { constraint, parameterSchema, term } from '../../document/parameter-schema.ts'
+import { byHand, sandboxButton } from '../../document/sandbox-schema.ts'
 import {
-  byHand,
   caseStudy,
   documentSchema,
   exercise,
@@ -88,6 +88,7 @@ const TABLES = {
   challenge: [challenge, 'challenges'],
   exercise: [exercise, 'repair-exercises'],
   'by hand': [byHand, 'runs-by-hand'],
+  button: [sandboxButton, 'runs-by-hand'],
   'case study': [caseStudy, 'case-studies'],
 } as Readonly<Record<string, readonly [Shape, string]>>
 
