@@ -1,37 +1,18 @@
 /** A run by hand is no variation of the lesson's run. It has no baseline, and the story's outcomes are not about it. */
 
-import type { Subject } from '../analysis/lesson/subject.ts'
 import { BEGIN } from '../analysis/steps.ts'
-import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
-import { figuresOf, takeawayPicture } from '../document/pictures.ts'
 import { HELD_US, isByHand, isCall } from '../trace/calls.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import { NS_PER_US } from '../trace/time-units.ts'
 import { type Context, cursorAfter } from './context.ts'
 import type { PictureEvent } from './events.ts'
 import { type Experiment, type Explanation, fromSteps } from './explanation.ts'
+import { keyFigures, showByHand } from './picture-by-hand.ts'
 import { asTitle } from './sentences.ts'
 
 export const isMadeByHand = ({ document, run }: Experiment): boolean =>
   isByHand(valuesOf(document, run.inputs.parameters))
-
-/** The figures for a run by hand are the lesson's main ones, because a step's figure may fit only that step's run. */
-const keyFigures = (document: ScenarioDocument): readonly string[] =>
-  document.view?.figuresByHand ??
-  figuresOf(document, document.view?.figure ? null : takeawayPicture(document))
-
-const MOST_LANES = 7
-
-/**
- * The user acts on the machines and their lanes, so they stay, unless two figures or many machines need the room.
- * Nothing here depends on what the user has done.
- */
-export const showByHand = ({ document, run }: Experiment): Subject => ({
-  cards: (document.view?.figuresByHand ?? []).filter((name) => name !== 'sequence').length < 2,
-  seating: { fills: false, machines: [], isStandard: true },
-  ...(run.model.cards.length <= MOST_LANES && { keepsLanes: true }),
-})
 
 /** Removes the baseline and the outcomes from a run by hand. A teacher's lesson that consists of calls keeps both. */
 export function withoutStory(experiment: Experiment): Experiment {
@@ -103,6 +84,7 @@ export function explainIdle(context: Context): Explanation | null {
     `Ask for an operation with the buttons above. In the picture, click a machine’s line to act at that point, or an arrow to drop or delay it.${drags}`
   const witness = faults.at(-1)?.at ?? 0
   const figures = context.document.view?.figuresByHand ?? ['sequence']
-  const picture = { to: cursorAfter(context, witness), figures, show: showByHand(context) }
+  const show = showByHand(context.document, model)
+  const picture = { to: cursorAfter(context, witness), figures, show }
   return fromSteps([{ kind: 'result', title, text, picture, causes: [] }], witness, 'no effect')
 }

@@ -15,10 +15,11 @@ import { Kind } from '../trace/kinds.ts'
 import type { RecordIndex } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 import type { Operation } from '../trace/work.ts'
-import { isMadeByHand, showByHand } from './by-hand.ts'
+import { isMadeByHand } from './by-hand.ts'
 import type { Context } from './context.ts'
 import type { ExplanationPicture } from './explanation.ts'
 import { parameterChanges } from './headline.ts'
+import { showByHand } from './picture-by-hand.ts'
 import type { Point } from './points.ts'
 
 const PROMPT_AWAITED_NS = 2e8
@@ -134,7 +135,7 @@ export function pictureFor(
     ...(needsMessages && { messages: ['*'] }),
     ...(model.setup.protocol && { labels: 'values' }),
     ...withFaults(context, outcome?.show ?? {}, figures),
-    ...(isMadeByHand(context) && showByHand(context)),
+    ...(isMadeByHand(context) && showByHand(context.document, model)),
     additions: points.flatMap(({ additions = [] }) => additions),
     history: { entries: struck, end: until, goesOn: context.subject === undefined },
   }

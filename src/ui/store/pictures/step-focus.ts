@@ -16,6 +16,7 @@ import { preparedRun } from '../story/step-runs.ts'
 import { currentStep, pictureHere, sideOfStep, storyOf } from '../story/steps.ts'
 import { comparedRunTitle } from './compared-run-title.ts'
 import { experimentFocus } from './experiment-focus.ts'
+import { sandboxFocus } from './sandbox-focus.ts'
 import { plotsOf } from './sweep-plots.ts'
 
 /** The step being written looks as it will when it is shown. */
@@ -45,7 +46,7 @@ const FOCUS: Readonly<Record<RunMode['kind'], (state: AppState) => PictureStep>>
   answer: storyFocus,
   takeaway: storyFocus,
   experiment: explainedFocus,
-  operations: explainedFocus,
+  operations: sandboxFocus,
   shell: storyFocus,
   watch: explainedFocus,
   challenge: explainedFocus,
