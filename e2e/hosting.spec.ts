@@ -147,6 +147,15 @@ test('index.html on a disk says what it needs', async ({ page }) => {
   await expect(page.getByText('use the single-file version')).toBeInViewport()
 })
 
+test('the page that applies an update leads to the gallery if it is opened directly', async ({
+  page,
+  baseURL,
+}) => {
+  await page.goto('./update.html', { waitUntil: 'commit' })
+  await expect(page.locator('#scn-lost-reply')).toBeVisible()
+  await expect(page).toHaveURL(baseURL)
+})
+
 test('the manual opens from the gallery, and its links resolve', async ({ page }) => {
   await page.goto('./')
   const opened = page.waitForEvent('popup')
@@ -266,6 +275,32 @@ test.describe('with the service worker', () => {
     await home(page)
     await page.getByRole('button', { name: 'Update now' }).click()
     await expect(entryScript(page)).toHaveAttribute('src', /\/v2-/)
+    await openLesson(page)
+  })
+
+  test('a stored update starts without the server, even if the page is still fetching', async ({
+    page,
+    site,
+  }) => {
+    storeOnly(site.folder, ['lost-reply'])
+    const address = `${site.url}index.html?path=rpc`
+    await page.goto(address)
+    await stored(page)
+    redeploy(site.folder)
+    await page.reload()
+    await page.getByRole('button', { name: 'Update now' }).waitFor({ timeout: 0 })
+    await site.stop()
+    const historyEntry = () => page.evaluate(() => [history.length, history.state])
+    const before = await historyEntry()
+    // The gallery's pictures do this by chance. In Chromium, such a request restarts the old service worker as it stops.
+    await page.evaluate(() => {
+      const fetchAgain = () => fetch('404.html').finally(() => setTimeout(fetchAgain))
+      fetchAgain()
+    })
+    await page.getByRole('button', { name: 'Update now' }).click()
+    await expect(entryScript(page)).toHaveAttribute('src', /\/v2-/)
+    await expect(page).toHaveURL(address)
+    expect(await historyEntry()).toEqual(before)
     await openLesson(page)
   })
 })

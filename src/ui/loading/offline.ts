@@ -8,10 +8,10 @@ export const IS_FULL_SITE = import.meta.env.MODE === 'site'
 
 interface OfflineState {
   readonly ready: boolean
-  /** A newer version that is stored and waiting. */
-  readonly update: ServiceWorker | null
+  /** Whether a newer version is stored and waiting. */
+  readonly hasUpdate: boolean
 }
-export const useOffline = create<OfflineState>(() => ({ ready: false, update: null }))
+export const useOffline = create<OfflineState>(() => ({ ready: false, hasUpdate: false }))
 
 /** Every open tab holds this lock, which lets tabs be counted. */
 const tabLock = (): string => `one-machine ${new URL('.', location.href)}`
@@ -25,7 +25,10 @@ async function register(): Promise<ServiceWorkerRegistration | undefined> {
   const registration = await serviceWorker.register(trustedScriptUrl(SERVICE_WORKER_URL))
   const report = (): void => {
     const { active, waiting, installing } = registration
-    useOffline.setState({ ready: active?.state === 'activated', update: active ? waiting : null })
+    useOffline.setState({
+      ready: active?.state === 'activated',
+      hasUpdate: Boolean(active && waiting),
+    })
     for (const worker of [active, waiting, installing])
       worker?.addEventListener('statechange', report)
   }
@@ -72,13 +75,16 @@ export async function checkForUpdate(): Promise<UpdateCheck> {
   return installing.state === 'redundant' ? 'failed' : 'found'
 }
 
+/** public/update.html reads from this key where to return. */
+const BEFORE_UPDATE = 'one-machine.before-update'
+
 /** Reloads into the new version. Returns false if another tab is open, because the update would delete its files. */
-export async function applyUpdate(update: ServiceWorker): Promise<boolean> {
+export async function applyUpdate(): Promise<boolean> {
   const { held = [] } = await navigator.locks.query()
   if (held.filter(({ name }) => name === tabLock()).length > 1) return false
-  update.addEventListener('statechange', () => {
-    if (update.state === 'activated') location.reload()
-  })
-  update.postMessage({ type: 'SKIP_WAITING' })
+  // Any request of this page could keep the old service worker in charge, so a page that makes none replaces the worker.
+  const before = { address: location.href, state: history.state }
+  sessionStorage.setItem(BEFORE_UPDATE, JSON.stringify(before))
+  location.replace('./update.html')
   return true
 }

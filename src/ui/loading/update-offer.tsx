@@ -17,12 +17,12 @@ export const needsUpdate = ({ notice }: AppState): boolean =>
 
 /** Shown in the gallery only, so that it never interrupts a lesson. */
 export function UpdateOffer(): ReactElement | null {
-  const update = useOffline((state) => state.update)
+  const hasUpdate = useOffline((state) => state.hasUpdate)
   const isInNotice = useApp(needsUpdate)
-  if (!update || isInNotice) return null
+  if (!hasUpdate || isInNotice) return null
   return (
     <div className="notice update-offer" role="status">
-      <Offer update={update} lead="" />
+      <Offer lead="" />
     </div>
   )
 }
@@ -39,20 +39,15 @@ const RESULTS: Readonly<Record<UpdateCheck | 'checking', string>> = {
 
 /** The text of a notice about a link or file that a newer version may open. */
 export function UpdateNotice({ sentence }: { readonly sentence: string }): ReactElement {
-  const update = useOffline((state) => state.update)
+  const hasUpdate = useOffline((state) => state.hasUpdate)
   const [result, setResult] = useState<keyof typeof RESULTS>('checking')
   useEffect(() => void checkForUpdate().then(setResult), [])
   // A version that was already waiting may be replaced by the check.
-  if (update && result !== 'checking') return <Offer update={update} lead={`${sentence} `} />
+  if (hasUpdate && result !== 'checking') return <Offer lead={`${sentence} `} />
   return <p>{`${sentence} ${RESULTS[result]}`}</p>
 }
 
-interface OfferProps {
-  readonly update: ServiceWorker
-  readonly lead: string
-}
-
-function Offer({ update, lead }: OfferProps): ReactElement {
+function Offer({ lead }: { readonly lead: string }): ReactElement {
   const [blocked, setBlocked] = useState(false)
   return (
     <>
@@ -61,7 +56,7 @@ function Offer({ update, lead }: OfferProps): ReactElement {
           ? 'One Machine is open in another tab or window. Close that one, then update.'
           : `${lead}A new version of One Machine is ready.`}
       </p>
-      <Button look="solid" onClick={async () => setBlocked(!(await applyUpdate(update)))}>
+      <Button look="solid" onClick={async () => setBlocked(!(await applyUpdate()))}>
         Update now
       </Button>
     </>
