@@ -1,15 +1,18 @@
 /** The runs and pictures of a teacher's steps. */
+
 import type { RunInputs } from '../trace/run-inputs.ts'
 import { tiesOfStep } from './annotated-ties.ts'
 import { type AnnotatedStep, type Annotation, labelsOf } from './annotation-schema.ts'
 import type { ScenarioDocument } from './document.ts'
+import { horizonOf, withHorizonOf } from './horizon.ts'
 import { changedParameters } from './parameters.ts'
 import { type Picture, runKey } from './pictures.ts'
 
 /** Applies a run that an annotation stores, if there is one. */
 export function annotatedInputs(inputs: RunInputs, run: Annotation['run']): RunInputs {
   if (!run) return inputs
-  return { ...inputs, parameters: run.switches, seed: run.seed, interventions: run.interventions }
+  const { switches: parameters, seed, interventions } = run
+  return withHorizonOf({ ...inputs, parameters, seed, interventions }, run)
 }
 
 export const runKeyOf = (
@@ -33,7 +36,7 @@ export function keepRun(
   const kept = { title: '', switches: changedParameters(document, parameters), seed, interventions }
   return {
     ...draft,
-    runs: known < 0 ? [...runs, kept] : runs,
+    runs: known < 0 ? [...runs, { ...kept, ...horizonOf(inputs) }] : runs,
     steps: draft.steps.map((step) => ({ run: known < 0 ? runs.length : known, ...step })),
   }
 }

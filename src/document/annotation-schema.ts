@@ -93,7 +93,8 @@ const challenge = objectOf({
 const run = {
   switches: table(parameterKey, parameterValue),
   seed: wholeNumber(0, Number.MAX_SAFE_INTEGER),
-  interventions: list(intervention, LIMITS.interventions + TYPED_LINES_MAX),
+  interventions: list(intervention, LIMITS.actions + TYPED_LINES_MAX),
+  horizonNs: v.exactOptional(wholeNumber(0, LIMITS.horizonNs)),
 }
 
 export const annotation = objectOf({

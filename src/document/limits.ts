@@ -12,6 +12,11 @@ export const LIMITS = {
   processParts: 512,
   count: 1024,
   interventions: 64,
+  /** The user's operations and faults in one run. */
+  actions: 200,
+  /** Seconds of watching. */
+  sandboxSeconds: 900,
+  horizonNs: 6 * 3600e9,
   sandboxButtons: 3,
   ties: 3,
   storySteps: 40,

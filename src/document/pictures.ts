@@ -1,8 +1,10 @@
 /** The run and the picture of each page of a lesson. See "Composing a picture" in docs/writing-a-scenario.md. */
+
 import { type RunInputs, written } from '../trace/run-inputs.ts'
 import { activeSteps } from './active-steps.ts'
 import { defaultInputs } from './default-inputs.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from './document.ts'
+import { horizonOf } from './horizon.ts'
 import { changedParameters } from './parameters.ts'
 
 export type Picture = Pick<
@@ -40,6 +42,7 @@ export function namedInputs(document: ScenarioDocument, id: string): RunInputs {
     parameters: run?.overrides ?? {},
     seed: run?.seed ?? defaults.seed,
     interventions: run?.interventions ?? [],
+    ...horizonOf(run),
   }
 }
 
@@ -135,11 +138,11 @@ export function comparedPicture({ compare, run, figure, figures, show }: Picture
 /** Equal for inputs that give the same run. */
 export function runKey(
   document: ScenarioDocument,
-  { seed, parameters, interventions }: RunInputs,
+  { seed, parameters, interventions, horizonNs }: RunInputs,
 ): string {
   const changed = Object.entries(changedParameters(document, parameters)).sort()
   const faults = interventions.map((each) => [written(each), each.amount, each.text])
-  return JSON.stringify([seed, changed, faults])
+  return JSON.stringify([seed, changed, faults, ...(horizonNs === undefined ? [] : [horizonNs])])
 }
 
 /** Whether the inputs are those of a named run, apart from the user's faults and parameters. */

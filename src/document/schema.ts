@@ -202,8 +202,12 @@ export const documentSchema = objectOf({
     'The processes and their programs.',
   ),
   interventions: optional(
-    list(ownFault, LIMITS.interventions + TYPED_LINES_MAX),
-    'Up to 64 faults that every run has, and lines typed into a shell.',
+    list(ownFault, LIMITS.actions + TYPED_LINES_MAX),
+    'Up to 200 faults that every run has, and lines typed into a shell.',
+  ),
+  horizonNs: optional(
+    wholeNumber(0, LIMITS.horizonNs),
+    'The instant, in ns, before which no time limit ends the run. A lesson that is made in the Sandbox has one.',
   ),
   seed: optional(
     wholeNumber(0, Number.MAX_SAFE_INTEGER),

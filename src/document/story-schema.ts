@@ -130,7 +130,8 @@ export const namedRun = objectOf({
     'Parameters that differ from the defaults.',
   ),
   seed: optional(wholeNumber(0, Number.MAX_SAFE_INTEGER), 'Its seed.'),
-  interventions: optional(list(intervention, LIMITS.interventions), 'Its faults.'),
+  interventions: optional(list(intervention, LIMITS.actions), 'Its faults.'),
+  horizonNs: optional(wholeNumber(0, LIMITS.horizonNs), 'Its horizon, as for the whole scenario.'),
 })
 
 /** What matters in a picture. Names and labels may contain `*`. */

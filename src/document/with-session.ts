@@ -1,6 +1,8 @@
 /** Turns a shell session into a scenario of its own, for work that is too long for a link. */
+
 import { type RunInputs, scriptEnd } from '../trace/run-inputs.ts'
 import type { Parameter, ScenarioDocument } from './document.ts'
+import { horizonOf } from './horizon.ts'
 import { ownInterventions } from './placed-faults.ts'
 
 const SAVED_STEP = 'saved-session'
@@ -10,7 +12,7 @@ export const isSavedSession = ({ story }: ScenarioDocument): boolean => story[0]
 /** The story is left out, because it describes other commands. */
 export function withSession(
   document: ScenarioDocument,
-  { parameters, seed, interventions }: RunInputs,
+  { parameters, seed, interventions, ...inputs }: RunInputs,
 ): ScenarioDocument {
   const own = ownInterventions(document, parameters)
   const end = scriptEnd(own, interventions)
@@ -20,6 +22,7 @@ export function withSession(
     ...kept,
     ...(takeaway && !runs && !takeaway.picture ? { takeaway } : {}),
     seed,
+    ...horizonOf(inputs),
     switches: document.switches.map(
       (each) => ({ ...each, default: parameters[each.key] ?? each.default }) as Parameter,
     ),

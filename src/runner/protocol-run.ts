@@ -169,7 +169,7 @@ export function protocolSystem(
   sim: Simulation,
   run: EntityId,
   bound: BoundScenario,
-  { seed, interventions }: RunInputs,
+  { seed, interventions, horizonNs = 0 }: RunInputs,
   { common }: Registry,
 ): SimulatedSystem {
   const protocol = protocolOf(bound, sim.level === 'everything')
@@ -189,7 +189,10 @@ export function protocolSystem(
   const checks = protocol.invariants.map(({ id, label, kind }, i) => {
     return { id, label, kind, says: checkers[i]?.says ?? '' }
   })
-  const untilNs = lengthNs(protocol, bound.parameters, [...bound.interventions, ...interventions])
+  const untilNs = Math.max(
+    horizonNs,
+    lengthNs(protocol, bound.parameters, [...bound.interventions, ...interventions]),
+  )
   const excuseHeldMessages = (): void => {
     const violated = violatedAfterRelease(protocolOf(bound), seed, faults.all, sim.now)
     cluster.invariants.onViolation = (invariant) => {

@@ -6,6 +6,7 @@
 import { bindDocument } from '../document/bind.ts'
 import type { BoundScenario } from '../document/bound.ts'
 import type { ScenarioDocument } from '../document/document.ts'
+import { horizonProblem } from '../document/horizon.ts'
 import { latestEnd } from '../document/latest-end.ts'
 import { BadInput } from '../engine/assert.ts'
 import { DEFAULT_LIMITS, type Limits, Simulation } from '../engine/simulation.ts'
@@ -81,6 +82,8 @@ export function* runInParts(
 ): Generator<void, RunSummary> {
   const bind = bindDocument(document, inputs.parameters)
   if (!bind.ok) throw new BadInput(bind.sentence, bind.place)
+  const tooLong = horizonProblem(document, inputs)
+  if (tooLong) throw new BadInput(tooLong, 'horizonNs')
   const bound = options.mutate?.(bind.bound) ?? bind.bound
   const output = { sink }
   const writer =
@@ -104,8 +107,9 @@ export function* runInParts(
   interventions.place(inputs.interventions)
   sim.emit(Kind.runStart, run)
   system.begin(context)
-  const untilNs = options.untilNs ?? system.untilNs
-  const atMostNs = latestEnd(bound, inputs.interventions)
+  const untilNs =
+    options.untilNs ?? (system.untilNs && Math.max(system.untilNs, inputs.horizonNs ?? 0))
+  const atMostNs = latestEnd(bound, inputs)
   const most = atMostNs === undefined ? {} : { atMostNs }
   const limits = { ...DEFAULT_LIMITS, ...options.limits, untilNs, ...most }
   const pairs: Running['pairs'] = (its, metrics) =>

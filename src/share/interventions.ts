@@ -15,11 +15,10 @@ export type ParsedIntervention =
 const faultCount = (all: readonly Intervention[]): number =>
   all.filter((each) => !isTyped(each)).length
 
-export const fitsLink = (all: readonly Intervention[]): boolean =>
-  faultCount(all) <= LIMITS.interventions
+export const fitsLink = (all: readonly Intervention[]): boolean => faultCount(all) <= LIMITS.actions
 
 export const tooManyFaults = (all: readonly Intervention[]): string =>
-  `This run does not fit in a link: it has ${faultCount(all)} faults, and the limit is ${LIMITS.interventions}.`
+  `This run does not fit in a link: it has ${faultCount(all)} faults, and the limit is ${LIMITS.actions}.`
 
 /** The number of decimal places that each unit needs for a nanosecond. */
 const UNITS = { s: 9, ms: 6, us: 3, ns: 0 } as const

@@ -47,6 +47,7 @@ export function toRaw(state: LinkState): Raw {
   if (!isEmpty(inputs.parameters)) raw.switches = sorted(inputs.parameters)
   if (inputs.seed !== 1) raw.seed = inputs.seed
   if (inputs.interventions.length > 0) raw.do = inputs.interventions.map(formatIntervention)
+  if (inputs.horizonNs !== undefined) raw.horizon = `${inputs.horizonNs}`
   if (cursor.time !== 0 || cursor.ordinal !== 0)
     raw.t = cursor.ordinal === -1 ? `${cursor.time}` : `${cursor.time}.${cursor.ordinal}`
   if (state.step !== undefined) raw.step = state.step
@@ -143,6 +144,7 @@ const rawSchema = objectOf({
   switches: v.exactOptional(parameters),
   seed: v.exactOptional(wholeNumber(0, SEED_MAX)),
   do: v.exactOptional(interventionTexts),
+  horizon: v.exactOptional(matching(/^\d{1,16}$/, 'a moment')),
   t: v.exactOptional(matching(/^\d{1,16}(\.\d{1,9})?$/, 'a moment')),
   step: v.exactOptional(kebab),
   page: v.exactOptional(kebab),
@@ -203,6 +205,7 @@ export function fromRaw(input: unknown, load: (raw: PackedRaw) => Packed): LinkS
       parameters: raw.switches ?? {},
       seed: raw.seed ?? 1,
       interventions: readInterventions(raw.do),
+      ...(raw.horizon === undefined ? {} : { horizonNs: Number(raw.horizon) }),
     },
     cursor: readCursor(raw.t),
     ...(raw.step === undefined ? {} : { step: raw.step }),
@@ -256,12 +259,12 @@ function readInterventions(
 ): readonly Intervention[] {
   const all = interventionTexts ?? []
   const lines = all.filter((each) => each.includes(':type:')).length
-  if (all.length - lines > LIMITS.interventions)
+  if (all.length - lines > LIMITS.actions)
     throw new Refusal(
       '',
-      `it has ${all.length - lines} operations and faults, and a link holds at most ${LIMITS.interventions}`,
+      `it has ${all.length - lines} operations and faults, and a link holds at most ${LIMITS.actions}`,
     )
-  if (all.length > LIMITS.interventions + TYPED_LINES_MAX)
+  if (all.length > LIMITS.actions + TYPED_LINES_MAX)
     throw new Refusal(
       '',
       `it has ${lines} typed lines, and a link holds at most ${TYPED_LINES_MAX}`,

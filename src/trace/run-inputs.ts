@@ -31,6 +31,8 @@ export interface RunInputs {
   readonly parameters: Readonly<Record<string, ParameterValue>>
   readonly seed: number
   readonly interventions: readonly Intervention[]
+  /** The run is not ended by its scenario's time limit before this instant. It changes no earlier record. */
+  readonly horizonNs?: number
 }
 
 /** The target of `isolate`, and the `isolated` record, list machines with commas between them. */

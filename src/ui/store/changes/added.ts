@@ -24,7 +24,7 @@ export function withAdded(
   )
   const interventions = sortedByTime([...kept, ...added])
   if (!fitsLink(kept) || fitsLink(interventions)) return { ...inputs, interventions }
-  const sentence = `A link holds ${LIMITS.interventions} operations and faults. Remove one before you add another.`
+  const sentence = `A link holds ${LIMITS.actions} operations and faults. Remove one before you add another, or start again.`
   store.setState({ menu: null, notice: { sentence } })
   return null
 }

@@ -1,6 +1,8 @@
 /** What the user has changed: the parameters that stay through the steps, and the baseline of an experiment. */
+
 import { valueWords } from '../../../analysis/numbers.ts'
 import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
+import { withHorizonOf } from '../../../document/horizon.ts'
 import type { Values } from '../../../document/parameters.ts'
 import { namedInputs, placesIn, runKey } from '../../../document/pictures.ts'
 import type { ParameterValue, RunInputs } from '../../../trace/run-inputs.ts'
@@ -80,7 +82,7 @@ export function baselineOf(
   const { document, named } = state
   if (named === null) {
     const parameters = withoutKeys({ ...inputs.parameters, ...replaced }, ['byHand'])
-    return { ...inputs, parameters, interventions: [] }
+    return withHorizonOf({ ...inputs, parameters, interventions: [] }, document)
   }
   return withValues(namedInputs(document, named), appliedChanges({ ...state, inputs }))
 }
@@ -96,7 +98,7 @@ export function withoutChanges(
 ): RunInputs {
   if (named !== null) return namedInputs(document, named)
   const parameters = withoutKeys(inputs.parameters, Object.keys(changes))
-  return { ...inputs, parameters, interventions: [] }
+  return withHorizonOf({ ...inputs, parameters, interventions: [] }, document)
 }
 
 /** Such as “Participants: 5”. */

@@ -5,6 +5,7 @@ import type { Annotation } from '../../../document/annotation-schema.ts'
 import { bindDocument } from '../../../document/bind.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
+import { horizonProblem } from '../../../document/horizon.ts'
 import { ignoredFieldsNotice } from '../../../document/ignored-fields.ts'
 import { pageIndex } from '../../../document/pages.ts'
 import { changedParameters, valuesOf } from '../../../document/parameters.ts'
@@ -296,6 +297,8 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
     const bind = bindDocument(document, parameters)
     if (!bind.ok) return cannotOpen(bind.sentence)
   }
+  const tooLong = horizonProblem(document, inputs)
+  if (tooLong) return cannotOpen(tooLong.replace(/^The/, 'the'))
   const unknown = orRefused(() => ({ ok: true, values: valuesOf(document, state.changes ?? {}) }))
   if ('sentence' in unknown) return cannotOpen(unknown.sentence)
   if (challenge !== null && !document.challenges?.some(({ id }) => id === challenge))
@@ -350,6 +353,7 @@ export function sameRun(state: AppState, opening: Opening): boolean {
     JSON.stringify([
       one.scenario,
       one.seed,
+      one.horizonNs,
       changedParameters(its, one.parameters),
       one.interventions.map(({ time, cut: crashPoint, action, target, amount, text }) => [
         text,

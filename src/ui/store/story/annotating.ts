@@ -4,6 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { annotatedInputs, keepRun } from '../../../document/annotated-runs.ts'
 import type { AnnotatedChallenge, Annotation } from '../../../document/annotation-schema.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
+import { horizonOf } from '../../../document/horizon.ts'
 import { changedParameters } from '../../../document/parameters.ts'
 import { budgetProblems } from '../../../search/results/challenge.ts'
 import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
@@ -57,6 +58,7 @@ export function finishDraft(store: StoreApi<Store>): boolean {
   const run = {
     switches: changedParameters(document, inputs.parameters),
     seed: inputs.seed,
+    ...horizonOf(inputs),
     interventions: inputs.interventions.filter(
       (intervention) => !draft.challenge || isGiven(draft.challenge, intervention),
     ),

@@ -1,0 +1,40 @@
+/** The horizon: the instant up to which a sandbox's run is simulated, although its scenario would end it earlier. */
+import type { RunInputs } from '../trace/run-inputs.ts'
+import { NS_PER_MS } from '../trace/time-units.ts'
+import type { ScenarioDocument } from './document.ts'
+import { LIMITS } from './limits.ts'
+
+/** A run is simulated ahead of the cursor, and its links must still open if the author slows the clock. */
+const MARGIN = 4
+
+/** The furthest horizon that a sandbox of this scenario can need. */
+export function furthestHorizonNs({ byHand }: Pick<ScenarioDocument, 'byHand'>): number {
+  if (!byHand?.paceMs) return LIMITS.horizonNs
+  const ms = (byHand.readyMs ?? 0) + MARGIN * LIMITS.sandboxSeconds * byHand.paceMs
+  return Math.min(LIMITS.horizonNs, Math.round(ms * NS_PER_MS))
+}
+
+/** Null if the run can be simulated. */
+export function horizonProblem(
+  document: Pick<ScenarioDocument, 'byHand'>,
+  { horizonNs = 0 }: Pick<RunInputs, 'horizonNs'>,
+): string | null {
+  const furthest = furthestHorizonNs(document)
+  return horizonNs > furthest
+    ? `The run is to last ${horizonNs / 1e9} s, but this scenario can run for at most ${furthest / 1e9} s.`
+    : null
+}
+
+/** The field by itself, to be spread into other inputs or into a stored run. */
+export const horizonOf = (
+  source: { readonly horizonNs?: number | undefined } | undefined,
+): Pick<RunInputs, 'horizonNs'> =>
+  source?.horizonNs === undefined ? {} : { horizonNs: source.horizonNs }
+
+/** The same inputs with the horizon of `source`, or without one. */
+export function withHorizonOf(
+  { horizonNs: _own, ...inputs }: RunInputs,
+  source: Parameters<typeof horizonOf>[0],
+): RunInputs {
+  return { ...inputs, ...horizonOf(source) }
+}
