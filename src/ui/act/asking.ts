@@ -11,7 +11,7 @@ import { endHeldPlayback } from '../store/action-menu.ts'
 import type { AppState, Store } from '../store/app-state.ts'
 import { finishEntry, isByHandHere, presentOf } from '../store/changes/by-hand.ts'
 import { userFaults } from '../store/changes/faults.ts'
-import { staysHere } from '../store/modes/operations.ts'
+import { isPaused } from '../store/playback/sandbox-clock.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
 import { mayUse } from '../store/scenario.ts'
 
@@ -40,10 +40,10 @@ export const keyOf = (offers: Offers | undefined, { name, args }: Offer): string
 export const keepArgument = (store: StoreApi<Store>, key: string, word: string): void =>
   store.setState(({ lastArguments }) => ({ lastArguments: { ...lastArguments, [key]: word } }))
 
-/** Entries of one machine get instants of their own, so that there is a place between them. */
-function justAfter(state: AppState, machine: string, time: number): number {
+/** Entries of one machine get instants of their own, so that there is a place between them. A paused clock stays exact. */
+export function justAfter(state: AppState, machine: string, time: number): number {
   const model = lessonModelOf(state.run)
-  if (!model || !isByHandHere(state) || staysHere(state)) return time
+  if (!model || !isByHandHere(state) || isPaused(state)) return time
   const host = model.trace.find(machine)
   const times = [
     ...namedEventsOf(model).filter((each) => each.host === host),

@@ -1,4 +1,4 @@
-/** What machines can be asked to do: those of one machine in its menu, and those of all in the side column. */
+/** What machines can be asked to do: those of one machine in its menu, and those of all beside a challenge. */
 
 import { type ReactElement, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
@@ -10,7 +10,6 @@ import { pendingTimers } from '../../trace/timers.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { isByHandHere, presentOf } from '../store/changes/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { setStays, staysHere } from '../store/modes/operations.ts'
 import { shownState } from '../store/runs/held.ts'
 import { mayUse } from '../store/scenario.ts'
 import { ask, isDown, isOffered, keepArgument, keyOf, offersNaming } from './asking.ts'
@@ -56,7 +55,6 @@ export function OperationBar(): ReactElement | null {
   const offers = useApp((s) => (isByHandHere(s) && mayUse(s, 'call') ? s.run?.setup.offers : null))
   // The cards' names and states stay while the next run is simulated.
   const model = useApp((s) => lessonModelOf(shownState(s).run))
-  const isSandbox = useApp((s) => s.mode.kind === 'operations')
   const varies = !!offers && !!model?.cards.some(({ offered }) => offered)
   const time = useApp((s) => (varies ? presentOf(s) : 0))
   if (!offers) return null
@@ -69,7 +67,6 @@ export function OperationBar(): ReactElement | null {
         const offered = alike.filter(([machine, offer]) => isOffered(model, machine, offer, time))
         return offered[0] ? <Operation key={key} offers={offered} model={model} /> : null
       })}
-      {isSandbox ? <StayHere /> : null}
     </div>
   )
 }
@@ -175,17 +172,5 @@ function Operation({ offers, model, time, other }: OperationProps): ReactElement
       {isSingle ? null : buttons}
       {problem ? <p role="alert">{problem}</p> : null}
     </form>
-  )
-}
-
-/** Lets several operations and faults be placed at one instant. */
-export function StayHere(): ReactElement {
-  const store = useAppStore()
-  const stays = useApp(staysHere)
-  return (
-    <label className="field-line">
-      <input type="checkbox" checked={stays} onChange={() => setStays(store, !stays)} />
-      Stay at this instant
-    </label>
   )
 }

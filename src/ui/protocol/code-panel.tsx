@@ -24,7 +24,7 @@ import { useDrafts } from '../editor/drafts.ts'
 import { DraftsDialog } from '../editor/drafts-dialog.tsx'
 import { NewDialog } from '../editor/new-dialog.tsx'
 import { IS_FULL_SITE } from '../loading/offline.ts'
-import { SandboxButtons } from '../sandbox/sandbox-buttons.tsx'
+import { OperationsPanel } from '../sandbox/operations-panel.tsx'
 import { isExplaining } from '../store/changes/experiment.ts'
 import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -40,7 +40,7 @@ import { CodeEditor, type CodeHandle } from './code-editor.tsx'
 import { ExerciseDialog } from './exercise-dialog.tsx'
 import { ExercisePane } from './exercise-pane.tsx'
 import { NearbyNote } from './nearby-note.tsx'
-import { RunStory, Verdict } from './run-story.tsx'
+import { AuthorsError, RunStory, Verdict } from './run-story.tsx'
 import { RunWarnings } from './run-warnings.tsx'
 import { closeCode, loadCode, openCode, replaceCode, useCode } from './session.ts'
 import { useShownRun } from './shown-run.ts'
@@ -217,6 +217,15 @@ function PlaceOfCode({
   const isWatched = kind === 'watch'
   const visit = useApp((s) => s.visit)
   if (kind === 'map') return <MapPane />
+  if (kind === 'operations')
+    return (
+      <>
+        <SelectedMessage goTo={goTo} />
+        {run?.summary?.error ? <AuthorsError error={run.summary.error} goTo={goTo} /> : null}
+        {run ? <RunWarnings run={run} /> : null}
+        <OperationsPanel />
+      </>
+    )
   return (
     <>
       <OperationBar />
@@ -229,7 +238,6 @@ function PlaceOfCode({
           Back to the map
         </Button>
       ) : null}
-      {kind === 'operations' ? <SandboxButtons /> : null}
     </>
   )
 }

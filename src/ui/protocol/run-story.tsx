@@ -115,7 +115,7 @@ function ValuesInForce({ run: { inputs } }: Pick<Props, 'run'>): ReactNode {
   ))
 }
 
-function AuthorsError({
+export function AuthorsError({
   error,
   goTo,
 }: { readonly error: ProtocolError } & Pick<CodeHandle, 'goTo'>): ReactElement {

@@ -1,43 +1,76 @@
-/** The side column of a sandbox of operations. */
+/** The side column of a sandbox of operations. It describes the instant on screen, and gives no later result away. */
 import type { ReactElement } from 'react'
-import { OperationBar } from '../act/operations.tsx'
-import { Button } from '../controls/button.tsx'
-import { ExperimentAccount, NextMoves } from '../experiment/experiment-pane.tsx'
-import { experimentIndex, explanationHere, isAtResult } from '../store/changes/experiment.ts'
-import { useApp, useAppStore } from '../store/context.ts'
-import { playOn } from '../store/modes/operations.ts'
+import { hasFailed, invariantsAt } from '../../analysis/invariants.ts'
+import { inPictureWords } from '../../analysis/lesson/picture-words.ts'
+import { LIMITS } from '../../document/limits.ts'
+import { Bold } from '../controls/bold.tsx'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { AppState } from '../store/app-state.ts'
+import { useApp } from '../store/context.ts'
+import { clockOf, hasClock, isPaused } from '../store/playback/sandbox-clock.ts'
+import { shownState } from '../store/runs/held.ts'
 import { Done } from '../story/done.tsx'
+import { failuresOf } from '../story/failures.ts'
+import { LatestEvents, prefixOnScreen } from './latest-events.tsx'
+import { PressButtons } from './press-buttons.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
+import { HeldMessages, LaterActions, YourOperations } from './your-operations.tsx'
 import './sandbox.css'
 
+/** Waiting is not a violation, so only safety properties are shown. */
+function Violations(): ReactElement | null {
+  const model = useApp((s) => (hasClock(shownState(s)) ? lessonModelOf(shownState(s).run) : null))
+  const prefix = useApp(prefixOnScreen)
+  const failed = (model ? invariantsAt(model, prefix) : []).filter(
+    (status) => status.kind === 'safety' && hasFailed(status),
+  )
+  if (!model || failed.length === 0) return null
+  return (
+    <section className="sandbox-violations" aria-label="Violations">
+      {failuresOf(failed).map(({ heading, reason }) => (
+        <p key={heading}>
+          <b>✕ {heading}</b> <Bold text={inPictureWords(model, reason)} />
+        </p>
+      ))}
+    </section>
+  )
+}
+
+/** Why the clock stands still, where that would otherwise be a surprise. */
+function clockNote(state: AppState): string {
+  const clock = state.held ? null : clockOf(state)
+  const summary = state.run?.summary
+  if (state.refused !== null) return state.refused
+  if (!clock || !summary) return ''
+  if (state.cursor.time < clock.stopNs)
+    return isPaused(state) ? 'The clock is paused. Press Play or Skip ahead to go on.' : ''
+  if (state.cursor.time >= clock.limitNs)
+    return `A sandbox lasts for ${LIMITS.sandboxSeconds / 60} minutes of watching, and this one has reached that limit. Its link still works. Press Start again for a new one.`
+  if (summary.error) return `The run stops with an error in the code: ${summary.error.message}`
+  return ['time', 'quiescent'].includes(summary.endReason)
+    ? ''
+    : 'The run stops at a limit of the simulator. Press Undo or Start again.'
+}
+
 export function OperationsPanel(): ReactElement {
-  const store = useAppStore()
-  const { storyStep } = store.getState()
-  const canGoBack = useApp((s) => experimentIndex(s) > 0)
-  const isDecided = useApp(isAtResult)
-  const isStopped = useApp((s) => !s.playing && explanationHere(s) !== null)
-  const isEmpty = useApp((s) => s.inputs?.interventions.length === 0)
-  const goOn = (): void => (isStopped ? playOn(store) : storyStep(1))
+  const questions = useApp((s) => s.document?.byHand?.questions)
+  const note = useApp(clockNote)
   return (
     <>
-      <OperationBar />
-      <ExperimentAccount />
-      <NextMoves />
+      <PressButtons />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
+      <div className="sandbox-text" tabIndex={0}>
+        <p className="sandbox-questions">
+          Click a machine or a message to change it. {questions?.join(' ')}
+        </p>
+        <YourOperations />
+        <Violations />
+        <HeldMessages />
+        <LatestEvents />
+        <LaterActions />
+      </div>
+      {note ? <p className="clock-note">{note}</p> : null}
       <Done isFolded least={2} />
-      {isEmpty ? null : (
-        <div className="step-buttons">
-          <Button look="line" aria-disabled={!canGoBack} onClick={() => storyStep(-1)}>
-            Back
-          </Button>
-          <Button
-            look={isDecided ? 'line' : 'solid'}
-            aria-disabled={isDecided}
-            onClick={() => isDecided || goOn()}
-          >
-            {isStopped ? 'Play on' : 'Next'}
-          </Button>
-        </div>
-      )}
       <SandboxButtons />
     </>
   )

@@ -16,8 +16,10 @@ import { modeActions } from './modes/mode-actions.ts'
 import { fitTimeline, zoomTimeline } from './pictures/timeline-zoom.ts'
 import { invalidate } from './playback/frame.ts'
 import { navigationActions } from './playback/navigation.ts'
+import { keepClockRunning } from './playback/sandbox-clock.ts'
 import { compare } from './runs/comparison.ts'
 import { expectLesson } from './runs/expect-lesson.ts'
+import { extendHorizon } from './runs/horizon.ts'
 import { loadModels } from './runs/models.ts'
 import { Runs } from './runs/runs.ts'
 import { isReady, runWaitingMoves } from './runs/when-ready.ts'
@@ -132,6 +134,8 @@ export function addActions(
     if (hasMoved && state.diagramZoom && state.diagramZoom === before.diagramZoom)
       store.setState({ diagramZoom: null })
   })
+  keepClockRunning(store)
+  extendHorizon(store)
   loadExplaining(store)
   store.subscribe(invalidate)
 }

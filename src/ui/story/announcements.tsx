@@ -1,17 +1,19 @@
 /** Tells screen readers what appears in the story: a question, its answer, an experiment or a violation. */
 
 import type { ReactElement } from 'react'
-import { hasFailed, invariantsAt } from '../../analysis/invariants.ts'
+import { hasFailed, type InvariantStatus, invariantsAt } from '../../analysis/invariants.ts'
 import { valueWords } from '../../analysis/numbers.ts'
 import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/predictions.ts'
 import type { Prediction } from '../../document/document.ts'
 import { experimentProgress } from '../experiment/experiment-text.tsx'
 import { harmSentence } from '../experiment/harms.tsx'
+import { latestResult } from '../sandbox/latest-events.tsx'
 import type { Answer, AppState } from '../store/app-state.ts'
 import { experimentStep, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useSettledCursor } from '../store/context.ts'
 import { answerHere } from '../store/modes/mode.ts'
 import { isListFolded, listHere } from '../store/pictures/experiment-focus.ts'
+import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { runsOnScreen } from '../store/runs/on-screen.ts'
 import { isAnswerShown, questionHere, runAnswer } from '../store/story/questions.ts'
 import { sideOfStep } from '../store/story/steps.ts'
@@ -24,12 +26,15 @@ export function Announcements(): ReactElement {
   const title = useApp(({ caption, run }) =>
     caption?.run === run ? (caption.title ?? caption.step.title) : '',
   )
+  const result = useApp(latestResult)
   const violations = useViolations()
   return (
     <div className="aside announcements" aria-live="polite">
-      {[...new Set([title, question, experiment, ...violations])].filter(Boolean).map((text) => (
-        <p key={text}>{text.replaceAll('**', '')}</p>
-      ))}
+      {[...new Set([title, question, experiment, result, ...violations])]
+        .filter(Boolean)
+        .map((text) => (
+          <p key={text}>{text.replaceAll('**', '')}</p>
+        ))}
     </div>
   )
 }
@@ -92,8 +97,12 @@ function useViolations(): readonly string[] {
   // The settled cursor trails a change of run by one render, which would announce a later violation.
   const settled = useSettledCursor()
   const cursor = useApp((s) => (s.playing && settled.time <= s.cursor.time ? settled : s.cursor))
+  // In a sandbox, waiting is not a failure.
+  const isSandbox = useApp(hasClock)
+  const isTold = (status: InvariantStatus): boolean =>
+    hasFailed(status) && !(isSandbox && status.kind === 'liveness')
   return runsOnScreen({ run, other }).flatMap((each, i) =>
-    failuresOf(invariantsAt(each, each.trace.prefix(cursor)).filter(hasFailed)).map(
+    failuresOf(invariantsAt(each, each.trace.prefix(cursor)).filter(isTold)).map(
       (failure) => `${i > 0 ? 'In run 2: ' : ''}${failureSentence(failure)}`,
     ),
   )

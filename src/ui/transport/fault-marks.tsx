@@ -8,9 +8,9 @@ import { isRepair, repairs } from '../../trace/actions.ts'
 import { isCall } from '../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
-import type { EventScale } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { shownState } from '../store/runs/held.ts'
 import './fault-marks.css'
 
 /** The reboot of a running machine is a fault. */
@@ -21,23 +21,25 @@ function endsFault(what: Intervention, all: readonly Intervention[]): boolean {
   return latest !== undefined && repairs(what, latest)
 }
 
-export function FaultMarks({ scale }: { readonly scale: EventScale }): ReactElement {
+/** `shareAt` gives the place of an instant, from 0 to 1. */
+export function FaultMarks({ shareAt }: { shareAt(time: number): number }): ReactElement {
   const store = useAppStore()
-  const nameOf = machineNamer(lessonModelOf(useApp((s) => s.run)))
-  const faults = userFaults(store.getState()).filter((each) => !isTyped(each))
+  const model = lessonModelOf(useApp((s) => shownState(s).run))
+  const faults = userFaults(shownState(store.getState())).filter((each) => !isTyped(each))
   const distinct = new Map(faults.map((fault) => [written(fault), fault]))
   return (
     <span className="fault-marks" aria-hidden="true">
       {[...distinct].map(([key, fault]) => {
-        const position = scale.positionAt({ time: fault.time, ordinal: -1 })
-        const words = actWords(scale.trace, fault, 'you', nameOf).replaceAll('**', '')
+        const words = model
+          ? actWords(model.trace, fault, 'you', machineNamer(model)).replaceAll('**', '')
+          : ''
         return (
           <i
             key={key}
             title={`At ${moment(fault.time)} ${words}`}
             data-asked={isCall(fault) || fault.action === 'fire'}
             data-repair={endsFault(fault, faults)}
-            style={{ left: `${(100 * Math.floor(position)) / Math.max(1, scale.events.length)}%` }}
+            style={{ left: `${100 * shareAt(fault.time)}%` }}
           />
         )
       })}

@@ -6,30 +6,49 @@ import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { shownCursor } from '../store/pictures/experiment-focus.ts'
 import { endOf, RATES, stopAt } from '../store/playback/lesson-playback.ts'
+import { canAdvance, hasClock, isPaused, skipToResult } from '../store/playback/sandbox-clock.ts'
+import { canSkip, skipAhead } from '../store/playback/session-clock.ts'
 import { shownState } from '../store/runs/held.ts'
 import { scaleOf } from '../store/runs/on-screen.ts'
+import { whenReady } from '../store/runs/when-ready.ts'
 import { Glyph } from '../theme/glyphs.tsx'
+import { ClockSlider } from './clock-slider.tsx'
 import { FaultMarks } from './fault-marks.tsx'
 
 export function LessonBar(): ReactElement {
   const store = useAppStore()
-  const playing = useApp((s) => s.playing)
+  const playing = useApp((s) => (hasClock(s) ? !isPaused(s) : s.playing))
+  const isSandbox = useApp((s) => hasClock(s) || s.mode.kind === 'shell')
+  const isTimed = useApp((s) => hasClock(shownState(s)))
   const offersWhy = useApp((s) => s.presenting && s.pane !== 'why')
   const rate = useApp((s) => s.rate)
   const { step, play, setRate, setPane } = store.getState()
   const nextRate = RATES[(RATES.indexOf(rate) + 1) % RATES.length] ?? 1
+  // On a phone, Skip ahead takes the place of the buttons for single events.
+  const stepClass = isSandbox ? 'wide-only' : ''
   return (
     <section className="playback" aria-label="Transport">
-      <Button aria-label="Previous event" title="Previous event" onClick={() => step(-1)}>
+      <Button
+        className={stepClass}
+        aria-label="Previous event"
+        title="Previous event"
+        onClick={() => step(-1)}
+      >
         <Glyph name="i-back" />
       </Button>
       <Button look="line" className="play" onClick={() => play()}>
         {playing ? 'Pause' : 'Play'}
       </Button>
-      <Button aria-label="Next event" title="Next event" onClick={() => step(1)}>
+      <Button
+        className={stepClass}
+        aria-label="Next event"
+        title="Next event"
+        onClick={() => step(1)}
+      >
         <Glyph name="i-fwd" />
       </Button>
-      <Scrubber />
+      {isSandbox ? <SkipAhead /> : null}
+      {isTimed ? <ClockSlider /> : <Scrubber />}
       {offersWhy ? (
         <Button className="wide-only" onClick={() => setPane('why')}>
           Why?
@@ -39,6 +58,17 @@ export function LessonBar(): ReactElement {
         Speed {rate}×
       </Button>
     </section>
+  )
+}
+
+function SkipAhead(): ReactElement {
+  const store = useAppStore()
+  const isPossible = useApp((s) => (hasClock(s) ? s.held !== null || canAdvance(s) : canSkip(s)))
+  const skip = (): void => (hasClock(store.getState()) ? skipToResult(store) : skipAhead(store))
+  return (
+    <Button look="line" aria-disabled={!isPossible} onClick={() => whenReady(store, skip)}>
+      Skip ahead
+    </Button>
   )
 }
 
@@ -65,7 +95,13 @@ function Scrubber(): ReactElement {
           value={position}
           onChange={(event) => seek(Number(event.target.value))}
         />
-        {scale ? <FaultMarks scale={scale} /> : null}
+        {scale ? (
+          <FaultMarks
+            shareAt={(time) =>
+              Math.floor(scale.positionAt({ time, ordinal: -1 })) / Math.max(1, count)
+            }
+          />
+        ) : null}
       </span>
       <span className="mono" role="timer" aria-label="Time">
         {time}

@@ -14,6 +14,7 @@ import type { AppState, RunView, Store } from '../app-state.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { showResult } from '../playback/experiment-playback.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
+import { hasClock, showConsequences } from '../playback/sandbox-clock.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { returnToPage } from '../story/step-runs.ts'
 import { pageHere } from '../story/steps.ts'
@@ -23,7 +24,7 @@ import { hasTyped, userFaults } from './faults.ts'
 export const isByHandHere = (state: AppState): boolean =>
   experimentHere(state) !== null && isByHand(state.inputs?.parameters ?? {})
 
-/** By hand, the next entry follows the result of the last, even while that is still being played. */
+/** In a challenge by hand, the next entry follows the result of the last, even while that is still being played. */
 export function finishEntry(store: StoreApi<Store>): void {
   if (isByHandHere(store.getState())) finishApproach(store)
 }
@@ -88,7 +89,8 @@ export function editIntervention(
   state.change({ interventions })
   if (experimentHere(state) === null || hasTyped(state)) return
   afterRun(store, () => {
-    if (!showResult(store)) returnToPage(store, page)
+    if (hasClock(store.getState())) showConsequences(store)
+    else if (!showResult(store)) returnToPage(store, page)
     reportTargets()
   })
 }

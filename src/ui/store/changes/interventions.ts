@@ -10,6 +10,8 @@ import { behaviourOf } from '../modes/behaviours.ts'
 import { changeRun } from '../modes/change-run.ts'
 import { playScene } from '../modes/shell.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
+import { hasClock } from '../playback/sandbox-clock.ts'
+import { withHorizonAt } from '../runs/horizon.ts'
 import { challengeHere } from '../scenario.ts'
 import { actionSentence, withAdded } from './added.ts'
 import { finishEntry, isByHandHere, watchTargets } from './by-hand.ts'
@@ -46,7 +48,7 @@ export function injectFault(
     // One Undo takes back a fault and the correction of its instant.
     ...(replaced && !byHand && state.mode.kind !== 'watch' && { back: state.back }),
   }
-  changeRun(store, inputs, along, () => {
+  changeRun(store, hasClock(state) ? withHorizonAt(state, inputs, at.time) : inputs, along, () => {
     if (!hasTyped(store.getState())) reportTargets()
     behaviourOf(store.getState()).showAction(store, { at, shownNs })
   })

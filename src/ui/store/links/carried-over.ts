@@ -3,7 +3,7 @@ import { bindDocument } from '../../../document/bind.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Opening } from '../app-state.ts'
 import { type Bookmark, bookmarkOf, isLeftPage, withBookmark } from '../modes/bookmark.ts'
-import { newExperiment } from '../modes/mode.ts'
+import { newExperiment, operationsMode } from '../modes/mode.ts'
 import { heldAfter } from '../runs/held.ts'
 
 /** A link holds copies of a teacher's document, steps and lecture, so they are compared by value. */
@@ -21,7 +21,14 @@ function forEditedCode(bookmark: Bookmark, { document }: Opening): Bookmark[] {
   const { id: scenario, revision } = document
   const edited = (each: RunInputs): RunInputs => ({ ...each, scenario, revision })
   const experiment = newExperiment(edited(mode.experiment.baseline), mode.experiment.page)
-  return [{ ...bookmark, mode: { ...mode, experiment }, inputs: edited(inputs), back: null }]
+  return [
+    {
+      ...bookmark,
+      mode: operationsMode(experiment, mode.isPaused),
+      inputs: edited(inputs),
+      back: null,
+    },
+  ]
 }
 
 /** The browser's Back button and the way back from the lab open another link of the scenario that was open. */

@@ -93,7 +93,7 @@ export function undoExperiment(store: StoreApi<Store>): void {
 }
 
 /** A key must not discard the user's changes. An experiment that is in a lecture's link must not hold the lecture up. */
-function holdsKeys(state: Store, { direction, isDirect }: Turn): boolean {
+export function holdsKeys(state: Store, { direction, isDirect }: Turn): boolean {
   const isLectured = state.lecture !== null && experimentHere(state)?.isLinked
   return !isDirect && (direction < 0 || !isLectured)
 }

@@ -8,6 +8,7 @@ import { applySuggestion, injectFault, withinRules } from '../changes/interventi
 import { setParameter } from '../changes/parameter-actions.ts'
 import { typeAtCursor } from '../changes/typing.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
+import { hasClock, isPaused, setPaused } from '../playback/sandbox-clock.ts'
 import { whenReady } from '../runs/when-ready.ts'
 import { questionHere } from '../story/questions.ts'
 import { leaveAnswer, showAnswer } from './answer.ts'
@@ -30,8 +31,8 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
   const get = store.getState
   return {
     storyStep: (direction, isDirect = false) => turnPage(store, { direction, isDirect }),
-    play: (on = !get().playing) =>
-      on ? behaviourOf(get()).play(store) : store.setState({ playing: false, approach: null }),
+    play: (on = hasClock(get()) ? isPaused(get()) : !get().playing) =>
+      on ? behaviourOf(get()).play(store) : pause(store),
     undo: () => behaviourOf(get()).undo(store),
     resume: () => resume(store),
     visit: (place) => whenReady(store, () => visit(store, place)),
@@ -61,6 +62,11 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
     applySuggestion: (suggestion) => whenReady(store, () => applySuggestion(store, suggestion)),
     typeLine: (host, text, fault) => whenReady(store, () => typeAtCursor(store, host, text, fault)),
   }
+}
+
+function pause(store: StoreApi<Store>): void {
+  if (hasClock(store.getState())) setPaused(store, true)
+  else store.setState({ playing: false, approach: null })
 }
 
 function turnPage(store: StoreApi<Store>, turn: Turn): void {

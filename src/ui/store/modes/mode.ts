@@ -34,6 +34,15 @@ export interface AnswerMode {
   readonly to?: Cursor
 }
 
+/** A sandbox of operations. Its run is not explained, because the side column describes each instant by itself. */
+export interface OperationsMode {
+  readonly kind: 'operations'
+  readonly experiment: Experiment
+  readonly isPaused: boolean
+  /** The furthest instant from which the user has gone back. */
+  readonly seenNs: number
+}
+
 /** The modes that show a run at a cursor. */
 export type RunMode =
   /** The lesson's steps and their questions. */
@@ -42,8 +51,7 @@ export type RunMode =
   | { readonly kind: 'takeaway' }
   /** A step's run with the user's faults or values. */
   | { readonly kind: 'experiment'; readonly experiment: Experiment }
-  /** A sandbox of operations. If it `stays`, an action does not move the cursor. */
-  | { readonly kind: 'operations'; readonly experiment: Experiment; readonly stays: boolean }
+  | OperationsMode
   /** A sandbox of typed commands. It has an experiment while a scene or a fault is explained. */
   | { readonly kind: 'shell'; readonly experiment: Experiment | null }
   /** The map's run with one of its faults. */
@@ -104,4 +112,11 @@ export const newExperiment = (baseline: RunInputs, page: string | undefined): Ex
   page,
   step: null,
   omissions: [],
+})
+
+export const operationsMode = (experiment: Experiment, isPaused: boolean): OperationsMode => ({
+  kind: 'operations',
+  experiment: { ...experiment, explanation: null },
+  isPaused,
+  seenNs: 0,
 })

@@ -5,15 +5,27 @@ import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { isGivenFault } from '../changes/faults.ts'
 import { withValues } from '../changes/values.ts'
-import { showExperimentStep, showResult } from '../playback/experiment-playback.ts'
+import { showResult } from '../playback/experiment-playback.ts'
 import { jump } from '../playback/lesson-playback.ts'
+import {
+  canAdvance,
+  clockOf,
+  goOnFrom,
+  hasClock,
+  isPaused,
+  setPaused,
+  showConsequences,
+  skipToResult,
+} from '../playback/sandbox-clock.ts'
 import { mainInputs } from '../story/step-runs.ts'
 import { pageHere } from '../story/steps.ts'
 import type { Behaviour, Turn } from './behaviour.ts'
 import { changeRun } from './change-run.ts'
-import { EXPERIMENT, resumeStory, undoToBookmark } from './experiment.ts'
-import { updateMode } from './go.ts'
-import { experimentHere, newExperiment } from './mode.ts'
+import { announceEdge, holdsKeys, resumeStory } from './experiment.ts'
+import { returnTo } from './go.ts'
+import { leavePage } from './left-pages.ts'
+import { newExperiment, operationsMode } from './mode.ts'
+import { showText } from './story.ts'
 
 export const offersOperations = ({ document }: AppState): boolean =>
   document?.switches.some((each) => each.key === 'byHand' && each.default === 'off') ?? false
@@ -24,29 +36,22 @@ export function beginOperations(store: StoreApi<Store>, along: Partial<AppState>
   const { document } = state
   if (!document) return
   const main = { ...mainInputs(state, document), interventions: [] }
-  const experiment = newExperiment(main, pageHere(state))
-  changeRun(
-    store,
-    withValues(main, { ...document.byHand?.values, byHand: 'on' }),
-    { ...along, named: null, mode: { kind: 'operations', experiment, stays: false } },
-    () => showResult(store),
-  )
+  const mode = operationsMode(newExperiment(main, pageHere(state)), false)
+  const inputs = withValues(main, { ...document.byHand?.values, byHand: 'on' })
+  // Start again keeps the tab that the user has chosen.
+  const tab = hasClock(state) ? state.tab : (document.byHand?.history ?? 'diagram')
+  changeRun(store, inputs, { ...along, named: null, mode, tab }, () => goOnFrom(store, 0))
 }
 
-export const staysHere = ({ mode }: AppState): boolean => mode.kind === 'operations' && mode.stays
+/** The user's actions that lie ahead of the cursor. */
+export const laterActions = ({ inputs, cursor }: AppState): readonly Intervention[] =>
+  inputs?.interventions.filter(({ time }) => time > cursor.time) ?? []
 
-export function setStays(store: StoreApi<Store>, stays: boolean): void {
-  updateMode(store, (mode) => (mode.kind === 'operations' ? { ...mode, stays } : mode))
-}
-
-/** Plays to the next wait, or from a wait to the result. */
-export function playOn(store: StoreApi<Store>): void {
+export function removeLaterActions(store: StoreApi<Store>): void {
   const state = store.getState()
-  setStays(store, false)
-  showResult(store, state.cursor)
-  const { approach, cursor } = store.getState()
-  if ((approach?.to ?? cursor).time > state.cursor.time) return
-  showExperimentStep(store, (experimentHere(state)?.explanation?.steps.length ?? 0) - 1, 'play')
+  const later = laterActions(state)
+  const interventions = state.inputs?.interventions.filter((each) => !later.includes(each))
+  if (interventions && later.length > 0) state.change({ interventions })
 }
 
 /** A link forgets the order in which the entries were made, so Undo then removes the last in time. */
@@ -57,9 +62,9 @@ export function removeLastEntry(store: StoreApi<Store>): void {
   if (!inputs || last < 0) return
   const interventions = inputs.interventions.toSpliced(last, 1)
   const cursor = { time: inputs.interventions[last]?.time ?? 0, ordinal: -1 }
-  changeRun(store, { ...inputs, interventions }, { back: null, cursor, notice: null }, () =>
-    showResult(store),
-  )
+  changeRun(store, { ...inputs, interventions }, { back: null, cursor, notice: null }, () => {
+    if (!hasClock(store.getState())) showResult(store)
+  })
 }
 
 /** A scenario types its own commands until the user's first line, so an empty shell sandbox begins with an empty line. */
@@ -77,18 +82,44 @@ export function leavesEmptySandbox(store: StoreApi<Store>, { direction, isDirect
   return leaves
 }
 
+/** Goes back to the user's previous action, or to the beginning. */
+function goBack(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const earlier = state.inputs?.interventions.findLast(({ time }) => time < state.cursor.time)
+  jump(store, { time: earlier?.time ?? clockOf(state)?.readyNs ?? 0, ordinal: -1 })
+}
+
+/** Undo returns to the instant of the action, and leaves the clock running or paused. */
+function undoAction(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const { back } = state
+  if (!back) return removeLastEntry(store)
+  const mode =
+    back.mode.kind === 'operations' ? { ...back.mode, isPaused: isPaused(state) } : back.mode
+  returnTo(store, back, { mode, notice: null, waiting: [] })
+}
+
 export const OPERATIONS: Behaviour = {
-  turn: (store, turn) => leavesEmptySandbox(store, turn) || EXPERIMENT.turn(store, turn),
-  isAtEdge: EXPERIMENT.isAtEdge,
-  play: EXPERIMENT.play,
-  showAction(store, { at, shownNs }) {
-    if (staysHere(store.getState())) jump(store, { time: shownNs, ordinal: -1 })
-    else if (!showResult(store, at)) jump(store, at)
+  // A press on a slide remote must not discard the user's work, so Next only skips ahead.
+  turn(store, turn) {
+    const state = store.getState()
+    if (leavesEmptySandbox(store, turn)) return
+    showText(store)
+    if (turn.direction < 0) return turn.isDirect ? state.undo() : goBack(store)
+    const isSettled = state.cursor.time >= (clockOf(state)?.settledNs ?? 0) || !canAdvance(state)
+    if (isSettled && !holdsKeys(state, turn)) leavePage(store, state.resume)
+    else if (canAdvance(state)) skipToResult(store)
+    else announceEdge(store, 1)
   },
-  undo(store) {
-    const stays = staysHere(store.getState())
-    if (!undoToBookmark(store)) removeLastEntry(store)
-    setStays(store, stays)
+  isAtEdge: (state, turn) =>
+    holdsKeys(state, turn) &&
+    (turn.direction > 0 ? !canAdvance(state) : state.cursor.time <= (clockOf(state)?.readyNs ?? 0)),
+  play: (store) => setPaused(store, false),
+  showAction(store, { shownNs, at }) {
+    // A fault of a message takes effect when that was sent, but the clock does not go back for it.
+    goOnFrom(store, Math.max(shownNs, at.time))
+    showConsequences(store)
   },
+  undo: undoAction,
   resume: (store) => resumeStory(store),
 }

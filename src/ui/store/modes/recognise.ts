@@ -1,4 +1,5 @@
 /** Finds the mode of a run that the user has changed, or that a link holds. */
+import { withHorizonOf } from '../../../document/horizon.ts'
 import { extendsRun, namedInputs, TAKEAWAY } from '../../../document/pictures.ts'
 import { sessionBaseline } from '../../../experiment/session-baseline.ts'
 import { formatIntervention } from '../../../share/interventions.ts'
@@ -14,6 +15,7 @@ import {
   experimentHere,
   isAtTakeaway,
   newExperiment,
+  operationsMode,
   type RunMode,
   runModeOf,
   STORY,
@@ -36,7 +38,7 @@ export function modeWith(
   if (!isByHand(inputs.parameters) || isByHand(experiment.baseline.parameters))
     return { kind: isOnlyCode(state) ? 'code' : 'experiment', experiment }
   const mode = runModeOf(state)
-  return { kind: 'operations', experiment, stays: mode.kind === 'operations' && mode.stays }
+  return operationsMode(experiment, mode.kind !== 'operations' || mode.isPaused)
 }
 
 /** The experiment that `inputs` would be. A typed session is explained only on request. */
@@ -75,7 +77,7 @@ function linkedExperiment(state: AppState, opening: Opening): Experiment | null 
   const parameters = withoutKeys(inputs.parameters, ['byHand'])
   const baseline =
     state.named === null
-      ? { ...inputs, parameters, ...main, interventions: [] }
+      ? withHorizonOf({ ...inputs, parameters, ...main, interventions: [] }, document)
       : (found?.baseline ?? namedInputs(document, state.named))
   return { ...newExperiment(baseline, page), ...linked }
 }
@@ -84,7 +86,12 @@ function linkedExperiment(state: AppState, opening: Opening): Experiment | null 
 export function linkedMode(state: AppState, opening: Opening): RunMode {
   const { inputs, watch } = opening
   const mode = modeWith(state, inputs, linkedExperiment(state, opening))
+  // A link to an instant opens paused, and one that only leads into the sandbox starts it.
+  const isEntrance = inputs.interventions.length === 0 && !opening.cursor?.time
+  if (mode.kind === 'operations' && isEntrance) return { ...mode, isPaused: false }
   const experiment = mode.kind === 'challenge' ? null : experimentHere({ mode })
   const fault = inputs.interventions.find((each) => formatIntervention(each) === watch)
-  return experiment && fault ? { kind: 'watch', experiment, fault } : mode
+  if (!experiment || !fault) return mode
+  const { explanation: _none, ...unexplained } = experiment
+  return { kind: 'watch', experiment: unexplained, fault }
 }

@@ -5,15 +5,15 @@ import { BEGIN } from '../../../analysis/steps.ts'
 import type { Store } from '../app-state.ts'
 import { isByHandHere } from '../changes/by-hand.ts'
 import { givenFaults, hasTyped } from '../changes/faults.ts'
-import { pageExperiment } from '../playback/experiment-playback.ts'
+import { pageExperiment, showResult } from '../playback/experiment-playback.ts'
 import { endOf, jump } from '../playback/lesson-playback.ts'
 import { draftOf } from '../scenario.ts'
 import type { Behaviour } from './behaviour.ts'
 import { changeRun } from './change-run.ts'
-import { EXPERIMENT, undoExperiment } from './experiment.ts'
+import { EXPERIMENT, undoExperiment, undoToBookmark } from './experiment.ts'
 import { leaveLesson } from './left-pages.ts'
 import { experimentHere } from './mode.ts'
-import { OPERATIONS } from './operations.ts'
+import { removeLastEntry } from './operations.ts'
 import { SHELL } from './shell.ts'
 
 /** Goes to the adjacent step of a draft, or else to an end of the run. */
@@ -29,10 +29,6 @@ function moveAlong(store: StoreApi<Store>, direction: 1 | -1): void {
 
 const isAtEnd = (state: Store): boolean => state.cursor.time >= endOf(state).time
 
-/** A challenge or a draft may be about typed commands or operations, which then play as they do in the sandbox. */
-const likeRun = (state: Store): Behaviour =>
-  hasTyped(state) ? SHELL : isByHandHere(state) ? OPERATIONS : EXPERIMENT
-
 export const WITHOUT_STORY: Behaviour = {
   turn(store, { direction }) {
     const state = store.getState()
@@ -43,11 +39,18 @@ export const WITHOUT_STORY: Behaviour = {
   },
   isAtEdge: (state, { direction }) => (direction > 0 ? isAtEnd(state) : state.cursor.time === 0),
   play: EXPERIMENT.play,
-  showAction: (store, action) => likeRun(store.getState()).showAction(store, action),
+  // A challenge or a draft may be about typed commands, or about operations, each of which plays to its result.
+  showAction(store, action) {
+    const state = store.getState()
+    if (hasTyped(state)) SHELL.showAction(store, action)
+    else if (!isByHandHere(state)) EXPERIMENT.showAction(store, action)
+    else if (!showResult(store, action.at)) jump(store, action.at)
+  },
   undo(store) {
     const state = store.getState()
-    if (likeRun(state) === EXPERIMENT && experimentHere(state)) undoExperiment(store)
-    else (hasTyped(state) ? SHELL : OPERATIONS).undo(store)
+    if (hasTyped(state)) SHELL.undo(store)
+    else if (experimentHere(state) && !isByHandHere(state)) undoExperiment(store)
+    else if (!undoToBookmark(store)) removeLastEntry(store)
   },
   resume(store) {
     const state = store.getState()

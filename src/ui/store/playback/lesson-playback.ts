@@ -8,7 +8,7 @@ import { countWhile } from '../../../trace/search.ts'
 import type { Approach, AppState, EventScale, Store } from '../app-state.ts'
 import { hasTyped, isChangedHere } from '../changes/faults.ts'
 import { isVaried } from '../changes/values.ts'
-import { go } from '../modes/go.ts'
+import { go, updateMode } from '../modes/go.ts'
 import { answerHere, experimentHere, STORY } from '../modes/mode.ts'
 import { drawnTimeline } from '../pictures/timeline-zoom.ts'
 import { endOnScreen, scaleOf } from '../runs/on-screen.ts'
@@ -40,12 +40,20 @@ export function leaveTakeaway(store: StoreApi<Store>): void {
   if (store.getState().mode.kind === 'takeaway') go(store, { mode: STORY })
 }
 
+/** A user who moves the cursor wants to look at that instant, so a sandbox's clock stops. */
+function pauseSandbox(store: StoreApi<Store>): void {
+  const { mode, cursor } = store.getState()
+  if (mode.kind !== 'operations') return
+  updateMode(store, () => ({ ...mode, isPaused: true, seenNs: Math.max(mode.seenNs, cursor.time) }))
+}
+
 export function jump(
   store: StoreApi<Store>,
   cursor: Cursor,
   storyStep: number | null = null,
 ): void {
   leaveTakeaway(store)
+  pauseSandbox(store)
   const state = store.getState()
   store.setState({
     cursor,

@@ -16,6 +16,7 @@ import { whenReady } from '../runs/when-ready.ts'
 import { hasStory } from '../scenario.ts'
 import { showStep } from '../story/step-runs.ts'
 import { endOf, jump, stepEvent } from './lesson-playback.ts'
+import { clockOf, hasClock } from './sandbox-clock.ts'
 
 type NavigationActions = Pick<
   AppActions,
@@ -31,11 +32,16 @@ export function navigationActions(store: StoreApi<Store>): NavigationActions {
     toStart: () =>
       whenReady(store, () => {
         leaveAnswer(store)
-        if (experimentHere(get())?.explanation) jump(store, BEGIN)
+        if (hasClock(get())) jump(store, { time: clockOf(get())?.readyNs ?? 0, ordinal: -1 })
+        else if (experimentHere(get())?.explanation) jump(store, BEGIN)
         else if (hasStory(get()) && isComposed(get().document)) showStep(store, 0)
         else jump(store, BEGIN, 0)
       }),
-    toEnd: () => whenReady(store, () => jump(store, endOf(get()))),
+    toEnd: () =>
+      whenReady(store, () => {
+        const clock = hasClock(get()) ? clockOf(get()) : null
+        jump(store, clock ? { time: clock.stopNs, ordinal: -1 } : endOf(get()))
+      }),
     toDifference: () => toDifference(store),
   }
 }

@@ -4,6 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from '../app-state.ts'
 import { beforeFrame, invalidate } from './frame.ts'
 import { playLesson } from './lesson-playback.ts'
+import { advanceClock, hasClock } from './sandbox-clock.ts'
 
 /** Limits a frame's advance, so that playback resumes where it was after the tab has been hidden. */
 const LONGEST_FRAME_S = 0.1
@@ -22,7 +23,8 @@ export function startPlayback(store: StoreApi<Store>): () => void {
     }
     const seconds = last === null ? 0 : Math.min(LONGEST_FRAME_S, (now - last) / 1000)
     last = now
-    if (seconds > 0) playLesson(store, seconds)
+    const advance = hasClock(store.getState()) ? advanceClock : playLesson
+    if (seconds > 0) advance(store, seconds)
     invalidate()
   })
   return () => {

@@ -298,6 +298,15 @@ export class Runs {
     this.main.run({ inputs, document, level: 'everything' }, collect(inputs, document, put, fail))
   }
 
+  /** Simulates a run of the scenario on screen without showing it. It displaces one that is being prepared. */
+  simulateAhead(inputs: RunInputs, done: (run: RunView) => void): void {
+    const { document, notify } = this.store.getState()
+    if (!document) return
+    this.preparing = null
+    const fail = (sentence: string): void => notify({ sentence: asSentence(sentence) })
+    this.main.run({ inputs, document, level: 'everything' }, collect(inputs, document, done, fail))
+  }
+
   /** Simulates the run that a question is about, if it is not on screen. Only its results are kept. */
   startBackgroundRun(prediction: Prediction): void {
     const { document, backgroundResults } = this.store.getState()

@@ -1,0 +1,89 @@
+/** What has happened in a sandbox, as sentences: the user's faults, the machines' decisions and the operations' results. */
+
+import { isCall } from '../../trace/calls.ts'
+import type { Cursor } from '../../trace/cursor.ts'
+import { groupBy } from '../../trace/group-by.ts'
+import { NONE } from '../../trace/record.ts'
+import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
+import { countWhile } from '../../trace/search.ts'
+import { actWords, targetEntity } from '../describe-intervention.ts'
+import { capital } from '../names.ts'
+import { withDiagramNames } from './diagram-names.ts'
+import type { LessonModel } from './model.ts'
+import { knownAt } from './operation-rows.ts'
+import { indexesOf } from './records.ts'
+import { decisionSentence, machineNamer } from './work.ts'
+
+export interface EventLine {
+  readonly kind: 'action' | 'decision' | 'retry' | 'result'
+  /** The line appears when this many records have happened. */
+  readonly prefix: number
+  readonly cursor: Cursor
+  /** It may contain `**bold**`. */
+  readonly sentence: string
+  /** The records at which the same happens again before the user's next action. */
+  readonly repeats: readonly number[]
+}
+
+/** Such as “you crash **S2**”. */
+export const actionWords = (model: LessonModel, action: Intervention): string =>
+  withDiagramNames(
+    model,
+    targetEntity(model.trace, action),
+    actWords(model.trace, action, 'you', machineNamer(model)),
+  )
+
+export interface Actions {
+  /** All the run's interventions, as its trace numbers them. The first `given` are the scenario's own. */
+  readonly all: readonly Intervention[]
+  readonly given: number
+  /** Those that had no effect, as `written` names them. */
+  readonly missed: readonly string[]
+}
+
+/** The user's faults and repairs, each with the record of its injection. */
+function faultSentences(model: LessonModel, { all, given, missed }: Actions): [number, string][] {
+  const { trace } = model
+  return indexesOf(trace, 'intervention').flatMap((record): [number, string][] => {
+    const index = Number(trace.localName(trace.entity(record)).split('@')[1]) - 1
+    const action = index < given ? undefined : all[index]
+    if (!action || isCall(action) || isTyped(action)) return []
+    const effect = missed.includes(written(action)) ? ', which has no effect' : ''
+    return [[record, `${capital(actionWords(model, action))}${effect}.`]]
+  })
+}
+
+export function eventLinesOf(model: LessonModel, actions: Actions): EventLine[] {
+  const { trace } = model
+  const { decisions, operations } = model.work()
+  const times = actions.all.map(({ time }) => time).sort((a, b) => a - b)
+  const lineAt = (at: number, kind: EventLine['kind'], sentence: string): EventLine => ({
+    ...{ kind, sentence, prefix: at + 1, repeats: [] },
+    cursor: { time: trace.time(at), ordinal: -1 },
+  })
+  const alike = groupBy(
+    decisions.filter(({ isTiming }) => !isTiming),
+    ({ at, host, act, reason, rule, isShared }) =>
+      `${countWhile(times, (time) => time <= trace.time(at))} ${host} ${act} ${isShared ? rule : reason}`,
+  )
+  return [
+    ...faultSentences(model, actions).map(([at, sentence]) => lineAt(at, 'action', sentence)),
+    ...[...alike.values()].flatMap(([first, ...others]) =>
+      first
+        ? {
+            ...lineAt(
+              first.at,
+              first.isShared ? 'retry' : 'decision',
+              decisionSentence(model, first),
+            ),
+            repeats: others.map(({ at }) => at),
+          }
+        : [],
+    ),
+    ...operations.flatMap((each) =>
+      each.sentence && each.end !== NONE && !each.isShared
+        ? lineAt(knownAt(each), 'result', `${each.sentence}.`)
+        : [],
+    ),
+  ].sort((a, b) => a.prefix - b.prefix)
+}

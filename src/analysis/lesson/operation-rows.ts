@@ -1,0 +1,81 @@
+/** The user's operations as a sandbox lists them at one instant: each with its result, or with what it waits for. */
+import { isCall } from '../../trace/calls.ts'
+import { NONE } from '../../trace/record.ts'
+import { type Intervention, written } from '../../trace/run-inputs.ts'
+import type { Operation } from '../../trace/work.ts'
+import type { LessonModel } from './model.ts'
+import { machineName, machineNamer } from './work.ts'
+
+export interface OperationRow {
+  readonly label: string
+  readonly state: 'done' | 'failed' | 'waiting'
+  readonly words: string
+}
+
+/** A call with the operation that it has started, or either by itself. */
+export interface Asked {
+  readonly time: number
+  readonly call?: Intervention | undefined
+  readonly operation?: Operation | undefined
+}
+
+/** Gives each call that was carried out the next operation on its machine, preferably one with the call's text as its label. */
+export function askedIn(
+  { trace, work }: LessonModel,
+  entries: readonly Intervention[],
+  missed: readonly string[],
+): Asked[] {
+  const free = new Set(work().operations.filter(({ isShared }) => !isShared))
+  const calls = entries.filter(isCall).map((call): Asked => {
+    const host = missed.includes(written(call)) ? NONE : trace.find(call.target)
+    const later = [...free].filter(
+      (each) => each.host === host && trace.time(each.start) >= call.time,
+    )
+    const operation = later.find(({ label }) => label === call.text) ?? later[0]
+    if (operation) free.delete(operation)
+    return { time: call.time, call, operation }
+  })
+  const others = [...free].map((operation) => ({ time: trace.time(operation.start), operation }))
+  return [...calls, ...others].sort((a, b) => a.time - b.time)
+}
+
+/** The record after which an operation's whole fate is known. A result may only later turn out to be wrong. */
+export const knownAt = ({ end, restsOn = [] }: Operation): number => Math.max(end, ...restsOn)
+
+export interface Instant {
+  readonly prefix: number
+  /** Whether nothing new happens from here on, so that what is so at the end of the run is so already. */
+  readonly isSettled: boolean
+}
+
+function fateAt(operation: Operation, { prefix, isSettled }: Instant): Omit<OperationRow, 'label'> {
+  const { start, end, state, result, isWrong, harm, waits, isUnderWay } = operation
+  if (start >= prefix) return { state: 'waiting', words: 'waits its turn' }
+  if (end !== NONE && end < prefix) {
+    const isHarmful = isWrong && knownAt(operation) < prefix
+    if (!isHarmful) return { state, words: result }
+    return { state: 'failed', words: harm ? `${result} (${harm})` : result }
+  }
+  const final = state === 'waiting' && isSettled && !isUnderWay ? result : undefined
+  return {
+    state: 'waiting',
+    words: waits?.findLast(({ at }) => at < prefix)?.words ?? final ?? 'in progress',
+  }
+}
+
+export function rowOf(
+  model: LessonModel,
+  { call, operation }: Asked,
+  instant: Instant,
+  isMissed: boolean,
+): OperationRow {
+  if (operation)
+    return {
+      label: `${machineName(model, operation.host)}: ${operation.label}`,
+      ...fateAt(operation, instant),
+    }
+  const label = `${machineNamer(model)(call?.target ?? '')}: ${call?.text}`
+  return isMissed
+    ? { label, state: 'failed', words: 'not carried out' }
+    : { label, state: 'waiting', words: 'asked' }
+}

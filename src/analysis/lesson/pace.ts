@@ -1,0 +1,154 @@
+/** The clock of a sandbox: how many seconds of watching each instant of its run is from the start. */
+
+import { HELD_US } from '../../trace/calls.ts'
+import { groupBy } from '../../trace/group-by.ts'
+import { Kind } from '../../trace/kinds.ts'
+import { NONE } from '../../trace/record.ts'
+import { countWhile } from '../../trace/search.ts'
+import { NS_PER_MS, NS_PER_US } from '../../trace/time-units.ts'
+import type { Item, LessonModel } from './model.ts'
+
+export interface Pace {
+  secondsAt(ns: number): number
+  timeAt(seconds: number): number
+  /** The last event of the picture. The clock waits there, unless the run goes on. */
+  readonly restNs: number
+  /** The end of the last thing that is no repeat. */
+  readonly settledNs: number
+  /** Whether events such as heartbeats continue beyond the end of the run. */
+  readonly goesOn: boolean
+}
+
+interface Stretch {
+  readonly from: number
+  readonly to: number
+}
+
+const CROSSING_SECONDS = 1
+/** A wait takes this much longer to watch for each factor of ten in its length. */
+const WAIT_SECONDS = { perDecade: 2.2, most: 6 }
+/** Messages that differ only in their numbers, such as the pages of a file, are repeats after this many. */
+const ALIKE_IN_FULL = 6
+
+const waitSeconds = (ns: number, crossingNs: number): number =>
+  Math.min(WAIT_SECONDS.most, WAIT_SECONDS.perDecade * Math.log10(1 + ns / crossingNs))
+
+const ascending = (times: Iterable<number>): number[] => [...new Set(times)].sort((a, b) => a - b)
+
+const median = (lengths: readonly number[]): number | undefined =>
+  lengths.toSorted((a, b) => a - b)[lengths.length >> 1]
+
+/** Leaves out what has happened in the same way since the user's last action. */
+function withoutRepeats<T extends { readonly at: number }>(
+  { trace }: LessonModel,
+  actions: readonly number[],
+  all: readonly T[],
+  wordsOf: (each: T) => readonly [who: string, what: string],
+): T[] {
+  const seen = new Map<string, number>()
+  const timesBefore = (key: string): number =>
+    (seen.set(key, (seen.get(key) ?? 0) + 1).get(key) ?? 0) - 1
+  return all.filter((each) => {
+    const [who, what] = wordsOf(each)
+    const subject = `${countWhile(actions, (time) => time <= trace.time(each.at))} ${who}`
+    return (
+      timesBefore(`${subject} ${what}`) === 0 &&
+      timesBefore(`${subject} like ${what.replace(/\d+/g, '')}`) < ALIKE_IN_FULL
+    )
+  })
+}
+
+/** A message that the user holds back is not on its way. */
+const flightsOf = ({ trace }: LessonModel, { at, arrivals }: Item): Stretch[] =>
+  arrivals
+    .map((arrival) => ({ from: trace.time(at), to: trace.time(arrival.at) }))
+    .filter(({ from, to }) => from < to && to - from < HELD_US * NS_PER_US)
+
+/** The seconds of watching at each of `times`. Each flight sets the pace while it lasts, and the stretches between are waits. */
+function secondsAtEach(
+  times: readonly number[],
+  flights: readonly Stretch[],
+  crossingNs: number,
+): number[] {
+  const starting = groupBy(flights, ({ from }) => from)
+  const seconds = [0]
+  let flying: Stretch[] = []
+  for (const [i, from] of times.slice(0, -1).entries()) {
+    const length = (times[i + 1] as number) - from
+    flying = [...flying.filter(({ to }) => to > from), ...(starting.get(from) ?? [])]
+    const shares = flying.map((each) => {
+      const ns = each.to - each.from
+      return (Math.max(CROSSING_SECONDS, waitSeconds(ns, crossingNs)) * length) / ns
+    })
+    const taken = shares.length > 0 ? Math.max(...shares) : waitSeconds(length, crossingNs)
+    seconds.push((seconds[i] as number) + taken)
+  }
+  return seconds
+}
+
+/** Interpolates between two ascending lists of equal length, and stays at their ends. */
+function along(from: readonly number[], to: readonly number[], value: number): number {
+  const passed = Math.max(
+    1,
+    countWhile(from, (each) => each <= value),
+  )
+  const [left, right] = [from[passed - 1] as number, from[passed]]
+  const base = to[passed - 1] as number
+  if (right === undefined || value <= left) return base
+  return base + (((to[passed] as number) - base) * (value - left)) / (right - left)
+}
+
+export interface PacedRun {
+  /** The times of the user's actions, in order. */
+  readonly actions: readonly number[]
+  /** Whether a time limit has ended the run while something was pending. */
+  readonly isCutOff: boolean
+  /** The author's constant pace. */
+  readonly paceMs?: number | undefined
+}
+
+export function paceOf(model: LessonModel, { actions, isCutOff, paceMs }: PacedRun): Pace {
+  const { trace } = model
+  const events = model.events.flatMap((at) =>
+    trace.kind(at) === Kind.runEnd ? [] : trace.time(at),
+  )
+  const messages = model.unfolded.all.filter(({ type }) => type === 'message')
+  const { operations, decisions } = model.work()
+  const newFlights = withoutRepeats(model, actions, messages, ({ node, label, arrivals }) => [
+    `${node.id} ${arrivals.map(({ to }) => to.id)}`,
+    label,
+  ]).flatMap((item) => flightsOf(model, item))
+  const newDecisions = withoutRepeats(model, actions, decisions, ({ host, rule, act }) => [
+    `${host} ${rule}`,
+    act,
+  ])
+  const marks = ascending([
+    0,
+    ...actions.filter((time) => time <= trace.simulatedNs),
+    ...newFlights.flatMap(({ from, to }) => [from, to]),
+    ...newDecisions.map(({ at }) => trace.time(at)),
+    ...operations.flatMap(({ end }) => (end === NONE ? [] : trace.time(end))),
+  ])
+  const settledNs = marks.at(-1) ?? 0
+  const restNs = Math.max(settledNs, events.at(-1) ?? 0)
+  const goesOn = isCutOff && 2 * restNs > trace.simulatedNs + (actions.at(-1) ?? 0)
+  const facts = { restNs, settledNs, goesOn }
+  if (paceMs !== undefined) {
+    const perSecond = paceMs * NS_PER_MS
+    return { ...facts, secondsAt: (ns) => ns / perSecond, timeAt: (second) => second * perSecond }
+  }
+  // Repeats that never end are all that there is to watch, so they are not hurried.
+  const endless = (goesOn ? messages : [])
+    .filter(({ at }) => trace.time(at) >= settledNs)
+    .flatMap((item) => flightsOf(model, item))
+  const flights = [...newFlights, ...endless]
+  const times = ascending([...marks, ...endless.flatMap(({ from, to }) => [from, to]), restNs])
+  const gaps = ascending(events).flatMap((time, i, all) => (i > 0 ? time - (all[i - 1] ?? 0) : []))
+  const crossingNs = median(flights.map(({ from, to }) => to - from)) ?? median(gaps) ?? NS_PER_MS
+  const seconds = secondsAtEach(times, flights, crossingNs)
+  return {
+    ...facts,
+    secondsAt: (ns) => along(times, seconds, ns),
+    timeAt: (second) => along(seconds, times, second),
+  }
+}

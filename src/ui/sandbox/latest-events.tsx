@@ -1,0 +1,83 @@
+/** The latest few events of a sandbox with their reasons, and the whole list behind one press. */
+import { type ReactElement, useState } from 'react'
+import { type EventLine, eventLinesOf } from '../../analysis/lesson/event-lines.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { countBelow, countWhile } from '../../trace/search.ts'
+import { Bold } from '../controls/bold.tsx'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { AppState } from '../store/app-state.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { placeOf } from '../store/modes/mode.ts'
+import { hasClock } from '../store/playback/sandbox-clock.ts'
+import { shownState } from '../store/runs/held.ts'
+import './sandbox.css'
+
+const NO_LINES: readonly EventLine[] = []
+const lists = new WeakMap<LessonModel, readonly EventLine[]>()
+
+function linesHere(state: AppState): readonly EventLine[] {
+  const shown = shownState(state)
+  const { run } = shown
+  const model = lessonModelOf(run)
+  if (!run || !model || placeOf(shown) !== 'sandbox') return NO_LINES
+  const { interventions: all = run.inputs.interventions, given = 0, summary } = run
+  const lines =
+    lists.get(model) ?? eventLinesOf(model, { all, given, missed: summary?.didNotApply ?? [] })
+  lists.set(model, lines)
+  return lines
+}
+
+export function prefixOnScreen(state: AppState): number {
+  const { run, cursor } = shownState(state)
+  return run?.trace.prefix(cursor) ?? 0
+}
+
+function countHappened(state: AppState): number {
+  const prefix = prefixOnScreen(state)
+  return countWhile(linesHere(state), (line) => line.prefix <= prefix)
+}
+
+/** What a screen reader hears of a running sandbox: results, and neither heartbeats nor retries. */
+export function latestResult(state: AppState): string {
+  if (!hasClock(state)) return ''
+  const happened = linesHere(state).slice(0, countHappened(state))
+  return happened.findLast(({ kind }) => kind === 'result')?.sentence ?? ''
+}
+
+function Line({ line }: { readonly line: EventLine }): ReactElement {
+  const { seek } = useAppStore().getState()
+  const times = useApp((s) => 1 + countBelow(line.repeats, prefixOnScreen(s)))
+  return (
+    <li data-kind={line.kind}>
+      <button type="button" title="Go to this event" onClick={() => seek(line.cursor)}>
+        <Bold text={`${line.sentence}${times > 1 ? ` (${times}\u00a0times)` : ''}`} />
+      </button>
+    </li>
+  )
+}
+
+export function LatestEvents({ most = 4 }: { readonly most?: number }): ReactElement | null {
+  const lines = useApp(linesHere)
+  const happened = useApp(countHappened)
+  const [showsAll, setShowsAll] = useState(false)
+  const first = showsAll ? 0 : Math.max(0, happened - most)
+  if (happened === 0) return null
+  return (
+    <section className="sandbox-events" aria-label="Events">
+      <header>
+        <h2>Events</h2>
+        {happened > most ? (
+          <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
+            All {happened} events
+          </button>
+        ) : null}
+      </header>
+      <ol>
+        {lines.slice(first, happened).map((line, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a line keeps its place in the whole list
+          <Line key={first + i} line={line} />
+        ))}
+      </ol>
+    </section>
+  )
+}

@@ -1,0 +1,89 @@
+/** What the buttons of a sandbox ask for at an instant. */
+import type { ScenarioDocument } from '../../document/document.ts'
+import { LIMITS } from '../../document/limits.ts'
+import { isCall, type Offers, usualCall } from '../../trace/calls.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
+
+export type SandboxButton = NonNullable<NonNullable<ScenarioDocument['byHand']>['buttons']>[number]
+
+export interface Request {
+  readonly machine: string
+  readonly text: string
+}
+
+export interface Press {
+  readonly label: string
+  readonly requests: readonly Request[]
+}
+
+const NEW_NUMBER = '{n}'
+
+/** Without the author's choice, the first machine that offers each of the first operations is asked. */
+export function buttonsOf(
+  document: ScenarioDocument,
+  offers: Offers = {},
+): readonly SandboxButton[] {
+  const all = Object.entries(offers).flatMap(([machine, own]) =>
+    own.map((offer) => ({ machine, offer })),
+  )
+  const distinct = all.filter(
+    (each) => each === all.find(({ offer }) => offer.name === each.offer.name),
+  )
+  return (
+    document.byHand?.buttons ??
+    distinct.slice(0, LIMITS.sandboxButtons).map(({ machine, offer }) => {
+      // A default that is not one word cannot be written, and is then left out.
+      const isWritable = offer.args.every(({ usual }) => /^[^\s;]+$/.test(usual))
+      const call = isWritable ? usualCall(offer) : offer.name
+      return { label: `{machine}: ${offer.label}`, calls: [`${machine}:${call}`] }
+    })
+  )
+}
+
+export const requestsOf = (turn: string): Request[] =>
+  turn.split(';').map((call) => {
+    const [machine = '', ...text] = call.split(':')
+    return { machine: machine.trim(), text: text.join(':').trim() }
+  })
+
+const wordsOf = (text = ''): string[] => text.split(/\s+/)
+
+const isLike = ({ machine, text }: Request, entry: Intervention): boolean =>
+  entry.target === machine &&
+  wordsOf(text).every((word, i) => word.includes(NEW_NUMBER) || word === wordsOf(entry.text)[i])
+
+/** One more than the highest number that a call of the same operation has had in that place. */
+function newNumber(requests: readonly Request[], calls: readonly Intervention[]): number {
+  const used = requests.flatMap(({ text }) => {
+    const words = wordsOf(text)
+    const place = words.findIndex((word) => word.includes(NEW_NUMBER))
+    return calls
+      .map((call) => wordsOf(call.text))
+      .filter(([name]) => place > 0 && name === words[0])
+      .map((given) => Number(given[place]?.match(/\d+/)?.[0] ?? 0))
+  })
+  return Math.max(0, ...used) + 1
+}
+
+/** The next turn that can be asked for. If none can, it is the one that is due, so that its refusal names the cause. */
+export function nextPress(
+  { label, calls }: SandboxButton,
+  entries: readonly Intervention[],
+  canAsk: (request: Request) => boolean,
+  nameOf: (machine: string) => string,
+): Press {
+  const turns = calls.map(requestsOf)
+  const asked = entries.filter(isCall)
+  const turnOf = (entry: Intervention): number =>
+    turns.findIndex(([first]) => first && isLike(first, entry))
+  const due = (asked.map(turnOf).findLast((turn) => turn >= 0) ?? -1) + 1
+  const inOrder = [...turns.slice(due), ...turns.slice(0, due)]
+  const requests = inOrder.find((turn) => turn.every(canAsk)) ?? inOrder[0] ?? []
+  const number = `${newNumber(requests, asked)}`
+  return {
+    label: label
+      .replaceAll(NEW_NUMBER, number)
+      .replaceAll('{machine}', () => nameOf(requests[0]?.machine ?? '')),
+    requests: requests.map((each) => ({ ...each, text: each.text.replaceAll(NEW_NUMBER, number) })),
+  }
+}

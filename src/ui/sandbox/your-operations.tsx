@@ -1,0 +1,144 @@
+/** The user's operations at the instant on screen, and the actions that are still to come. */
+import { type ReactElement, useLayoutEffect, useMemo, useRef } from 'react'
+import { actionWords } from '../../analysis/lesson/event-lines.ts'
+import { askedIn, type OperationRow, rowOf } from '../../analysis/lesson/operation-rows.ts'
+import { moment } from '../../analysis/numbers.ts'
+import { HELD_US, isCall } from '../../trace/calls.ts'
+import { type Intervention, written } from '../../trace/run-inputs.ts'
+import { NS_PER_US } from '../../trace/time-units.ts'
+import { Bold } from '../controls/bold.tsx'
+import { Button } from '../controls/button.tsx'
+import { movingFocus } from '../controls/focus.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { AppState } from '../store/app-state.ts'
+import { presentOf } from '../store/changes/by-hand.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { laterActions, removeLaterActions } from '../store/modes/operations.ts'
+import { clockOf, hasClock } from '../store/playback/sandbox-clock.ts'
+import { shownState } from '../store/runs/held.ts'
+import { prefixOnScreen } from './latest-events.tsx'
+
+const MOST_LATER = 3
+
+/** The run on screen, unless that is still the lesson's. */
+const runHere = (state: AppState): AppState['run'] =>
+  hasClock(shownState(state)) ? shownState(state).run : null
+
+function useRows(): OperationRow[] {
+  const run = useApp(runHere)
+  const model = useApp((s) => lessonModelOf(runHere(s)))
+  const requested = useApp((s) => s.inputs?.interventions) ?? []
+  const prefix = useApp(prefixOnScreen)
+  const isSettled = useApp(
+    (s) => shownState(s).cursor.time >= (clockOf(shownState(s))?.settledNs ?? 0),
+  )
+  const missed = run?.summary?.didNotApply
+  const asked = useMemo(
+    () => (run && model ? askedIn(model, run.inputs.interventions, missed ?? []) : []),
+    [run, model, missed],
+  )
+  const count = useApp((s) => asked.filter(({ time }) => time <= shownState(s).cursor.time).length)
+  if (!run || !model) return []
+  // A call is listed as soon as it is made, before its run has been simulated.
+  const pending = requested
+    .filter((each) => isCall(each) && !run.inputs.interventions.includes(each))
+    .map((call) => ({ time: call.time, call }))
+  return [...asked.slice(0, count), ...pending].map((each) =>
+    rowOf(
+      model,
+      each,
+      { prefix, isSettled },
+      !!each.call && !!missed?.includes(written(each.call)),
+    ),
+  )
+}
+
+export function YourOperations(): ReactElement | null {
+  const rows = useRows()
+  const box = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    if (rows.length > 0) box.current?.scrollTo({ top: box.current.scrollHeight })
+  }, [rows.length])
+  if (rows.length === 0) return null
+  return (
+    <section className="sandbox-operations">
+      <h2>Your operations</h2>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
+      <div ref={box} tabIndex={0}>
+        <table aria-label="Your operations">
+          <tbody>
+            {rows.map(({ label, state, words }, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: operations can be equal, and hold no state
+              <tr key={i} data-state={state}>
+                <th scope="row">{label}</th>
+                <td>{words}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </section>
+  )
+}
+
+/** What the user did after the instant on screen. It happens again unless it is removed. */
+export function LaterActions(): ReactElement | null {
+  const store = useAppStore()
+  const model = useApp((s) => lessonModelOf(runHere(s)))
+  useApp((s) => s.inputs)
+  const count = useApp((s) => laterActions(s).length)
+  if (!model || count === 0) return null
+  return (
+    <section className="later-actions" aria-label="Later actions">
+      <ul>
+        {laterActions(store.getState())
+          .slice(0, MOST_LATER)
+          .map((action, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: actions can be equal, and hold no state
+            <li key={i}>
+              <Bold text={`At ${moment(action.time)} ${actionWords(model, action)}.`} />
+            </li>
+          ))}
+        {count > MOST_LATER ? (
+          <li>
+            There {count - MOST_LATER > 1 ? 'are' : 'is'} {count - MOST_LATER} more.
+          </li>
+        ) : null}
+      </ul>
+      <Button look="line" onClick={movingFocus(() => removeLaterActions(store))}>
+        Remove later actions
+      </Button>
+    </section>
+  )
+}
+
+const heldMessages = ({ inputs, cursor }: AppState): Intervention[] =>
+  inputs?.interventions.filter(
+    ({ action, amount, time }) =>
+      action === 'hold' &&
+      amount === HELD_US &&
+      time <= cursor.time &&
+      cursor.time < time + HELD_US * NS_PER_US,
+  ) ?? []
+
+/** A held message is released by shortening its hold to the present. */
+export function HeldMessages(): ReactElement | null {
+  const store = useAppStore()
+  const model = useApp((s) => lessonModelOf(runHere(s)))
+  const count = useApp((s) => heldMessages(s).length)
+  if (!model || count === 0) return null
+  const release = (held: Intervention): void => {
+    const state = store.getState()
+    const amount = Math.max(1, Math.ceil((presentOf(state) - held.time) / NS_PER_US))
+    state.intervene({ ...held, amount }, held)
+  }
+  return (
+    <div className="suggestions">
+      {heldMessages(store.getState()).map((held) => (
+        <Button key={written(held)} look="line" onClick={movingFocus(() => release(held))}>
+          Release {actionWords(model, held).split('**')[1] ?? 'the message'}
+        </Button>
+      ))}
+    </div>
+  )
+}

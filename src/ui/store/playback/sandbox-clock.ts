@@ -1,0 +1,148 @@
+/** The one clock of a sandbox of operations. It runs unless the user has paused it, and waits when nothing is pending. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { type Pace, paceOf } from '../../../analysis/lesson/pace.ts'
+import { waitsAt } from '../../../analysis/lesson/waiting.ts'
+import { readyNs } from '../../../document/by-hand.ts'
+import { LIMITS } from '../../../document/limits.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
+import { NONE } from '../../../trace/record.ts'
+import { lessonModelOf } from '../../picture/load-model.ts'
+import type { AppState, Store } from '../app-state.ts'
+import { updateMode } from '../modes/go.ts'
+import { isReady } from '../runs/when-ready.ts'
+import { prefersNoAnimation } from './lesson-playback.ts'
+
+/** How much watching Skip ahead passes over where only repeats remain. */
+const SKIPPED_SECONDS = 10
+
+export interface Clock extends Pace {
+  readonly model: LessonModel
+  /** Where the user's part of the run begins. */
+  readonly readyNs: number
+  /** Where the sandbox has been watched for as long as it lasts; infinite if the run does not get there. */
+  readonly limitNs: number
+  /** The furthest instant to which the clock can go in this run. */
+  readonly stopNs: number
+}
+
+const clocks = new WeakMap<LessonModel, Clock>()
+
+/** Null until the run on screen has its model. */
+export function clockOf({ document, run }: AppState): Clock | null {
+  const model = lessonModelOf(run)
+  if (!document || !run || !model) return null
+  const known = clocks.get(model)
+  if (known) return known
+  const actions = run.inputs.interventions.map(({ time }) => time).sort((a, b) => a - b)
+  const isCutOff = run.summary?.endReason === 'time'
+  const pace = paceOf(model, { actions, isCutOff, paceMs: document.byHand?.paceMs })
+  const ready = readyNs(document, run.inputs)
+  const lastSecond = pace.secondsAt(ready) + LIMITS.sandboxSeconds
+  const isTooLong = pace.secondsAt(pace.restNs) > lastSecond
+  const limitNs = isTooLong ? Math.floor(pace.timeAt(lastSecond)) : Number.POSITIVE_INFINITY
+  const stopNs = Math.max(ready, Math.min(pace.restNs, limitNs))
+  const clock = { ...pace, model, readyNs: ready, limitNs, stopNs }
+  clocks.set(model, clock)
+  return clock
+}
+
+export const hasClock = ({ mode }: AppState): boolean => mode.kind === 'operations'
+
+export const isPaused = ({ mode }: AppState): boolean => mode.kind === 'operations' && mode.isPaused
+
+export const canAdvance = (state: AppState): boolean =>
+  state.cursor.time < (clockOf(state)?.stopNs ?? 0)
+
+export function setPaused(store: StoreApi<Store>, isPaused: boolean): void {
+  updateMode(store, (mode) => (mode.kind === 'operations' ? { ...mode, isPaused } : mode))
+  store.setState((state) => ({ playing: !isPaused && !state.held && canAdvance(state) }))
+}
+
+/** A cursor counts whole nanoseconds, which a slow clock may not pass in one frame. */
+const exactSeconds = new WeakMap<Cursor, { clock: Clock; seconds: number }>()
+
+export function advanceClock(store: StoreApi<Store>, realSeconds: number): void {
+  const state = store.getState()
+  const clock = clockOf(state)
+  if (!clock) return
+  const exact = exactSeconds.get(state.cursor)
+  const before = exact?.clock === clock ? exact.seconds : clock.secondsAt(state.cursor.time)
+  const seconds = before + realSeconds * state.rate
+  const reached = Math.min(clock.stopNs, Math.floor(clock.timeAt(seconds)))
+  const cursor = { time: Math.max(state.cursor.time, reached), ordinal: -1 }
+  exactSeconds.set(cursor, { clock, seconds })
+  store.setState({ cursor, playing: cursor.time < clock.stopNs })
+}
+
+/** Starts the clock again whenever nothing holds it any longer, such as a run that is being simulated or an open dialog. */
+export function keepClockRunning(store: StoreApi<Store>): void {
+  store.subscribe(() => {
+    const state = store.getState()
+    if (!hasClock(state) || isPaused(state) || state.playing || state.screen !== 'scenario') return
+    const isBusy = state.held !== null || state.waiting.length > 0 || !isReady(state)
+    const isCovered = state.pane !== 'story' || state.dialog !== null || state.blank
+    if (isBusy || isCovered || state.refused !== null || prefersNoAnimation()) return
+    if (canAdvance(state)) store.setState({ playing: true })
+  })
+}
+
+/**
+ * The next instant at which an operation ends, a safety property is violated, or a long wait begins. The last result
+ * includes the work that follows it, such as the arrival of a message that has been sent.
+ */
+function nextResultNs(state: AppState, clock: Clock): number {
+  const { model, settledNs, restNs, goesOn } = clock
+  const { trace } = model
+  const { cursor, run } = state
+  const lastAction = run?.inputs.interventions.at(-1)?.time ?? 0
+  // In a run that goes on, work that is still new so late is periodic, and never settles.
+  const settles = !goesOn || 2 * settledNs <= trace.simulatedNs + lastAction
+  const ends = model
+    .work()
+    .operations.flatMap(({ end }) => (end === NONE ? [] : trace.time(end)))
+    .sort((a, b) => a - b)
+  const safety = model.setup.checks.filter(({ kind }) => kind === 'safety').map(({ id }) => id)
+  const results = [
+    ...(settles ? [...ends.slice(0, -1), settledNs] : ends),
+    ...(run?.summary?.violations ?? []).flatMap(({ check, time }) =>
+      safety.includes(check) ? time : [],
+    ),
+    (run && waitsAt(model, run.inputs)) ?? 0,
+  ].filter((time) => time > cursor.time)
+  if (results.length > 0) return Math.min(...results)
+  return goesOn ? Math.ceil(clock.timeAt(clock.secondsAt(cursor.time) + SKIPPED_SECONDS)) : restNs
+}
+
+/** Goes to the next result. A running clock runs on from there, and a paused one stays paused. */
+export function skipToResult(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const clock = clockOf(state)
+  if (!clock || !canAdvance(state)) return
+  const time = Math.min(clock.stopNs, nextResultNs(state, clock))
+  store.setState({ cursor: { time, ordinal: -1 }, playing: false })
+}
+
+/** Shows a run that has just changed, from an instant. */
+export function goOnFrom(store: StoreApi<Store>, ns: number): void {
+  const state = store.getState()
+  const clock = clockOf(state)
+  const cursor = { time: Math.max(ns, clock?.readyNs ?? 0), ordinal: -1 }
+  store.setState({ cursor })
+}
+
+/** With reduced motion, an action leads straight to its result, unless the user has paused. */
+export function showConsequences(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const clock = clockOf(state)
+  if (!clock || isPaused(state) || !prefersNoAnimation()) return
+  const isOver = clock.settledNs <= state.cursor.time
+  if (!isOver) skipToResult(store)
+}
+
+/** The end of the slider: the furthest instant that has been seen, or the last action. The future is not given away. */
+export function reachedNs({ mode, cursor, run }: AppState): number {
+  const seen = mode.kind === 'operations' ? mode.seenNs : 0
+  return Math.max(seen, cursor.time, run?.inputs.interventions.at(-1)?.time ?? 0)
+}
