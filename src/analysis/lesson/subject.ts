@@ -1,6 +1,7 @@
 /** Reduces a run's model to the machines and messages that a step is about. */
 import type { Cursor } from '../../trace/cursor.ts'
 import { identityMatcher } from '../matching.ts'
+import { sandboxModel } from '../sandbox/drawn-model.ts'
 import { Highlights } from './highlights.ts'
 import type { Item, LessonModel, LessonNode } from './model.ts'
 import { foldRepeats } from './repeats.ts'
@@ -49,6 +50,14 @@ interface Origin {
 export const withOrigin = (seating: Seating, origin: Origin | undefined): Seating =>
   Object.defineProperty({ ...seating }, 'origin', { value: origin })
 
+/** Asks for the picture of a sandbox, which is drawn from the past alone. */
+export interface SandboxClock {
+  /** The instant at which the user begins. */
+  readonly readyNs: number
+  /** The time that passes in each second, if it is constant. */
+  readonly paceNs?: number | undefined
+}
+
 /** A mark, or with an `end` a bar, that only an explanation draws. */
 export interface Addition extends Pick<Item, 'at' | 'label' | 'tone'> {
   readonly end?: number
@@ -77,6 +86,8 @@ export interface Subject {
   readonly keepsLanes?: boolean
   /** Not a field of steps. */
   readonly seating?: Seating
+  /** Not a field of steps. */
+  readonly sandbox?: SandboxClock
 }
 
 const reduced = new WeakMap<LessonModel, Map<string, LessonModel>>()
@@ -226,8 +237,8 @@ export function withDecidedMessages(model: LessonModel): LessonModel {
 
 export function withSubject(model: LessonModel, subject: Subject | undefined): LessonModel {
   const { machines, lanes, messages, topic, labels, additions, keepsLanes } = subject ?? {}
-  if (!subject || !(machines || lanes || messages || topic || labels || additions || keepsLanes))
-    return model
+  const isReduced = machines || lanes || messages || topic || labels || additions || keepsLanes
+  if (!subject || !(isReduced || subject.sandbox)) return model
   const known = reduced.get(model) ?? new Map<string, LessonModel>()
   const key = JSON.stringify([
     machines,
@@ -238,9 +249,12 @@ export function withSubject(model: LessonModel, subject: Subject | undefined): L
     additions,
     keepsLanes,
     subject.history?.entries,
+    !!subject.sandbox,
   ])
   const whole = subject.history ? withDecidedMessages(model) : model
-  const found = known.get(key) ?? reduce(withLanesFor(whole, subject), subject)
+  const found =
+    known.get(key) ??
+    reduce(subject.sandbox ? sandboxModel(whole) : withLanesFor(whole, subject), subject)
   reduced.set(model, known.set(key, found))
   return found
 }

@@ -163,6 +163,8 @@ export class Sketch {
   isStage = false
   /** Whether it draws a part of a complete history. */
   isHistory = false
+  /** Whether its events only ever move together, as in a sandbox. */
+  scrolls = false
 
   constructor(width: number, height: number) {
     this.width = width

@@ -1,5 +1,6 @@
 /** When the diagram is laid out anew, its events slide from their old places, so that the eye can follow them. */
 import { type RefObject, useLayoutEffect, useRef } from 'react'
+import { NONE } from '../../trace/record.ts'
 import type { PictureRun } from './moment.ts'
 import type { Panel } from './scene.ts'
 
@@ -26,8 +27,13 @@ export function useSliding(
     )
     last.current = { trace, framing, places }
     if (!trace || trace !== before.trace || framing !== before.framing) return
+    const moveOf = (record: number, x: number): number => (before.places.get(record) ?? x) - x
+    // In a picture that scrolls, new events and the playhead come in with the latest of the others.
+    const known = [...places].filter(([record]) => record !== NONE && before.places.has(record))
+    const latest = sketch?.scrolls ? known.sort(([a], [b]) => a - b).at(-1) : undefined
     for (const [record, x] of places) {
-      const offset = ((before.places.get(record) ?? x) - x) / scale
+      const isNew = record === NONE || !before.places.has(record)
+      const offset = (isNew ? (latest ? moveOf(...latest) : 0) : moveOf(record, x)) / scale
       if (Math.abs(offset) < 1 || matchMedia('(prefers-reduced-motion: reduce)').matches) continue
       for (const shape of picture.current?.querySelectorAll(`[data-event="${record}"]`) ?? [])
         shape.animate({ translate: [`${offset}px`, '0px'] }, SLIDE)

@@ -18,7 +18,7 @@ const FEW_TIMERS = 3
 /** In pixels. */
 const NEAR = 24
 
-function drawName(
+export function drawName(
   { sketch, layers, left, right, moment }: Plot,
   { type, name, node, fold, y, height }: Row,
 ): void {
@@ -53,7 +53,7 @@ function drawName(
 }
 
 /** A machine is shaded while it is on the smaller side of a partition. */
-function shadePartitions(
+export function shadePartitions(
   { layers, moment: { model, prefix }, xOf }: Plot,
   { node, y, height }: Row,
 ): void {

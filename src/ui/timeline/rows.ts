@@ -22,7 +22,7 @@ export const MOST_MESSAGES = 500
 
 const TRACK_BAR = 22
 const PART_BAR = 17
-const LEAST_PITCH = 21
+export const LEAST_PITCH = 21
 /** Up to this many busy machines all have rows, even if those must scroll. Two runs must be seen together. */
 const MOST_BUSY = 16
 /** It leaves room between two lanes for the label of an arrow. */
@@ -49,7 +49,7 @@ export interface Row {
   readonly edge: number
 }
 
-type Unplaced = Omit<Row, 'y' | 'height' | 'edge' | 'bar'>
+export type Unplaced = Omit<Row, 'y' | 'height' | 'edge' | 'bar'>
 
 export interface View {
   readonly moment: Moment
@@ -284,7 +284,13 @@ export function rowsOf(view: View, top: number, height: number): Row[] {
     ...(fits([...shown, ...lanes]) ? lanes : laneRows(view, nodes, true)),
     ...rest,
   ]
-  const pitch = clamp((height - besidesPitch(all)) / nodes.length, LEAST_PITCH, WIDEST_PITCH)
+  return placeRows(all, top, height)
+}
+
+/** The lanes share the height that the other rows leave. */
+export function placeRows(all: readonly Unplaced[], top: number, height: number): Row[] {
+  const lanes = all.filter(({ type }) => type === 'lane').length
+  const pitch = clamp((height - besidesPitch(all)) / lanes, LEAST_PITCH, WIDEST_PITCH)
   let y = top
   return all.map((row, i): Row => {
     const { type, stack } = row

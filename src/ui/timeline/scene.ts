@@ -53,6 +53,8 @@ export interface TimelineScene {
   readonly left: number
   readonly right: number
   readonly height: number
+  /** In a sandbox, the place of the cursor. No later instant has a place. */
+  readonly playhead?: number
 }
 
 /** A run at the end of its step or command. It is the same wherever the cursor is within that. */

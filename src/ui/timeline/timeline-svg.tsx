@@ -115,12 +115,13 @@ export function TimelineSvg({
   const isPlaying = useApp((s) => s.playing)
   const pick = usePicking(scene, { selection, onPick })
   const ref = useRef<SVGSVGElement>(null)
-  useSlide(ref, scene)
+  useSlide(ref, scene, !!scene.playhead)
   const seek = ({ target, currentTarget, clientX, defaultPrevented }: MouseEvent): void => {
     const place = (clientX - currentTarget.getBoundingClientRect().left) / scale
     if (place < left || defaultPrevented || (target as Element).closest('[role="button"]')) return
     const state = store.getState()
     const time = Math.round(x.invert(place))
+    if (scene.playhead && place > scene.playhead) return
     state.seek({ time: clamp(time, 0, endOnScreen(state)), ordinal: -1 })
   }
   return (

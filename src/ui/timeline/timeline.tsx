@@ -1,12 +1,5 @@
 /** The Timeline and Wire tabs: the picture's runs to scale, with zooming and rows that unfold. */
-import {
-  type KeyboardEvent,
-  type ReactElement,
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react'
+import { type KeyboardEvent, type ReactElement, useLayoutEffect, useRef, useState } from 'react'
 import { useSize } from '../controls/use-size.ts'
 import { keepLast } from '../picture/last-scene.ts'
 import type { PictureProps } from '../picture/lesson-svg.tsx'
@@ -14,6 +7,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { drawnTimeline, moveTimeline } from '../store/pictures/timeline-zoom.ts'
 import { lastTime } from '../store/runs/on-screen.ts'
 import { Overview } from './overview.tsx'
+import { sandboxScene } from './sandbox/scene.ts'
 import { type Settings, timelineScale, timelineScenes } from './scene.ts'
 import { TimelineSvg } from './timeline-svg.tsx'
 import { useGestures } from './use-gestures.ts'
@@ -25,19 +19,29 @@ interface Props extends Pick<PictureProps, 'runs' | 'selection' | 'onPick'> {
 
 const PAN_KEYS: Readonly<Record<string, number>> = { ArrowLeft: 0.25, ArrowRight: -0.25 }
 
-/** A zoomed range moves along when the cursor leaves it. */
-function useFollowing(time: number): void {
+/** In a sandbox, a zoomed range scrolls once the cursor has come this far across it. */
+const SCROLLS_FROM = 0.9
+
+/** A zoomed range moves along when the cursor leaves it. In a sandbox it scrolls, unless the user has panned away. */
+function useFollowing(time: number, isSandbox: boolean): void {
   const store = useAppStore()
   const before = useRef(time)
-  useEffect(() => {
+  useLayoutEffect(() => {
     const { timeRange, playing } = store.getState()
-    const hasMoved = before.current !== time
+    const previous = before.current
     before.current = time
-    if (!hasMoved || !timeRange || (time >= timeRange.from && time <= timeRange.to)) return
+    if (previous === time || !timeRange) return
     const duration = timeRange.to - timeRange.from
-    const from = Math.max(0, Math.round(time - duration * (playing ? 0.1 : 0.5)))
+    const shareOf = (each: number): number => (each - timeRange.from) / duration
+    const scrolls = isSandbox && time > previous
+    const stays = scrolls
+      ? shareOf(time) <= SCROLLS_FROM || shareOf(previous) > 1
+      : shareOf(time) >= 0 && shareOf(time) <= 1
+    if (stays) return
+    const share = scrolls ? SCROLLS_FROM : playing ? 0.1 : 0.5
+    const from = Math.max(0, Math.round(time - duration * share))
     store.setState({ timeRange: { from, to: from + duration } })
-  }, [store, time])
+  }, [store, time, isSandbox])
 }
 
 export function Timeline({ tab, ...picture }: Props): ReactElement {
@@ -51,20 +55,22 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
   const ref = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(ref)
   const [layOut] = useState(() => keepLast(timelineScenes()))
+  const [follow] = useState(() => keepLast(sandboxScene))
   const { runs } = picture
   const scale = timelineScale(runs, { width, height })
+  const isSandbox = tab === 'timeline' && runs.length === 1 && !!runs[0]?.step?.show?.sandbox
+  const size = { width: width / scale, height: height / scale }
   const scene =
-    width > 0 && runs.length > 0
-      ? layOut(runs, { width: width / scale, height: height / scale }, settings)
-      : null
+    width > 0 && runs.length > 0 ? (isSandbox ? follow : layOut)(runs, size, settings) : null
   const scrolls = scene !== null && scene.height * scale > height + 1
   const time = runs[0]?.cursor.time ?? 0
-  const end = Math.ceil(1.08 * Math.max(0, ...runs.map(({ model }) => lastTime(model.trace))))
+  const last = isSandbox ? time : Math.max(0, ...runs.map(({ model }) => lastTime(model.trace)))
+  const end = Math.ceil(1.08 * last)
   useLayoutEffect(() => {
     if (scene) drawnTimeline.set(store, { range: scene.range, x: scene.x, cursor: time, end })
     return () => void drawnTimeline.delete(store)
   })
-  useFollowing(time)
+  useFollowing(time, isSandbox)
   useGestures(ref, (factor, shift) => {
     if (!scene) return
     const { left, right } = scene
@@ -83,6 +89,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
         ref={ref}
         className="timeline"
         data-overflows={scrolls}
+        data-sandbox={isSandbox}
         aria-label={tab === 'wire' ? 'Wire' : 'Timeline'}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls and pans it
         tabIndex={0}
@@ -92,7 +99,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
           <TimelineSvg {...picture} scene={scene} scale={scale} width={width} scrolls={scrolls} />
         )}
       </section>
-      {scene && runs[0] ? (
+      {scene && runs[0] && !isSandbox ? (
         <Overview
           model={runs[0].model}
           range={scene.range}

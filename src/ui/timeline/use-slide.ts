@@ -7,7 +7,11 @@ import type { TimelineScene } from './scene.ts'
 
 const TIMING = { duration: 350, easing: 'ease-out' }
 
-export function useSlide(ref: RefObject<SVGElement | null>, scene: TimelineScene): void {
+export function useSlide(
+  ref: RefObject<SVGElement | null>,
+  scene: TimelineScene,
+  scrolls: boolean,
+): void {
   const store = useAppStore()
   const last = useRef(scene)
   useLayoutEffect(() => {
@@ -15,8 +19,8 @@ export function useSlide(ref: RefObject<SVGElement | null>, scene: TimelineScene
     last.current = scene
     const { range, left, right } = scene
     const isSame = old.range.from === range.from && old.range.to === range.to
-    // A gesture moves the view itself.
-    if (isSame || store.getState().timeRange || prefersNoAnimation()) return
+    // A gesture moves the view itself, and so does a sandbox's clock.
+    if (isSame || scrolls || store.getState().timeRange || prefersNoAnimation()) return
     const factor = clamp((old.x(range.to) - old.x(range.from)) / (right - left), 0.3, 3)
     const shift = clamp(old.x(range.from), -right, right) - factor * left
     const clipPath = `inset(0 0 0 ${left - 8}px) view-box`
@@ -24,5 +28,5 @@ export function useSlide(ref: RefObject<SVGElement | null>, scene: TimelineScene
       events.animate({ transform: [`translateX(${shift}px) scaleX(${factor})`, 'none'] }, TIMING)
       events.parentElement?.animate({ clipPath: [clipPath, clipPath] }, TIMING)
     }
-  }, [ref, scene, store])
+  }, [ref, scene, scrolls, store])
 }

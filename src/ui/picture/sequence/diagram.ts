@@ -3,6 +3,7 @@
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { capital } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
+import { NONE } from '../../../trace/record.ts'
 import { countWhile } from '../../../trace/search.ts'
 import { drawFootnote, FOOTNOTE_WIDTH, PRINTED_SIZE } from '../footnote.ts'
 import { forLayout, type Moment } from '../moment.ts'
@@ -115,7 +116,7 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
     earlier > 0 ? `The diagram begins after ${count(earlier, 'earlier event')}` : '',
     gaps.length > 0 ? 'The sign // marks events that are left out' : '',
     frame.axis ? '' : 'Events are in order, not to scale',
-    frame.waits?.some(({ at }) => at < moment.prefix)
+    frame.waits?.some(({ at, repeats }) => at < moment.prefix && !repeats)
       ? 'A shaded band gives the time between two events that are shown, and the machines may be busy during it'
       : '',
   ]
@@ -144,13 +145,24 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
   drawBreak(sketch, frame, xOf(frame, firstAt) - 6, machines)
 }
 
+function drawPlayhead(sketch: Sketch, { playhead, grid, axis, ticks }: Frame): void {
+  const draw = (): void =>
+    sketch.line([playhead, grid.top + (axis ? -12 : 6)], [playhead, grid.bottom - 6], {
+      stroke: 'ink',
+      weight: 2,
+    })
+  if (sketch.scrolls) sketch.ofEvent(NONE, ticks.at(-1)?.x ?? 0, draw)
+  else draw()
+}
+
 export function drawSequence(sketch: Sketch, whole: Moment, panned: number): void {
   const [page, back] = withFixedRows(forLayout(whole), sketch, panned)
   const layout = layoutOf(page, sketch, back)
   const moment = { ...page, highlights: whole.highlights }
   const { grid, axis, problem } = layout
-  const frame = { ...layout, playhead: playheadOf(moment, layout) }
+  const frame = { ...layout, playhead: layout.playhead ?? playheadOf(moment, layout) }
   const { playhead } = frame
+  sketch.scrolls = !!moment.show.sandbox
   if (problem) sketch.problems.push(problem)
   const nameWaits = drawWaits(sketch, moment, layout)
   drawLanes(sketch, moment, grid)
@@ -162,11 +174,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
     record < (frame.scroll?.from ?? 0) ? grid.left : xOf(frame, record)
   drawPhases(sketch, moment, begun, xOfPhase, [grid.left + (axis ? 8 : 0), playhead])
   const nameSides = drawPartitions(sketch, moment, layout, (record) => xOf(frame, record))
-  if (frame.until >= moment.prefix)
-    sketch.line([playhead, grid.top + (axis ? -12 : 6)], [playhead, grid.bottom - 6], {
-      stroke: 'ink',
-      weight: 2,
-    })
+  if (frame.until >= moment.prefix) drawPlayhead(sketch, frame)
   if (axis) {
     drawTimeAxis(sketch, axis, grid)
     const elapsed = timeText(axis, Math.max(0, moment.time - axis.from))

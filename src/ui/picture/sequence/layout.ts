@@ -28,6 +28,7 @@ import type { Selection } from './groups.ts'
 import { historyLayout, type Scroll } from './history.ts'
 import { arrangeLanes, laneName } from './lanes.ts'
 import { type Fit, fitRounds } from './rounds.ts'
+import { sandboxLayout } from './sandbox-layout.ts'
 import { AXIS_HEIGHT, spaceByTime, type TimeAxis } from './time-axis.ts'
 import { longWaits } from './timing.ts'
 import { chooseItems, openSpans } from './window.ts'
@@ -43,6 +44,8 @@ export interface Layout extends Spacing {
   readonly skips?: boolean
   /** For a complete history: what lies beyond its edges. */
   readonly scroll?: Scroll
+  /** In a sandbox, where no later event gives it a place. */
+  readonly playhead?: number
   readonly axis?: TimeAxis
   readonly problem?: string | undefined
 }
@@ -70,10 +73,12 @@ function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeA
   const lanes = arrangeLanes(moment, items, top, bottom)
   const isNarrow = size.width < NARROW_DIAGRAM
   const isUpright = model.stage !== undefined && size.height > 1.3 * size.width
+  // In a sandbox, a role that a machine takes later must not move the lanes.
+  const counted = show.sandbox ? 1 : 24
   const roles =
     isNarrow || lanes.isCompact
       ? []
-      : lanes.all.flatMap(([node]) => node?.roles.slice(0, 24).map(({ text }) => text) ?? [])
+      : lanes.all.flatMap(([node]) => node?.roles.slice(0, counted).map(({ text }) => text) ?? [])
   const names = Math.max(
     widest(lanes.all.map(laneName), isNarrow && !isUpright ? 13 : 16),
     widest(roles, 12),
@@ -252,6 +257,7 @@ function rangeByTime(moment: Moment, size: Size, range: Range): Layout | undefin
 /** `back` is how many items the user has panned into the past. */
 export function layoutOf(moment: Moment, size: Size, back: number): Layout {
   const { range, show, model } = moment
+  if (show.sandbox) return sandboxLayout(moment, size, back, (past) => gridOf(past, size, []))
   if (show.history && show.axis !== 'time')
     return historyLayout(moment, show.history, size, back, (items) =>
       gridOf({ ...moment, range: undefined }, size, items),

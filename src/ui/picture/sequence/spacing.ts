@@ -97,7 +97,7 @@ export function spaceByOrder(
   const bands = new Bands(grid, style, gaps !== undefined)
   happenings.unshift(...skipsOf(entries, gaps ?? [], until, grid))
   // A wait that ends within a fold has no place.
-  for (const wait of waits.filter((each) => own.some(({ at }) => at === each.at)))
+  for (const wait of waits.filter((each) => each.repeats || own.some(({ at }) => at === each.at)))
     happenings.unshift({ at: wait.at - 0.5, place: (bands) => bands.wait(wait) })
   const rank = ({ isArrival }: Happening): number => (isArrival ? 0 : 1)
   happenings.sort((a, b) => byRecord(a, b) || rank(a) - rank(b))

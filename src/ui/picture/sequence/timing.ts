@@ -21,10 +21,12 @@ export interface Wait {
   readonly text: string
   /** It is a small share of the time that is drawn, so a crowded diagram leaves it out. */
   readonly isMinor: boolean
+  /** In a sandbox, a band may instead stand for events that repeat earlier ones. It then begins at `at`. */
+  readonly repeats?: readonly Item[] | undefined
 }
 
 /** A long wait exceeds a disk access, and this many typical transit times. */
-const LONG = { ns: 20e6, transits: 10 }
+export const LONG = { ns: 20e6, transits: 10 }
 /** It also takes this share of all the time that is drawn, or is nearly as long as the usual timeout of 100 ms. */
 const NOTABLE = { share: 0.25, ns: 99e6 }
 /** Replies are simultaneous if they are at most this share of a transit time apart. */

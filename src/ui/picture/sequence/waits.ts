@@ -1,7 +1,9 @@
 /** Draws each long wait as a shaded band across all lanes, with its duration. */
+import { count } from '../../../analysis/numbers.ts'
+import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, boxAround, centreOf, type Sketch } from '../sketch.ts'
-import { crosses, linesOf } from './grid.ts'
+import { crosses, linesOf, type WaitBand } from './grid.ts'
 import { touches } from './labels.ts'
 import type { Layout } from './layout.ts'
 
@@ -19,17 +21,47 @@ export function shadeWait(sketch: Sketch, band: Box): void {
   })
 }
 
+export const bandName = (at: number): string => `fold-${at}`
+
+/** The count of a band of repeats is the button that opens it. */
+function nameRepeats(sketch: Sketch, band: WaitBand, y: number, prefix: number): void {
+  const total = countWhile(band.repeats ?? [], ({ at }) => at < prefix)
+  const [x, label] = [band.x + band.width / 2, count(total, 'repeat')]
+  const box = boxAround([x, y], band.width - 2, 32)
+  sketch.rect(box, { fill: 'surface', stroke: 'edge' })
+  for (const [i, line] of label.split(' ').entries())
+    sketch.text([x, y - 7 + 13 * i], line, {
+      size: 12,
+      bold: i === 0,
+      anchor: 'middle',
+      room: box.width,
+    })
+  const description = `Show ${label} of earlier events`
+  sketch.targets.push({ type: 'fold', entity: bandName(band.at), label, description, box })
+}
+
 /** A wait appears when it has ended. Returns a function that writes the durations, once the arrows are drawn. */
 export function drawWaits(sketch: Sketch, { model, prefix }: Moment, layout: Layout): () => void {
   const { grid, slots, textSize } = layout
   const waits = layout.waits?.filter(({ at }) => at < prefix) ?? []
   const [top, bottom] = [grid.y(0) - OVERHANG, grid.y(2 * grid.all.length - 2) + OVERHANG]
-  for (const { x, width } of waits) shadeWait(sketch, { x, y: top, width, height: bottom - top })
+  // A band slides with the events, under a number that no record has.
+  const ofBand = ({ at, x }: WaitBand, draw: () => void): void =>
+    sketch.scrolls ? sketch.ofEvent(at - 0.5, x, draw) : draw()
+  for (const band of waits)
+    ofBand(band, () =>
+      shadeWait(sketch, { x: band.x, y: top, width: band.width, height: bottom - top }),
+    )
   const middles = grid.all.slice(1).map((_, i) => grid.y(2 * i + 1))
   const beside = middles.flatMap((y) => [y - textSize - 6, y + textSize + 6])
   return () => {
     const lines = waits.length > 0 ? slots.flatMap((slot) => linesOf(slot, grid)) : []
-    for (const { x, width, text, since } of waits) {
+    for (const band of waits) {
+      const { x, width, text, since } = band
+      if (band.repeats) {
+        ofBand(band, () => nameRepeats(sketch, band, middles[0] ?? top, prefix))
+        continue
+      }
       // A partition's line runs through the middle of a gap, and would seem to end at a duration that covers it.
       const isCut = model.partitions.some(({ at, end }) => at <= since && since < end)
       const rows = [...(isCut ? [] : middles), ...beside, top, bottom]
@@ -38,8 +70,10 @@ export function drawWaits(sketch: Sketch, { model, prefix }: Moment, layout: Lay
       const places = rows.map((y) => boxAround([x + width / 2, y], width - 2, textSize))
       const place = sketch.firstFree([...places.filter(isClear), ...places])
       if (!place) continue
-      sketch.rect(place, { fill: 'sunken' })
-      sketch.text(centreOf(place), text, { size: textSize - 1, ink: 'ink-2', anchor: 'middle' })
+      ofBand(band, () => {
+        sketch.rect(place, { fill: 'sunken' })
+        sketch.text(centreOf(place), text, { size: textSize - 1, ink: 'ink-2', anchor: 'middle' })
+      })
     }
   }
 }

@@ -57,7 +57,7 @@ function clearOfOthers(
 }
 
 /** The route of a frame up to the break in the cable that stops it at a record, if one is drawn. */
-function untilBreak(
+export function untilBreak(
   { model }: Moment,
   { machines, bus }: StageLayout,
   from: PlacedMachine,
@@ -123,13 +123,13 @@ function onOneCable({ model, prefix, time }: Moment, flights: readonly Flight[])
 }
 
 /** The signs at a break in the cable would cover one another, so only the latest is drawn. */
-function withOneSign(flights: readonly Flight[]): Flight[] {
+export function withOneSign(flights: readonly Flight[]): Flight[] {
   const covered = flights.filter(({ fate }) => fate === 'cut off').slice(0, -1)
   return flights.filter((flight) => !covered.includes(flight))
 }
 
 /** A multicast is one frame, which branches at each drop. All its copies have therefore come equally far. */
-function asOneFrame(flights: readonly Flight[]): Flight[] {
+export function asOneFrame(flights: readonly Flight[]): Flight[] {
   const moving = flights.filter(({ fate, isWaiting }) => !fate && !isWaiting)
   return flights.map((flight) => {
     if (!moving.includes(flight)) return flight
@@ -165,7 +165,7 @@ function isPast({ played = 0, highlights, prefix }: Moment, { item, arrival }: F
  * A lesson's step keeps its failures, because its author has chosen its range. Elsewhere the stage shows the present: a
  * failure fades unless it is highlighted, and goes at once when its receiver restarts.
  */
-function opacityOf(moment: Moment, { item, arrival, to }: Flight): number {
+export function opacityOf(moment: Moment, { item, arrival, to }: Flight): number {
   const { model, prefix, time, step, show, highlights } = moment
   if ((step && !show.history) || highlights.ofItem(item, prefix).length > 0) return 1
   const isRepaired = model.outages.some(

@@ -26,6 +26,7 @@ import { type Flight, flightsAt } from './flights.ts'
 import { TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
 import { distance, lengthOf, travelled } from './routes.ts'
+import { sandboxFlightsAt } from './sandbox-flights.ts'
 
 const TOKEN = 26
 const DOT = 16
@@ -180,7 +181,8 @@ export function drawMessages(
   machines: number,
 ): void {
   const { model, prefix, highlights } = moment
-  const tokens = tokensOf(sketch, flightsAt(moment, layout), layout, moment)
+  const flights = (moment.show.sandbox ? sandboxFlightsAt : flightsAt)(moment, layout)
+  const tokens = tokensOf(sketch, flights, layout, moment)
   const above = sketch.shapes.splice(machines)
   sketch.layer('trails', () => {
     for (const token of tokens) faded(sketch, token, () => drawTrail(sketch, token, layout))

@@ -4,6 +4,7 @@ import type { ScenarioDocument } from '../../../document/document.ts'
 import { sandboxFigures, showByHand } from '../../../experiment/picture-by-hand.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import { NONE } from '../../../trace/record.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { PictureStep } from '../../picture/moment.ts'
 import type { AppState } from '../app-state.ts'
@@ -15,6 +16,7 @@ export function sandboxStep(
   cursor: Cursor,
   opened: readonly string[] = [],
 ): PictureStep {
+  const { readyMs = 0, paceMs } = document.byHand ?? {}
   return {
     to: cursor,
     figures: sandboxFigures(document, model),
@@ -22,6 +24,7 @@ export function sandboxStep(
       ...(model.setup.protocol && { labels: 'values' }),
       ...showByHand(document, model),
       history: { entries: [], end: NONE, opened },
+      sandbox: { readyNs: readyMs * NS_PER_MS, paceNs: paceMs && paceMs * NS_PER_MS },
     },
   }
 }

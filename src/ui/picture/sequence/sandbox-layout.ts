@@ -1,0 +1,218 @@
+/**
+ * Lays out the Diagram of a sandbox from the past alone. Events keep one size and their distances, so the picture only
+ * scrolls. Each run of repeats, such as heartbeats, is one band. The work does not grow with the run.
+ */
+import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
+import { Intervals } from '../../../analysis/lesson/sorted.ts'
+import { shortTime } from '../../../analysis/numbers.ts'
+import { lanesAt } from '../../../analysis/sandbox/drawn-model.ts'
+import { progressAt } from '../../../analysis/sandbox/progress.ts'
+import { routineOf } from '../../../analysis/sandbox/routine.ts'
+import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import { countWhile } from '../../../trace/search.ts'
+import type { Moment } from '../moment.ts'
+import { remembered } from '../remembered.ts'
+import type { Size } from '../scene.ts'
+import { type Density, space } from './fit.ts'
+import type { Grid, Slot, Spacing } from './grid.ts'
+import { settleLabels } from './labels.ts'
+import type { Layout } from './layout.ts'
+import { LONG, type Wait } from './timing.ts'
+import { bandName } from './waits.ts'
+
+const DENSITY: Density = { size: 15, slant: 26, wraps: true }
+/** More events than this never fit. The first of them changes only this often, so that the others keep their distances. */
+const LAID_OUT = { events: 48, stride: 16 }
+/** The room to the right of the last event, for the arrows in flight and the lanes' buttons. */
+const HEADROOM = DENSITY.slant + 16
+const CLEARANCE = 4
+const REPEATS = 'repeats'
+
+/** The events that are drawn. Each band is given as its first repeat, which has all of them. */
+function eventsOf(model: LessonModel, opened: readonly string[]): Intervals<Item> {
+  const routine = routineOf(model)
+  const events: Item[] = []
+  let repeats: Item[] | undefined
+  for (const item of model.unfolded.all) {
+    if (!routine.has(item)) repeats = undefined
+    else if (!repeats) {
+      repeats = []
+      if (!opened.includes(bandName(item.at))) events.push({ ...item, end: item.at, repeats })
+    }
+    repeats?.push(item)
+    if (!repeats?.[0] || opened.includes(bandName(repeats[0].at))) events.push(item)
+  }
+  return new Intervals(events)
+}
+
+/** An item as it is known before a record. */
+function knownBefore(item: Item, until: RecordIndex): Item {
+  const arrivals = item.arrivals.map(({ taken, ...arrival }) => {
+    if (arrival.at >= until) return { to: arrival.to, at: NONE }
+    return taken !== undefined && taken < until ? { ...arrival, taken } : arrival
+  })
+  const stages = item.stages?.filter(({ at }) => at < until)
+  return { ...item, arrivals, stages, end: item.end < until ? item.end : NONE }
+}
+
+/** The bands of repeats, and those of long silences. A bar of work, such as a disk write, shows its own time. */
+function bandsOf(
+  { trace }: LessonModel,
+  events: readonly Item[],
+  records: readonly RecordIndex[],
+): Wait[] {
+  const repeats = events.filter((each) => each.repeats)
+  const silences = records.flatMap((at, i): Wait[] => {
+    const since = records[i - 1] ?? at
+    const duration = trace.time(at) - trace.time(since)
+    const explains = (item: Item): boolean =>
+      item.repeats
+        ? since <= item.at && item.at <= at
+        : item.type === 'span' && item.end === at && item.at >= since && !item.power
+    const last = events.findLast(({ type, end }) => type === 'message' && end <= since)
+    const transit = last ? trace.time(last.end) - trace.time(last.at) : 0
+    if (duration < Math.max(LONG.ns, LONG.transits * transit) || events.some(explains)) return []
+    return [{ since, at, text: shortTime(duration), isMinor: false }]
+  })
+  return [
+    ...silences,
+    ...repeats.map(({ at, repeats }) => ({
+      since: at,
+      at,
+      text: REPEATS,
+      isMinor: false,
+      repeats,
+    })),
+  ]
+}
+
+/** Moves everything to the left, and leaves out what has passed the edge. What is still open there begins at the edge. */
+function scrolled(spacing: Spacing, { left }: Grid, by: number, until: RecordIndex): Spacing {
+  const slots = spacing.slots.flatMap((slot): Slot[] => {
+    const { item, box } = slot
+    const [endXs = [], takenXs = []] = [slot.endXs, slot.takenXs].map((xs) =>
+      xs.map((x) => Math.max(left, x - by)),
+    )
+    const x = Math.max(left, slot.x - by)
+    const isCarried = x > slot.x - by
+    const room = item.end === NONE ? Infinity : Math.max(left, ...endXs) - left
+    if (isCarried && (item.type === 'mark' || room < DENSITY.slant / 2)) return []
+    const isLabelled = item.type === 'span' ? room >= (box?.width ?? 0) : !isCarried
+    const moved = box && isLabelled ? { ...box, x: Math.max(left, box.x - by) } : undefined
+    return [{ ...slot, x, endXs, takenXs, box: moved }]
+  })
+  const ticks = spacing.ticks
+    .filter(({ at, x }) => at < until && x - by >= left)
+    .map(({ at, x, reach }) => ({ at, x: x - by, reach: reach - by }))
+  const waits = (spacing.waits ?? [])
+    .map((band) => ({ ...band, x: band.x - by }))
+    .filter(({ x }) => x >= left)
+  return { ...spacing, slots, ticks, waits }
+}
+
+/** The right edge of what has happened. */
+const reachOf = ({ ticks, waits = [] }: Spacing, { left }: Grid, until: RecordIndex): number =>
+  Math.max(
+    left,
+    ticks.findLast(({ at }) => at < until)?.reach ?? 0,
+    ...waits.map(({ x, width }) => x + width),
+  )
+
+type GridOf = (moment: Moment) => Grid
+
+function layOut(moment: Moment, events: readonly Item[], until: RecordIndex, grid: Grid): Spacing {
+  const items = events.filter(({ repeats }) => !repeats).map((item) => knownBefore(item, until))
+  const records = events
+    .flatMap(({ at, end, arrivals, repeats }) =>
+      repeats ? [at] : [at, end, ...arrivals.map((each) => each.at)],
+    )
+    .filter((at) => at < until)
+    .sort((a, b) => a - b)
+  const waits = bandsOf(moment.model, events, records)
+  const spacing = space({ items, waits, until, gaps: [], matchesOf: () => [] }, grid, DENSITY)
+  const by = Math.max(0, reachOf(spacing, grid, until) + HEADROOM - grid.left - grid.width)
+  const shown = scrolled(spacing, grid, by, until)
+  const { top, bottom } = grid
+  const reserved = shown.waits?.map(({ x, width }) => ({ x, y: top, width, height: bottom - top }))
+  settleLabels(shown.slots, { ...grid, reserved: reserved ?? [] })
+  return shown
+}
+
+/** The page that ends before the record `until`. */
+function pageBefore(moment: Moment, size: Size, until: RecordIndex, gridOf: GridOf): Layout {
+  const { model, show } = moment
+  const { all } = remembered(moment, { width: 0, height: 0 }, 'events', () =>
+    eventsOf(model, show.history?.opened ?? []),
+  )
+  const end = countWhile(all, ({ at }) => at < until)
+  const first = Math.max(0, end - LAID_OUT.events - (end % LAID_OUT.stride))
+  const edge = all[first]?.at ?? 0
+  const open = model.unfolded
+    .overlapping(edge, edge, LAID_OUT.events)
+    .filter((item) => !routineOf(model).has(item))
+  const events = [...open, ...all.slice(first, end)]
+  const passed = events
+    .flatMap(({ at, end, arrivals, stages = [] }) => [
+      ...[at, end, ...stages.map((stage) => stage.at)],
+      ...arrivals.flatMap(({ at, taken = at }) => [at, taken]),
+    ])
+    .filter((at) => at < until)
+  const phases = model.phases.slice(
+    0,
+    countWhile(model.phases, ({ at }) => at < until),
+  )
+  const lanes = lanesAt(model, moment.prefix)
+  const faults = [...model.outages, ...model.partitions].filter(({ at }) => at < until)
+  const key = ['page', first, passed.length, phases.length, lanes.length, faults.length]
+  const page = remembered(moment, size, key, () => {
+    const range = { first: 0, prefix: until, from: 0, to: moment.time }
+    const grid = {
+      ...gridOf({ ...moment, range, model: { ...model, lanes, phases } }),
+      // Messages that share a label only once they have arrived would move.
+      sendingTakesTime: false,
+    }
+    return { ...layOut(moment, events, until, grid), grid }
+  })
+  const from = Math.min(until, ...[...page.ticks, ...(page.waits ?? [])].map(({ at }) => at))
+  const earlier = countWhile(all, ({ at }) => at < from)
+  return { ...page, until, scroll: { items: all, earlier, end, from: earlier > 0 ? from : 0 } }
+}
+
+/** Each arrow in flight ends at the playhead, and has crossed as much of its way as its token on the stage. */
+function withFlights(moment: Moment, page: Layout): Layout {
+  const { model, prefix } = moment
+  const underWay = model.unfolded.overlapping(prefix, prefix, 4 * LAID_OUT.events)
+  const partsOf = ({ item }: Slot): (number | undefined)[] => {
+    const own = underWay.find(
+      ({ at, entity, type }) => type === 'message' && at === item.at && entity === item.entity,
+    )
+    return (own?.arrivals ?? []).map((arrival) =>
+      arrival.at < prefix ? undefined : progressAt(model, own as Item, arrival, moment),
+    )
+  }
+  const flying = page.slots.map((slot) => ({ slot, parts: partsOf(slot) }))
+  const playhead = Math.max(
+    reachOf(page, page.grid, prefix) + CLEARANCE,
+    ...flying.flatMap(({ slot, parts }) =>
+      parts.map((part) => slot.x + DENSITY.slant * (part ?? 0)),
+    ),
+  )
+  const slots = flying.map(({ slot, parts }) => ({
+    ...slot,
+    endXs: slot.endXs.map((x, i) => {
+      const part = parts[i]
+      return part === undefined ? x : slot.x + (playhead - slot.x) / Math.max(0.1, part)
+    }),
+  }))
+  return { ...page, slots, playhead }
+}
+
+/** `back` is how many events the user has scrolled into the past. */
+export function sandboxLayout(moment: Moment, size: Size, back: number, gridOf: GridOf): Layout {
+  const present = pageBefore(moment, size, Math.max(1, moment.prefix), gridOf)
+  const { items = [], earlier = 0, end = 0 } = present.scroll ?? {}
+  const next = back > 0 && earlier > 0 ? items[Math.max(1, end - back)] : undefined
+  if (!next || next.at >= moment.prefix) return withFlights(moment, present)
+  const page = pageBefore(moment, size, next.at, gridOf)
+  return { ...page, playhead: reachOf(page, page.grid, next.at) + DENSITY.slant / 2 }
+}

@@ -1,0 +1,75 @@
+/** Where each message is on the stage of a sandbox. Nothing of a message's fate shows before it has happened. */
+import { fateOf, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { progressAt, transmissionOf } from '../../../analysis/sandbox/progress.ts'
+import { reachOf } from '../failures.ts'
+import type { Moment } from '../moment.ts'
+import { asOneFrame, type Flight, opacityOf, untilBreak, withOneSign } from './flights.ts'
+import type { StageLayout } from './layout.ts'
+import { forkOf } from './routes.ts'
+
+const MOST_UNDER_WAY = 256
+/** A failure is older than this many messages only after it has faded. */
+const LATEST = 48
+
+function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
+  const { model, prefix } = moment
+  const from = layout.machines.get(item.node)
+  const forks = model.setup.protocol ? [] : item.arrivals
+  const receivers = forks.flatMap(({ to }) => layout.machines.get(to) ?? [])
+  return item.arrivals.flatMap((arrival): Flight[] => {
+    const { at, lost } = arrival
+    const to = layout.machines.get(arrival.to)
+    const fate = at < prefix ? fateOf(model, item, arrival) : undefined
+    if (!from || !to || (at < prefix && !fate)) return []
+    const route = forkOf(layout, from, to, receivers)
+    const part = progressAt(model, item, arrival, moment)
+    const flight = { item, to, arrival: at, route, part }
+    if (!fate) return [flight]
+    const stopped = fate === 'cut off' && untilBreak(moment, layout, from, to, at)
+    const reached = model.setup.protocol ? part : 0
+    const reach = Math.min(Math.max(reachOf(lost, fate), reached), reachOf('host down', fate))
+    const end = stopped ? { route: stopped, part: 1 } : { part: reach }
+    return [{ ...flight, ...end, fate, opacity: opacityOf(moment, flight) }]
+  })
+}
+
+/** An Ethernet carries the frame that was transmitted last. The others wait at their senders or at their receivers. */
+function onOneCable({ model, prefix }: Moment, flights: readonly Flight[]): Flight[] {
+  const cuts = partitionsAt(model, prefix).filter(({ isolated }) => !isolated)
+  const moving = flights
+    .filter(({ fate }) => !fate)
+    .map(({ item }) => ({
+      item,
+      side: sideOf(cuts, item.node),
+      start: transmissionOf(model, item, prefix),
+    }))
+  return flights.map((flight) => {
+    const own = !flight.fate && moving.find(({ item }) => item === flight.item)
+    if (!own) return flight
+    const { side, start } = own
+    if (start === undefined) return { ...flight, isWaiting: true }
+    const isOvertaken = moving.some((each) => each.side === side && (each.start ?? 0) > start)
+    return isOvertaken ? { ...flight, isWaiting: true, part: 1 } : flight
+  })
+}
+
+/** The messages under way, and the failures that have not faded. A failure goes with the next message between its machines. */
+export function sandboxFlightsAt(moment: Moment, layout: StageLayout): Flight[] {
+  const { model, prefix } = moment
+  const latest = model.traffic.overlapping(0, prefix, LATEST)
+  const underWay = model.traffic.overlapping(prefix, prefix, MOST_UNDER_WAY)
+  const isSplit = partitionsAt(model, prefix).length > 0
+  const isStale = ({ item, to, arrival, fate, opacity }: Flight): boolean =>
+    opacity === 0 ||
+    (fate === 'cut off' && !isSplit) ||
+    latest.some(
+      ({ at, node, arrivals }) =>
+        at > arrival && node === item.node && arrivals.some((each) => each.to === to.node),
+    )
+  const flights = [...new Set([...underWay, ...latest])]
+    .flatMap((item) => flightsOf(moment, layout, item))
+    .filter((flight) => !flight.fate || !isStale(flight))
+  const isOnCable = layout.bus && !model.setup.protocol
+  return isOnCable ? asOneFrame(onOneCable(moment, withOneSign(flights))) : flights
+}

@@ -1,0 +1,87 @@
+/** The window of a sandbox's Timeline, and its axis. */
+import { scaleLinear } from 'd3-scale'
+import { moment as timeText } from '../../../analysis/numbers.ts'
+import { cached, type TimeRange } from '../../../analysis/timeline/track.ts'
+import { countWhile } from '../../../trace/search.ts'
+import { pathThrough } from '../../picture/sketch.ts'
+import { textWidth } from '../../picture/text.ts'
+import { AXIS_HEIGHT, MARGIN, type Plot } from '../plot.ts'
+import type { Scale } from '../scale.ts'
+import { placeOf, type Stretch, type Strip, timeOf } from './strip.ts'
+
+/** How many seconds of watching the window holds, unless a second would then be narrower than `LEAST_UNIT`. */
+const WINDOW_UNITS = 25
+const LEAST_UNIT = { even: 28, uneven: 44 }
+/** The room to the right of the playhead, for the label of what has just begun. */
+const HEADROOM = 64
+/** In units of the strip. */
+const TICK_DISTANCE = 2.2
+const TICK_SIZE = 14
+
+export interface Window {
+  readonly range: TimeRange
+  readonly x: Scale
+  /** The stretches in view. The last one goes on beyond the cursor, whatever happens there. */
+  readonly stretches: Strip
+}
+
+/** The playhead moves to the right until it is near the edge, and then the strip scrolls. */
+export function windowAt(strip: Strip, start: number, time: number, edges: TimeRange): Window {
+  const width = edges.to - edges.from
+  const unit = Math.max(
+    LEAST_UNIT[strip.length > 1 ? 'uneven' : 'even'],
+    (width - HEADROOM) / WINDOW_UNITS,
+  )
+  const opening = Math.max(0, placeOf(strip, Math.min(start, time)) - 1)
+  const first = Math.max(opening, placeOf(strip, time) - (width - HEADROOM) / unit)
+  const stretches = strip.slice(
+    countWhile(strip, ({ place }) => place <= first) - 1,
+    countWhile(strip, (each) => each.time <= time),
+  )
+  const range = { from: timeOf(stretches, first), to: timeOf(stretches, first + width / unit) }
+  const inner = stretches.filter((each, i) => i > 0 && each.time !== stretches[i - 1]?.time)
+  const x = scaleLinear(
+    [range.from, ...inner.map((each) => each.time), range.to],
+    [edges.from, ...inner.map(({ place }) => edges.from + (place - first) * unit), edges.to],
+  )
+  return { range, x, stretches }
+}
+
+/** The events whose times the axis names. */
+const ticksOf = cached((strip: Strip): Stretch[] => {
+  const ticks: Stretch[] = []
+  for (const stretch of strip)
+    if (stretch.isEvent && stretch.place >= (ticks.at(-1)?.place ?? -Infinity) + TICK_DISTANCE)
+      ticks.push(stretch)
+  return ticks
+})
+
+/** An axis without one scale names the times of events, and is dashed wherever it shortens the time. */
+export function drawUnevenAxis(
+  plot: Plot,
+  strip: Strip,
+  { stretches }: Window,
+  bottom: number,
+): void {
+  const { sketch, past, left, x } = plot
+  const y = AXIS_HEIGHT - 4
+  const [now, ticks] = [x(past.to), ticksOf(strip)]
+  const even = stretches.flatMap(({ time, isShortened }, i) => {
+    const end = stretches[i + 1]?.time ?? past.to
+    return isShortened ? [] : pathThrough([Math.max(left, x(time)), y], [x(end), y])
+  })
+  sketch.line([left, y], [now, y], { stroke: 'edge', weight: 1, dashed: true })
+  sketch.path(even.join(''), { stroke: 'ink-2', weight: 2.5 })
+  sketch.text([MARGIN, 10], 'not to scale', { size: 12, ink: 'ink-3', room: left - MARGIN - 4 })
+  const [first, end] = [past.from, past.to + 1].map((at) =>
+    countWhile(ticks, ({ time }) => time < at),
+  )
+  for (const { time, paceNs } of ticks.slice(first, end)) {
+    const precision = 10 ** Math.floor(Math.log10(paceNs))
+    const text = timeText(Math.round(time / precision) * precision)
+    sketch.line([x(time), y - 4], [x(time), bottom], { stroke: 'line', weight: 1 })
+    if (x(time) + textWidth(text, TICK_SIZE) < sketch.width)
+      sketch.text([x(time), 10], text, { size: TICK_SIZE, ink: 'ink-2' })
+  }
+  sketch.description = 'The axis is not to scale: where it is dashed, it shortens the time. '
+}

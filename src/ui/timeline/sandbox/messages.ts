@@ -1,0 +1,147 @@
+/** The arrows of a sandbox's Timeline. Repeats, such as heartbeats, are faint lines behind those that bring something new. */
+import { fateOf } from '../../../analysis/lesson/cable.ts'
+import { describeItem } from '../../../analysis/lesson/events.ts'
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { moment as timeText } from '../../../analysis/numbers.ts'
+import { progressAt } from '../../../analysis/sandbox/progress.ts'
+import { routineOf } from '../../../analysis/sandbox/routine.ts'
+import { messagesOf } from '../../../analysis/timeline/lane-tracks.ts'
+import { drawFailure, reachOf } from '../../picture/failures.ts'
+import { drawRay, pathOf, type Ray } from '../../picture/sequence/arrows.ts'
+import { along, type Box, boxAround, overlap, type Point } from '../../picture/sketch.ts'
+import { textWidth } from '../../picture/text.ts'
+import { formsOf, type Plot } from '../plot.ts'
+import type { Row } from '../rows.ts'
+
+/** Of more messages in view, the older ones are left out. */
+export const MOST_DRAWN = 600
+/** With more new arrows than this, they are plain lines too. */
+const MOST_ARROWS = 160
+/** The latest repeats can be selected. */
+const REPEATS_SELECTABLE = 12
+const LABEL_HEIGHT = 18
+const WIDEST_LABEL = 130
+/** An equal label within this distance is not written again. */
+const REPEAT_GAP = 50
+
+interface Arrow {
+  readonly item: Item
+  readonly rays: readonly Ray[]
+}
+
+function raysOf({ moment, range, x }: Plot, item: Item, rows: readonly Row[]): Ray[] {
+  const { model, prefix, time } = moment
+  const sender = rows.find(({ node }) => node === item.node)
+  return item.arrivals.flatMap((arrival): Ray[] => {
+    const { at } = arrival
+    const receiver = rows.find(({ node }) => node === arrival.to)
+    const [sent, hasEnded] = [model.trace.time(item.at), at < prefix]
+    const until = hasEnded ? model.trace.time(at) : time
+    if (!sender || !receiver || sender === receiver || until < range.from) return []
+    const fate = hasEnded ? fateOf(model, item, arrival) : undefined
+    const part = hasEnded ? reachOf(arrival.lost, fate) : progressAt(model, item, arrival, moment)
+    const side = Math.sign(receiver.y - sender.y)
+    const [top, end] = [
+      sender.y + (side * sender.edge) / 2,
+      receiver.y - (side * receiver.edge) / 2,
+    ]
+    const from: Point = [x(sent), top]
+    const tip: Point = [x(until), top + part * (end - top)]
+    const within = (edge: number): Point =>
+      along(from, tip, (x(edge) - from[0]) / (tip[0] - from[0] || 1))
+    const line = [
+      sent < range.from ? within(range.from) : from,
+      until > range.to ? within(range.to) : tip,
+    ] as const
+    const isInFlight = !hasEnded || until > range.to
+    const shown = isInFlight ? undefined : fate
+    return [{ line, tip: line[1], at, isInFlight, fate: shown, lost: shown, wait: [] }]
+  })
+}
+
+/** A label stands before its arrow, beside the sender's row. It gives way only to earlier labels, and so it never moves. */
+function labelsOf(plot: Plot, arrows: readonly Arrow[], rows: readonly Row[]): Map<Item, Box> {
+  const placed: { text: string; box: Box }[] = []
+  const boxes = new Map<Item, Box>()
+  for (const { item } of arrows) {
+    const i = rows.findIndex(({ node }) => node === item.node)
+    const others = rows.filter(({ node }) => item.arrivals.some(({ to }) => to === node))
+    const { y, edge, height } = rows[i] as Row
+    const text = formsOf(item).find((form) => textWidth(form, 13) <= WIDEST_LABEL)
+    if (!text || height - 2 * edge < LABEL_HEIGHT - 6) continue
+    const [start, width] = [plot.x(plot.moment.model.trace.time(item.at)), textWidth(text, 13) + 8]
+    const sides = [...new Set(others.map((row) => Math.sign(row.y - y)))]
+    const away = Math.min(height / 2, edge + LABEL_HEIGHT / 2)
+    const farthest = Math.max(...others.map((row) => Math.abs(row.y - y)))
+    const further = height / 2 > away + LABEL_HEIGHT ? away + LABEL_HEIGHT : away + height
+    const lines = further < farthest && sides.length === 1 ? [away, further] : [away]
+    const places = lines.flatMap((line) =>
+      sides.map((side) => boxAround([start - width / 2 - 1, y + side * line], width, LABEL_HEIGHT)),
+    )
+    const isNamed = placed.some(
+      ({ text: other, box }) =>
+        other === text && places.some((each) => each.y === box.y && each.x - box.x < REPEAT_GAP),
+    )
+    const box = places.find((each) => !placed.some((other) => overlap(other.box, each)))
+    if (isNamed || !box) continue
+    placed.push({ text, box })
+    if (box.x < plot.left - 8) continue
+    boxes.set(item, box)
+    plot.sketch.label(box, text, item.tone)
+  }
+  return boxes
+}
+
+function addTarget({ sketch, moment }: Plot, { item, rays }: Arrow, label?: Box): void {
+  const { trace } = moment.model
+  const { line, tip } = rays[0] as Ray
+  for (const ray of rays) sketch.tips.set(ray.at, ray.tip)
+  sketch.targets.push({
+    type: 'message',
+    entity: trace.nameOf(item.entity),
+    record: item.at,
+    label: item.label,
+    box: label ?? boxAround(along(line[0], tip, 0.7), 12, 12),
+    description: `${describeItem(item, moment.prefix)} Sent at ${timeText(trace.time(item.at))}.`,
+    path: rays.map(pathOf).join(''),
+  })
+}
+
+function arrowsIn(plot: Plot, rows: readonly Row[]): Arrow[] {
+  const { model, prefix } = plot.moment
+  const [first, end] = [plot.range.from, plot.range.to + 1].map((time) => model.trace.firstAt(time))
+  return messagesOf(model)
+    .overlapping(first ?? 0, Math.min(prefix, end ?? 0), MOST_DRAWN)
+    .map((item) => ({ item, rays: raysOf(plot, item, rows) }))
+    .filter(({ rays }) => rays.length > 0)
+}
+
+/** Draws the repeats, and returns a function that draws the new messages over the bars. */
+export function drawSandboxMessages(plot: Plot, rows: readonly Row[]): () => void {
+  const { sketch, moment } = plot
+  const routine = routineOf(moment.model)
+  const all = arrowsIn(plot, rows)
+  const repeats = all.filter(({ item }) => routine.has(item))
+  const news = all.filter(({ item }) => !routine.has(item))
+  const pathsOf = (arrows: readonly Arrow[]): string =>
+    arrows.flatMap(({ rays }) => rays.map(pathOf)).join('')
+  sketch.path(pathsOf(repeats), { stroke: 'edge', weight: 1, opacity: 0.45 })
+  const crosses = repeats.flatMap(({ rays }) => rays.filter(({ fate }) => fate))
+  sketch.path(crosses.map(({ tip: [x, y] }) => `M${x - 2} ${y - 2}l4 4m0 -4l-4 4`).join(''), {
+    stroke: 'loss',
+    weight: 1,
+  })
+  if (all.length === MOST_DRAWN) sketch.description += 'Zoom in to see the earlier messages. '
+  return () => {
+    const arrows = news.slice(-MOST_ARROWS)
+    sketch.path(pathsOf(news.slice(0, -MOST_ARROWS)), { stroke: 'ink-3', weight: 1 })
+    for (const { item, rays } of arrows)
+      sketch.layer(`${item.at}`, () => {
+        for (const ray of rays) drawRay(sketch, item, ray, 1.6)
+        for (const { tip, fate } of rays) if (fate) drawFailure(sketch, tip, fate)
+      })
+    const labels = labelsOf(plot, arrows, rows)
+    for (const arrow of [...arrows, ...repeats.slice(-REPEATS_SELECTABLE)])
+      addTarget(plot, arrow, labels.get(arrow.item))
+  }
+}

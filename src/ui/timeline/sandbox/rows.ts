@@ -1,0 +1,126 @@
+/** The rows of a sandbox's Timeline. A row appears with its first event at the latest, and then stays. */
+import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
+import { isUsed, lanesAt } from '../../../analysis/sandbox/drawn-model.ts'
+import { laneTracks } from '../../../analysis/timeline/lane-tracks.ts'
+import { isTrack, runTracks } from '../../../analysis/timeline/run-tracks.ts'
+import {
+  cached,
+  ownLook,
+  type Span,
+  type Track,
+  trackOf,
+} from '../../../analysis/timeline/track.ts'
+import { groupBy } from '../../../trace/group-by.ts'
+import { NONE } from '../../../trace/record.ts'
+import type { Moment } from '../../picture/moment.ts'
+import { type Stack, stackOf } from '../bars.ts'
+import type { Plot } from '../plot.ts'
+import { LEAST_PITCH, machineOf, placeRows, type Row, type Unplaced } from '../rows.ts'
+
+const MOST_LEVELS = 3
+/** Phases give way to transactions, and a partition shades its machines' rows. */
+const OMITTED_TRACKS = ['Phase', 'Partition']
+/** The network has a row if that leaves each lane this much height. */
+const ROOMY_PITCH = 34
+const NETWORK_HEIGHT = 27
+
+type InView = Pick<Plot, 'moment' | 'range'>
+
+/** Each span takes the first level that is free when it begins. `starts` are the records at which each level is first used. */
+const levelsOf = cached(({ spans }: Track) => {
+  const [ends, starts]: [number[], number[]] = [[], []]
+  const levels = new Map<Span, number>()
+  for (const span of spans.all) {
+    const free = ends.findIndex((end) => end <= span.at)
+    const level = free < 0 ? Math.min(ends.length, MOST_LEVELS - 1) : free
+    ends[level] = Math.max(ends[level] ?? 0, span.end)
+    starts[level] ??= span.at
+    levels.set(span, level)
+  }
+  return { levels, starts }
+})
+
+function steadyStack(view: InView, track: Track, most = MOST_LEVELS): Stack {
+  const { levels, starts } = levelsOf(track)
+  const count = Math.min(most, starts.filter((at) => at < view.moment.prefix).length) || 1
+  const spans = stackOf(view, track, 1).spans?.map(
+    ([span]) => [span, Math.min(count - 1, levels.get(span) ?? 0), track] as const,
+  )
+  return { track, spans: spans ?? null, levels: count }
+}
+
+const hasBegun = ({ spans }: Track, { prefix }: Moment): boolean =>
+  (spans.all[0]?.at ?? NONE) < Math.max(1, prefix)
+
+/** A lane has the bars that it has in the Diagram, because the stage shows its machine's status. */
+const barsOf = cached((model: LessonModel) => {
+  const spans = groupBy(
+    model.unfolded.all.filter(({ type }) => type === 'span'),
+    ({ node }) => node,
+  )
+  const plain = (item: Item) => ({ ...item, stages: undefined })
+  return cached((node: LessonNode): Track => {
+    const isStation = model.setup.hosts.some(
+      ({ entity, station }) => entity === node.host && station,
+    )
+    const machine = isStation ? machineOf(model, node) : undefined
+    return (
+      machine?.networkInterface() ?? trackOf(node.name, spans.get(node)?.map(plain) ?? [], ownLook)
+    )
+  })
+})
+
+function rowsOfLane(view: InView, node: LessonNode, unfolded: readonly string[]): Unplaced[] {
+  const { moment } = view
+  const { model } = moment
+  const { name } = node
+  const isOpen = unfolded.includes(name)
+  const machine = model.cards.includes(node) ? machineOf(model, node) : undefined
+  const parts =
+    machine && isOpen
+      ? [...laneTracks(model)(node).variables, ...machine.processes(), ...machine.resources()]
+      : []
+  const stack = steadyStack(view, barsOf(model)(node), 2)
+  return [
+    { type: 'lane', name, node, stack, fold: machine && { id: name, isOpen } },
+    ...parts
+      .filter((track) => hasBegun(track, moment))
+      .map(
+        (track): Unplaced => ({ type: 'part', name: track.name, stack: steadyStack(view, track) }),
+      ),
+  ]
+}
+
+/** If the machines do not all fit, each gets its row when it first takes part. */
+export function nodesAt({ model, prefix }: Moment, height: number): LessonNode[] {
+  const all = lanesAt(model, prefix).filter((lane) => !isTrack(lane))
+  if (all.length * LEAST_PITCH <= height) return all
+  const isStruck = ({ host }: LessonNode): boolean =>
+    model.outages.some((outage) => outage.host === host && outage.at < prefix)
+  return all.filter((node, i) => i === 0 || isUsed(model, node, prefix) || isStruck(node))
+}
+
+export function sandboxRows(
+  view: InView,
+  nodes: readonly LessonNode[],
+  unfolded: readonly string[],
+  top: number,
+  height: number,
+): Row[] {
+  const { moment } = view
+  const { overview, networks } = runTracks(moment.model)
+  const hasRoom = moment.model.cards.length * ROOMY_PITCH + NETWORK_HEIGHT <= height
+  const rowOf = (track: Track, levels: number): Unplaced => ({
+    type: 'track',
+    name: track.name,
+    stack: steadyStack(view, track, levels),
+  })
+  const rows = [
+    ...overview
+      .filter((track) => !OMITTED_TRACKS.includes(track.name) && hasBegun(track, moment))
+      .map((track) => rowOf(track, MOST_LEVELS)),
+    ...(hasRoom && !moment.model.setup.protocol ? networks : []).map((track) => rowOf(track, 1)),
+    ...nodes.flatMap((node) => rowsOfLane(view, node, unfolded)),
+  ]
+  return placeRows(rows, top, height)
+}

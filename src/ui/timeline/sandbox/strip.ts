@@ -1,0 +1,104 @@
+/**
+ * The long strip on which a sandbox's Timeline lies. Its unit is a second of watching. The place of an instant depends only
+ * on what precedes it, so the strip scrolls and nothing on it ever moves.
+ */
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { indexesOf } from '../../../analysis/lesson/records.ts'
+import { isHeld, transitNs } from '../../../analysis/sandbox/progress.ts'
+import { routineOf } from '../../../analysis/sandbox/routine.ts'
+import { cached } from '../../../analysis/timeline/track.ts'
+import { countWhile } from '../../../trace/search.ts'
+import { NS_PER_MS } from '../../../trace/time-units.ts'
+
+/** A stretch with one scale. It lasts until the next. */
+export interface Stretch {
+  readonly time: number
+  readonly place: number
+  /** The time that one unit of the strip stands for. */
+  readonly paceNs: number
+  /** Its time is shortened, because nothing new is on its way. */
+  readonly isShortened: boolean
+  /** Something new happens at its start. */
+  readonly isEvent: boolean
+}
+
+export type Strip = readonly Stretch[]
+
+/** In a wait, each doubling of its length takes this many units: after a new event, and after a repeat. */
+const DOUBLING = { event: 0.3, repeat: 0.06 }
+/** The scale until the first message. A station's frame is no message, and its signal needs only microseconds. */
+const FIRST_PACE_NS = { machines: NS_PER_MS, stations: 10e3 }
+const LONGEST_WAIT_NS = 1e15
+
+export const evenStrip = (paceNs: number): Strip => [
+  { time: 0, place: 0, paceNs, isShortened: false, isEvent: false },
+]
+
+const along = ({ time, place, paceNs }: Stretch, at: number): number => place + (at - time) / paceNs
+
+const stretchWhere = (strip: Strip, isBefore: (stretch: Stretch) => boolean): Stretch =>
+  strip[Math.max(0, countWhile(strip, isBefore) - 1)] as Stretch
+
+export const placeOf = (strip: Strip, at: number): number =>
+  along(
+    stretchWhere(strip, ({ time }) => time <= at),
+    at,
+  )
+
+export function timeOf(strip: Strip, at: number): number {
+  const { time, place, paceNs } = stretchWhere(strip, (each) => each.place <= at)
+  return time + (at - place) * paceNs
+}
+
+interface Happening {
+  readonly time: number
+  readonly isNew: boolean
+  /** Of a new message. */
+  readonly transit?: number | undefined
+}
+
+function happeningsOf(model: LessonModel): Happening[] {
+  const { trace, unfolded, setup } = model
+  const routine = routineOf(model)
+  const ofItems = unfolded.all.flatMap((item): Happening[] => {
+    const isNew = !routine.has(item)
+    const transits = item.arrivals.map((arrival) => transitNs(model, item, arrival))
+    const transit = Math.max(0, ...transits.filter((each) => !isHeld(each))) || undefined
+    const ends = isNew ? [item.end, ...item.arrivals.map(({ at }) => at)] : []
+    return [
+      { time: trace.time(item.at), isNew, transit: isNew ? transit : undefined },
+      ...ends.filter((at) => at < trace.length).map((at) => ({ time: trace.time(at), isNew })),
+    ]
+  })
+  const hasStations = setup.hosts.every(({ station }) => station)
+  const signals = hasStations ? (['transmitOpen', 'transmitClose'] as const) : []
+  const others = (['intervention', ...signals] as const)
+    .flatMap((type) => indexesOf(trace, type))
+    .map((at) => ({ time: trace.time(at), isNew: true }))
+  return [...ofItems, ...others].sort((a, b) => a.time - b.time)
+}
+
+/** A new message takes one unit to cross. Any other time is logarithmic since the last event. */
+export const unevenStrip = cached((model: LessonModel): Strip => {
+  const strip: Stretch[] = []
+  const hasStations = model.setup.hosts.every(({ station }) => station)
+  let paceNs = FIRST_PACE_NS[hasStations ? 'stations' : 'machines']
+  let busyUntil = 0
+  const add = (time: number, look: Omit<Stretch, 'time' | 'place'>): void => {
+    const last = strip.at(-1)
+    strip.push({ time, place: last ? along(last, time) : 0, ...look })
+  }
+  const happenings = [{ time: 0, isNew: true }, ...happeningsOf(model)] as Happening[]
+  for (const [i, { time, isNew, transit }] of happenings.entries()) {
+    const next = happenings[i + 1]?.time ?? LONGEST_WAIT_NS
+    // Messages that are in flight together share the scale of the slowest.
+    if (transit) paceNs = time < busyUntil ? Math.max(paceNs, transit) : transit
+    busyUntil = Math.max(busyUntil, time + (transit ?? 0))
+    if (time < busyUntil || isNew) add(time, { paceNs, isShortened: false, isEvent: isNew })
+    const units = DOUBLING[isNew || time < busyUntil ? 'event' : 'repeat']
+    const start = Math.max(busyUntil, isNew ? time + DOUBLING.event * paceNs : time)
+    for (let from = start, length = paceNs; from < next; from += length, length *= 2)
+      add(from, { paceNs: length / units, isShortened: true, isEvent: false })
+  }
+  return strip
+})
