@@ -9,7 +9,7 @@ export { DISK_PRESETS, type DiskPreset } from '../hardware/disk/disk-presets.ts'
 export { type Call, offer, optional } from '../trace/calls.ts'
 export { fromMs, NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
 export { count, listed } from '../trace/words.ts'
-export { done, type Fate, failed } from '../trace/work.ts'
+export { done, type Fate, failed, type Operation } from '../trace/work.ts'
 export { SEGMENT_BYTES_MAX } from './costs/costs.ts'
 export {
   DiskRead,
@@ -72,7 +72,7 @@ export { FAN_OUT, type FanOut, inParallel } from './process/fan-out.ts'
 export { ReadKeyboard, type TypedLine } from './process/keyboard.ts'
 export { FIRST_ADDRESS, PAGE_BYTES, type Segment } from './process/memory.ts'
 export { Emit, OpenSpan, type Shown } from './process/observer-calls.ts'
-export { groupOf, logicalHostOf, NO_PROCESS, type Pid } from './process/pid.ts'
+export { groupOf, logicalHostOf, NO_PROCESS, type Pid, STATIC_GROUPS } from './process/pid.ts'
 export {
   type Arguments,
   defineProgram,
@@ -127,6 +127,7 @@ export {
   P,
   SetAffinity,
   SetPriority,
+  StartProcess,
   V,
 } from './process/thread-calls.ts'
 export { NEVER, Timers } from './process/timers.ts'

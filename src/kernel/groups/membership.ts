@@ -41,7 +41,7 @@ export function createGroup(
   call: CreateGroupCall['args'],
 ): Outcome {
   const user = call.restricted ? process.spec.user : 0
-  if (!call.local) return tryNumber(kernel, process, user, 1)
+  if (!call.local) return tryNumber(kernel, process, user, 1, call.identifier)
   const numbers = Array.from({ length: GROUP_NUMBERS }, (_, i) => i)
   const host = logicalHostOf(process.pid)
   const free = numbers.find((n) => !kernel.groups.has(groupOf(host, n, true)))
@@ -50,12 +50,18 @@ export function createGroup(
   return { result: gid }
 }
 
-/** Picks a random identifier, then checks the local table and probes the network for it. */
-function tryNumber(kernel: Kernel, process: Process, user: number, tries: number): Outcome {
+/** Picks a random identifier unless one is wanted, then checks the local table and probes the network for it. */
+function tryNumber(
+  kernel: Kernel,
+  process: Process,
+  user: number,
+  tries: number,
+  wanted?: Pid,
+): Outcome {
   const draw = kernel.sim.random(`group/${kernel.name}`).below(kernel.options.groupNumbers)
-  const gid = groupOf(0, STATIC_GROUPS + draw)
+  const gid = wanted ?? groupOf(0, STATIC_GROUPS + draw)
   const taken = () =>
-    tries < TRIES ? tryNumber(kernel, process, user, tries + 1) : { result: NO_PROCESS }
+    tries < TRIES && !wanted ? tryNumber(kernel, process, user, tries + 1) : { result: NO_PROCESS }
   if (kernel.groups.has(gid)) return taken()
   probeGroup(kernel, process, gid, ({ exists }) => {
     if (!exists) {

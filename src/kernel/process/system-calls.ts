@@ -79,7 +79,10 @@ export class ComputeCall extends SystemCall<boolean, { nanos: number }> {}
 export class DelayCall extends SystemCall<void, { nanos: number }> {}
 export class DestroyCall extends SystemCall<boolean, { pid: Pid }> {}
 export class GetReplyCall extends SystemCall<LateReply | null, { timeoutNs: number }> {}
-export class CreateGroupCall extends SystemCall<Pid, { restricted: boolean; local: boolean }> {}
+export class CreateGroupCall extends SystemCall<
+  Pid,
+  { restricted: boolean; local: boolean; identifier: Pid | undefined }
+> {}
 export class JoinGroupCall extends SystemCall<JoinResult, { gid: Pid; member: Pid | undefined }> {}
 export class LeaveGroupCall extends SystemCall<boolean, { gid: Pid; member: Pid | undefined }> {}
 export class QueryGroupCall extends SystemCall<GroupKnown, { gid: Pid }> {}
@@ -150,13 +153,21 @@ export function SetPid(logicalId: number, scope: Scope): SetPidCall {
 export function GetReply(timeoutNs: number): GetReplyCall {
   return new GetReplyCall({ timeoutNs })
 }
-/** Creates a group with the caller as its first member. Returns 0 if every number that it tried was taken. */
+/**
+ * Creates a group with the caller as its first member. Its identifier is random, unless the caller asks for one.
+ * Returns 0 if every identifier that it tried was taken.
+ */
 export function CreateGroup(
-  options: { readonly restricted?: boolean; readonly local?: boolean } = {},
+  options: {
+    readonly restricted?: boolean
+    readonly local?: boolean
+    readonly identifier?: Pid
+  } = {},
 ): CreateGroupCall {
   return new CreateGroupCall({
     restricted: options.restricted ?? false,
     local: options.local ?? false,
+    identifier: options.identifier,
   })
 }
 /** The member is the caller, or another process of its machine. */

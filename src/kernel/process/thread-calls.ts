@@ -9,6 +9,15 @@ export function Fork(name: string, body: (self: Pid) => Program): ForkCall {
   return new ForkCall({ name, body })
 }
 
+export class StartProcessCall extends SystemCall<
+  Pid,
+  { name: string; body: (self: Pid) => Program }
+> {}
+/** Starts an independent process for the caller's user. The caller's program must list its name among its `guests`. */
+export function StartProcess(name: string, body: (self: Pid) => Program): StartProcessCall {
+  return new StartProcessCall({ name, body })
+}
+
 export class JoinCall extends SystemCall<void, { thread: Pid }> {}
 /** Waits until a thread has ended. */
 export function Join(thread: Pid): JoinCall {

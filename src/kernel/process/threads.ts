@@ -4,13 +4,20 @@ import { handle, type SystemCallEntry } from '../extension.ts'
 import type { Kernel } from '../kernel.ts'
 import { Process } from './process.ts'
 import { blockOn, fail, launch, wake } from './run-process.ts'
-import { ForkCall, JoinCall, SetAffinityCall, SetPriorityCall } from './thread-calls.ts'
+import {
+  ForkCall,
+  JoinCall,
+  SetAffinityCall,
+  SetPriorityCall,
+  StartProcessCall,
+} from './thread-calls.ts'
 
 /** Local identifiers from here up denote groups. */
 const LOCAL_END = 0x8000
 
 export const THREAD_CALLS: readonly SystemCallEntry[] = [
   handle(ForkCall, fork),
+  handle(StartProcessCall, startProcess),
   handle(JoinCall, join),
   handle(SetPriorityCall, setPriority),
   handle(SetAffinityCall, setAffinity),
@@ -48,6 +55,20 @@ function fork(kernel: Kernel, parent: Process, { name, body }: ForkCall['args'])
   if (priority !== undefined) kernel.cpu.priorities.set(thread.entity, priority)
   launch(kernel, thread)
   return { result: thread.pid }
+}
+
+function startProcess(kernel: Kernel, parent: Process, call: StartProcessCall['args']): Outcome {
+  const { name, body } = call
+  const local = nextLocal(kernel)
+  if (local >= LOCAL_END)
+    return fail(kernel, parent, `${kernel.name} has run out of process identifiers.`)
+  const { program, user, startNs } = parent.spec
+  const spec = { name, local, program, user, startNs, create: body, restarts: false }
+  const incarnation = (kernel.guestNames.get(name) ?? 0) + 1
+  kernel.guestNames.set(name, incarnation)
+  const process = new Process(kernel.sim, kernel.host, spec, kernel.pidFor(spec), incarnation)
+  launch(kernel, process)
+  return { result: process.pid }
 }
 
 function join(kernel: Kernel, process: Process, call: JoinCall['args']): Outcome {
