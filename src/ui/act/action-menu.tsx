@@ -25,6 +25,7 @@ import { CableCut, Heal, NetworkFaults } from './network-faults.tsx'
 import { Operations, Timers } from './operations.tsx'
 import { showDetails } from './pick.ts'
 import { entityOf } from './pointing.ts'
+import { OwnOperations } from './process-operations.tsx'
 import { machineOf, titleOf } from './subject.ts'
 import { TimeSteps } from './time-steps.tsx'
 import './action-menu.css'
@@ -173,7 +174,7 @@ function Choices({ menu, run, place, machine, isMore }: ChoicesProps): ReactElem
     )
   return (
     <>
-      {machine ? <Operations {...{ machine, time }} /> : null}
+      {machine && entity ? <OwnOperations {...{ machine, entity, time }} /> : null}
       {faults}
       {machine || !subject ? <Heal place={place} /> : null}
       {entries.map((entry, i) => (
