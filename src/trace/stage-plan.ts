@@ -19,6 +19,7 @@ export const THING_KINDS = [
   'votes',
   'progress',
   'timer',
+  'processes',
 ] as const
 export const SIDES = ['above', 'below', 'left', 'right'] as const
 

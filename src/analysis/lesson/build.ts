@@ -258,7 +258,7 @@ export function buildLessonModel(
     ),
     events: [...sentences.keys()].filter((at) => at >= since).sort((a, b) => a - b),
     figures: new Map([...builtInFigures(run, lanes, all), ...draft.figures]),
-    stage: run.setup.stage ?? draft.stage,
+    stage: draft.stage ?? run.setup.stage,
     defaultFigure: draft.defaultFigure,
   })
   return model

@@ -163,7 +163,10 @@ export interface Lesson extends LessonRun {
   group(label: string, members: readonly Where[], options?: GroupOptions): void
   /** The node's state in a few words; '' clears it. */
   status(at: When, where: Where, text: string, tone?: Tone): void
-  /** From then on, the page offers only these of the machine's operations. */
+  /**
+   * From then on, the page offers only these of the machine's operations. A name that is followed by one of the machine's
+   * processes, as in `join b1`, is offered in that process's menu.
+   */
   offered(at: When, where: Where, names: readonly string[]): void
   /** A labelled row on the node's card. The chips are copied; the last ones that fit are shown. */
   row(at: When, where: Where, label: string, chips: readonly Chip[], options?: RowOptions): void
@@ -176,7 +179,7 @@ export interface Lesson extends LessonRun {
     to: When | undefined,
     where: Where,
     label: string,
-    options?: Durability & { readonly tone?: Tone },
+    options?: Durability & { readonly tone?: Tone; readonly state?: string | undefined },
   ): void
   /**
    * Marks a member of a group or transaction: on its chip if it has one, otherwise on its machine. Returns the mark,
@@ -225,8 +228,8 @@ export interface Lesson extends LessonRun {
   /** Declares operations and the reasons of decisions. The function is called only when they are needed. */
   work(describe: WorkDescription): void
 
-  /** The stage of all the system's runs, unless a scenario's `view` has its own. */
-  stage(plan: StagePlan): void
+  /** The stage of all the system's runs, unless a scenario's `view` has its own and this one does not override it. */
+  stage(plan: StagePlan, options?: { readonly overrides?: boolean }): void
   figure(name: string, source: FigureSource): void
   /** The figure for steps that name none. Built in: `sequence`, `gantt`, `space-time`. */
   defaultFigure(name: string): void

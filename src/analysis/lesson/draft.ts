@@ -84,8 +84,16 @@ export const messageOf = (
 
 function chipCalls(draft: ChipDraft): Pick<Lesson, 'chip' | 'member' | 'include'> {
   return {
-    chip: (from, to = NONE, where, text, { tone = 'plain', durable = false } = {}) =>
-      draft.chips.push({ at: indexOf(from), end: indexOf(to), where, text, tone, durable }),
+    chip: (from, to = NONE, where, text, { tone = 'plain', durable = false, state } = {}) =>
+      draft.chips.push({
+        at: indexOf(from),
+        end: indexOf(to),
+        where,
+        text,
+        tone,
+        durable,
+        ...(state && { stateAt: () => [state, tone] }),
+      }),
     member: (from, to, where, group, number) =>
       draft.member(indexOf(from), indexOf(to ?? NONE), where, group, undefined, number),
     include: (...layers) => {
@@ -140,8 +148,8 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     phase: (from, text) => draft.phases.push({ at: indexOf(from), text, tone: 'muted' }),
     event: (at, sentence) => draft.events.set(indexOf(at), sentence),
     work: (describe) => draft.work.push(describe),
-    stage: (plan) => {
-      draft.stage = plan
+    stage: (plan, { overrides = false } = {}) => {
+      draft.stage = overrides ? plan : (run.setup.stage ?? plan)
     },
     figure: (name, source) => draft.figures.set(name, source),
     defaultFigure: (name) => {

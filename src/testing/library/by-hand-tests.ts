@@ -18,7 +18,11 @@ import { drawCalls } from './random-calls.ts'
 
 type Experiment = Pick<RunInputs, 'parameters' | 'interventions'>
 
-const BY_HAND = { byHand: 'on' }
+/** The parameters with which the page opens the sandbox. */
+const openingValues = ({ byHand }: ScenarioDocument): RunInputs['parameters'] => ({
+  ...byHand?.values,
+  byHand: 'on',
+})
 /** The number of random experiments in which a parameter may show its effect, and in which an unused one must show none. */
 const TRIES = { offered: 24, unused: 2 }
 
@@ -29,10 +33,14 @@ const otherValues = (each: Parameter): ParameterValue[] =>
 
 /** The lesson's own experiments, and then random calls, every second time with a fault. */
 function experimentsOf(document: ScenarioDocument, count: number): Experiment[] {
-  const { offers, hosts } = trial(document, { parameters: BY_HAND }, 'nothing').setup
+  const { offers, hosts } = trial(
+    document,
+    { parameters: openingValues(document) },
+    'nothing',
+  ).setup
   const startNs = (document.byHand?.readyMs ?? 0) * NS_PER_MS
   const own = (SETTINGS.get(document.id)?.byHand ?? []).map(({ parameters, faults = [] }) => ({
-    parameters: { ...BY_HAND, ...parameters },
+    parameters: { ...openingValues(document), ...parameters },
     interventions: faults.map(parseFault),
   }))
   const drawn = Array.from({ length: count }, (_, seed): Experiment => {
@@ -45,7 +53,7 @@ function experimentsOf(document: ScenarioDocument, count: number): Experiment[] 
     const target = action === 'lose' ? '*' : pick(random, hosts).name
     const faults = seed % 2 ? [{ time: pick(random, calls).time, action, target }] : []
     return {
-      parameters: BY_HAND,
+      parameters: openingValues(document),
       interventions: [...calls, ...faults].sort((a, b) => a.time - b.time),
     }
   })
@@ -102,10 +110,13 @@ async function withoutEffect(
 
 /** How long the lesson's first operation takes, if it is asked for at that time. */
 async function durationMs(document: ScenarioDocument, atMs: number): Promise<number> {
-  const { offers } = trial(document, { parameters: BY_HAND }, 'nothing').setup
+  const { offers } = trial(document, { parameters: openingValues(document) }, 'nothing').setup
   const [target, [offer]] = Object.entries(offers)[0]
   const call = parseFault(`${atMs}ms:call:${target}:${usualCall(offer)}`)
-  const { model } = await explainedOnce(document, { parameters: BY_HAND, interventions: [call] })
+  const { model } = await explainedOnce(document, {
+    parameters: openingValues(document),
+    interventions: [call],
+  })
   const { trace } = model
   const { end } = model.work().operations.find(({ start }) => trace.time(start) >= call.time)
   return trace.time(end) / NS_PER_MS - atMs
@@ -122,7 +133,7 @@ export function testByHand(document: ScenarioDocument): void {
   test('by hand, offers exactly the parameters that have an effect', {
     timeout: 120_000,
   }, async () => {
-    const offered = applicableParameters(document, BY_HAND)
+    const offered = applicableParameters(document, openingValues(document))
     const hidden = document.switches.filter((each) => !offered.includes(each))
     const variable = offered.filter(({ key }) => key !== 'byHand')
     expect({

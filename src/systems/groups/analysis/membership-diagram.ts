@@ -26,7 +26,7 @@ function sideAt(lesson: Lesson, at: number, host: string): string {
   return [...isolations, ...sides.values()].join()
 }
 
-function nameMessages(lesson: Lesson): void {
+export function nameMessages(lesson: Lesson): void {
   const closes = new Map(lesson.records('frameDone').map(({ entity, index }) => [entity, index]))
   // The interface of a host without a member filters the probe out, and the trace has no arrival there.
   const probes = lesson.packets.filter(

@@ -4,7 +4,7 @@ import type { Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
 import { argumentsOf, crashBehind, done, servesCalls, waiting } from '../../../analysis/api.ts'
 import { describeControls } from './job-work.ts'
 
-const REFUSALS = {
+export const REFUSALS = {
   anotherUser: 'the group is restricted to the processes of its founder’s user',
   noSuchGroup: 'no kernel has confirmed that the group exists',
   alreadyMember: 'the process is already in its table',

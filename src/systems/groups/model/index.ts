@@ -2,6 +2,7 @@ import type { ProgramDefinition } from '../../../kernel/api.ts'
 import { founderProgram, joinerProgram } from './founder.ts'
 import { askerProgram, memberProgram } from './group.ts'
 import { jobOperatorProgram } from './job-operator.ts'
+import { launcherProgram } from './launcher.ts'
 import { questionerProgram } from './questioner.ts'
 import { echoProgram, replicaProgram } from './replica.ts'
 import { searchMasterProgram } from './search-master.ts'
@@ -14,6 +15,7 @@ export const programs: readonly ProgramDefinition[] = [
   questionerProgram,
   founderProgram,
   joinerProgram,
+  launcherProgram,
   replicaProgram,
   echoProgram,
   updaterProgram,

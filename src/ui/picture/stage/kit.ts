@@ -13,6 +13,8 @@ export const LINE = 22
 const CELL = 29
 const LARGE_CELL = 42
 const GAP = 3
+/** The height of a row of processes. A machine has one for the members of a group, and one for the others. */
+export const PROCESS_ROW = 56
 
 export interface Drawing {
   readonly sketch: Sketch
@@ -34,6 +36,7 @@ const cellHeight = (large = false): number => (large ? LARGE_CELL : CELL)
 export function thingHeight({ as = 'value', room = 1, large, label }: Thing): number {
   if (as === 'value') return room * (large ? LARGE_TYPE + 5 : LINE)
   if (as === 'list') return room * cellHeight(large) + (label ? LINE : 0)
+  if (as === 'processes') return 2 * PROCESS_ROW + GAP
   if (as === 'cells') return cellHeight(large)
   if (as === 'progress' || as === 'timer') return label ? LINE : 14
   return CELL
@@ -261,6 +264,8 @@ const KIT: Readonly<Record<ThingKind, (drawing: Drawing) => void>> = {
   votes: drawVotes,
   progress: drawBar,
   timer: drawBar,
+  // A group's outline crosses machines, so processes.ts draws the processes of all machines together.
+  processes: () => {},
 }
 
 export const drawThing = (drawing: Drawing): void => KIT[drawing.thing.as ?? 'value'](drawing)

@@ -29,6 +29,7 @@ import { drawLines } from './lines.ts'
 import { drawMachine } from './machine.ts'
 import { drawMessages, drawRoute } from './messages.ts'
 import { drawHeadings, drawPartitions } from './outlines.ts'
+import { drawProcesses } from './processes.ts'
 import { routeOf } from './routes.ts'
 import { drawSets } from './sets.ts'
 import { actorsOf, nameOf, union } from './slots.ts'
@@ -162,6 +163,7 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   const states = [...layout.machines.values()].map((machine) =>
     drawMachine(sketch, moment, machine, layout.parts),
   )
+  drawProcesses(sketch, moment, layout)
   drawPartitions(sketch, moment, layout)
   if (hasNetwork) drawMessages(sketch, moment, layout, background)
   drawStateMark(sketch, layout, [...states, ...messagesOffStage(moment, layout)])

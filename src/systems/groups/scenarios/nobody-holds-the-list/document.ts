@@ -13,9 +13,54 @@ import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
 import { stage } from './stage.ts'
 
-const machine = { role: 'workstation', processor: 'sun10' }
+const machine = {
+  role: 'workstation',
+  processor: 'sun10',
+  // A user can start many members, and the loss of their simultaneous replies has a lesson of its own.
+  options: { overrun: parameter('processes', { lesson: 'lost', started: 'kept' }) },
+}
 const joining = { founder: { process: 'founder' }, ...bound('byHand') }
 const after = (off: number) => parameter('byHand', { off, on: 0 })
+
+const OF_LESSON = is('processes', 'lesson')
+
+const LESSON_PROCESSES = [
+  process('A.founder', 'founder', {
+    user: 'ann',
+    args: bound('group', 'place', 'list', 'byHand'),
+  }),
+  {
+    name: 'worker',
+    host: 'B',
+    count: 2,
+    program: 'joiner',
+    user: 'ann',
+    args: joining,
+    startMs: after(700),
+  },
+  process('C.helper', 'joiner', {
+    user: 'ann',
+    args: { ...joining, rate: parameter('joinRate') },
+    startMs: after(800),
+  }),
+  process('C.guest', 'joiner', { user: 'bob', args: joining, startMs: after(900) }),
+  process('D.founder2', 'founder', {
+    user: 'bob',
+    args: { group: 'open', ...bound('byHand') },
+    startMs: after(1000),
+  }),
+]
+
+/** By then, the probes of A's first process have gone unanswered, and it has created the group. */
+const CREATED_MS = 220
+
+const launcher = (host: string, user: string, first: string, startMs: number) =>
+  process(`${host}.launcher`, 'launcher', {
+    user,
+    startMs,
+    args: { first, ...bound('group') },
+    when: [is('processes', 'started')],
+  })
 
 export const nobodyHoldsTheList = scenarioDocument({
   id: 'nobody-holds-the-list',
@@ -28,7 +73,20 @@ export const nobodyHoldsTheList = scenarioDocument({
   from: 'S1: logical groups such as file servers, a job or a computation; process groups and process management.',
   switches: parameters,
   effects,
-  byHand: { unused: ['joinRate'] },
+  byHand: {
+    readyMs: CREATED_MS + 30,
+    values: { processes: 'started', group: 'open' },
+    unused: ['place', 'list', 'joinRate', 'numbers'],
+    buttons: [
+      { label: 'Send to the group', calls: ['D:multicast'] },
+      { label: 'Add a member', calls: ['C:add', 'B:add', 'A:add', 'D:add'] },
+    ],
+    questions: [
+      'Does the sender notice if a member crashes?',
+      'What happens to a Send while every member is suspended?',
+    ],
+    history: 'timeline',
+  },
   network: { preset: 'eth10', metres: 500 },
   kernel: {
     dialect: 'v',
@@ -45,37 +103,18 @@ export const nobodyHoldsTheList = scenarioDocument({
     { name: 'D', metre: 400, ...machine },
   ],
   processes: [
-    process('A.founder', 'founder', {
-      user: 'ann',
-      args: bound('group', 'place', 'list', 'byHand'),
-    }),
-    {
-      name: 'worker',
-      host: 'B',
-      count: 2,
-      program: 'joiner',
-      user: 'ann',
-      args: joining,
-      startMs: after(700),
-    },
-    process('C.helper', 'joiner', {
-      user: 'ann',
-      args: { ...joining, rate: parameter('joinRate') },
-      startMs: after(800),
-    }),
-    process('C.guest', 'joiner', { user: 'bob', args: joining, startMs: after(900) }),
-    process('D.founder2', 'founder', {
-      user: 'bob',
-      args: { group: 'open', ...bound('byHand') },
-      startMs: after(1000),
-    }),
+    ...LESSON_PROCESSES.map((each) => ({ ...each, when: [OF_LESSON] })),
+    launcher('A', 'ann', 'creator', 0),
+    launcher('B', 'ann', 'member', CREATED_MS),
+    launcher('C', 'ann', 'none', 0),
+    launcher('D', 'bob', 'outsider', 0),
   ],
   interventions: [
     {
       timeMs: 1300,
       action: 'destroy',
       target: 'C.helper',
-      when: [is('ended', 'kept'), NOT_BY_HAND],
+      when: [is('ended', 'kept'), NOT_BY_HAND, OF_LESSON],
     },
     { time: 1_400_000_000, action: 'crash', target: 'B', when: [NOT_BY_HAND] },
   ],

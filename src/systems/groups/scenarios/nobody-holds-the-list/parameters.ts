@@ -37,5 +37,11 @@ export const parameters: readonly Parameter[] = [
     values: { removed: 'leaves its groups', kept: 'stays in the table' },
     fix: 'removed',
   }),
+  choiceParameter('processes', 'Processes', {
+    description:
+      'The lesson’s processes get the group’s identifier from a founder. Those that you start know it already, and their machines never run out of receive buffers.',
+    values: { lesson: 'the lesson’s', started: 'those that you start' },
+    added: ['overrun'],
+  }),
   byHandParameter(),
 ]

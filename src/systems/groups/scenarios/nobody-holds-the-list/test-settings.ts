@@ -6,15 +6,7 @@ export const settings: TestSettings = {
     { prediction: 'partition', parameters: { numbers: 16_000 }, answer: /^One/ },
   ],
   byHand: [
-    {
-      faults: [
-        '1ms:call:A:create',
-        '300ms:call:B:join',
-        '400ms:call:C:join',
-        '500ms:crash:A',
-        '600ms:call:D:destroy',
-      ],
-    },
+    { parameters: { group: 'restricted' }, faults: ['300ms:call:D:join', '400ms:call:B:exit'] },
   ],
   outage: [
     outage(['0ms:crash:A', '0ms:crash:D'], {

@@ -1,0 +1,96 @@
+/** Processes as circles inside their machines. The members of a group stand in the upper row, within its outline. */
+import { capital } from '../../../analysis/names.ts'
+import { groupBy } from '../../../trace/group-by.ts'
+import { type ChipView, cardView, current } from '../machines/card-view.ts'
+import type { Moment } from '../moment.ts'
+import { type Box, boxAround, centreOf, type Sketch } from '../sketch.ts'
+import { TONES } from '../tones.ts'
+import { PROCESS_ROW, TYPE } from './kit.ts'
+import type { PlacedMachine, StageLayout } from './layout.ts'
+import { union } from './slots.ts'
+
+const DIAMETER = 36
+const SMALL_TYPE = 13
+const PADDING = 4
+const CORNER = 14
+
+interface PlacedProcess {
+  readonly chip: ChipView
+  readonly group: string | undefined
+  readonly circle: Box
+  /** Its machine's part of the row. */
+  readonly row: Box
+  readonly columnWidth: number
+}
+
+/** The number at the end of a name gives the column, so that a process stays in place when another one exits. */
+function columnsOf(chips: readonly ChipView[], room: number): number[] {
+  const numbered = chips.map(({ name }) => Number(/\d+$/.exec(name)?.[0]) - 1)
+  const fits = numbered.every(
+    (column, i) => column >= 0 && column < room && numbered.indexOf(column) === i,
+  )
+  return fits ? numbered : chips.map((_, i) => i)
+}
+
+function processesOf(moment: Moment, { node, slot }: PlacedMachine): PlacedProcess[] {
+  const placed = slot.things.find(({ thing }) => thing.as === 'processes')
+  if (!placed) return []
+  const {
+    box,
+    thing: { room = 1 },
+  } = placed
+  const { chips } = cardView(moment, node)
+  const memberships = current(node.memberships, moment.prefix)
+  const columns = columnsOf(chips, room)
+  const columnWidth = box.width / Math.max(room, chips.length)
+  return chips.map((chip, i) => {
+    const id = moment.model.trace.find(chip.entity ?? '')
+    const group = chip.entity && memberships.find(({ entity }) => entity === id)?.group
+    const row = { ...box, y: box.y + (group ? 0 : box.height - PROCESS_ROW), height: PROCESS_ROW }
+    const x = box.x + ((columns[i] ?? i) + 0.5) * columnWidth
+    const circle = boxAround([x, row.y + PADDING + DIAMETER / 2], DIAMETER, DIAMETER)
+    return { chip, group, circle, row, columnWidth }
+  })
+}
+
+function drawOutline(sketch: Sketch, group: string, members: readonly PlacedProcess[]): void {
+  const rows = union(members.map(({ row }) => row))
+  const box = { ...rows, x: rows.x + 2, width: rows.width - 4 }
+  sketch.rect(box, { fill: 'group-tint', stroke: 'group', weight: 2 }, CORNER)
+  sketch.text([box.x + 2, box.y - SMALL_TYPE / 2 - 3], capital(group), {
+    size: SMALL_TYPE,
+    bold: true,
+    ink: 'group-ink',
+  })
+}
+
+function drawProcess(sketch: Sketch, { chip, circle, columnWidth }: PlacedProcess): void {
+  const { name, tone, state = '', entity, description, matches } = chip
+  const { ink, ...paint } = TONES[tone]
+  const [x, y] = centreOf(circle)
+  sketch.keyed(entity ?? name, () => {
+    sketch.rect(
+      circle,
+      { ...paint, ...(tone === 'group' && { fill: 'surface' }), weight: 2 },
+      DIAMETER / 2,
+    )
+    sketch.text([x, y], name, { size: TYPE, bold: true, anchor: 'middle', ink, room: DIAMETER - 4 })
+    sketch.text([x, y + (DIAMETER + SMALL_TYPE) / 2 + 1], state, {
+      size: SMALL_TYPE,
+      anchor: 'middle',
+      ink: 'ink',
+      room: columnWidth + 2 * PADDING,
+    })
+  })
+  sketch.highlight(circle, matches, DIAMETER / 2)
+  if (entity) sketch.targets.push({ type: 'chip', entity, label: name, description, box: circle })
+}
+
+export function drawProcesses(sketch: Sketch, moment: Moment, layout: StageLayout): void {
+  const all = [...layout.machines.values()].flatMap((machine) => processesOf(moment, machine))
+  for (const [group, members] of groupBy(all, (each) => each.group))
+    if (group)
+      for (const row of groupBy(members, (each) => each.row.y).values())
+        drawOutline(sketch, group, row)
+  for (const process of all) drawProcess(sketch, process)
+}
