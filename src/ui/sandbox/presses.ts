@@ -29,8 +29,14 @@ export function buttonsOf(
   const distinct = all.filter(
     (each) => each === all.find(({ offer }) => offer.name === each.offer.name),
   )
+  // An older link may lack the parameter that brings the operations of the author's buttons.
+  const chosen = document.byHand?.buttons
+  const names = (chosen ?? [])
+    .flatMap(({ calls }) => calls.flatMap(requestsOf))
+    .map(({ text }) => wordsOf(text)[0])
+  const applies = all.length === 0 || all.some(({ offer }) => names.includes(offer.name))
   return (
-    document.byHand?.buttons ??
+    (applies ? chosen : undefined) ??
     distinct.slice(0, LIMITS.sandboxButtons).map(({ machine, offer }) => {
       // A default that is not one word cannot be written, and is then left out.
       const isWritable = offer.args.every(({ usual }) => /^[^\s;]+$/.test(usual))
