@@ -157,7 +157,7 @@ export interface Clock {
 }
 
 /** The methods with which a node states its operations and reasons. */
-export const REMARKS = ['because', 'begins', 'awaits', 'completes', 'fails'] as const
+export const REMARKS = ['because', 'begins', 'awaits', 'reports', 'completes', 'fails'] as const
 export type RemarkName = (typeof REMARKS)[number]
 
 /** The run of the handler or invariant that is being executed; null while a file is loaded. */

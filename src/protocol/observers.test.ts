@@ -173,3 +173,18 @@ test('the helpers work, and a protocol keeps its own use of their names', () => 
   )
   expect(printed('observer, others, listed = 1, 2, 3', 'observer, others, listed')).toBe('1 2 3')
 })
+
+test('an operation’s waits are what it awaits, until an observer reports other words', () => {
+  const report = `
+@observer(Client, "on_retry")
+def retried(client, event):
+    client.reports("asks again")
+    client.awaits("a late answer")`
+  const actions = ['0ms:crash:S', PUT, '35ms:reboot:S']
+  const waitsWith = (display) => run(STORE, display, actions).operations[0].waits
+  expect(waitsWith(OBSERVER).map(({ words }) => words)).toEqual(['waits for an answer'])
+  expect(waitsWith(OBSERVER + report).map(({ words }) => words)).toEqual([
+    'waits for an answer',
+    'asks again',
+  ])
+})

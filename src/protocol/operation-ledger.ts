@@ -12,6 +12,7 @@ import type { Delivery, Message } from './network.ts'
 
 const OPEN_MAX = 1000
 const GROUNDS_MAX = 40
+const WAITS_MAX = 1000
 
 /** The node for which something is said, and the record at which it is said. */
 export interface Speaker {
@@ -47,6 +48,8 @@ interface OpenOperation {
   timers: string[] | null
   /** The code has said nothing about it, so it ends with its timers. */
   isPlainCall?: boolean
+  /** The code words its progress, so what it awaits is no longer added to its waits. */
+  isReported?: boolean
 }
 
 type Kind = Pick<Operation, 'plural' | 'isShared' | 'durable'>
@@ -65,6 +68,15 @@ function endingOf({ name, delivery, asked, sent }: Handled, isOwn: boolean): [st
   if (!delivery) return [`${timer} fired`, `ends when ${timer} fires`]
   const { sender, name: message } = delivery.message
   return ['', `ends when ${message.toUpperCase()} arrives from ${sender.name}`]
+}
+
+/** Of several waits that are stated at one record, the last counts. */
+function addWait({ all }: OpenOperation, at: RecordIndex, words: string): void {
+  for (const each of all) {
+    if (each.waits?.at(-1)?.words === words) continue
+    const earlier = (each.waits ?? []).filter((wait) => wait.at < at).slice(0, WAITS_MAX - 1)
+    Object.assign(each, { waits: [...earlier, { at, words }] })
+  }
 }
 
 export class OperationLedger {
@@ -112,15 +124,27 @@ export class OperationLedger {
   }
 
   /** Finding none is no error, because an answer may come twice, or after a restart. */
-  describe(speaker: Speaker, label: string | undefined, fate: Fate, cause?: string): void {
-    const { machine, record } = speaker
+  private find({ machine, record }: Speaker, label: string | undefined): OpenOperation | undefined {
     const named = this.reachable.filter((each) => (label ?? each.label) === each.label)
     // An observer may speak for several nodes at the record at which only one of them begins an operation.
     const ownOrShared = named.filter(({ owner }) => owner === machine || owner === null)
-    const found =
+    return (
       ownOrShared.findLast(({ all }) => all.at(-1)?.start === record) ??
       named.find(({ owner }) => owner === machine) ??
       named.find(({ owner }) => owner === null || label !== undefined)
+    )
+  }
+
+  /** Changes what the Sandbox says of an operation, but neither its fate nor its causes. */
+  report(speaker: Speaker, label: string | undefined, words: string): void {
+    const found = this.find(speaker, label)
+    if (!found) return
+    found.isReported = true
+    addWait(found, speaker.record, words)
+  }
+
+  describe(speaker: Speaker, label: string | undefined, fate: Fate, cause?: string): void {
+    const found = this.find(speaker, label)
     if (!found) return
     if (found === this.asked) this.asked = null
     Object.assign(found, { timers: null, isPlainCall: false })
@@ -191,5 +215,7 @@ export class OperationLedger {
     const restsOn = [...new Set(earlier.filter((each) => each !== since)), since]
     for (const each of open.all) Object.assign(each, fate, { end: waits ? NONE : record, restsOn })
     if (!waits) this.open.splice(this.open.indexOf(open), 1)
+    else if (!open.isReported)
+      addWait(open, record, fate.result ? `waits for ${fate.result}` : 'in progress')
   }
 }

@@ -70,6 +70,10 @@ export class Remarks {
         return null
       },
     ),
+    reports: builtin('reports', ['words', 'label?'], (text, label) => {
+      this.ledger.report(this.speaker, optional(label), words(text))
+      return null
+    }),
     completes: this.fateMethod('completes', 'done', ['result', 'headline?', 'label?', 'wrong?']),
     fails: this.fateMethod('fails', 'failed', ['result', 'headline?', 'label?']),
   }
