@@ -23,7 +23,7 @@ import {
   yesOrNo,
 } from './base-schemas.ts'
 import { parseWithSchema } from './parse-with-schema.ts'
-import { Refusal } from './refusal.ts'
+import { Refusal, shown } from './refusal.ts'
 
 const length = number(20, 1000)
 
@@ -38,6 +38,7 @@ export const thing: Schema<Thing> = objectOf({
   width: optional(length, 'Its width; by default that of the machine.'),
   vacant: optional(yesOrNo, '`false` leaves out the cells that have no value.'),
   large: optional(yesOrNo, 'Draws a value, cells or a list in large type.'),
+  while: optional(label, 'Draws it only while this other state has a value.'),
 })
 
 export const machineSet: Schema<MachineSet> = objectOf({
@@ -85,15 +86,20 @@ export const stagePlan: Schema<StagePlan> = objectOf({
     'Where the Diagram or Timeline is; `below` by default.',
   ),
   share: optional(number(0.2, 0.8), 'The stage’s part of the picture; a half by default.'),
+  figure: optional(label, 'A figure that is part of the stage, and stands beside the machines.'),
 })
 
 const declaration = objectOf({ stage: stagePlan })
 
 /** Throws a refusal with the line of the protocol's `stage(…)` if its arguments are wrong. */
-export function stageOfProtocol({ display: { stage } }: Protocol): { stage?: StagePlan } {
+export function stageOfProtocol({ display: { stage, figures } }: Protocol): { stage?: StagePlan } {
   if (stage === null) return {}
   try {
-    return parseWithSchema(declaration, { stage: stage.plan })
+    const parsed = parseWithSchema(declaration, { stage: stage.plan })
+    const { figure } = parsed.stage
+    if (figure !== undefined && !figures.some(({ name }) => name === figure))
+      throw new Refusal('stage: figure', `there is no figure ${shown(figure)}`)
+    return parsed
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     throw new Refusal(stage.file, `Line ${stage.line}: ${error.message}`)

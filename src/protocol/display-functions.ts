@@ -123,7 +123,7 @@ const crashWordsFunction = ({ crashWords }: Display, classes: Classes): Builtin 
     return null
   })
 
-const STAGE_FIELDS = ['layout', 'machines', 'history?', 'share?', 'links?']
+const STAGE_FIELDS = ['layout', 'machines', 'history?', 'share?', 'links?', 'figure?']
 
 const stageFunction = (
   display: Display,

@@ -40,7 +40,7 @@ const chip = v.union([
     v.strictTuple([text, tone]),
     v.transform(([label, its]) => ({ text: label, tone: its })),
   ),
-  dict({ text }, { tone, id: text }),
+  dict({ text }, { tone, id: text, note: text, dashed: flag }),
 ])
 const markers = list(dict({ at: number, label: text }, { tone }))
 const axis = dict({ label: text }, { min: number, max: number, markers })
@@ -156,7 +156,7 @@ const FIGURES: Readonly<Record<string, readonly [v.ObjectEntries, v.ObjectEntrie
         ),
       ),
     },
-    { columns: list(text), wrap: size, frame: range },
+    { columns: list(text), wrap: size, frame: range, legend: text, steady: flag },
   ],
   sets: [
     {

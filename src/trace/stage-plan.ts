@@ -37,6 +37,7 @@ export interface Thing {
   readonly large?: boolean
   /** `false` leaves out the cells that have no value. */
   readonly vacant?: boolean
+  readonly while?: string
 }
 
 /** Machines that look alike and stand together. */
@@ -75,4 +76,5 @@ export interface StagePlan {
   readonly groups?: readonly string[]
   readonly history?: 'below' | 'right'
   readonly share?: number
+  readonly figure?: string
 }

@@ -9,6 +9,9 @@ export type Chip =
       readonly tone?: Tone
       /** A cell of slots with an `id` slides to its new place when it moves. */
       readonly id?: string
+      /** In a cell of slots: a second line, and a broken outline for what is not yet certain. */
+      readonly note?: string
+      readonly dashed?: boolean
       /** Selecting a cell of a table selects this record. */
       readonly record?: RecordIndex | undefined
     }

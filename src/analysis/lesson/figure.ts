@@ -274,6 +274,10 @@ export interface Slots {
   readonly columns?: readonly string[]
   /** A labelled border around the rows `from` to `to`, such as a monitor around its queues. */
   readonly frame?: CellRange
+  /** A sentence below the rows that says how to read them. */
+  readonly legend?: string
+  /** The rows' labels are short names, and the cells stay in place when a machine fails. */
+  readonly steady?: boolean
   /** Cells per line. By default a row wraps only if it must. */
   readonly wrap?: number
   readonly rows: readonly {

@@ -1,5 +1,6 @@
 /** Divides the picture among runs, machines and diagrams. A pure function of its arguments. */
 
+import { nowAt } from '../../analysis/lesson/figure.ts'
 import { type Content, contentOf } from './content.ts'
 import { divide, figureAsStage, halvesOf } from './division.ts'
 import { fitFigure } from './figures/figure.ts'
@@ -95,11 +96,19 @@ const underline = (sketch: Sketch): void =>
 type AddPanel = (name: string, part: Box, scale: number, sketch?: Sketch) => Sketch
 
 /** Returns the room that is left for the figures. */
-function addStage({ moment }: Content, { layout, stage, history }: StageRoom, add: AddPanel): Box {
+function addStage({ moment }: Content, room: StageRoom, add: AddPanel): Box {
+  const { layout, stage, beside, history } = room
   const sketch = add('Machines', stage, layout.scale)
   sketch.isStage = true
   drawStage(sketch, moment, layout)
   if (history.y > stage.y) underline(sketch)
+  const source = moment.model.figures.get(layout.plan.figure ?? '')
+  if (beside && source) {
+    const figure = source(nowAt(moment.prefix, moment.time))
+    const fitted = fitFigure(moment, figure, beside, 1, BESIDE_STAGE)
+    add(figure.title, beside, fitted.scale, fitted.sketch)
+    if (history.y > stage.y) underline(fitted.sketch)
+  }
   return history
 }
 

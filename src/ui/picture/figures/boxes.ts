@@ -14,6 +14,8 @@ export interface Content {
   readonly text: string
   readonly note?: string | undefined
   readonly tone?: Tone | undefined
+  /** The box is hollow, and has a broken outline. */
+  readonly dashed?: boolean | undefined
 }
 
 export const widthOf = ({ text, note = '' }: Content): number =>
@@ -35,16 +37,20 @@ export function drawBox(
   { sketch }: Canvas,
   id: string,
   place: Box,
-  { text, note = '', tone = 'plain' }: Content,
+  { text, note = '', tone = 'plain', dashed }: Content,
   matches: readonly string[],
   radius = 5,
 ): void {
   const [x, y] = centreOf(place)
   const hasNote = note !== '' && place.height >= 32
   const size = clamp(place.height - (hasNote ? 22 : 6), 11, TEXT)
-  const style = { anchor: 'middle', room: place.width - 6, ink: TONES[tone].ink } as const
+  const ink = dashed ? inkOf(tone) : TONES[tone].ink
+  const style = { anchor: 'middle', room: place.width - 6, ink } as const
   sketch.keyed(id, () => {
-    sketch.chip(place, '', tone, matches, radius)
+    if (dashed) {
+      sketch.rect(place, { fill: 'surface', stroke: lineColour(tone), dashed }, radius)
+      sketch.highlight(place, matches, radius)
+    } else sketch.chip(place, '', tone, matches, radius)
     if (place.height < 13 || !(fits('M…', place.width) || fits(text, style.room))) return
     sketch.text([x, hasNote ? y - size / 2 : y], text, { ...style, size, bold: true })
     if (hasNote) sketch.text([x, y + size / 2 + 2], note, { ...style, size: Math.min(NOTE, size) })

@@ -1,6 +1,6 @@
 /** Rows of cells, with outlines above them and pointers and captions below. */
-import { type CellRange, chipText, chipTone, type Slots } from '../../../analysis/lesson/figure.ts'
-import { type Box, boxAround, clamp, type Point } from '../sketch.ts'
+import type { CellRange, Chip, Slots } from '../../../analysis/lesson/figure.ts'
+import { type Box, boxAround, centreOf, clamp, type Point } from '../sketch.ts'
 import { widest } from '../text.ts'
 import {
   type Content,
@@ -25,6 +25,8 @@ type Placed = Note & { readonly place: Box; readonly level: number }
 const CELL = 38
 const GAP = 7
 const POINTER = 16
+/** Room for a short name, and for “crashed” under it. */
+const STEADY_LABEL = 58
 const FRAME_HEADING = LINE + 12
 
 interface Columns {
@@ -32,6 +34,9 @@ interface Columns {
   readonly pitch: number
   readonly count: number
 }
+
+const contentOf = (cell: Chip | null): Content =>
+  cell === null || typeof cell === 'string' ? { text: cell ?? '' } : cell
 
 /** One line of a row: the cells from `first` on. */
 function lineOf(canvas: Canvas, row: Row, first: number, { left, pitch, count }: Columns) {
@@ -95,7 +100,7 @@ function drawLine(
   row.cells.slice(first, first + count).forEach((cell, i) => {
     const place = { x: x(i) + GAP / 2, y, width: pitch - GAP, height: CELL }
     if (cell === null) return
-    const content = { text: chipText(cell), tone: chipTone(cell) }
+    const content = contentOf(cell)
     const own = typeof cell === 'string' ? undefined : cell.id
     drawBox(canvas, own ?? `${id} ${i}`, place, content, matchesFor(canvas, content, row.label))
   })
@@ -147,14 +152,43 @@ function drawFrame(
   drawCaption(canvas, 'frame', place, { text, tone })
 }
 
+/** A steady label has its machine's failure under the name. */
+function drawLabel(canvas: Canvas, place: Box, label: string, isSteady = false): void {
+  const { name = '', failure } = canvas.live.machineOf(label) ?? {}
+  if (isSteady && failure) {
+    const [x, y] = centreOf(place)
+    const style = { anchor: 'middle', ink: 'loss-ink', room: place.width } as const
+    canvas.sketch.text([x, y - 7], name, { ...style, size: TEXT, bold: true })
+    canvas.sketch.text([x, y + 9], failure, { ...style, size: NOTE - 1 })
+    canvas.live.place(label, place)
+  } else drawHeading(canvas, place, label, 'plain')
+}
+
+function widestCell(rows: readonly Row[]): number {
+  const contents = rows.flatMap(({ cells }) => cells.map(contentOf))
+  const [texts, notes] = [contents.map(({ text }) => text), contents.map(({ note = '' }) => note)]
+  return Math.max(widest(texts, TEXT) + 10, widest(notes, NOTE) + 6)
+}
+
+/** Draws the legend at the foot of the figure, and returns the room above it. */
+function aboveLegend({ sketch, box }: Canvas, legend: string | undefined): Box {
+  if (!legend) return box
+  const style = { size: NOTE, ink: 'ink-2', anchor: 'middle', room: box.width } as const
+  sketch.text([box.x + box.width / 2, box.y + box.height - LINE / 2], legend, style)
+  return { ...box, height: box.height - LINE }
+}
+
 export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
   const { rows, columns: headings = [], wrap, frame, final = slots } = slots
   const measured = final === slots ? rows : [...rows, ...final.rows]
-  const { sketch, box } = canvas
+  const box = aboveLegend(canvas, slots.legend)
   const labels = measured.map(({ label = '' }) => label)
-  const labelWidth = labels.some(Boolean) ? widest(labels, TEXT) + 14 : 0
-  const texts = measured.flatMap(({ cells }) => cells.map((cell) => chipText(cell ?? '')))
-  const least = Math.max(22, widest(texts, TEXT) + 10, widest(headings, NOTE)) + GAP
+  const labelWidth = slots.steady
+    ? STEADY_LABEL
+    : labels.some(Boolean)
+      ? widest(labels, TEXT) + 14
+      : 0
+  const least = Math.max(22, widestCell(measured), widest(headings, NOTE)) + GAP
   const longest = Math.max(
     1,
     headings.length,
@@ -180,7 +214,7 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
   if (
     canvas.lacks(
       Math.max(labelWidth + count * least, ...notes.map(({ text }) => captionWidth(text))),
-      height,
+      height + canvas.box.height - box.height,
     )
   )
     return
@@ -206,16 +240,22 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
       width: labelWidth - 4,
       height: TEXT + 5,
     }
-    if (label && line.first === 0) drawHeading(canvas, place, label, 'plain')
+    if (label && line.first === 0) drawLabel(canvas, place, label, slots.steady)
     drawLine(canvas, line, `slot ${rows.indexOf(line.row)} ${line.first}`, y + line.top, columns)
     y += line.height + spare
   }
-  sketch.description = rows.map(describe).join(' ')
+  canvas.sketch.description = [...rows.map(describe), slots.legend ?? ''].join(' ').trim()
+}
+
+function describeCell(cell: Chip | null): string {
+  const { text, note, dashed } = contentOf(cell)
+  const details = [note, dashed && 'dashed'].filter(Boolean).join(', ')
+  return details ? `${text} (${details})` : text || 'empty'
 }
 
 function describe({ label, cells, outlines = [], captions = [], pointers = [] }: Row): string {
   const parts = [
-    cells.map((cell) => chipText(cell ?? '') || 'empty').join(', ') || 'empty',
+    cells.map(describeCell).join(', ') || 'empty',
     ...[...outlines, ...captions]
       .filter(({ from, to }) => from <= to)
       .map((each) => `${each.label ?? 'outlined'}: cells ${each.from + 1} to ${each.to + 1}`),

@@ -10,7 +10,7 @@ import { cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from './bodie
 import { drawThing, LARGE_TYPE, TYPE } from './kit.ts'
 import type { PlacedMachine } from './layout.ts'
 import { nameOf, ringTimerOf } from './slots.ts'
-import { stateOf } from './state.ts'
+import { stateOf, stateOfThing } from './state.ts'
 
 /** A disk that takes its colour from its own state survives its machine's crash. */
 const showsCrash = ({ part, shape, colour }: MachineSet, { status }: CardView): boolean =>
@@ -28,7 +28,7 @@ function drawState(
     // The state that gives a machine its colour also tells of its crash, unless the status does that.
     const tellsCrash = showsCrash(slot.set, view) && thing.state === slot.set.colour
     if (tellsCrash && hasStatus && thing.state !== 'status') continue
-    const state = stateOf(moment, view, tellsCrash ? 'status' : thing.state)
+    const state = stateOfThing(moment, view, tellsCrash ? { state: 'status' } : thing)
     if (!state) continue
     const before = sketch.highlights.length
     drawThing({
@@ -54,7 +54,7 @@ function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view:
   const isDown = showsCrash(slot.set, view)
   const tone = isDown ? 'crashed' : (stateOf(moment, view, colour)?.values.at(-1)?.tone ?? 'plain')
   const timer = crowd ? undefined : ringTimerOf(slot.set)
-  const part = timer && stateOf(moment, view, timer.state)?.part
+  const part = timer && stateOfThing(moment, view, timer)?.part
   if (part !== undefined) drawTimerRing(sketch, box, 1 - part)
   drawBody(
     sketch,
@@ -85,9 +85,10 @@ function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view:
 /** The state that only the stage draws, in words. */
 function stageWords(moment: Moment, { node, slot }: PlacedMachine, view: CardView): string[] {
   const things = [...(slot.set.inside ?? []), ...(slot.set.outside ?? [])]
-  return things.flatMap(({ state: name, as }) => {
+  return things.flatMap((thing) => {
+    const { state: name, as } = thing
     if (as !== 'timer' && !node.stageRows?.some(({ label }) => label === name)) return []
-    const { values = [], part } = stateOf(moment, view, name) ?? {}
+    const { values = [], part } = stateOfThing(moment, view, thing) ?? {}
     const text =
       as === 'timer' && part !== undefined
         ? `${Math.round(10 * (1 - part)) * 10} % left`

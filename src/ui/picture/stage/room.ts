@@ -23,17 +23,24 @@ const PHONE_SCALE = 0.65
 /** A stage beside its history narrows to this part of the width before it gives way to cards. */
 const LEAST_SHARE = 0.36
 
-export const shareOf = ({ share = 0.5 }: StagePlan): number => share
+type Division = Pick<StagePlan, 'history' | 'share'>
+
+/** The machines' part of a stage that has a figure. */
+const MACHINES_SHARE = 0.56
+
+export const shareOf = ({ share = 0.5 }: Division): number => share
 
 export interface StageRoom {
   readonly layout: StageLayout
   readonly stage: Box
+  /** The room of the figure that the plan puts beside the machines. */
+  readonly beside: Box | undefined
   readonly history: Box
   /** The scale that was asked of the layout. */
   readonly wanted: number
 }
 
-function split(plan: StagePlan, box: Box, isFlat: boolean): [stage: Box, history: Box] {
+function split(plan: Division, box: Box, isFlat: boolean): [stage: Box, history: Box] {
   const width = box.width * (plan.history === 'right' ? shareOf(plan) : FLAT_SHARE)
   const height = box.height * shareOf(plan)
   return (plan.history === 'right' || isFlat) && box.width >= NARROW
@@ -47,6 +54,13 @@ function split(plan: StagePlan, box: Box, isFlat: boolean): [stage: Box, history
       ]
 }
 
+/** In a narrow stage, the figure is below the machines. */
+function splitOffFigure({ figure }: StagePlan, box: Box): [machines: Box, figure?: Box] {
+  if (figure === undefined) return [box]
+  const history = box.width > box.height ? 'right' : 'below'
+  return split({ history, share: MACHINES_SHARE }, box, false)
+}
+
 function roomFor(
   plan: StagePlan,
   { moment, finalFigures }: Shown,
@@ -54,7 +68,8 @@ function roomFor(
 ): StageRoom | undefined {
   const { model, show } = moment
   const isFlat = model.sections.length > 0 && box.width > FLAT * box.height
-  const [stage, history] = finalFigures.length === 0 ? [box, box] : split(plan, box, isFlat)
+  const [whole, history] = finalFigures.length === 0 ? [box, box] : split(plan, box, isFlat)
+  const [stage, beside] = splitOffFigure(plan, whole)
   // A phone makes its picture as high as it must be, so only the width limits the stage there.
   const isPhone = box.width < NARROW && !moment.peer
   const room = isPhone ? { width: box.width, height: 2 * box.width } : stage
@@ -68,7 +83,7 @@ function roomFor(
   )
     return undefined
   const wanted = isPhone ? PHONE_SCALE : 0
-  return { layout: stageLayout(moment, plan, stage, wanted), stage, history, wanted }
+  return { layout: stageLayout(moment, plan, stage, wanted), stage, beside, history, wanted }
 }
 
 /** A stored step may highlight or hide the cable. Tiers without links have nothing that stands for it. */

@@ -304,3 +304,30 @@ test('a machine that shows both its status and the state that colours it says â€
   const at = await stageOf(libraryDocument('host-selection'), [crash], { hosts: 6 })
   expect(textsOf(at(2)).filter((text) => text === 'crashed')).toHaveLength(1)
 })
+
+test('a stageâ€™s figure stands beside the machines, and must exist', async () => {
+  const declaration = 'stage("ring", [{"names": ["P*"]}], figure="logs")'
+  const figure = `
+@figure
+def logs():
+    return {"type": "slots", "legend": "Dashed cells are new.", "rows": [
+        {"label": p.id, "cells": [{"text": x, "note": "new", "dashed": True} for x in p.log[:1]]}
+        for p in states(Peer)]}`
+  expect(load(declaration).sentence).toMatch('there is no figure')
+  const model = await loadLessonModel(trial(load(declaration + figure).document))
+  const cursor = { time: 30e6, ordinal: -1 }
+  const size = { width: 840, height: 600 }
+  const [machines, logs, history] = sceneOf([{ model, cursor }], { to: cursor }, size)
+  expect([machines.y, logs.y, history.x]).toEqual([0, 0, 0])
+  expect(logs.x).toBeCloseTo(machines.sketch.width * machines.scale)
+  expect(textsOf(logs)).toEqual(expect.arrayContaining(['a', 'new', 'Dashed cells are new.']))
+  expect(logs.sketch.shapes.filter(({ dashed }) => dashed)).toHaveLength(1)
+})
+
+test('a thing is drawn only while the state that it names has a value', async () => {
+  const display = `stage("ring", [{"names": ["P*"], "outside": [{"state": "size", "while": "log"}]}])
+on_stage(Peer, size=lambda p: f"size {len(p.log)}")`
+  const at = await stageOf(load(display).document)
+  const sizes = (ms) => textsOf(at(ms)).filter((text) => text.startsWith('size'))
+  expect([sizes(5), sizes(30)]).toEqual([[], ['size 4']])
+})

@@ -2,6 +2,7 @@
 import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
 import type { RowState } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
+import type { Thing } from '../../../trace/stage-plan.ts'
 import { pendingTimers } from '../../../trace/timers.ts'
 import type { CardView } from '../machines/card-view.ts'
 import type { Moment } from '../moment.ts'
@@ -32,6 +33,12 @@ function partOf({ during, chips }: RowState, time: number): number | undefined {
   const text = chipText(chips.at(-1) ?? '')
   const part = Number.parseFloat(text) / (text.endsWith('%') ? 100 : 1)
   return Number.isNaN(part) ? undefined : clamp(part, 0, 1)
+}
+
+/** The state that a thing draws, unless the thing is hidden at this instant. */
+export function stateOfThing(moment: Moment, view: CardView, thing: Thing): State | undefined {
+  const isHidden = thing.while !== undefined && !stateOf(moment, view, thing.while)?.total
+  return isHidden ? undefined : stateOf(moment, view, thing.state)
 }
 
 /** Undefined if the machine has no such state at this instant. */
