@@ -28,7 +28,8 @@ stage("ring", history="right", share=0.6, machines=[{
     "outside": [{"state": "standing"}, {"state": "votes", "as": "votes"}],
 }])
 show(Server, term="current_term", voted__for=lambda s: s.voted_for or "nobody",
-     status=lambda s: (s.role, TONES[s.role]), bar=activity)
+     status=lambda s: (s.role, TONES[s.role]), bar=activity,
+     offered_operations=lambda s: [] if s.role == "leader" else ["elect"])
 crash_words(Server, role="its role as {}", voted_for="its vote for {}", current_term="its term")
 message("request_vote", lambda term: f"RequestVote({term})")
 message("vote", lambda term, granted: "YES" if granted else "NO",

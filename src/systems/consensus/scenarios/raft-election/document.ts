@@ -18,5 +18,19 @@ export const document = protocolDocument({
   protocolDisplay,
   switches: parameters,
   effects,
+  byHand: {
+    buttons: [
+      {
+        label: 'Start an election at {machine}',
+        calls: ['S1:elect', 'S3:elect', 'S2:elect', 'S4:elect', 'S5:elect'],
+      },
+    ],
+    questions: [
+      'How many servers can crash before no leader is elected?',
+      'Can two servers believe at the same time that they are the leader?',
+    ],
+    paceMs: 15,
+    history: 'timeline',
+  },
   ...lesson,
 })

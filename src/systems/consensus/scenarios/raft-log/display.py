@@ -3,6 +3,11 @@ TERM_TONES = ["plain", "reply", "request", "timer", "group"]
 COLUMNS_MAX = 8
 
 
+def lesson_figure(draw):
+    """These figures read the whole history after each change, which is too slow for the Sandbox."""
+    return draw if BY_HAND and SLOW else figure(draw)
+
+
 def command(value):
     return "read" if value is None else f"x={value}"
 
@@ -17,6 +22,12 @@ def standing(s):
 
 def commitment(s):
     return f"committed up to index {s.commit_index}" if s.commit_index else "knows of no commit"
+
+
+def role_bar(s):
+    if s.role == "leader":
+        return (f"leader, term {s.term}", "strong")
+    return (f"candidate, term {s.term}", "request") if BY_HAND and s.role == "candidate" else None
 
 
 def request(c):
@@ -37,9 +48,8 @@ stage("graph", history="right", share=0.6, machines=[
      "outside": [{"state": "log", "as": "cells", "room": 4, "width": 264},
                  {"state": "commitment", "width": 264}]},
 ])
-show(Server, "term", "x", log=lambda s: [term for term, c in s.log[1:]],
-     status=lambda s: (s.role, ROLE_TONES[s.role]),
-     bar=lambda s: (f"leader, term {s.term}", "strong") if s.role == "leader" else None)
+show(Server, "term", "x", log=lambda s: [term for term, c in s.log[1:][-64:]],
+     status=lambda s: (s.role, ROLE_TONES[s.role]), bar=role_bar)
 show(Client, to__do=lambda c: [command(value) for value in c.todo])
 crash_words(Server, role="its role as {}", log="its log", x="its copy of x", term="its term")
 crash_words(Client, serial="its request counter")
@@ -114,17 +124,17 @@ def logs(with_commands):
     return slots(rows, shown)
 
 
-@figure
+@lesson_figure
 def entries():
     return logs(True)
 
 
-@figure
+@lesson_figure
 def terms():
     return logs(False)
 
 
-@figure
+@lesson_figure
 def ballots():
     """The latest vote on each log"""
     shown, rows = indexes(), []
@@ -155,7 +165,7 @@ def append_row(append, replies, shown):
     return {"label": name, "cells": [cells.get(i) for i in shown]}
 
 
-@figure
+@lesson_figure
 def repair():
     """The leader's last AppendEntries to one follower, preferably one that has rejected some"""
     if not leaders():
@@ -271,7 +281,9 @@ def defeated(s, event):
 
 @observer(Server, "on_append")
 def replaced(s, event):
-    deleted = [(i, entry) for i, entry in enumerate(event.before.log) if s.log[i:i + 1] != [entry]]
+    first = event.fields["i"]
+    deleted = [(i, entry) for i, entry in enumerate(event.before.log[first:], first)
+               if s.log[i:i + 1] != [entry]]
     if BY_HAND and deleted:
         s.begins("repair", shared=True)
         headline = f"{s.id} replaces its {describe(*deleted[0])} with the leader’s"

@@ -1,9 +1,10 @@
 import { protocolDocument } from '../../../../document/protocol.ts'
-import protocolDisplay from './display.py?raw'
+import display from './display.py?raw'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
 import protocol from './protocol.py?raw'
+import sandboxDisplay from './sandbox-display.py?raw'
 
 export const document = protocolDocument({
   id: 'raft-log',
@@ -15,9 +16,23 @@ export const document = protocolDocument({
   asks: 'When is a log entry safe from every future leader?',
   from: 'Ongaro and Ousterhout 2014: In Search of an Understandable Consensus Algorithm, sections 5.3, 5.4 and 8.',
   protocol,
-  protocolDisplay,
+  protocolDisplay: `${display}\n\n${sandboxDisplay}`,
   switches: parameters,
   effects,
-  byHand: { readyMs: 310 },
+  view: { figuresByHand: ['sequence'] },
+  byHand: {
+    readyMs: 310,
+    values: { servers: '5', network: 'slow', skipPending: 'on' },
+    buttons: [
+      { label: 'Write x = {n}', calls: ['C1:write {n}'] },
+      { label: 'Read x', calls: ['C2:read'] },
+    ],
+    questions: [
+      'How many servers can crash before a write has to wait?',
+      'Can a server that has missed a committed write become the leader?',
+    ],
+    paceMs: 15,
+    history: 'timeline',
+  },
   ...lesson,
 })

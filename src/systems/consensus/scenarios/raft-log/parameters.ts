@@ -24,7 +24,19 @@ export const parameters: readonly Parameter[] = [
   },
   choiceParameter('retry', 'Automatic retries', {
     description:
-      'A client resends a request that is not answered in 25 ms. Otherwise it waits until you fire its timer.',
+      'A client resends a request that is not answered in 25 ms, or in 60 ms on the slow network. Otherwise it waits until you fire its timer.',
+    added: [],
+  }),
+  choiceParameter('skipPending', 'Skip pending requests', {
+    description:
+      'A leader ignores a resent request that it has appended in its term and not yet committed. Otherwise it appends the request again.',
+    values: { off: 'off', on: 'on' },
+    added: [],
+  }),
+  choiceParameter('network', 'Network', {
+    description:
+      'On the fast network, a message takes 1 to 2 ms, and a leader sends a heartbeat every 10 ms. On the slow one, these times are 8 to 12 ms and 75 ms, and election timeouts last 150 to 300 ms.',
+    values: { fast: 'fast', slow: 'slow' },
     added: [],
   }),
 ]

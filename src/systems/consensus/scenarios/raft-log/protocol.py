@@ -9,8 +9,10 @@ BUG = param("bug", ["none", "no-check", "no-repair", "no-restriction",
                     "old-terms", "log-lost", "no-filter", "local-reads"])
 BY_HAND = param("byHand", False)
 RETRY = param("retry", True)
-RETRY_MS = 25 if RETRY else 3_600_000  # An hour outlasts the run, but a user can fire the timer.
-TIMEOUT = 150 if BY_HAND else 20  # ms
+SKIP_PENDING = param("skipPending", False)
+SLOW = param("network", ["fast", "slow"]) == "slow"
+HEARTBEAT, RETRY_MS, THINK_MS = (75, 60, 1) if SLOW else (10, 25, 40)
+TIMEOUT = 150 if BY_HAND or SLOW else 20  # ms
 
 def describe(i, entry):
     _, (_, _, value) = entry
@@ -85,13 +87,16 @@ class Server(Node):
             self.send(sender, "reply", serial=serial, x=self.x)
         elif self.role == "leader":
             # Leaders: append a client's command, and answer once it has been applied.
-            self.log.append((self.term, (sender, serial, value)))
+            entry = (self.term, (sender, serial, value))
+            if SKIP_PENDING and entry in self.log[self.commit_index + 1:]:
+                return
+            self.log.append(entry)
             self.broadcast()
 
     def broadcast(self):
         for peer in self.peers:
             self.replicate(peer, self.next_index[peer])
-        self.set_timer("timeout", 10)
+        self.set_timer("timeout", HEARTBEAT)
 
     def replicate(self, peer, i):  # Sends entry i, if there is one.
         self.next_index[peer] = i
@@ -204,7 +209,8 @@ class Client(Node):
     def send_request(self):
         self.send(self.leader, "request", serial=self.serial, value=self.todo[0])
         self.leader = nodes(Server)  # A retransmission goes to all.
-        self.set_timer("retry", RETRY_MS)
+        # An hour outlasts the run, but a user can fire the timer.
+        self.set_timer("retry", RETRY_MS if RETRY else 3_600_000)
 
     def on_reply(self, sender, serial, x):
         if serial == self.serial and self.time_left("retry") is not None:
@@ -212,7 +218,7 @@ class Client(Node):
             self.todo, self.serial, self.leader = self.todo[1:], serial + 1, sender
             self.cancel_timer("retry")
             if self.todo:
-                self.set_timer("call", self.random(40))
+                self.set_timer("call", self.random(THINK_MS))
 
 @always
 def state_machine_safety():
@@ -262,4 +268,6 @@ def progress():
                                     assumption=None if RETRY else "retries")
 
 faults(loss=True, duplication=True, reordering=True, reboot=[Server])
-run_for(900 if BY_HAND else 600)
+if SLOW:
+    latency(8, 12)
+run_for(3000 if SLOW else 900 if BY_HAND else 600)

@@ -1,0 +1,121 @@
+# What a run by hand shows. This text follows display.py, whose names it uses.
+
+PENTAGON = [[3.5, 0], [5.5, 1.1], [4.75, 2.9], [2.25, 2.9], [1.5, 1.1]]
+TRIANGLE = [[3.5, 0], [5.2, 2.9], [1.8, 2.9]]
+LATEST_COLUMNS = 5
+ENTRY_TONES = ["group", "request", "reply", "timer"]
+
+
+def role_and_votes(s):
+    if s.role == "candidate":
+        return (f"candidate, {len(s.votes)} vote{'s' * (len(s.votes) > 1)}", "request")
+    return (s.role, ROLE_TONES[s.role])
+
+
+def entry_cell(s, i, text=None):
+    if not 0 < i < len(s.log):
+        return ""
+    term, (_, _, value) = s.log[i]
+    return {"text": text or command(value), "note": f"term {term}",
+            "tone": ENTRY_TONES[term % len(ENTRY_TONES)], "dashed": i > s.commit_index}
+
+
+def earlier_cell(s, last):
+    """One cell for a server's entries up to `last`, in which it can be seen to catch up"""
+    i = min(last, len(s.log) - 1)
+    return entry_cell(s, i, f"1–{i}" if i > 1 else None)
+
+
+def aligned_logs():
+    """Logs"""
+    everyone = states(Server, crashed=True)
+    last = max([LATEST_COLUMNS + 1] + [len(s.log) - 1 for s in everyone])
+    earlier = last - LATEST_COLUMNS
+    latest = range(earlier + 1, last + 1)
+    rows = [{"label": s.id,
+             "cells": [earlier_cell(s, earlier)] + [entry_cell(s, i) for i in latest]}
+            for s in everyone]
+    return {"type": "slots", "rows": rows, "steady": True,
+            "columns": [f"1–{earlier}" if earlier > 1 else 1] + list(latest),
+            "legend": "Dashed: the server does not know that it is committed."}
+
+
+if BY_HAND:
+    figure(aligned_logs)
+    on_stage(Server, standing=role_and_votes, follows=lambda s: s.role != "leader" or None)
+    stage("graph", share=0.58, figure="aligned-logs", machines=[
+        {"names": ["C*"], "shape": "workstation", "width": 60, "at": [[0, 0], [0, 2.9]],
+         "outside": [{"state": "request", "width": 110}]},
+        {"names": ["S*"], "width": 76, "colour": "standing",
+         "at": PENTAGON if Server.count == 5 else TRIANGLE,
+         # A leader's timer of this name is for its next heartbeat.
+         "inside": [{"state": "timeout", "as": "timer", "while": "follows"},
+                    {"state": "term", "label": "term"}],
+         "outside": [{"state": "standing", "width": 160}]},
+    ])
+
+if BY_HAND and SLOW:
+    # Several of these are under way at once, so their labels are short.
+    message("append",
+            lambda entries, **rest: command(entries[0][1][2]) if entries else "heartbeat",
+            tone=lambda entries, **rest: "request" if entries else "group")
+
+
+def is_pending(c, s):
+    """Whether this server leads, and has yet to commit the client's present request"""
+    entry = (s.term, (c.id, c.serial, c.todo[0]))
+    return s.role == "leader" and entry in s.log[s.commit_index + 1:]
+
+
+def report(c, otherwise):
+    has_leader = any(is_pending(c, s) for s in states(Server))
+    c.reports("waits for a majority" if has_leader else otherwise, label_of(c))
+
+
+def asking_clients():
+    return [c for c in states(Client) if c.time_left("retry") is not None]
+
+
+@observer(Client, "write", "read", "on_call", "on_retry")
+def request_sent(c, event):
+    if event.sent:
+        first = event.sent[0]["receiver"]
+        report(c, f"asks {first}" if len(event.sent) == 1 else "looks for the leader")
+
+
+@observer(Server, "on_request", "on_appended")
+def request_advanced(s, event):
+    answered = [(m["receiver"], m["fields"]["serial"]) for m in event.sent if m["name"] == "reply"]
+    for c in asking_clients():
+        if (c.id, c.serial) in answered:
+            c.reports("waits for the reply", label_of(c))
+        elif event.sender == c.id and is_pending(c, s):
+            c.reports("waits for a majority", label_of(c))
+
+
+@observer(Server, "crash", "on_request_vote", "on_vote", "on_append", "on_appended")
+def leader_gone(s, event):
+    if event.handler == "crash" or s.role != event.before.role:
+        for c in asking_clients():
+            if is_pending(c, event.before):
+                report(c, "waits to ask again")
+
+
+@observer(Server, "lost")
+def reply_lost(s, event):
+    for c in asking_clients():
+        if (c.id, c.serial) == (event.receiver, event.fields.get("serial")):
+            report(c, "waits to ask again")
+
+
+@observer(Server, "on_append")
+def followed(s, event):
+    if not BY_HAND or event.fields["term"] < s.term:
+        return
+    if (event.before.role, event.before.term) != ("follower", s.term):
+        s.because(f"follows {event.sender}", f"{event.sender} leads term {s.term}")
+    last = len(s.log) - 1
+    # A follower that keeps up stores each entry before the leader has committed it.
+    if s.log[-1:] != event.before.log[last:] and last == event.fields["commit"]:
+        s.because(f"catches up with {event.sender}",
+                  f"{event.sender} has sent it the missing entries up to entry {last}")

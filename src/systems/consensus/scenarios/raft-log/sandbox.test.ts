@@ -1,0 +1,109 @@
+import { expect, test } from 'vitest'
+import { nowAt } from '../../../../analysis/lesson/figure.ts'
+import { parseFault } from '../../../../search/mutants.ts'
+import { explainedOnce } from '../../../../testing/experiments.ts'
+import { sweepSize } from '../../../../testing/sweep-size.ts'
+import { trial } from '../../../../testing/trial.ts'
+import { NS_PER_MS } from '../../../../trace/time-units.ts'
+import { document } from './document.ts'
+
+const { values, readyMs, paceMs } = document.byHand
+const inputsOf = (actions) => ({
+  parameters: { byHand: 'on', ...values },
+  interventions: actions.map(parseFault),
+})
+const writes = (count, fromMs, everyMs) =>
+  Array.from({ length: count }, (_, i) => `${fromMs + i * everyMs}ms:call:C1:write ${i + 1}`)
+
+/** With the lesson's seed, S2 is the first leader. */
+async function play(...actions) {
+  const { model, summary } = await explainedOnce(document, inputsOf(actions))
+  const { trace } = model
+  const { operations, decisions } = model.work()
+  expect([summary.error, summary.warnings]).toEqual([undefined, undefined])
+  const asked = operations.filter(({ isShared }) => !isShared)
+  return {
+    results: asked.map(({ result }) => result),
+    waits: asked.map(({ waits }) => waits.map(({ words }) => words)),
+    decisions: decisions.map(({ at, host, act }) => ({
+      ms: trace.time(at) / NS_PER_MS,
+      text: `${trace.nameOf(host)} ${act}`,
+    })),
+    logsAt(ms) {
+      const time = ms * NS_PER_MS
+      const { columns, rows } = model.figures.get('aligned-logs')(nowAt(trace.firstAt(time), time))
+      const words = ({ text, note, dashed }) => `${text}, ${note}${dashed ? '?' : ''}`
+      const logs = rows.map(({ label, cells }) => [
+        label.split(' ')[0],
+        cells.filter(Boolean).map(words),
+      ])
+      return { columns, ...Object.fromEntries(logs) }
+    },
+  }
+}
+
+test('a leader is ready, and its heartbeats are no decisions', async () => {
+  const { decisions } = await play()
+  expect(decisions.map(({ text }) => text)).toContain('S2 becomes leader')
+  expect(decisions.at(-1).ms).toBeLessThan(readyMs)
+})
+
+test('an election begins about ten seconds after the leader’s crash', async () => {
+  const { decisions } = await play(`${readyMs}ms:crash:S2`)
+  const { ms } = decisions.findLast(({ text }) => text.endsWith('starts an election'))
+  expect((ms - readyMs) / paceMs).toBeGreaterThan(4)
+  expect((ms - readyMs) / paceMs).toBeLessThan(12)
+})
+
+test('an operation says what it waits for', async () => {
+  const { waits, results } = await play(
+    ...writes(2, 310, 1),
+    '420ms:call:C1:write 3',
+    '435ms:crash:S2',
+  )
+  const [majority, reply] = ['waits for a majority', 'waits for the reply']
+  expect(waits).toEqual([
+    ['looks for the leader', majority, reply],
+    ['waits for an earlier request', 'asks S2', majority, reply],
+    ['asks S2', majority, 'waits to ask again', 'looks for the leader', majority, reply],
+  ])
+  expect(results).toEqual(['committed', 'committed', 'committed'])
+})
+
+test('without a majority, a write is in the log once, and a restart commits it', async () => {
+  const crashes = ['S1', 'S3', 'S4'].map((server) => `310ms:crash:${server}`)
+  const { waits, results, logsAt } = await play(...crashes, ...writes(1, 310, 0), '2s:reboot:S1')
+  expect(logsAt(2000)).toMatchObject({ S1: [], S2: ['x=1, term 1?'], S5: ['x=1, term 1?'] })
+  expect(logsAt(2300)).toMatchObject({ S1: ['x=1, term 1'], S2: ['x=1, term 1'], S3: [] })
+  expect(waits).toEqual([['looks for the leader', 'waits for a majority', 'waits for the reply']])
+  expect(results).toEqual(['committed'])
+})
+
+test('after thirty writes, a restarted server is seen to catch up in six columns', async () => {
+  const { logsAt, decisions } = await play('310ms:crash:S1', ...writes(30, 310, 50), '2s:reboot:S1')
+  expect(logsAt(2000).columns).toEqual(['1–25', '26', '27', '28', '29', '30'])
+  expect(logsAt(2000).S1).toEqual([])
+  expect(logsAt(2300).S1).toEqual([expect.stringMatching(/^1–1\d, term 1$/)])
+  expect(logsAt(2900).S1).toEqual(logsAt(2900).S2)
+  expect(decisions.at(-1).text).toBe('S1 catches up with S2')
+})
+
+test('a write and a read succeed after every machine has crashed and restarted', async () => {
+  const all = ['S1', 'S2', 'S3', 'S4', 'S5', 'C1', 'C2']
+  const { results } = await play(
+    ...writes(1, 310, 0),
+    ...all.map((machine) => `400ms:crash:${machine}`),
+    ...all.map((machine) => `500ms:reboot:${machine}`),
+    '510ms:call:C1:write 2',
+    '1200ms:call:C2:read',
+  )
+  expect(results).toEqual(['committed', 'committed', '2'])
+})
+
+test('fifteen minutes of writes stay within the limits of a run', { timeout: 120_000 }, () => {
+  const count = sweepSize(200)
+  const everyMs = (15 * 60 * paceMs) / count
+  const { summary } = trial(document, inputsOf(writes(count, readyMs, everyMs)), 'everything')
+  expect([summary.error, summary.warnings]).toEqual([undefined, undefined])
+  expect(summary.metrics.answered).toBe(count)
+})
