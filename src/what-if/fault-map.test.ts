@@ -170,7 +170,7 @@ test('a title that another machine’s event makes false is said to describe one
   expect((await outcomeAt(map, 13e6, 'P1')).title).not.toBe(window.outcome.title)
   expect((await outcomeAt(map, window.point.fault.time, 'P1')).title).toBe(window.outcome.title)
   expect(isOfOneInstant(window)).toBe(true)
-  expect(instantsNote(lines)).toContain('the instant that was tried')
+  expect(instantsNote(lines)).toContain('marks each instant that was tried')
 })
 
 test('written cases hold for their whole windows, and need no note', async () => {

@@ -14,8 +14,12 @@ import { widest } from '../picture/text.ts'
 export const BAND_HEIGHT = 24
 /** From a lane to its band. It clears the lane's marks and the heads of arriving arrows. */
 const BAND_OFFSET = 19
-/** The width that a band needs for its number. */
-export const NARROWEST = BAND_HEIGHT + 6
+/** The width of a window's number. */
+export const NUMBER_WIDTH = 26
+/** The room that a number takes at the start of its band. */
+export const NUMBER_ROOM = NUMBER_WIDTH + 4
+/** From a band's top to that of a number for which its window is too narrow. Above, the number clears the lane's bars. */
+export const NUMBER_OFFSETS = { under: BAND_HEIGHT + 6, above: -(BAND_OFFSET + 14 + BAND_HEIGHT) }
 const BAND_ROOM = BAND_HEIGHT + 4
 /** Between two lanes, apart from a band. Below the least, the picture grows and scrolls. */
 const PITCH = { least: 54, most: 240 }

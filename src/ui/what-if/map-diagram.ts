@@ -15,7 +15,7 @@ import { drawItems } from '../picture/sequence/items.ts'
 import { MARGIN } from '../picture/sequence/layout.ts'
 import { drawPartitions } from '../picture/sequence/partitions.ts'
 import { Sketch } from '../picture/sketch.ts'
-import { type BandedGrid, bandedGrid, NARROWEST } from './banded-grid.ts'
+import { type BandedGrid, bandedGrid, NUMBER_ROOM } from './banded-grid.ts'
 import { type EdgeOf, laneEdges } from './lane-edges.ts'
 
 /** A page begins at the item `start`, and goes no further than `end`. Without a start, it ends there. */
@@ -94,7 +94,7 @@ function layoutAt(moment: Moment, size: Size, place: PagePlace): PageLayout {
     layOut(
       { ...moment, range: { first, prefix: NONE, from: 0, to: 0 } },
       unfolded,
-      (items) => bandedGrid(moment, size, items, isRoomy ? WIDE_LEAD : NARROWEST),
+      (items) => bandedGrid(moment, size, items, isRoomy ? WIDE_LEAD : NUMBER_ROOM),
       end,
       NONE,
       // A wait's band would be taken for a window of faults.

@@ -7,10 +7,12 @@ import { isOfOneInstant, type MapLine, RESULT_WORDS } from '../../what-if/result
 import type { MapWindow } from '../../what-if/results/windows.ts'
 import { centreOf, grown, type Point } from '../picture/sketch.ts'
 import { FONT, textWidth } from '../picture/text.ts'
-import { NARROWEST } from './banded-grid.ts'
+import { NUMBER_ROOM } from './banded-grid.ts'
 import type { PlacedWindow } from './window-places.ts'
 
 const TYPE_SIZE = 16
+/** The radius of the mark of an instant that was tried. */
+const DOT = 4.5
 
 const CIRCLE = 'M-10.5 0a10.5 10.5 0 1 0 21 0a10.5 10.5 0 1 0 -21 0'
 
@@ -52,17 +54,25 @@ export function LineNumber({ line }: { readonly line: MapLine }): ReactElement {
   )
 }
 
+/** A window between two events that are drawn at one place is still visible as a line. */
+const THINNEST = 2
+
+const isApart = ({ box, number }: PlacedWindow): boolean => number.y !== box.y
+
 /** A band is solid and has square corners, so that nobody takes it for the pale, rounded bar of a state. */
-function Band({ line, box }: PlacedWindow): ReactElement {
+function Band(placed: PlacedWindow): ReactElement {
+  const { line, box, number } = placed
   const [middle, y] = centreOf(box)
-  const hasLabel = NARROWEST + textWidth(line.label, TYPE_SIZE) + 4 <= box.width
-  const inner = { ...box, x: box.x + 0.75, width: Math.max(1, box.width - 1.5) }
+  const hasLabel = NUMBER_ROOM + textWidth(line.label, TYPE_SIZE) + 4 <= box.width
+  const width = Math.max(THINNEST, box.width - 1.5)
+  const leader = `M${middle} ${y}v${Math.sign(number.y - box.y) * 15}L${centreOf(number).join(' ')}`
   return (
     <>
-      <rect className="map-band" {...inner} />
-      <Badge line={line} at={[Math.min(middle, box.x + NARROWEST / 2), y]} />
+      {isApart(placed) ? <path className="map-leader" d={leader} /> : null}
+      <rect className="map-band" {...box} x={middle - width / 2} width={width} />
+      <Badge line={line} at={centreOf(number)} />
       {hasLabel ? (
-        <text className="map-label" x={box.x + NARROWEST} y={y} dy="0.35em">
+        <text className="map-label" x={box.x + NUMBER_ROOM} y={y} dy="0.35em">
           {line.label}
         </text>
       ) : null}
@@ -87,6 +97,7 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
         key={`${window.point.fault.target} ${window.fromNs}`}
         className="map-window"
         data-result={line.result}
+        data-apart={isApart(placed)}
         data-number={line.number}
         data-target={window.point.fault.target}
         onClick={() => onChoose(window)}
@@ -107,10 +118,16 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
       rx={3}
     />
   )
+  const dots = windows.flatMap(({ box, triedXs }) => triedXs.map((x) => [x, box.y - DOT + 1]))
   return (
     <g fontFamily={FONT} fontSize={TYPE_SIZE}>
-      {windows.map(mark)}
+      {/* A narrow band comes last, so that its neighbours do not cover it. */}
+      {windows.toSorted((a, b) => Number(isApart(a)) - Number(isApart(b))).map(mark)}
       {windows.filter(({ line }) => line === chosenLine).map(outline)}
+      {dots.map(([x, y], i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two dots may lie at one place
+        <circle key={i} className="map-tried" cx={x} cy={y} r={DOT} />
+      ))}
     </g>
   )
 }

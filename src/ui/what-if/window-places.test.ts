@@ -5,16 +5,11 @@ import { stretchOf } from '../../experiment/fault-points.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { faultMapOf, tryPoint } from '../../what-if/fault-map.ts'
 import { linesOf } from '../../what-if/results/window-list.ts'
-import { overlap } from '../picture/sketch.ts'
+import { grown, overlap } from '../picture/sketch.ts'
+import { NUMBER_WIDTH } from './banded-grid.ts'
 import { fitted } from './fitted.ts'
 import { mapDiagram, momentOfMap, openingPlace } from './map-diagram.ts'
-import { placeWindows, widened } from './window-places.ts'
-
-test('a narrow band grows to both sides, and its neighbours still touch it', () => {
-  const edges = [0, 100, 100, 100, 100, 200]
-  const bands = [0, 2, 4].map((i) => edges.slice(i, i + 2))
-  expect(widened(bands, [0, 200], 30).flat()).toEqual([0, 85, 85, 115, 115, 200])
-})
+import { placeWindows } from './window-places.ts'
 
 test('a round of a long run has the page to itself', async () => {
   const document = libraryDocument('raft-log')
@@ -56,11 +51,15 @@ test.each(MAPS)('the pages of %s together place every window of %s', async (id, 
   for (let place = { start: 0 }; place; ) {
     const diagram = mapDiagram(moment, { width: 600, height: 500 }, place)
     const placed = placeWindows(diagram, lines, endNs)
-    for (const { line, box } of placed) {
-      seen.add(line.number)
-      const inner = { ...box, x: box.x + 0.01, width: box.width - 0.02 }
-      if (kind === 'crash')
-        expect(placed.filter((each) => overlap(each.box, inner))).toHaveLength(1)
+    for (const own of placed) {
+      seen.add(own.line.number)
+      if (kind !== 'crash') continue
+      const others = placed.filter((each) => each !== own)
+      const covers = (box) =>
+        others.some((each) => [each.box, each.number].some((it) => overlap(it, grown(box, -0.01))))
+      expect([own.box, own.number].filter(covers)).toEqual([])
+      expect(own.number.width).toBeGreaterThanOrEqual(NUMBER_WIDTH)
+      expect(own.number.y + own.number.height).toBeLessThanOrEqual(diagram.sketch.height)
     }
     place = diagram.later
   }
@@ -81,6 +80,8 @@ async function laneOf(id, changes, machine) {
   const endNs = Math.max(...points.map(({ toNs }) => toNs))
   const bands = placeWindows(diagram, linesOf([], { points, outcomes }), endNs)
   return {
+    bands,
+    diagram,
     startOf: (name) =>
       bands.find(({ window: { outcome } }) => [outcome.case, outcome.result].includes(name)).box.x,
     drawn: (label) =>
@@ -109,4 +110,37 @@ test('a proposer’s band turns wrong where its ACCEPT leaves', async () => {
   const changes = { parameters: { quorum: 1 }, seed: 6, interventions }
   const { startOf, drawn } = await laneOf('paxos', changes, 'P1')
   expect(startOf('wrong')).toBeCloseTo(drawn('ACCEPT').x)
+})
+
+test('a narrow window keeps its edges at its events, and has its number outside', async () => {
+  const document = libraryDocument('two-phase-commit')
+  const { baseline, points } = await faultMapOf(document, defaultInputs(document), 'crash')
+  const outcomes = new Map(points.map((_, i) => [i, { key: `${i}` }]))
+  const moment = momentOfMap(baseline.model, 'crash')
+  const diagram = mapDiagram(moment, { width: 920, height: 590 }, { start: 0 })
+  const endNs = Math.max(...points.map(({ toNs }) => toNs))
+  const bands = placeWindows(diagram, linesOf([], { points, outcomes }), endNs)
+  const narrow = bands.filter(({ box }) => box.width < NUMBER_WIDTH)
+  expect(narrow.length).toBeGreaterThan(5)
+  for (const { box, number } of narrow) expect(overlap(box, number)).toBe(false)
+  for (const { box, window } of bands.filter((each) => each.window.fromNs > 0))
+    expect(box.x).toBeCloseTo(diagram.edgeOf(window.point.host, window.from, window.fromNs))
+})
+
+test('a window without a case marks each instant that was tried, between that stretch’s events', async () => {
+  const changes = { parameters: { algorithm: 'central', entries: '1' }, seed: 22 }
+  const { bands, diagram } = await laneOf('mutual-exclusion', changes, 'S')
+  expect(bands.some(({ window }) => window.points.length > 1)).toBe(true)
+  for (const { window, triedXs } of bands) {
+    expect(triedXs).toHaveLength(window.points.length)
+    for (const [i, { host, from, fromNs, to, toNs }] of window.points.entries()) {
+      expect(triedXs[i]).toBeGreaterThanOrEqual(diagram.edgeOf(host, from, fromNs))
+      expect(triedXs[i]).toBeLessThanOrEqual(diagram.edgeOf(host, to, toNs))
+    }
+  }
+})
+
+test('a written case holds for its whole window, which therefore has no marks', async () => {
+  const { bands } = await laneOf('two-phase-commit', PARALLEL, 'C')
+  expect(bands.flatMap(({ triedXs }) => triedXs)).toEqual([])
 })

@@ -1,73 +1,103 @@
 /** Where the windows lie on the map's Diagram: a band under a lane, or a number on a message's arrow. */
 
 import { groupBy } from '../../trace/group-by.ts'
-import type { MapLine } from '../../what-if/results/window-list.ts'
+import { NONE, type RecordIndex } from '../../trace/record.ts'
+import { hasMarkedInstants, type MapLine } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
 import { crosses, type Line, laneY, linesOf } from '../picture/sequence/grid.ts'
 import { touches } from '../picture/sequence/labels.ts'
-import { along, type Box, boxAround, centreOf, overlap, type Point } from '../picture/sketch.ts'
-import { BAND_HEIGHT, NARROWEST } from './banded-grid.ts'
+import {
+  along,
+  type Box,
+  boxAround,
+  centreOf,
+  clamp,
+  overlap,
+  type Point,
+  type Sketch,
+} from '../picture/sketch.ts'
+import { BAND_HEIGHT, NUMBER_OFFSETS, NUMBER_ROOM, NUMBER_WIDTH } from './banded-grid.ts'
 import type { MapDiagram } from './map-diagram.ts'
 
 export interface PlacedWindow {
   readonly line: MapLine
   readonly window: MapWindow
+  /** A band reaches exactly from one event to another, and so may have no width. */
   readonly box: Box
+  /** The place of its number, which lies outside a band that is too narrow for it. */
+  readonly number: Box
+  /** Where a band marks the instants that were tried. */
+  readonly triedXs: readonly number[]
 }
 
-type Listed = Omit<PlacedWindow, 'box'>
+type Listed = Pick<PlacedWindow, 'line' | 'window'>
+type Band = Omit<PlacedWindow, 'number'>
 
-/** Moves the edges apart until every band has the least width. Bands that touch keep touching. */
-export function widened(
-  bands: readonly (readonly [from: number, to: number])[],
-  [left, right]: readonly [number, number],
-  least: number,
-): [number, number][] {
-  const edges = bands.flat()
-  const gapAfter = (i: number): number => (i % 2 === 0 ? least : 0)
-  const forward = [...edges]
-  const backward = [...edges]
-  const pushRight = (xs: number[]): void => {
-    for (const [i, x] of xs.entries())
-      xs[i] = Math.max(x, i === 0 ? left : (xs[i - 1] as number) + gapAfter(i - 1))
-  }
-  const pushLeft = (xs: number[]): void => {
-    for (let i = xs.length - 1; i >= 0; i--)
-      xs[i] = Math.min(xs[i] as number, (xs[i + 1] ?? right) - gapAfter(i))
-  }
-  pushRight(forward)
-  pushLeft(forward)
-  pushLeft(backward)
-  pushRight(backward)
-  // The mean of both directions lets a narrow band grow to both sides.
-  const at = (i: number): number => ((forward[i] as number) + (backward[i] as number)) / 2
-  return bands.map((_, i) => [at(2 * i), at(2 * i + 1)])
+/** A mark keeps this far from the events on both sides, or it would seem to belong to one of them. */
+const CLEARANCE = 6
+
+function triedXsOf({ edgeOf, fromNs, toNs }: MapDiagram, window: MapWindow, box: Box): number[] {
+  const inView = window.points.filter(({ fault }) => fromNs <= fault.time && fault.time < toNs)
+  return (hasMarkedInstants(window) ? inView : []).map((point) => {
+    const xOf = (record: RecordIndex, ns: number): number =>
+      clamp(edgeOf(point.host, record, ns), box.x, box.x + box.width)
+    const left = point === window.points[0] ? box.x : xOf(point.from, point.fromNs)
+    const right = point === window.points.at(-1) ? box.x + box.width : xOf(point.to, point.toNs)
+    const margin = Math.min(CLEARANCE, (right - left) / 2)
+    return clamp(xOf(NONE, point.fault.time), left + margin, right - margin)
+  })
 }
 
-function bandsOf(
-  diagram: MapDiagram,
-  place: Box,
-  own: readonly Listed[],
-  endNs: number,
-): PlacedWindow[] {
+function bandsOf(diagram: MapDiagram, place: Box, own: readonly Listed[], endNs: number): Band[] {
   const { edgeOf, fromNs, toNs } = diagram
-  const limits = [place.x, place.x + place.width] as const
+  const [left, right] = [place.x, place.x + place.width]
   const inOrder = own.toSorted((a, b) => a.window.fromNs - b.window.fromNs)
-  const edges = inOrder.map(({ window }, i): [number, number] => {
-    const { host } = window.point
+  let reached = left
+  return inOrder.map(({ line, window }, i) => {
+    const edge = (record: RecordIndex, ns: number): number =>
+      clamp(edgeOf(window.point.host, record, ns), reached, right)
     const next = inOrder[i + 1]?.window
     // Several events may share the instant at which two windows meet.
     const closing = next?.fromNs === window.toNs ? next.from : window.to
-    return [
-      window.fromNs <= fromNs && i === 0 ? limits[0] : edgeOf(host, window.from, window.fromNs),
-      window.toNs >= Math.min(toNs, endNs) ? limits[1] : edgeOf(host, closing, window.toNs),
-    ]
+    const x = window.fromNs <= fromNs && i === 0 ? left : edge(window.from, window.fromNs)
+    const end = window.toNs >= Math.min(toNs, endNs) ? right : edge(closing, window.toNs)
+    reached = Math.max(x, end)
+    const box = { ...place, x, width: reached - x }
+    return { line, window, box, triedXs: triedXsOf(diagram, window, box) }
   })
-  const least = Math.min(NARROWEST, place.width / own.length)
-  return widened(edges, limits, least).map(([x, right], i) => ({
-    ...(inOrder[i] as Listed),
-    box: { ...place, x, width: right - x },
-  }))
+}
+
+/** A number moves at most this far to keep clear of the Diagram's labels. */
+const FARTHEST_SHIFT = 60
+const SHIFT = 3
+
+/** The nearest place that no other number has, and if possible no label. It is under the band, unless the picture ends there. */
+function placeOutside(sketch: Sketch, band: Box, taken: readonly Box[]): Box {
+  const { under, above } = NUMBER_OFFSETS
+  const [middle] = centreOf(band)
+  const y = band.y + (band.y + under + BAND_HEIGHT <= sketch.height ? under : above)
+  const placeAt = (shift: number): Box => ({
+    ...{ x: middle + shift - NUMBER_WIDTH / 2, y },
+    ...{ width: NUMBER_WIDTH, height: BAND_HEIGHT },
+  })
+  const within = (distance: number): Box[] =>
+    Array.from({ length: distance / SHIFT }, (_, i) => [-i * SHIFT, i * SHIFT].map(placeAt))
+      .flat()
+      .filter(({ x, width }) => x >= 0 && x + width <= sketch.width)
+      .filter((place) => !taken.some((other) => overlap(other, place)))
+  return sketch.firstFree(within(FARTHEST_SHIFT)) ?? within(sketch.width)[0] ?? placeAt(0)
+}
+
+function numbered(sketch: Sketch, bands: readonly Band[]): PlacedWindow[] {
+  const taken: Box[] = []
+  return bands.map((band) => {
+    const { box } = band
+    if (box.width >= NUMBER_WIDTH)
+      return { ...band, number: { ...box, width: Math.min(box.width, NUMBER_ROOM) } }
+    const number = placeOutside(sketch, box, taken)
+    taken.push(number)
+    return { ...band, number }
+  })
 }
 
 /** The distances of a number from an end of its arrow, which leave the lane's own marks clear. */
@@ -107,7 +137,8 @@ function arrowMarks(
   for (const { start, tip, ...each } of arrows.sort((a, b) => length(a) - length(b))) {
     const places = placesOn([start, tip], lines)
     const free = places.filter((place) => !marks.some(({ box }) => overlap(box, place)))
-    marks.push({ ...each, box: sketch.firstFree(free) ?? free[0] ?? (places[0] as Box) })
+    const box = sketch.firstFree(free) ?? free[0] ?? (places[0] as Box)
+    marks.push({ ...each, box, number: box, triedXs: [] })
   }
   return marks
 }
@@ -123,8 +154,9 @@ export function placeWindows(
   const inView = all.filter(
     ({ window }) => window.toNs > diagram.fromNs && window.fromNs < diagram.toNs,
   )
-  return [...groupBy(inView, ({ window }) => window.point.host)].flatMap(([host, own]) => {
+  const bands = [...groupBy(inView, ({ window }) => window.point.host)].flatMap(([host, own]) => {
     const place = diagram.grid.bands.get(host)
     return place ? bandsOf(diagram, place, own, endNs) : []
   })
+  return numbered(diagram.sketch, bands)
 }

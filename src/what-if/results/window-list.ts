@@ -51,12 +51,14 @@ export const lineText = ({ number, heading, result }: MapLine): string =>
 export const isOfOneInstant = ({ point, outcome }: MapWindow): boolean =>
   !point.message && (outcome.case === null || outcome.evidence !== '')
 
-/** Stands with the list if a line's heading may be false elsewhere in its windows. Empty otherwise. */
+/** Without a case, a band's colour is known only for the instants that were tried, and so the map marks them. */
+export const hasMarkedInstants = ({ point, outcome }: MapWindow): boolean =>
+  !point.message && outcome.case === null
+
+/** The legend of those marks, which stands with the list. Empty if there are none. */
 export const instantsNote = (lines: readonly MapLine[]): string =>
-  lines.some(({ windows }) =>
-    windows.some(({ point, outcome }) => !point.message && outcome.case === null),
-  )
-    ? 'A line describes the instant that was tried. The rest of its window may differ.'
+  lines.some(({ windows }) => windows.some(hasMarkedInstants))
+    ? 'A dot (●) marks each instant that was tried. The rest of its window may differ.'
     : ''
 
 /** Windows that read the same share a line, even if their operations differ in some detail. */

@@ -41,6 +41,8 @@ export interface FaultOutcome {
 export interface MapWindow extends Stretch, Pick<FaultPoint, 'from' | 'to'> {
   /** The middle one of its points, whose fault stands for the window. */
   readonly point: FaultPoint
+  /** All its points, each of which was tried at one instant. */
+  readonly points: readonly FaultPoint[]
   readonly outcome: FaultOutcome
 }
 
@@ -69,7 +71,8 @@ const continues = (last: Tried, next: Tried): boolean =>
 function windowOf(members: readonly Tried[]): MapWindow {
   const { fromNs, from } = (members[0] as Tried).point
   const { toNs, to } = (members.at(-1) as Tried).point
-  return { fromNs, toNs, from, to, ...(members[members.length >> 1] as Tried) }
+  const points = members.map(({ point }) => point)
+  return { fromNs, toNs, from, to, points, ...(members[members.length >> 1] as Tried) }
 }
 
 /** By machine and then in time order; losses are in time order alone. An untried point belongs to no window. */
