@@ -123,15 +123,9 @@ export const DIAGRAM_RULES: readonly Rule[] = [
       const shown = new Set(arrows.flatMap(({ standsFor }) => standsFor).map(identityOf))
       const sends = arrows.map(({ item }) => item.at)
       const [first, last] = [Math.min(...sends), Math.max(...sends)]
-      // The edge of a page may cut a bracket, whose other members are then on the neighbouring page.
-      const bracketed = new Set(
-        drawing()
-          .views.flatMap((view) => view.drawn.filter(({ isInBracket }) => isInBracket))
-          .flatMap(({ standsFor }) => standsFor.slice(1).map(identityOf)),
-      )
       return (sketch.isHistory ? drawing().items : [])
         .filter(({ type, at }) => type === 'message' && first < at && at < last)
-        .filter((item) => !shown.has(identityOf(item)) && !bracketed.has(identityOf(item)))
+        .filter((item) => !shown.has(identityOf(item)))
         .map(({ node, label }) => `${node.name}’s ${label} is missing from the middle of a page.`)
     }),
   },

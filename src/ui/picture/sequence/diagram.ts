@@ -186,7 +186,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   drawFooter(sketch, moment, frame)
   nameSides()
   nameWaits()
-  drawHistoryControls(sketch, moment, layout, back)
+  drawHistoryControls(sketch, moment, layout)
   const { trace } = moment.model
   sketch.lanes = grid.all.flatMap(([node, ...others], i) => {
     if (!node || node.isTrack || others.some(({ host }) => host !== node.host)) return []

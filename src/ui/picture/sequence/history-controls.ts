@@ -3,7 +3,7 @@ import { countWhile } from '../../../trace/search.ts'
 import { FOOTNOTE_WIDTH } from '../footnote.ts'
 import type { Moment } from '../moment.ts'
 import { boxAround, type Sketch, type Target } from '../sketch.ts'
-import { foldName } from './history.ts'
+import { buttonStride, foldName } from './history.ts'
 import { FOOTER, type Layout, MARGIN } from './layout.ts'
 
 /** The distance in px that the user drags to scroll by one item. */
@@ -31,14 +31,9 @@ function addFolds(sketch: Sketch, { prefix }: Moment, { slots }: Layout): void {
   sketch.targets.push(...folds.values())
 }
 
-export function drawHistoryControls(
-  sketch: Sketch,
-  moment: Moment,
-  layout: Layout,
-  back: number,
-): void {
+export function drawHistoryControls(sketch: Sketch, moment: Moment, layout: Layout): void {
   if (!layout.scroll) return
-  const { items, earlier, end } = layout.scroll
+  const { items, earlier, end, later } = layout.scroll
   sketch.isHistory = true
   addFolds(sketch, moment, layout)
   const button = (x: number, label: string, description: string, to: Partial<Target>): void => {
@@ -47,8 +42,7 @@ export function drawHistoryControls(
     sketch.targets.push({ type: 'scroll', entity: label, label, description, box, ...to })
   }
   const begun = countWhile(items, ({ at }) => at < moment.prefix)
-  // A third of the view stays, so that the eye finds its place again.
-  const stride = Math.max(1, Math.floor((2 * (end - earlier)) / 3))
+  const stride = buttonStride(layout.scroll)
   const panTo = (last: number): Partial<Target> => ({
     pan: Math.max(0, begun - last) * PAN_PER_ITEM,
   })
@@ -61,7 +55,8 @@ export function drawHistoryControls(
     )
   const right = sketch.width - MARGIN - BUTTON_WIDTH / 2
   const next = items.slice(begun, begun + stride).at(-1)
-  if (back > 0 && end < begun) button(right, 'Later ›', 'Show later events', panTo(end + stride))
+  if (later !== undefined && end < begun)
+    button(right, 'Later ›', 'Show later events', panTo(later))
   else if (next && moment.show.history?.goesOn && moment.prefix >= moment.show.history.end) {
     const { type, at, end: arrival } = next.repeats?.at(-1) ?? next
     const record = type === 'message' && arrival < moment.model.trace.length ? arrival : at

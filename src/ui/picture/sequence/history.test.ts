@@ -1,11 +1,16 @@
 import { expect, test } from 'vitest'
+import { withSubject } from '../../../analysis/lesson/subject.ts'
 import { explain } from '../../../experiment/explain.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { explainedRun } from '../../../testing/experiments.ts'
 import { stage } from '../../../testing/staged.ts'
 import { faultsIn } from '../../../testing/told.ts'
 import { placeCauses } from '../cause-places.ts'
+import { momentOf } from '../moment.ts'
 import { sceneOf } from '../scene.ts'
+import { Sketch } from '../sketch.ts'
+import { drawHistoryControls, PAN_PER_ITEM } from './history-controls.ts'
+import { layoutOf } from './layout.ts'
 
 /** Returns a function that gives the targets of the history at the result. */
 async function historyOf(id, faults, parameters = {}, width = 930) {
@@ -135,3 +140,42 @@ test('a page has whole rounds, and no phase that ended before it', async () => {
   for (const width of [850, 920, 1000])
     expect(['3,9,Phase 2', '0,6,Phase 2']).toContain(pageAt(width))
 })
+
+test.each([260, 340, 480, 920])(
+  'at %i px, no page cuts a round, and the pages have every message',
+  async (width) => {
+    const document = libraryDocument('two-phase-commit')
+    const parameters = { fanOut: 'parallel' }
+    const baseline = await explainedRun(document, { parameters })
+    const interventions = faultsIn('70ms:isolate:C')
+    const run = await explainedRun(document, { parameters, interventions })
+    const { picture } = explain({ document, run, baseline }).steps.at(-1)
+    const model = withSubject(run.model, picture.show)
+    const moment = momentOf({ model, cursor: picture.to, step: picture }, picture)
+    const pageAt = (pan) => {
+      const sketch = new Sketch(width, 400)
+      const layout = layoutOf(moment, sketch, pan / PAN_PER_ITEM)
+      drawHistoryControls(sketch, moment, layout)
+      return { ...layout, targets: sketch.targets }
+    }
+    const walk = (page, word) => {
+      const pan = button(page.targets, word)?.pan
+      return pan === undefined ? [page] : [page, ...walk(pageAt(pan), word)]
+    }
+    const backwards = walk(pageAt(0), 'Earlier')
+    const forwards = walk(backwards.at(-1), 'Later')
+    const { items } = backwards[0].scroll
+    expect(items.some(({ cycle }) => cycle)).toBe(width > 400)
+    const dragged = [...items.keys()].map((back) => pageAt(back * PAN_PER_ITEM))
+    for (const { slots } of [...backwards, ...forwards, ...dragged]) {
+      const drawn = new Set(slots.map(({ source }) => source))
+      const cycles = new Set([...drawn].flatMap(({ cycle }) => cycle ?? []))
+      expect(items.filter((item) => cycles.has(item.cycle) && !drawn.has(item))).toEqual([])
+    }
+    const sent = items.filter(({ type, at }) => type === 'message' && at < moment.prefix)
+    for (const pages of [backwards, forwards]) {
+      const drawn = new Set(pages.flatMap(({ slots }) => slots.map(({ source }) => source)))
+      expect(sent.filter((item) => !drawn.has(item)).map(({ at }) => at)).toEqual([])
+    }
+  },
+)

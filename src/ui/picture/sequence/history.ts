@@ -1,6 +1,7 @@
 /**
  * Lays out the part of a complete history that is in view. The part is a run of consecutive items, so nothing is missing
- * between its edges. Only exact repeats are folded. The work does not grow with the run, apart from folding it once.
+ * between its edges. Only exact repeats are folded, and no edge cuts a folded round. The work does not grow with the run,
+ * apart from folding it once.
  */
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
@@ -15,8 +16,15 @@ import { type Density, FLOOR, fitsIn, settled, stretched } from './fit.ts'
 import type { Grid } from './grid.ts'
 import type { Selection } from './groups.ts'
 import type { Layout } from './layout.ts'
-import { waitsOnPage } from './timing.ts'
-import { openSpans } from './window.ts'
+import {
+  flyingAt,
+  latestFlyingAt,
+  MOST_IN_VIEW,
+  pageItems,
+  rightEdge,
+  roundEnd,
+  roundStart,
+} from './page-items.ts'
 
 export interface Scroll {
   /** The whole history, with its folds. */
@@ -27,6 +35,8 @@ export interface Scroll {
   readonly end: number
   /** The record at the left edge. */
   readonly from: RecordIndex
+  /** Where the next page ends, if the user has scrolled into the past. */
+  readonly later?: number
 }
 
 const LEGIBLE: Density = { size: 14, slant: 14, wraps: true }
@@ -37,10 +47,12 @@ const DENSITIES: readonly Density[] = [
   { size: 13, slant: 11, wraps: true },
 ]
 const TIGHTEST: Density = { size: 12, slant: 10, wraps: true }
-export const MOST_IN_VIEW = 64
-const MOST_IN_FLIGHT = 8
 /** The history scrolls several items at a time, so that it does not move at every event. A narrow view takes a smaller stride. */
 const STRIDES = [8, 4, 2]
+
+/** How many items a button scrolls by. A third of the view stays, so that the eye finds its place again. */
+export const buttonStride = ({ earlier, end }: Scroll): number =>
+  Math.max(1, Math.floor((2 * (end - earlier)) / 3))
 
 export const foldName = ({ cycle, at }: Item): string => `fold-${cycle?.rounds[0] ?? at}`
 
@@ -53,11 +65,29 @@ function itemsOf({ model }: Moment, { entries, end, opened = [] }: History): Int
   )
 }
 
+/** Unfolds each round that no page can hold, because a part of its bracket would lack arrows of every later round. */
+function withRoundsThatFit(
+  moment: Moment,
+  items: Intervals<Item>,
+  gridOf: (items: readonly Item[]) => Grid,
+): Intervals<Item> {
+  const { all } = items
+  const isTooWide = ({ cycle }: Item, first: number): boolean => {
+    if (!cycle || roundStart(all, first) < first) return false
+    const end = roundEnd(all, first + 1)
+    const page = pageItems(moment, items, [first, end], rightEdge(all, end))
+    return !fitsIn(page, gridOf(page.items), TIGHTEST)
+  }
+  const wide = new Set(all.filter(isTooWide).map(({ cycle }) => cycle))
+  if (wide.size === 0) return items
+  return new Intervals(all.flatMap((item) => (wide.has(item.cycle) && item.repeats) || item))
+}
+
 type Beginning = readonly [first: number, density: Density]
 
 /**
  * A page that began inside a bracket would lack a part of each later round. It reaches back to the bracket's start if that
- * fits, and otherwise begins after the bracket.
+ * fits or if nothing follows the bracket, and otherwise begins after it.
  */
 function withWholeRound(
   all: readonly Item[],
@@ -65,13 +95,10 @@ function withWholeRound(
   end: number,
   densityFrom: (first: number) => Density | undefined,
 ): Beginning {
-  const cycle = all[first]?.cycle
-  if (!cycle || all[first - 1]?.cycle !== cycle) return [first, density]
-  const start = all.findIndex((each) => each.cycle === cycle)
+  const [start, after] = [roundStart(all, first), roundEnd(all, first)]
+  if (start === first) return [first, density]
   const denser = densityFrom(start)
-  if (denser) return [start, denser]
-  const after = all.findLastIndex((each) => each.cycle === cycle) + 1
-  return [after < end ? after : first, density]
+  return denser || after >= end ? [start, denser ?? FLOOR] : [after, density]
 }
 
 export function layOut(
@@ -83,39 +110,9 @@ export function layOut(
   { densities = DENSITIES, earliest = 0, hasWaits = true } = {},
 ): Layout & { scroll: Scroll } {
   const { all } = items
-  const until = Math.min(limit, Math.max(all[end]?.at ?? NONE, (all[end - 1]?.at ?? 0) + 1))
-  const isMessage = ({ type }: Item): boolean => type === 'message'
-  const flyingAt = (first: number): Item[] => {
-    const edge = all[first]?.at ?? 0
-    return items.overlapping(edge, edge, MOST_IN_VIEW).filter(isMessage)
-  }
-  /** The messages in flight at an edge that were sent after all those which have arrived. Drawing any other would leave a gap behind it. */
-  const latestFlyingAt = (first: number): Item[] => {
-    const [edge, flying] = [all[first]?.at ?? 0, flyingAt(first)]
-    const arrived = all
-      .slice(flying[0] ? all.lastIndexOf(flying[0], first) : first, first)
-      .findLast((each) => isMessage(each) && each.at < edge && !flying.includes(each))
-    return flying.filter(({ at }) => at > (arrived?.at ?? -1))
-  }
-  // The bars that are open at the left edge are drawn from there, and so are the messages in flight if there is room.
-  const since = (first: number, inFlight = MOST_IN_FLIGHT): Selection => {
-    const edge = all[first]?.at ?? 0
-    const flying = latestFlyingAt(first)
-    const own = all.slice(first, end)
-    const bars = openSpans(items, edge + 1).filter(
-      (each) => each.at < edge || all.lastIndexOf(each, first) >= 0,
-    )
-    const carried = [...bars, ...(flying.length <= inFlight ? flying : [])].sort(byRecord)
-    const drawn = [...new Set([...carried, ...own])]
-    const page = { first: edge, prefix: until }
-    return {
-      items: drawn,
-      waits: hasWaits ? waitsOnPage(moment.model.trace, drawn, page) : [],
-      until,
-      gaps: [],
-      matchesOf: (item) => moment.highlights.ofItem(item, until),
-    }
-  }
+  const until = Math.min(limit, rightEdge(all, end))
+  const since = (first: number, inFlight?: number): Selection =>
+    pageItems(moment, items, [first, end], until, { inFlight, hasWaits })
   const fits = (first: number, density: Density): boolean => {
     const selection = since(first)
     return fitsIn(selection, gridOf(selection.items), density)
@@ -132,7 +129,8 @@ export function layOut(
   )
   const widest = starts[Math.max(0, fitting - 1)] ?? 0
   // A message that another has overtaken arrives on this page, so the page reaches back to its sending if that fits.
-  const [overtaken] = flyingAt(widest).filter((each) => !latestFlyingAt(widest).includes(each))
+  const carried = latestFlyingAt(items, widest)
+  const overtaken = flyingAt(items, widest).find((each) => !carried.includes(each))
   const sent = overtaken ? all.lastIndexOf(overtaken, widest) : -1
   const densityFrom = (first: number): Density | undefined =>
     [...densities, TIGHTEST].find((each) => starts.includes(first) && fits(first, each))
@@ -145,6 +143,14 @@ export function layOut(
   return { ...settled(selection, grid, stretched(selection, grid, density)), grid, until, scroll }
 }
 
+/** The end of the page after this one. Its items may be wider, and so it advances less far if it would skip any. */
+function nextEnd(scroll: Scroll, beginningOf: (end: number) => number): number {
+  const { items, end } = scroll
+  const ends = Array.from({ length: buttonStride(scroll) }, (_, i) => roundEnd(items, end + i + 1))
+  const adjoining = countWhile(ends, (each) => beginningOf(each) <= end)
+  return ends[Math.max(0, adjoining - 1)] as number
+}
+
 /** `back` is how many items the user has scrolled into the past. */
 export function historyLayout(
   moment: Moment,
@@ -153,36 +159,44 @@ export function historyLayout(
   back: number,
   gridOf: (items: readonly Item[]) => Grid,
 ): Layout {
-  const items = remembered(moment, { width: 0, height: 0 }, 'history', () =>
+  const folded = remembered(moment, { width: 0, height: 0 }, 'history', () =>
     itemsOf(moment, history),
   )
   // The lanes are those of the whole history, so that they keep their places while it scrolls. A session has too many for that.
-  const grid = remembered(moment, size, 'lanes', () => gridOf(items.all))
+  const grid = remembered(moment, size, 'lanes', () => gridOf(folded.all))
   const lanesOf = moment.model.sections.length > 0 ? gridOf : (): Grid => grid
+  const items = remembered(moment, size, 'rounds', () => withRoundsThatFit(moment, folded, lanesOf))
   const begunBy = (record: RecordIndex): number =>
     countWhile(items.all, ({ at }) => at < Math.max(1, record))
   const limit = moment.prefix <= history.end ? history.end : NONE
   const [begun, last] = [begunBy(moment.prefix), begunBy(limit)]
-  const endingAt = (end: number): ReturnType<typeof layOut> =>
-    remembered(moment, size, ['history', end, limit, moment.range?.first], () =>
+  const endingAt = (least: number): ReturnType<typeof layOut> => {
+    const end = roundEnd(items.all, least)
+    return remembered(moment, size, ['history', end, limit, moment.range?.first], () =>
       layOut(moment, items, lanesOf, end, limit),
     )
-  if (back > 0) {
-    let end = Math.min(begun, Math.max(1, begun - back))
-    // At the beginning of the run, the view stays full.
-    while (
-      end < begun &&
-      endingAt(end).scroll.earlier === 0 &&
-      endingAt(end + 1).scroll.earlier === 0
-    )
-      end++
-    return endingAt(end)
   }
-  if (last - begun < MOST_IN_VIEW && endingAt(last).scroll.earlier < Math.max(1, begun))
-    return endingAt(last)
-  for (const stride of STRIDES) {
-    const layout = endingAt(Math.min(last, Math.ceil(begun / stride) * stride))
-    if (layout.scroll.earlier <= Math.max(0, layout.scroll.end - 2 * stride)) return layout
+  const atCursor = (): ReturnType<typeof layOut> => {
+    if (last - begun < MOST_IN_VIEW && endingAt(last).scroll.earlier < Math.max(1, begun))
+      return endingAt(last)
+    for (const stride of STRIDES) {
+      const layout = endingAt(Math.min(last, Math.ceil(begun / stride) * stride))
+      const { earlier, end } = layout.scroll
+      if (earlier <= Math.max(0, Math.min(begun - 1, end - 2 * stride))) return layout
+    }
+    return endingAt(begun)
   }
-  return endingAt(begun)
+  if (back <= 0) return atCursor()
+  const beginningOf = (end: number): number =>
+    (end < begun ? endingAt(end) : atCursor()).scroll.earlier
+  let end = Math.min(begun, Math.max(1, roundStart(items.all, begun - back)))
+  // At the beginning of the run, the view stays full.
+  while (
+    end < begun &&
+    endingAt(end).scroll.earlier === 0 &&
+    endingAt(end + 1).scroll.earlier === 0
+  )
+    end++
+  const layout = endingAt(end)
+  return { ...layout, scroll: { ...layout.scroll, later: nextEnd(layout.scroll, beginningOf) } }
 }
