@@ -75,6 +75,8 @@ export interface MessageStyle {
   readonly dashed?: boolean
   /** Lets differently labelled messages collapse: `DATA #1` … `DATA #64` become `DATA × 64`. */
   readonly train?: string
+  /** A former label, by which stored steps still find it. */
+  readonly alias?: string
   /** Keeps it with its request even if its tone is not `reply`. Reply packets have this by default. */
   readonly isReply?: boolean
   /** The receivers that it has not reached when the run ends. */
@@ -91,6 +93,8 @@ export interface Stage {
   readonly tone: Tone
   /** Replaces `text` where the Timeline gives the stage its own part of the bar. */
   readonly ownText?: string
+  /** A former text, by which stored steps still find it. */
+  readonly alias?: string
 }
 
 export interface SummaryStyle extends MessageStyle {
@@ -214,7 +218,7 @@ export interface Lesson extends LessonRun {
     to: When | undefined,
     where: Where,
     label: string,
-    options?: Durability & { readonly tone?: Tone; readonly stages?: readonly Stage[] },
+    options?: Durability & Pick<SummaryStyle, 'tone' | 'stages' | 'alias'>,
   ): void
   /** Begins a part of a session, such as a command. With sections, rows are compact and stay in place within each. */
   section(from: When, figure?: string): void

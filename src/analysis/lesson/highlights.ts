@@ -79,15 +79,19 @@ export class Highlights {
     return [...this.of(reason), ...(reason === 'cut off' ? this.of('lost') : [])]
   }
 
+  /** The patterns that match an item's label, or its former one. */
+  ofLabel({ label, alias = '', node }: Item): string[] {
+    return [label, alias].flatMap((each) => this.of(each, node.name))
+  }
+
   /** The patterns that match an item's label, its train, or a loss within the first `prefix` records. */
-  ofItem({ label, train, node, arrivals }: Item, prefix: number): string[] {
+  ofItem(item: Item, prefix: number): string[] {
     if (this.ofLabels.length === 0) return []
+    const { train = '', node, arrivals } = item
     const losses = arrivals.flatMap(({ lost, at }) =>
       lost && at < prefix ? this.ofLoss(lost) : [],
     )
-    return [
-      ...new Set([...this.of(label, node.name), ...losses, ...this.of(train ?? '', node.name)]),
-    ]
+    return [...new Set([...this.ofLabel(item), ...losses, ...this.of(train, node.name)])]
   }
 
   /** For each pattern, newest first: its items between two prefixes, or else the last one before. */

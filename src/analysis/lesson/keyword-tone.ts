@@ -15,15 +15,14 @@ interface Thing extends Timed {
 }
 
 function thingsOfItem(model: LessonModel, item: Item): Thing[] {
-  const { at, label, train = '', tone, stages = [], arrivals, node } = item
+  const { at, label, train = '', alias = '', tone, stages = [], arrivals, node } = item
   const losses = arrivals.flatMap((arrival): Thing[] => {
     const fate = fateOf(model, item, arrival)
     const tone = fate === 'refused' ? 'timer' : 'loss'
     return fate ? [fate, arrival.lost ?? ''].map((text) => ({ at: arrival.at, text, tone })) : []
   })
-  return [{ at, text: label, tone }, { at, text: train, tone }, ...stages, ...losses].map(
-    (thing) => ({ ...thing, owner: node.name }),
-  )
+  const names = [label, train, alias].map((text) => ({ at, text, tone }))
+  return [...names, ...stages, ...losses].map((thing) => ({ ...thing, owner: node.name }))
 }
 
 /** A row has the tone of its last value. */

@@ -90,6 +90,8 @@ export interface Item extends Timed, OfPower {
   readonly arrivals: readonly (Arrival<LessonNode> & { readonly taken?: RecordIndex })[]
   readonly dashed?: boolean
   readonly train?: string
+  /** A former label, by which stored steps still find it. */
+  readonly alias?: string
   readonly isReply?: boolean
   /** All the items that this one stands for, if it is a collapsed repeat. */
   readonly repeats?: readonly Item[]

@@ -28,6 +28,8 @@ export interface Look {
   readonly isState?: boolean
   /** What to write, from the longest form to the shortest. By default they are derived from the label. */
   readonly forms?: readonly string[]
+  /** A former label, by which stored steps still find it. */
+  readonly alias?: string | undefined
   /** When a running timer will fire, in ns. */
   readonly due?: number
   /** They divide the bar. One that is too narrow for that has the tone of the latest. */
@@ -36,7 +38,7 @@ export interface Look {
   readonly isSummary?: boolean
 }
 
-export interface Stage extends Pick<Look, 'label' | 'tone' | 'forms'> {
+export interface Stage extends Pick<Look, 'label' | 'tone' | 'forms' | 'alias'> {
   readonly at: RecordIndex
   /** The label of a bar that is too narrow to divide. */
   readonly brief: string

@@ -49,9 +49,10 @@ function transactionStage(
 /** The bar of a transaction that a system draws itself. */
 export const withPhases = (item: Item): Span & Look => ({
   ...item,
-  stages: item.stages?.map(({ at, text, ownText = text, tone }) =>
-    transactionStage(at, ownText, tone, at <= item.at, item.isSummary),
-  ),
+  stages: item.stages?.map(({ at, text, ownText = text, tone, alias }) => ({
+    ...transactionStage(at, ownText, tone, at <= item.at, item.isSummary),
+    alias,
+  })),
 })
 
 function barOf(name: string, end: RecordIndex, phases: readonly Phase[]): Span & Look {

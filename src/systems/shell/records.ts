@@ -12,6 +12,8 @@ export const Rule = {
   lost: 'lost program',
   retry: 'retries a recipe',
   kill: 'kills a job',
+  /** Stated at the `changeWrites` of a deletion, whose fields are those of a write. */
+  deletion: 'deletion',
 } as const
 
 /** What follows it in a rule is the cause in a few words. */

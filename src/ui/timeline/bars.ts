@@ -131,10 +131,11 @@ function partsOf(
   if (!first) return [{ at, end, lookAt: (prefix) => track.lookOf(span, prefix) }]
   const whole = (prefix: number): Look => {
     const stage = latest(stages, prefix) ?? first
-    const { label, tone, brief, forms = [] } = { ...stage, ...stage.whole }
+    const { label, alias, tone, brief, forms = [] } = { ...stage, ...stage.whole }
     return {
       ...look,
       label,
+      alias,
       tone,
       isSummary: tone !== 'group',
       forms: tone === 'group' ? forms : [label, brief, brief.replace(' ✓', '')],
@@ -189,7 +190,8 @@ function barsOf(plot: Plot, { track, spans, levels }: Stack, y: number, height: 
         if (isMark) taken[level] = x + box.width + 1
         const isMarked =
           end >= (look.isState ? prefix : (step?.from ?? 0)) && (spans?.length ?? 0) <= MOST_TARGETS
-        const matches = isMarked ? highlights.of(look.label, track.name) : []
+        const names = isMarked ? [look.label, look.alias ?? ''] : []
+        const matches = [...new Set(names.flatMap((name) => highlights.of(name, track.name)))]
         // Written beside a group that has ended, its last members would seem to remain.
         const isState = look.isState || (look.tone === 'group' && at > span.at)
         const isMinor = end < span.end || (isState ? end < prefix : own !== track && end > at)

@@ -73,9 +73,8 @@ function lasts(trace: Trace, record: Captioned, prefix: number, ...ends: string[
   )
 }
 
-/** Such as `write b and delete a`, given the verb for the files that stay. Without a commit, either may be meant. */
-function changesOf({ writes, deletes, outcome }: Transaction, verb: string): string {
-  if (outcome !== 'committed') return `change ${listed(writes, 'files')}`
+/** Such as `write b and delete a`, given the verb for the files that stay. */
+function changesOf({ writes, deletes }: Transaction, verb: string): string {
   const kept = writes.filter((file) => !deletes.includes(file))
   const parts = [
     ...(kept.length > 0 ? [`${verb} ${listed(kept, 'files')}`] : []),

@@ -3,6 +3,7 @@
 import type { Descriptions } from '../../../analysis/descriptions.ts'
 import { processName } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
+import { isDeletion } from './deletions.ts'
 
 const quote = (text: string): string =>
   `“${text.replaceAll('\n', '↵').replaceAll('**', '* *').slice(0, 80)}”`
@@ -40,8 +41,10 @@ export const descriptions = {
     `${who} tries to commit its changes as **T${transaction}**.`,
   changeReads: ({ version, path }) =>
     `The transaction depends on version ${version} of ${quote(path)}.`,
-  changeWrites: ({ version, path }) =>
-    `The transaction writes version ${version} of ${quote(path)}.`,
+  changeWrites: ({ trace, index, version, path }) =>
+    isDeletion(trace, index)
+      ? `The transaction deletes ${quote(path)}, as version ${version}.`
+      : `The transaction writes version ${version} of ${quote(path)}.`,
   replicaStored: ({ who, version, path }) =>
     `${who} has ${version < 0 ? 'deleted' : `**version ${version}** of`} ${quote(path)}.`,
   replicaCaughtUp: ({ files }) =>

@@ -7,7 +7,7 @@ import { describeReasons } from './command-reasons.ts'
 import { commandTable } from './command-table.ts'
 import { describeCommandWork } from './command-work.ts'
 import { describeHints, showsHints } from './hints.ts'
-import { messageNamer } from './message-names.ts'
+import { labelled, messageNamer } from './message-names.ts'
 import { describeReplicas, type ReplicaState } from './replica-chips.ts'
 import { describeSmallStage } from './small-stage.ts'
 import { describeStage } from './stage.ts'
@@ -289,7 +289,11 @@ function diskFigure(lesson: Lesson, replicas: FigureSource): FigureSource {
 
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables', 'groups', 'timeouts', 'duplicates')
-  lesson.nameMessages(messageNamer(lesson.trace, lesson.packets))
+  const nameOf = messageNamer(lesson.trace, lesson.packets)
+  lesson.nameMessages((packet) => {
+    const name = nameOf(packet)
+    return name === null ? null : labelled(name)
+  })
   describeMachines(lesson)
   const { trace } = lesson
   const servers = [

@@ -46,7 +46,7 @@ function summaryOf(transaction: Transaction): Effect {
 }
 
 function transactionEffects(transaction: Transaction): Effects {
-  const { reads, writes, votes, proposed, stale } = transaction
+  const { reads, writes, deletes, votes, proposed, stale } = transaction
   const at = (labels: readonly string[], record: RecordIndex): Effect[] =>
     labels.map((label) => ({ label, record }))
   return {
@@ -59,7 +59,14 @@ function transactionEffects(transaction: Transaction): Effects {
           record: index,
         })),
       },
-      { title: 'Wrote', items: at(writes, proposed) },
+      {
+        title: 'Wrote',
+        items: at(
+          writes.filter((file) => !deletes.includes(file)),
+          proposed,
+        ),
+      },
+      { title: 'Deleted', items: at(deletes, proposed) },
       {
         title: 'Votes',
         items: votes.map(({ host, vote, index }) => ({

@@ -1,6 +1,7 @@
 /** The names of the messages that a lesson shows. Codes are matched by number, because their labels belong to other systems. */
 
 import { NONE, type Packet, type Trace } from '../../../analysis/api.ts'
+import { stagesDeletion } from './deletions.ts'
 
 /** By request code: the request's name, and its reply's. */
 const NAMES: Readonly<Record<number, readonly [string, string?]>> = {
@@ -28,8 +29,14 @@ const NAMES: Readonly<Record<number, readonly [string, string?]>> = {
   1030: ['FIND', 'HERE'],
   1031: ['PRINT', 'DONE'],
 }
+const STAGE_CHANGE = 1013
+const DELETE = ['DELETE', 'OK'] as const
 const FAILED = 309
 const MORE_SPACE = 1000
+
+/** Stored steps know a deletion as a WRITE, which is the request that carries it. */
+export const labelled = (label: string): { label: string; alias?: string } =>
+  /^DELETE\b/.test(label) ? { label, alias: label.replace('DELETE', 'WRITE') } : { label }
 
 /** Null for housekeeping and for messages within one host. */
 export function messageNamer(
@@ -42,6 +49,12 @@ export function messageNamer(
     packets
       .filter(({ type }) => type === 'SEND')
       .map((packet) => [packet.exchange, codeOf(packet)]),
+  )
+  const deletions = new Set(
+    packets
+      .filter((each) => each.type === 'SEND' && codeOf(each) === STAGE_CHANGE)
+      .filter((each) => stagesDeletion(trace, each))
+      .map(({ exchange }) => exchange),
   )
   const answered = new Map(
     packets
@@ -56,7 +69,7 @@ export function messageNamer(
     const { type, exchange, text } = packet
     if (type === 'DESTROY') return 'KILL'
     const request = requests.get(exchange) ?? 0
-    const names = NAMES[request]
+    const names = deletions.has(exchange) ? DELETE : NAMES[request]
     if (!names || packet.entity === exchange || trace.localName(packet.entity).includes('-via-'))
       return null
     if (type === 'DATA') return request === 253 ? 'PAGE' : null

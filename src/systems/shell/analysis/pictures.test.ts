@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { Highlights } from '../../../analysis/lesson/highlights.ts'
 import { trial } from '../../../testing/trial.ts'
 import { loadLessonModel } from '../../../ui/picture/load-model.ts'
 import { sceneOf } from '../../../ui/picture/scene.ts'
@@ -207,7 +208,41 @@ test('the captions tell a deletion from a write', async () => {
   expect(captions).toContain('to write old.c and delete main.c, as transaction T2.')
   expect(captions).not.toMatch(/(write|keep) util\.c/)
   const undecided = await session([100, 'W2', 'rm util.c'], [170, 'crash', 'W2'])
-  expect(captionsOf(undecided)).toContain('W2 asks the file servers to change util.c')
+  expect(captionsOf(undecided)).toContain('W2 asks the file servers to delete util.c')
+})
+
+test.each([
+  ['committed', []],
+  ['aborted', [[170, 'reboot', 'W2']]],
+])('a deletion that is %s is never drawn as a write', async (outcome, faults) => {
+  const model = await session([100, 'W2', 'rm util.c'], ...faults)
+  expect(transactionsOf(model.trace)).toMatchObject([{ outcome, deletes: ['util.c'] }])
+  const items = [...model.unfolded.all, ...model.overview.all]
+  const texts = items.flatMap(({ label, stages = [] }) => [
+    label,
+    ...stages.map(({ text }) => text),
+  ])
+  expect(texts).toEqual(expect.arrayContaining(['DELETE util.c', 'T1: delete util.c']))
+  expect(texts.filter((text) => /writ/i.test(text))).toEqual([])
+})
+
+test('a stored step still finds a deletion by the labels of a write', async () => {
+  const model = await session([100, 'W2', 'rm util.c'])
+  const show = { messages: ['WRITE util.c'] }
+  expect(arrowsOf(pictureOf(model, 900, { show }).diagram)).toContain('DELETE util.c')
+  const highlights = new Highlights(['WRITE*', 'T1: write util.c'], model)
+  const lit = model.overview.all.filter((item) => highlights.ofItem(item, 0).length > 0)
+  expect(new Set(lit.map(({ label }) => label))).toEqual(
+    new Set(['DELETE util.c', 'T1: delete util.c']),
+  )
+})
+
+test('a move both writes and deletes, and a later write of the old name is a write', async () => {
+  const model = await session([100, 'W2', 'mv main.c old.c'], [900, 'W2', 'echo x > main.c'])
+  const labels = model.overview.all.map(({ label }) => label)
+  expect(labels).toEqual(
+    expect.arrayContaining(['T1: change old.c, main.c', 'WRITE main.c', 'T2: write main.c']),
+  )
 })
 
 test.each([

@@ -17,7 +17,16 @@ export interface Round {
   readonly exchanges: Named[][]
 }
 
-const TO_REPLICAS = new Set(['READ', 'LIST', 'WRITE', 'VALIDATE', 'PREPARE', 'COMMIT', 'ABORT'])
+const TO_REPLICAS = new Set([
+  'READ',
+  'LIST',
+  'WRITE',
+  'DELETE',
+  'VALIDATE',
+  'PREPARE',
+  'COMMIT',
+  'ABORT',
+])
 
 /** A request that is put only after a timeout begins a new round. */
 const LONGEST_ROUND_NS = 2.5e8

@@ -70,6 +70,12 @@ function describeGroups(lesson: Lesson): void {
   }
 }
 
+/** What a transaction does to its files, as a verb and as a phase. */
+function verbsOf({ writes, deletes }: Transaction): readonly [string, string] {
+  if (deletes.length === 0) return ['write', 'writing']
+  return deletes.length === writes.length ? ['delete', 'deleting'] : ['change', 'changing']
+}
+
 /** The bar's label as the transaction goes through its phases. */
 function stagesOf(lesson: Lesson, transaction: Transaction, voting: RecordIndex): Stage[] {
   const { name, host, coordinator, writes, from, proposed, to, outcome, stale } = transaction
@@ -80,7 +86,7 @@ function stagesOf(lesson: Lesson, transaction: Transaction, voting: RecordIndex)
   const firstYes = transaction.votes.find(({ vote }) => vote === 'yes')?.index ?? NONE
   const phases: [RecordIndex, string, Tone][] = [
     [from, transaction.isExplicit ? 'open' : 'reading', 'timer'],
-    [proposed, 'writing', 'timer'],
+    [proposed, verbsOf(transaction)[1], 'timer'],
     [voting, 'voting', 'timer'],
     [stale?.index ?? NONE, 'has a stale read', 'timer'],
     [Math.max(crash?.index ?? NONE, firstYes), 'blocked', 'loss'],
@@ -92,7 +98,8 @@ function stagesOf(lesson: Lesson, transaction: Transaction, voting: RecordIndex)
     .map(([at, phase, tone]) => {
       const subject = `${name} on ${host}${at >= proposed && what ? `: ${cut(what)}` : ''}`
       const text = `${subject} · ${overWholeBar(phase, at <= startOf(transaction))}`
-      return { at, tone, text, ownText: `${subject} · ${phase}` }
+      const former = at === proposed && { alias: `${subject} · writing` }
+      return { at, tone, text, ownText: `${subject} · ${phase}`, ...former }
     })
 }
 
@@ -111,7 +118,7 @@ function describeTransactions(lesson: Lesson): void {
   for (const transaction of transactionsOf(lesson.trace).toSorted(
     (a, b) => startOf(a) - startOf(b),
   )) {
-    const { name, ids, to, writes, deletes, votes, decisions, command, coordinator } = transaction
+    const { name, ids, to, writes, votes, decisions, command, coordinator } = transaction
     const topics = (at: RecordIndex): void =>
       lesson.topic(at, commandTopic(command), ...transactionTopics(transaction))
     const from = startOf(transaction)
@@ -120,9 +127,10 @@ function describeTransactions(lesson: Lesson): void {
       transaction,
       Math.min(NONE, ...ids.flatMap((id) => prepares.get(id) ?? [])),
     )
-    const verb = deletes.length === writes.length ? 'delete' : 'write'
-    const label = writes.length > 0 ? `${name}: ${verb} ${cut(writes.join(', '))}` : name
-    lesson.span(from, to, laneFor(from, to), label, { tone: 'timer', durable: true, stages })
+    const labelWith = (verb: string): string =>
+      writes.length > 0 ? `${name}: ${verb} ${cut(writes.join(', '))}` : name
+    const style = { tone: 'timer', durable: true, stages, alias: labelWith('write') } as const
+    lesson.span(from, to, laneFor(from, to), labelWith(verbsOf(transaction)[0]), style)
     topics(from)
     const decision = decisions.find(
       ({ host, name: id }) => host === coordinator && id === ids.at(-1),

@@ -1,6 +1,7 @@
 /** The transactions of a session, each from `begin` or its first read to its outcome. */
 import type { EntityId, LessonRecord, Packet, RecordIndex, Trace } from '../../../analysis/api.ts'
 import { NONE, perTrace, pushTo, recordsOf } from '../../../analysis/api.ts'
+import { isDeletion } from './deletions.ts'
 import { baseName, commandOf, commandTopic } from './work.ts'
 
 type Read = LessonRecord<'quorumReadEnded' | 'changeReads'>
@@ -27,7 +28,7 @@ export interface Transaction {
   outcome?: 'committed' | 'aborted' | undefined
   readonly reads: Read[]
   writes: string[]
-  /** Those of its writes that are deletions. The trace shows them only once it has committed. */
+  /** Those of its writes that are deletions. */
   deletes: string[]
   readonly votes: LessonRecord<'voted'>[]
   readonly decisions: LessonRecord<'decided'>[]
@@ -55,8 +56,6 @@ type Relevant = LessonRecord<(typeof KINDS)[number]>
 class Reader {
   readonly all: Transaction[] = []
   readonly byId = new Map<string, Transaction>()
-  /** The versions that each transaction's latest attempt writes. */
-  readonly versions = new Map<Transaction, LessonRecord<'changeWrites'>[]>()
   private readonly trace: Trace
   /** By process: the transaction that it may still continue. */
   private readonly current = new Map<EntityId, Transaction>()
@@ -101,7 +100,6 @@ class Reader {
     const transaction = known && known.outcome !== 'committed' ? known : this.open(record, false)
     transaction.ids.push(`T${record.transaction}`)
     this.byId.set(`T${record.transaction}`, transaction)
-    this.versions.delete(transaction)
     Object.assign(transaction, {
       command: commandOf(this.trace, entity, index),
       coordinator: this.trace.localName(this.trace.parentOf(record.coordinator)),
@@ -109,6 +107,7 @@ class Reader {
       to: NONE,
       outcome: undefined,
       writes: [],
+      deletes: [],
     })
   }
 
@@ -149,7 +148,7 @@ class Reader {
       own?.reads.push(record)
     else if (type === 'changeWrites' && own) {
       own.writes.push(baseName(record.path))
-      pushTo(this.versions, own, record)
+      if (isDeletion(this.trace, index)) own.deletes.push(baseName(record.path))
     } else if (type === 'voted') this.byId.get(record.name)?.votes.push(record)
     else if (type === 'decided') {
       const transaction = this.byId.get(record.name)
@@ -177,10 +176,6 @@ const read = perTrace((trace) => {
       .sort((a, b) => a.index - b.index)
     if (first && first.index < transaction.to && transaction.outcome !== 'committed')
       transaction.stale = first
-    if (transaction.outcome === 'committed')
-      transaction.deletes = (reader.versions.get(transaction) ?? [])
-        .filter(({ path, version }) => stored.get(path)?.some((each) => each.version === -version))
-        .map(({ path }) => baseName(path))
   }
   return reader
 })

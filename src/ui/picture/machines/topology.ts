@@ -178,7 +178,7 @@ function drawMessages(sketch: Sketch, moment: Moment, topology: Topology): void 
   for (const { item, at } of [...arrows, ...trails.reverse()]) {
     // One label per route, and one for a whole trail.
     const route = String(at?.map(Math.round))
-    const matches = [...highlights.of(item.label, item.node.name), ...matchesOf(moment, item)]
+    const matches = [...highlights.ofLabel(item), ...matchesOf(moment, item)]
     if (!at) continue
     sketch.highlights.push({ matches, box: boxAround(at, 8, 8) })
     if (labelled.has(route) || (item.end < prefix && labelled.has(item.label))) continue

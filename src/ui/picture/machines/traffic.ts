@@ -99,7 +99,7 @@ function drawFrame(sketch: Sketch, moment: Moment, cable: Cable, item: Item): bo
     drawPill(sketch, cable, x, `${item.label} → ${receivers}`, item.tone) ??
     drawPill(sketch, cable, x, item.label, item.tone)
   if (!box) return false
-  sketch.highlight(box, moment.highlights.of(item.label, item.node.name), 11)
+  sketch.highlight(box, moment.highlights.ofLabel(item), 11)
   addTarget(sketch, moment, item, 'On the network', box)
   return true
 }
@@ -140,13 +140,7 @@ function drawWaiting(sketch: Sketch, moment: Moment, cable: Cable, all: readonly
     const own = boxOf(text)
     const beside = (isSplit ? [0, -48, 48] : []).map((dx) => ({ ...own, x: own.x + dx }))
     const box = sketch.firstFree(beside) ?? own
-    sketch.chip(
-      box,
-      text,
-      fate?.tone ?? item.tone,
-      moment.highlights.of(item.label, item.node.name),
-      8,
-    )
+    sketch.chip(box, text, fate?.tone ?? item.tone, moment.highlights.ofLabel(item), 8)
     const placeOf = (each: Waiting): string =>
       `${{ waiting: 'Waiting at', arrived: 'Arrived at', lost: 'Lost on its way to', refused: 'Refused by', 'cut off': 'Cut off from' }[each.state]} ${each.node.name}`
     if (items.size === 1) addTarget(sketch, moment, item, placeOf({ item, node, state }), box)

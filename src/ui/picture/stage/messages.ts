@@ -113,7 +113,7 @@ function tokensOf(
   const resting = new Map<Flight, Token>()
   for (const flight of bus ? [] : flights) {
     const { item, fate, hasArrived } = flight
-    const isLabelled = fate ? highlights.of(item.label, item.node.name).length > 0 : hasArrived
+    const isLabelled = fate ? highlights.ofLabel(item).length > 0 : hasArrived
     const isNamed = hasArrived && named.has(item)
     const box = isLabelled && !isNamed && clearLabel(sketch, flight, flights, obstacles)
     if (!box) continue
@@ -192,12 +192,12 @@ export function drawMessages(
     const { item, fate, arrival } = token
     const box = fate ? markFailure(sketch, token, fate, layout) : drawToken(sketch, token)
     // A token is the heaviest thing on the stage already, so it needs no outline.
-    const matches = fate ? highlights.ofLoss(fate) : highlights.of(item.label, item.node.name)
+    const matches = fate ? highlights.ofLoss(fate) : highlights.ofLabel(item)
     if (fate) sketch.highlight(box, matches, box.height / 2)
     else if (matches.length > 0) sketch.highlights.push({ matches, box })
     if (fate && token.label) {
       sketch.label(grown(token.label.box, -2), item.label, item.tone)
-      sketch.highlights.push({ matches: highlights.of(item.label, item.node.name), box })
+      sketch.highlights.push({ matches: highlights.ofLabel(item), box })
     }
     const isCopy =
       layout.bus && !fate && token !== tokens.find((each) => each.item === item && !each.fate)

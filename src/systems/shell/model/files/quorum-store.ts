@@ -171,7 +171,15 @@ export class QuorumStore implements Store {
     const tid = begun.value
     yield* Emit('changeProposed', { coordinator, transaction: tid })
     for (const [path, version] of change.reads) yield* Emit('changeReads', { version, path })
-    for (const { path, version } of change.writes) yield* Emit('changeWrites', { version, path })
+    for (const { path, version, type } of change.writes) {
+      yield* Emit('changeWrites', { version, path })
+      if (type === 'absent')
+        yield* Because(
+          `proposes to mark ${baseName(path)} as deleted`,
+          'without such a mark, a stale replica could bring it back',
+          Rule.deletion,
+        )
+    }
     let sites = 0
     for (const [volume, part] of this.byVolume(change)) {
       const query = {
