@@ -163,7 +163,7 @@ test('a message that an earlier partition stops is not blamed on the user’s', 
 
 test('a chance delay of another machine does not hide the work that a crash prevents', async () => {
   const { title } = await tell('hundred-workstations', ['325ms:crash:W8'], { seconds: 15 })
-  expect(title).toBe('W8’s request and 22 other operations do not take place')
+  expect(title).toBe('W8 crashes before its first request')
 })
 
 test.each([

@@ -2,7 +2,6 @@
 
 import { decisionSentence, decisionsAt } from '../analysis/lesson/work.ts'
 import { literal } from '../analysis/marks.ts'
-import { capital } from '../analysis/names.ts'
 import { isCall } from '../trace/calls.ts'
 import { NONE } from '../trace/record.ts'
 import type { Decision, Operation } from '../trace/work.ts'
@@ -14,6 +13,7 @@ import { failureOf, newFailures } from './failures.ts'
 import { inheritedIn, repeatsViolation } from './harms.ts'
 import { aboutValues, metricHeadline, violationWords } from './headline.ts'
 import { type LineKey, listOf, stoppedBy } from './list.ts'
+import { missingWork } from './missing-work.ts'
 import {
   delayOf,
   differs,
@@ -22,7 +22,6 @@ import {
   isAmount,
   isGood,
   isSlower,
-  operationName,
   type Pair,
   type TimedOperation,
   takesOtherTime,
@@ -98,22 +97,6 @@ function withViolation(context: Context, account: Account): Account {
     comparison: account.comparison.filter(({ before }) => before === ''),
     witness,
   }
-}
-
-/** Names the operations that only the baseline has, since the run has no sentence for them. */
-function missingWork({ pairs }: Context): string {
-  const missing = pairs.filter((each) => differs(each) && !each.after).map(eitherOf)
-  const [first] = missing
-  if (!first) return ''
-  const isRepeated = pairs.some(
-    ({ after }) => after && operationName(after) === operationName(first),
-  )
-  const name = capital(operationName(first, isRepeated ? 'next' : ''))
-  const others =
-    missing.length === 2 ? 'one other operation' : `${missing.length - 1} other operations`
-  return missing.length === 1
-    ? `${name} does not take place.`
-    : `${name} and ${others} do not take place.`
 }
 
 /** Without a subject, the headline names the work that the fault prevents, or else the fault itself. */

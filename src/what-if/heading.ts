@@ -1,8 +1,8 @@
 /** A line's heading, for the outcomes that an experiment's headline would not describe well in the map's list. */
 import type { Ending } from '../experiment/ending.ts'
 import type { ExplainedRun } from '../experiment/explanation.ts'
+import { crashBefore } from '../experiment/missing-work.ts'
 import { differs, type Pair } from '../experiment/operations.ts'
-import { NONE } from '../trace/record.ts'
 import { fewOrCounted } from '../trace/words.ts'
 
 /** A headline names only one of the machines that wait, and which one depends on the instant of the fault. */
@@ -15,13 +15,8 @@ function allWaiting({ evidence, alsoWaiting: names = [] }: Ending): string | und
 /** The only effect of a crash may be that its machine never begins one operation. */
 function crashBeforeWork({ model }: ExplainedRun, pairs: readonly Pair[]): string | undefined {
   const [only, ...others] = pairs.filter(differs)
-  if (!only?.before || only.after || only.before.isShared || others.length > 0) return undefined
-  const { host, machine, label, startNs } = only.before
-  const isDown = model.outages.some(
-    ({ host: its, at, end }) => its === host && end === NONE && model.trace.time(at) <= startNs,
-  )
-  const isRepeated = pairs.some(({ after }) => after?.host === host && after.label === label)
-  return isDown ? `${machine} crashes before its ${isRepeated ? 'next ' : ''}${label}` : undefined
+  if (!only?.before || only.after || others.length > 0) return undefined
+  return crashBefore(model, pairs, [only.before])
 }
 
 export const headingOf = (

@@ -126,13 +126,13 @@ export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolea
           This was so at {unbroken(moment(passedNs))}. The picture shows a later instant.
         </p>
       )}
-      <Harms harms={harms} kind="violation" />
+      <Harms harms={harms} kind="violation" headline={step.title} />
       <PlainFold plain={isDecided ? explanation.plain : undefined}>
         {unsettledNs ? (
           <p className="run-end">This is still so when the run ends, at {moment(unsettledNs)}.</p>
         ) : null}
         {isDecided && hasTable ? <Comparison explanation={explanation} /> : null}
-        <Harms harms={harms} kind="operation" />
+        <Harms harms={harms} kind="operation" headline={step.title} />
         <EventList
           label="Events"
           lines={isDecided ? lines : lines.slice(0, happened)}

@@ -1,6 +1,7 @@
 /** What else goes wrong in an experiment's run, under its headline. */
 import type { ReactElement } from 'react'
 import type { Harm } from '../../experiment/explanation.ts'
+import { asTitle } from '../../experiment/sentences.ts'
 import { Bold } from '../controls/bold.tsx'
 
 /** The rest are folded, so that the list of events stays in view. */
@@ -15,18 +16,31 @@ const LEADS = {
   operation: { earlier: 'Before your change: ', now: '', later: 'Later: ' },
 }
 
-export const harmSentence = ({ kind, sentence, usual, count, when }: Harm): string =>
-  usual
+/** For a violation that is itself the headline. */
+const OF_HEADLINE = {
+  earlier: 'The **violation** comes before your change.',
+  now: 'The **violation** also occurs without your change.',
+  later: 'The **violation** comes later, also without your change.',
+}
+
+export function harmSentence(harm: Harm, headline: string): string {
+  const { kind, sentence, usual, count, when = 'now' } = harm
+  if (kind === 'violation' && asTitle(sentence) === headline)
+    return usual ? `This is a **violation**. Without your change: ${usual}` : OF_HEADLINE[when]
+  return usual
     ? `**Violation**: ${sentence} Without your change: ${usual}`
-    : `${LEADS[kind][when ?? 'now']}${sentence}${count > 1 ? ` (${count}\u00a0times)` : ''}`
+    : `${LEADS[kind][when]}${sentence}${count > 1 ? ` (${count}\u00a0times)` : ''}`
+}
 
 interface Props {
   readonly harms: readonly Harm[] | undefined
   readonly kind: Harm['kind']
+  readonly headline: string
 }
 
-export function Harms({ harms = [], kind }: Props): ReactElement | null {
-  const sentences = [...new Set(harms.filter((each) => each.kind === kind).map(harmSentence))]
+export function Harms({ harms = [], kind, headline }: Props): ReactElement | null {
+  const own = harms.filter((each) => each.kind === kind)
+  const sentences = [...new Set(own.map((each) => harmSentence(each, headline)))]
   if (sentences.length === 0) return null
   const lines = sentences.map((text) => (
     <p key={text}>

@@ -80,7 +80,9 @@ function experimentSentence(state: AppState): string {
   const isListed = isResult && !isListFolded(state)
   const harms = (isResult && explanationHere(state)?.harms) || []
   const lines = [
-    ...harms.filter(({ kind }) => isListed || kind === 'violation').map(harmSentence),
+    ...harms
+      .filter(({ kind }) => isListed || kind === 'violation')
+      .map((harm) => harmSentence(harm, step.title)),
     ...(isListed ? listHere(state).map((cause) => cause.sentence) : []),
   ]
   return [

@@ -25,7 +25,7 @@ testReasons('commit-bill', [
   [
     ['100ms:crash:C'],
     {},
-    /^C’s transaction does not take place$/,
+    /^C crashes before its transaction$/,
     /Its program dies with the machine/,
   ],
   [['859ms:crash:C'], THREE_PHASE, /commits/, /even without the coordinator/],

@@ -16,7 +16,7 @@ testReasons('whole-file-or-pages', [
   [
     ['59000ms:crash:C'],
     {},
-    /^C’s read from P and 8 other operations do not take place$/,
+    /^C crashes before its read from P and 8 other operations$/,
     /^C crashes/m,
   ],
 ])

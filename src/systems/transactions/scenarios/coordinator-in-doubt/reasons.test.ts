@@ -3,7 +3,7 @@ import { stated, testReasons } from '../../../../testing/told.ts'
 testReasons(
   'coordinator-in-doubt',
   [
-    [['181ms:crash:B'], {}, /^B’s read does not take place$/, /^B crashes/m],
+    [['181ms:crash:B'], {}, /^B crashes before its read$/, /^B crashes/m],
     [
       ['180ms:crash:C'],
       { crashPoint: 'never' },

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../registry/catalogue.ts'
+import { explainedRun } from '../testing/experiments.ts'
+import { faultsIn } from '../testing/told.ts'
+import { explain } from './explain.ts'
+
+test.each([
+  ['0.5ms:crash:P1', '1', 'P1 crashes before its request to enter'],
+  ['3ms:crash:P3', '1', 'P3 crashes before its request to enter'],
+  ['0.5ms:crash:P1', '2', 'P1 crashes before its first request to enter'],
+])(
+  '%s with %s entries: the headline says why the work is missing',
+  async (fault, entries, title) => {
+    const document = libraryDocument('mutual-exclusion')
+    const inputs = { parameters: { algorithm: 'central', entries }, seed: 22 }
+    const baseline = await explainedRun(document, inputs)
+    const run = await explainedRun(document, { ...inputs, interventions: faultsIn(fault) })
+    expect(explain({ document, run, baseline }).title).toBe(title)
+  },
+)

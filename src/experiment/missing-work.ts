@@ -1,0 +1,42 @@
+/** Words for the operations that only the baseline has, since the run has no sentence for them. */
+import type { LessonModel } from '../analysis/lesson/model.ts'
+import { capital } from '../analysis/names.ts'
+import { NONE } from '../trace/record.ts'
+import type { Context } from './context.ts'
+import { differs, eitherOf, operationName, type Pair, type TimedOperation } from './operations.ts'
+
+const isRepeated = (pairs: readonly Pair[], missing: TimedOperation): boolean =>
+  pairs.some(({ after }) => after && operationName(after) === operationName(missing))
+
+const othersOf = ({ length }: readonly unknown[]): string =>
+  length === 1 ? 'one other operation' : `${length} other operations`
+
+/** Such as “P1 crashes before its request to enter”, if all these operations are those of a machine that is down for good. */
+export function crashBefore(
+  { outages, trace }: LessonModel,
+  pairs: readonly Pair[],
+  [first, ...rest]: readonly TimedOperation[],
+): string | undefined {
+  if (!first || first.isShared || rest.some(({ host }) => host !== first.host)) return undefined
+  const { host, machine, label, startNs } = first
+  const isDown = outages.some(
+    ({ host: its, at, end }) => its === host && end === NONE && trace.time(at) <= startNs,
+  )
+  if (!isDown) return undefined
+  const areAlike = rest.every((each) => each.label === label)
+  const ordinal = isRepeated(pairs, first) ? 'next ' : rest.length > 0 && areAlike ? 'first ' : ''
+  return `${machine} crashes before its ${ordinal}${label}${areAlike ? '' : ` and ${othersOf(rest)}`}`
+}
+
+/** A sentence, or empty if no operation is missing. */
+export function missingWork({ run, pairs }: Context): string {
+  const missing = pairs.filter((each) => differs(each) && !each.after).map(eitherOf)
+  const [first, ...rest] = missing
+  if (!first) return ''
+  const crash = crashBefore(run.model, pairs, missing)
+  if (crash) return `${crash}.`
+  const name = capital(operationName(first, isRepeated(pairs, first) ? 'next' : ''))
+  return rest.length === 0
+    ? `${name} does not take place.`
+    : `${name} and ${othersOf(rest)} do not take place.`
+}
