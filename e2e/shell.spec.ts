@@ -5,7 +5,7 @@ const terminal = (page, host) => page.getByRole('region', { name: `Terminal on $
 const output = (page, host = 'W1') => terminal(page, host).getByRole('log')
 const prompt = (page, host = 'W1') => terminal(page, host).getByRole('textbox')
 const clock = (page) => page.getByRole('timer', { name: 'Time' })
-const picture = (page) => page.locator('svg[data-highlights]')
+const picture = (page) => page.locator('.picture-place')
 
 async function type(app, line, host = 'W1') {
   await prompt(app.page, host).fill(line)
@@ -61,6 +61,8 @@ test('a build plays as packets, a group and votes, and survives a typed crash', 
     }
     watch()
   })
+  await app.place('Sandbox').click()
+  await app.settled()
   await page.getByRole('button', { name: 'Messages' }).click()
   await type(app, 'make')
   await page.waitForFunction(() => window.seen.hasVotes)
@@ -160,8 +162,11 @@ test('a scene ends on its causes, one Undo restores the session, and a selected 
   baseURL,
 }) => {
   await type(app, 'pwd')
-  await page.getByRole('button', { name: 'Killed job' }).click()
-  await page.getByRole('button', { name: 'Conflict', exact: true }).click()
+  await page.getByRole('button', { name: 'Messages' }).click()
+  for (const name of ['Killed job', 'Conflict']) {
+    await app.story.getByRole('button', { name: 'Things to try' }).click()
+    await app.story.getByRole('button', { name, exact: true }).click()
+  }
   await expect(output(page, 'W2')).toContainText('Conflict with another transaction')
   await app.settled()
   await expect(page.locator('.experiment-text')).toContainText(/^Conflict.*W2’s transaction aborts/)
@@ -196,6 +201,7 @@ test('make survives two crashes, and its link replays the session', async ({
     await choose(page, /^Crash/)
     await app.settled()
   }
+  await page.getByRole('button', { name: 'Skip ahead' }).click()
   await expect(output(page)).toContainText(/parse.c\s+\(retry\).*'calc' done/s)
   await type(app, 'where calc')
   await expect(output(page)).toContainText('F2 v1, F3 v1, 1 not responding')
@@ -226,7 +232,7 @@ test('a session that begins in the tour commits in parallel, and Undo returns to
   await expect(page).not.toHaveURL(/fanOut/)
 })
 
-test('the stage stays beside the Timeline, in the tour and in a session', async ({ app, page }) => {
+test('the stage stays above the Timeline, in the tour and in a session', async ({ app, page }) => {
   const stage = page.locator('[data-stage]')
   await page.getByRole('button', { name: 'Timeline' }).click()
   await expect(stage).toBeVisible()

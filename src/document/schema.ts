@@ -254,6 +254,13 @@ export const documentSchema = objectOf({
     table(parameterKey, parameterValue),
     'The parameters of scenes, and of a typed session that begins while no command runs.',
   ),
+  sessionButton: optional(
+    objectOf({
+      label: required(label, 'Its text.'),
+      text: required(label, 'The line that it types, on the first workstation that is up.'),
+    }),
+    'The button of a typed session. Its command should do something each time.',
+  ),
   outcomes: optional(list(outcome, 16), 'Explanations of runs that the user has changed.'),
   whatIf: optional(whatIf, 'The written cases of the “What if?” map.'),
   takeaway: optional(takeaway, 'The last page of the lesson.'),

@@ -84,6 +84,8 @@ export interface Subject {
   readonly additions?: readonly Addition[]
   /** Idle machines have lanes too. Not a field of steps. */
   readonly keepsLanes?: boolean
+  /** The stage's part of the picture, in place of the one that it declares. */
+  readonly stageShare?: number
   /** Not a field of steps. */
   readonly seating?: Seating
   /** Not a field of steps. */

@@ -19,6 +19,7 @@ interface Frame extends TimeRange {
 const PAGE = 80
 /** What happens this soon after the prompt returns still belongs to the command. */
 const AFTERMATH_NS = 200 * NS_PER_MS
+const EMPTY_NS = 1000 * NS_PER_MS
 
 /** When anything that is drawn begins or ends. */
 const timesOf = cached(({ trace, unfolded }: LessonModel): number[] =>
@@ -74,7 +75,10 @@ function pages({ trace, events }: LessonModel): Frame[] {
 
 const framesOf = cached((model: LessonModel): Frame[] => {
   const commands = commandFrames(model)
-  return commands.length > 0 ? commands : pages(model)
+  if (commands.length > 0) return commands
+  // A session in which nothing has been sent yet has an empty axis, and not the start of its machines.
+  const from = commandsOf(model).length > 0 ? model.trace.simulatedNs : undefined
+  return from === undefined ? pages(model) : [{ since: 0, from, to: from + EMPTY_NS }]
 })
 
 export function frameAt(model: LessonModel, time: number): TimeRange {

@@ -78,7 +78,7 @@ export function machinesRoom(content: Content, box: Box, extra: number): StageRo
   if (content.moment.show.cards === false) return []
   const steady = { ...box, height: box.height - extra }
   const origin = originOf(content, box.width)
-  const room = stageRoom(origin ?? content, steady)
+  const room = stageRoom(origin ?? content, steady, content.moment.show.stageShare)
   if (!room) return cardsOf(sizingOf(content, origin, box), steady)
   const { layout, stage, history, wanted } = room
   return {

@@ -1,7 +1,6 @@
 /** The side column of a typed session. Nothing in it moves when a line or a fault is added. */
 
-import type { ReactElement } from 'react'
-import type { Scene } from '../../document/scenes.ts'
+import type { PropsWithChildren, ReactElement } from 'react'
 import { loadTerminal } from '../../registry/views.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
@@ -13,24 +12,22 @@ import { describeValues } from '../store/changes/values.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { experimentHere } from '../store/modes/mode.ts'
 import { explainFaults, resumeSession, sceneHere } from '../store/modes/shell.ts'
-import { canSkip, skipAhead } from '../store/playback/session-clock.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
-import { allSuggestions, SuggestionButtons } from '../story/suggestions.tsx'
+import { SuggestionsButton } from '../story/suggestions.tsx'
+import { LatestEvents } from './latest-events.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
 import './sandbox.css'
 
 const CommandCaption = part(async () => (await loadTerminal()).CommandCaption)
+const SessionButton = part(async () => (await loadTerminal()).SessionButton)
 
-function Scenes({ chosen }: { readonly chosen?: Scene }): ReactElement {
+function SessionButtons({ children }: PropsWithChildren): ReactElement {
   return (
-    <div
-      className="suggestions session-suggestions"
-      role="group"
-      aria-label="Things to try"
-      data-compact={chosen !== undefined}
-    >
-      <SuggestionButtons select={allSuggestions} chosen={chosen} />
+    <div className="session-buttons">
+      <SessionButton />
+      <SuggestionsButton look="line" />
+      {children}
     </div>
   )
 }
@@ -46,24 +43,10 @@ function sessionValues({ document, inputs }: AppState): string {
 function Session(): ReactElement {
   const store = useAppStore()
   const values = useApp(sessionValues)
-  const isSkippable = useApp(canSkip)
   const isExplainable = useApp((s) => !userFaults(s).every(isTyped))
   return (
     <>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen */}
-      <div className="step-text session-text" tabIndex={0}>
-        <h2>Your session</h2>
-        <CommandCaption />
-        <InvariantList failedOnly />
-        <Done isFolded />
-        {values ? (
-          <p className="kept-values">
-            With <b>{values}</b>
-          </p>
-        ) : null}
-      </div>
-      <Scenes />
-      <div className="step-buttons even">
+      <SessionButtons>
         <Button
           look="line"
           aria-disabled={!isExplainable}
@@ -71,13 +54,19 @@ function Session(): ReactElement {
         >
           Explain the fault
         </Button>
-        <Button
-          look="line"
-          aria-disabled={!isSkippable}
-          onClick={() => isSkippable && skipAhead(store)}
-        >
-          Skip ahead
-        </Button>
+      </SessionButtons>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen */}
+      <div className="step-text session-text" tabIndex={0}>
+        <h2 className="aside">Your session</h2>
+        <CommandCaption />
+        <InvariantList failedOnly />
+        <LatestEvents most={3} />
+        <Done isFolded />
+        {values ? (
+          <p className="kept-values">
+            With <b>{values}</b>
+          </p>
+        ) : null}
       </div>
     </>
   )
@@ -88,9 +77,9 @@ function ExplainedSession(): ReactElement {
   const scene = useApp(sceneHere)
   return (
     <>
+      {scene ? <SessionButtons /> : null}
       <ExperimentAccount />
       <NextMoves />
-      {scene ? <Scenes chosen={scene} /> : null}
       <PageButtons exit="Continue typing" onExit={() => resumeSession(store)} />
     </>
   )

@@ -11,7 +11,12 @@ import { showsMap } from '../store/changes/what-if.ts'
 import { useApp } from '../store/context.ts'
 import { showsCode, showsVariables } from '../store/scenario.ts'
 import { LessonPanel } from '../story/lesson-panel.tsx'
-import { hasShell, SystemPanels, useNeedsTerminals } from '../story/system-panels.tsx'
+import {
+  hasShell,
+  SystemPanels,
+  useNeedsTerminals,
+  useSideTerminals,
+} from '../story/system-panels.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
 import { Picture } from '../viewer/picture.tsx'
 import { Tabs } from '../viewer/tabs.tsx'
@@ -43,6 +48,7 @@ export function Lesson(): ReactElement {
   const isPointing = usePointerActivity(mode === 'presentation')
   const needsTerminals = useNeedsTerminals()
   const foldsTerminals = useApp((s) => s.presenting && hasShell(s)) && !needsTerminals && !isMap
+  const hasSideTerminals = useSideTerminals()
   const [wantsTerminals, setWantsTerminals] = useState(false)
   return (
     <main
@@ -52,6 +58,7 @@ export function Lesson(): ReactElement {
       data-pointing={isPointing}
       data-code={isCode}
       data-map={isMap}
+      data-side-terminals={hasSideTerminals}
     >
       <TopBar>
         {foldsTerminals ? (

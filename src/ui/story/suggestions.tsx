@@ -10,6 +10,7 @@ import { movingFocus } from '../controls/focus.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { leftExperiment, returnToExperiment } from '../store/modes/experiment.ts'
+import { sceneHere } from '../store/modes/shell.ts'
 import { hasStory } from '../store/scenario.ts'
 import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { stepHere } from '../store/story/steps.ts'
@@ -54,11 +55,10 @@ export function useOpening(): Suggestion | undefined {
 
 interface ListProps {
   readonly select: (state: AppState) => Suggestion[]
-  /** The one whose run is on screen. */
-  readonly chosen?: Suggestion | undefined
 }
 
-export function SuggestionButtons({ select, chosen }: ListProps): ReactElement[] {
+export function SuggestionButtons({ select }: ListProps): ReactElement[] {
+  const chosen = useApp(sceneHere)
   const { applySuggestion } = useAppStore().getState()
   return useApp(useShallow(select)).map((suggestion) => (
     <Button

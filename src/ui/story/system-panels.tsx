@@ -1,12 +1,12 @@
 /** The terminal, in a scenario that has a shell. */
 
-import type { ReactNode } from 'react'
+import { type ReactNode, useSyncExternalStore } from 'react'
 import { loadTerminal } from '../../registry/views.ts'
 import { part } from '../loading/part.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
-import { offersShell } from '../store/modes/shell.ts'
+import { hasSideTerminals, isLargeWindow, LARGE_WINDOW, offersShell } from '../store/modes/shell.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { useOpening } from './suggestions.tsx'
 
@@ -22,6 +22,17 @@ export function useNeedsTerminals(): boolean {
   )
   const opening = useOpening()
   return isInUse || (suggestsCommand && !opening)
+}
+
+function watchWindow(onChange: () => void): () => void {
+  const query = matchMedia(LARGE_WINDOW)
+  query.addEventListener('change', onChange)
+  return () => query.removeEventListener('change', onChange)
+}
+
+export function useSideTerminals(): boolean {
+  useSyncExternalStore(watchWindow, isLargeWindow)
+  return useApp((s) => hasSideTerminals(s))
 }
 
 export function SystemPanels({ hidden = false }: { readonly hidden?: boolean }): ReactNode {

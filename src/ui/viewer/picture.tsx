@@ -22,6 +22,7 @@ import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
 import { tabHere } from '../store/runs/on-screen.ts'
 import { replacesCards } from '../store/scenario.ts'
+import { useSideTerminals } from '../story/system-panels.tsx'
 
 const TIMED = ['sequence', 'topology', 'gantt', 'space-time']
 
@@ -61,6 +62,14 @@ const detailed = ({ model, cursor, title, isReadOnly = false }: PictureRun): Pic
   step: { to: cursor, figures: ['topology'], place: 'right' },
 })
 
+/** Beside the terminals the picture is high, and the stage leaves the Timeline room for a row for each machine. */
+const SHARE_BESIDE_TERMINALS = 0.44
+
+const withStageShare = (run: PictureRun, stageShare: number | undefined): PictureRun =>
+  run.step && stageShare
+    ? { ...run, step: { ...run.step, show: { ...run.step.show, stageShare } } }
+    : run
+
 export function Picture(): ReactElement {
   const store = useAppStore()
   const live = useApp((s) => s)
@@ -69,10 +78,13 @@ export function Picture(): ReactElement {
   const { selection } = state
   const model = lessonModelOf(state.run)
   usePlots()
+  const share = useSideTerminals()
+    ? Math.min(SHARE_BESIDE_TERMINALS, model?.stage?.share ?? 1)
+    : undefined
   if (!model || (awaitsExplanation(state) && state.refused === null))
     return <p className="picture-wait">{state.refused ?? 'Simulating…'}</p>
   const onPick = (picked: Picked): void => pick(store, model, picked)
-  const runs = withCauses(state, pictureRuns(state, model))
+  const runs = withCauses(state, pictureRuns(state, model)).map((run) => withStageShare(run, share))
   const tab = tabHere(state)
   if (tab === 'diagram' && state.pane === 'run' && state.figure === null)
     return <LessonPicture runs={runs.map(detailed)} selection={selection} onPick={onPick} />
@@ -112,7 +124,7 @@ export function Picture(): ReactElement {
         <div
           className="machines-place"
           data-figure={figure}
-          style={stage && { flexBasis: `${100 * shareOf(stage)}%` }}
+          style={stage && { flexBasis: `${100 * (share ?? shareOf(stage))}%` }}
         >
           <LessonPicture
             runs={timed.map((each) => above(each, figure, isLarge))}

@@ -81,6 +81,8 @@ export function terminalState(records: readonly TerminalRecord[], host: string):
         state = { ...state, status: type === 'crash' ? 'down' : 'busy' }
       typedAhead.splice(0, type === 'crash' ? typedAhead.length : Number(type === 'commandBegun'))
       const command = 'command' in record ? record.command : 0
+      // An empty sandbox begins with an empty line, which the user has not typed.
+      if (type === 'commandBegun' && command === 1 && text === '') continue
       const shown = screenText(kind, host, text) + (record.reply ?? '')
       for (const [i, line] of shown.replace(/\n$/, '').split('\n').entries())
         lines.push({ key: `${index}-${i}`, record: index, command, text: line })

@@ -5,7 +5,7 @@ import type { AppState, RunView } from '../../../ui/store/app-state.ts'
 import { hasTyped } from '../../../ui/store/changes/faults.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { isOpeningLine } from '../../../ui/store/modes/operations.ts'
-import { isWaitingForUser } from '../../../ui/store/playback/session-clock.ts'
+import { isSessionPaused, isWaitingForUser } from '../../../ui/store/playback/session-clock.ts'
 import { shownState } from '../../../ui/store/runs/held.ts'
 import { captionAt } from '../analysis/captions.ts'
 import { Effects } from './effects.tsx'
@@ -24,9 +24,11 @@ function captionHere(state: AppState): string | null {
 export function CommandCaption(): ReactElement {
   const caption = useApp((s) => captionHere(shownState(s)))
   const isWaiting = useApp(isWaitingForUser)
+  const isPaused = useApp(isSessionPaused)
   return (
     <p className="told command-caption">
       {caption || INVITATION}
+      {isPaused ? <b> The clock is paused.</b> : null}
       {isWaiting ? (
         <b> Time waits while the job runs: Enter skips ahead, and Play runs on.</b>
       ) : null}

@@ -9,10 +9,10 @@ import {
   useRef,
   useState,
 } from 'react'
-import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import { Button } from '../../../ui/controls/button.tsx'
 import type { RunView } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
+import { shellHosts } from '../../../ui/store/modes/shell.ts'
 import { type ScreenLine, terminalRecords, terminalState } from '../analysis/screen.ts'
 import { commandTopic } from '../analysis/work.ts'
 import { CaptionBar } from './caption-bar.tsx'
@@ -21,6 +21,7 @@ import './terminal.css'
 import { countWhile } from '../../../trace/search.ts'
 
 export { CommandCaption } from './caption-bar.tsx'
+export { SessionButton } from './session-button.tsx'
 
 const SCROLLBACK = 1000
 
@@ -55,11 +56,9 @@ export function Terminal(): ReactElement | null {
   // The list of commands needs the room, until the next command.
   const line = records.findLast((record) => record.type === 'commandBegun')?.line
   const isLarge = chosenLarge ?? line?.trim() === 'help'
-  const hosts = Object.entries(run.setup.programs ?? {})
-    .filter(([, { program }]) => program === SHELL_PROGRAM)
-    .map(([identity]) => identity.split('.')[0] as string)
+  const hosts = shellHosts(run)
   const current = Math.max(0, hosts.indexOf(chosen))
-  // Two are shown side by side; where there is room for only one, the style sheet hides the other.
+  // Two are shown at once; where there is room for only one, the style sheet hides the other.
   const shown = hosts.filter((_, i) => i === 0 || i === Math.max(1, current))
   return (
     <div className="terminals" data-large={isLarge}>

@@ -100,7 +100,7 @@ function lacksNetwork({ layout, links = [] }: StagePlan, { moment }: Shown): boo
  * Undefined if the cards are drawn instead, which need less room. A teacher's stored step may ask for
  * several figures or a long range, and these must stay whole.
  */
-export function stageRoom(shown: Shown, box: Box): StageRoom | undefined {
+export function stageRoom(shown: Shown, box: Box, share?: number): StageRoom | undefined {
   const { model, show } = shown.moment
   const plan = model.stage
   if (!plan || model.isDetailed || show.cards === false || shown.finalFigures.length > 1)
@@ -108,7 +108,7 @@ export function stageRoom(shown: Shown, box: Box): StageRoom | undefined {
   if (lacksNetwork(plan, shown)) return undefined
   const mayNarrow = plan.history === 'right' && box.width >= NARROW
   return (
-    roomFor(plan, shown, box) ??
+    roomFor(share ? { ...plan, share } : plan, shown, box) ??
     (mayNarrow ? roomFor({ ...plan, share: LEAST_SHARE }, shown, box) : undefined)
   )
 }

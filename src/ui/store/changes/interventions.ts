@@ -11,6 +11,7 @@ import { changeRun } from '../modes/change-run.ts'
 import { playScene } from '../modes/shell.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
 import { hasClock } from '../playback/sandbox-clock.ts'
+import { isSessionPaused } from '../playback/session-clock.ts'
 import { withHorizonAt } from '../runs/horizon.ts'
 import { challengeHere } from '../scenario.ts'
 import { actionSentence, withAdded } from './added.ts'
@@ -33,6 +34,7 @@ export function injectFault(
   const byHand = isByHandHere(state)
   const shownNs = state.cursor.time
   const at = { time: byHand ? Math.max(shownNs, fault.time) : fault.time, ordinal: -1 }
+  const staysPaused = isSessionPaused(state)
   const reportTargets = watchTargets(store)
   const along: Partial<AppState> = {
     cursor: at,
@@ -50,7 +52,7 @@ export function injectFault(
   }
   changeRun(store, hasClock(state) ? withHorizonAt(state, inputs, at.time) : inputs, along, () => {
     if (!hasTyped(store.getState())) reportTargets()
-    behaviourOf(store.getState()).showAction(store, { at, shownNs })
+    if (!staysPaused) behaviourOf(store.getState()).showAction(store, { at, shownNs })
   })
 }
 

@@ -8,9 +8,9 @@ import { TYPED_LINES_MAX } from '../../../trace/terminal.ts'
 import type { TypedFault } from '../../../trace/typed-faults.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'
-import { beforeLine } from '../modes/shell.ts'
+import { beforeLine, sessionTab } from '../modes/shell.ts'
 import { endOf } from '../playback/lesson-playback.ts'
-import { playLive, restingTime } from '../playback/session-clock.ts'
+import { isSessionPaused, playLive, restingTime } from '../playback/session-clock.ts'
 import { sortedByTime } from './added.ts'
 import { isGivenFault } from './faults.ts'
 
@@ -47,8 +47,12 @@ export function typeAtCursor(
   const inputs = state.inputs && { ...state.inputs, parameters: parametersOf(state), interventions }
   const along = { named: null, topic: null, selection: null, waiting: state.waiting }
   const cursor = { time, ordinal: -1 }
+  const staysPaused = isSessionPaused(state)
   if (inputs)
-    changeRun(store, inputs, { ...along, ...beforeLine(state), cursor }, () =>
-      playLive(store, target),
+    changeRun(
+      store,
+      inputs,
+      { ...along, ...beforeLine(state), cursor, tab: sessionTab(state) },
+      () => staysPaused || playLive(store, target),
     )
 }

@@ -14,6 +14,8 @@ type Position = Pick<AppState, 'mode' | 'back' | 'inputs' | 'named' | 'main' | '
 export interface Bookmark extends Position {
   /** It is restored only if another scenario has been opened since. */
   readonly scenario: Scenario
+  /** It is restored only on the way into or out of the Sandbox, which opens a tab of its own. */
+  readonly tab: AppState['tab']
   /** The run that this one was compared with. */
   readonly compared: AppState['inputs']
   /** The page to which Next led from here, if it left the lesson or an experiment. Back on that page returns. */
@@ -34,6 +36,7 @@ export function bookmarkOf(state: AppState): Bookmark {
     ...{ figure, topic, chosenEvent, timeRange, unfolded },
     // A step's text holds only at the step, so one that is still being played is marked at its end.
     cursor: typeof approach?.storyStep === 'number' ? approach.to : state.cursor,
+    tab: state.tab,
     compared: state.other?.inputs ?? null,
   }
 }

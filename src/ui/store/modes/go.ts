@@ -14,7 +14,7 @@ import { afterRun } from '../runs/when-ready.ts'
 import { syncQuestion } from '../story/questions.ts'
 import { storyOf } from '../story/steps.ts'
 import { type Bookmark, bookmarkOf, isLeftPage, storyInputs, withBookmark } from './bookmark.ts'
-import { type Experiment, type RunMode, runModeOf } from './mode.ts'
+import { type Experiment, placeOf, type RunMode, runModeOf } from './mode.ts'
 
 /** A mode, and whatever changes with it. One that names a document opens that scenario afresh. */
 export type Destination = Pick<AppState, 'mode'> & Partial<AppState>
@@ -93,7 +93,7 @@ export function returnTo(
   along: Partial<AppState> = {},
 ): void {
   const state = store.getState()
-  const { scenario, compared, ledTo: _ledTo, companions = [], ...position } = bookmark
+  const { scenario, compared, tab, ledTo: _ledTo, companions = [], ...position } = bookmark
   const isElsewhere =
     isLeftPage(bookmark) &&
     (scenario.document !== state.document || scenario.lecture !== state.lecture)
@@ -104,6 +104,7 @@ export function returnTo(
     ...(isElsewhere && { ...scenario, bookmarks: [...others.filter(isLeftPage), ...companions] }),
     ...(isSwap && { bookmarks: withBookmark(others, bookmarkOf(state)) }),
     ...position,
+    ...((placeOf(bookmark) === 'sandbox') !== (placeOf(state) === 'sandbox') && { tab }),
     selection: null,
     other: null,
     comparisonCandidate: null,

@@ -41,6 +41,8 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
     reveal: () => whenReady(store, () => showAnswer(store)),
     watchChoice: () => watchChoice(store),
     setPane: (pane) => {
+      // A typed command pauses, so that the user does not miss its end.
+      if (get().approach?.isLive) pause(store)
       finishApproach(store)
       closeMap(store)
       // The parameters to change are the story's, not those that a question fixed.
@@ -48,7 +50,8 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
       store.setState({ pane, dialog: null, playing: false, listsSuggestions: false })
     },
     listSuggestions: (listsSuggestions) => {
-      get().setPane('story')
+      // A command goes on while the user reads the list.
+      if (get().mode.kind !== 'shell' || get().pane !== 'story') get().setPane('story')
       store.setState({ listsSuggestions, selection: null })
     },
     change: (changes) => {

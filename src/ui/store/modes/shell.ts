@@ -5,7 +5,7 @@ import { BEGIN } from '../../../analysis/steps.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { type Scene, sceneInputs, sceneOfRun } from '../../../document/scenes.ts'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
-import type { AppState, Store } from '../app-state.ts'
+import type { AppState, RunView, Store } from '../app-state.ts'
 import { explanationHere } from '../changes/experiment.ts'
 import { hasTyped } from '../changes/faults.ts'
 import {
@@ -14,8 +14,9 @@ import {
   playExperiment,
   showResult,
 } from '../playback/experiment-playback.ts'
-import { endOf, finishApproach } from '../playback/lesson-playback.ts'
+import { endOf, finishApproach, jump } from '../playback/lesson-playback.ts'
 import { playLive, skipAhead } from '../playback/session-clock.ts'
+import { afterRun } from '../runs/when-ready.ts'
 import { returnToPage } from '../story/step-runs.ts'
 import type { Behaviour } from './behaviour.ts'
 import { type Bookmark, lastBookmark } from './bookmark.ts'
@@ -32,24 +33,51 @@ const CLEARED = { selection: null, topic: null, figure: null, notice: null } as 
 export const offersShell = ({ document }: AppState): boolean =>
   document?.processes.some(({ program }) => program === SHELL_PROGRAM) ?? false
 
+/** The windows whose side column holds the terminals and a caption. */
+export const LARGE_WINDOW = '(min-width: 1100px) and (min-height: 620px)'
+
+export const isLargeWindow = (): boolean => globalThis.matchMedia?.(LARGE_WINDOW).matches ?? false
+
+/** Otherwise they are below the picture: a projected caption, a challenge and a teacher's form each need the whole column. */
+export const hasSideTerminals = (state: AppState): boolean =>
+  offersShell(state) &&
+  !state.presenting &&
+  !state.embed &&
+  state.challenge === null &&
+  state.mode.kind !== 'draft' &&
+  isLargeWindow()
+
+/** A new session opens on the Timeline, if that has room below the machines. */
+export const sessionTab = (state: AppState): AppState['tab'] =>
+  placeOf(state) === 'lesson' && state.tab === 'diagram' && hasSideTerminals(state)
+    ? 'timeline'
+    : state.tab
+
 export const sceneHere = (state: AppState): Scene | undefined =>
   state.document && state.inputs && hasTyped(state)
     ? sceneOfRun(state.document, state.inputs)
     : undefined
 
+/** The machines that have a terminal. */
+export const shellHosts = ({ setup }: RunView): string[] =>
+  Object.entries(setup.programs ?? {})
+    .filter(([, { program }]) => program === SHELL_PROGRAM)
+    .map(([identity]) => identity.split('.')[0] as string)
+
 export function beginShell(store: StoreApi<Store>, along: Partial<AppState>): void {
   const { document, run } = store.getState()
-  const shell = Object.entries(run?.setup.programs ?? {}).find(
-    ([, { program }]) => program === SHELL_PROGRAM,
-  )
-  const target = shell?.[0].split('.')[0]
+  const [target] = run ? shellHosts(run) : []
   if (!document || !target) return
   const inputs = {
     ...defaultInputs(document),
     parameters: { ...document.sessionParameters, ...store.getState().changes },
     interventions: [{ time: 0, action: 'type', target, text: '' } as const],
   }
-  changeRun(store, inputs, { ...along, named: null, cursor: BEGIN }, () => skipAhead(store))
+  const tab = sessionTab(store.getState())
+  // The user starts once every machine is up.
+  changeRun(store, inputs, { ...along, tab, named: null, cursor: BEGIN }, () =>
+    jump(store, endOf(store.getState())),
+  )
 }
 
 /**
@@ -121,6 +149,8 @@ export function undoInSession(store: StoreApi<Store>): void {
     const leaves = placeOf(back) === 'lesson'
     const bookmarks = state.bookmarks.filter(({ mode }) => mode.kind !== 'shell')
     returnTo(store, back, { notice: null, waiting: [], ...(leaves && { bookmarks }) })
+    if (state.approach?.isLive && back.mode.kind === 'shell' && !back.mode.experiment)
+      afterRun(store, () => playLive(store))
   } else if (sceneHere(state)) resumeTour(store)
   else if (!isEmptySandbox(state)) removeLastEntry(store)
 }

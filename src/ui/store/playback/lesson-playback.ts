@@ -134,14 +134,13 @@ function advanceByEvents(
   const { approach } = state
   const last = scale.positionAt(to)
   const distance = approach ? last - scale.positionAt(approach.from) : 0
-  const realFrom = approach?.isLive ? state.inputs?.interventions.at(-1)?.time : undefined
+  const waitsFromNs = approach?.isLive ? state.inputs?.interventions.at(-1)?.time : undefined
   const byEvents =
     approach && (approach.isLive || hasTyped(state))
-      ? livePace(scale, approach, realFrom)
+      ? livePace(scale, approach, waitsFromNs)
       : () => Math.max(EVENTS_PER_SECOND, distance / LONGEST_APPROACH_S)
-  const drawn = state.timeRange ? undefined : drawnTimeline.get(store)
-  const pace =
-    drawn && approach ? paceToScale(byEvents, drawn, scale, approach, realFrom) : byEvents
+  const drawn = state.timeRange || approach?.isLive ? undefined : drawnTimeline.get(store)
+  const pace = drawn && approach ? paceToScale(byEvents, drawn, scale, approach) : byEvents
   let position = exactPositions.get(state.cursor) ?? scale.positionAt(state.cursor)
   // The pace may change at every event.
   for (let left = seconds; left > 1e-9 && position < last; ) {

@@ -3,12 +3,12 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { perTrace } from '../../../analysis/per-trace.ts'
-import { Kind } from '../../../trace/kinds.ts'
 import { countWhile } from '../../../trace/search.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { hasTyped } from '../changes/faults.ts'
 import { experimentHere } from '../modes/mode.ts'
+import { shownState } from '../runs/held.ts'
 import { scaleOf } from '../runs/on-screen.ts'
 import { endOf, jump, prefersNoAnimation } from './lesson-playback.ts'
 
@@ -24,10 +24,10 @@ const endsOf = perTrace((trace) => {
   }
 })
 
-/** After the last event of the picture only timers remain. */
+/** After the last event of the picture only timers remain. The trace's last record stands for the end of the run. */
 export function restingTime(state: AppState): number {
   const scale = scaleOf(state)
-  const last = scale?.events.findLast((record) => scale.trace.kind(record) !== Kind.runEnd)
+  const last = scale?.events.findLast((record) => record < scale.trace.length - 1)
   return scale && last !== undefined ? scale.trace.time(last) : endOf(state).time
 }
 
@@ -75,6 +75,13 @@ function nextStop(state: AppState, host?: string): number {
 }
 
 export const canSkip = (state: AppState): boolean => nextStop(state) > state.cursor.time
+
+/** Whether the user has stopped the clock in the middle of some work. At the prompt it merely waits. */
+export function isSessionPaused(live: AppState): boolean {
+  const state = shownState(live)
+  const isStopped = state.mode.kind === 'shell' && !experimentHere(state) && !state.playing
+  return isStopped && canSkip(state) && !isWaitingForUser(state)
+}
 
 /** To the result of the running command, or else to the end of the next background job. */
 export function skipAhead(store: StoreApi<Store>, host?: string): void {

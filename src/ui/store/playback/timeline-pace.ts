@@ -8,13 +8,12 @@ type Pace = (position: number) => number
 const BY_DISTANCE = 0.7
 const durations = new WeakMap<Approach, number>()
 
-/** Spreads the time that `pace` takes over the Timeline's width. From `realFrom` on, the clock never outruns a real one. */
+/** Spreads the time that `pace` takes over the Timeline's width. */
 export function paceToScale(
   pace: Pace,
   { x, range }: Drawn,
   scale: EventScale,
   approach: Approach,
-  realFrom = Number.POSITIVE_INFINITY,
 ): Pace {
   const place = (time: number): number =>
     x(Math.max(range.from, approach.from.time, Math.min(range.to, approach.to.time, time)))
@@ -23,12 +22,7 @@ export function paceToScale(
   if (!durations.has(approach)) {
     const [first, last] = [scale.positionAt(approach.from), scale.positionAt(approach.to)]
     let seconds = 0
-    // The real time that a typed command waits is not spread.
-    for (let at = first; at < last; at++)
-      seconds += Math.min(
-        approach.isLive ? 1 : Number.POSITIVE_INFINITY,
-        Math.min(1, last - at) / pace(at),
-      )
+    for (let at = first; at < last; at++) seconds += Math.min(1, last - at) / pace(at)
     durations.set(approach, seconds)
   }
   return (position) => {
@@ -39,6 +33,6 @@ export function paceToScale(
     const share = played > 0 ? ((place(to) - place(from)) / width) * ((to - from) / played) : 0
     const seconds =
       (1 - BY_DISTANCE) / pace(position) + BY_DISTANCE * share * (durations.get(approach) ?? 0)
-    return 1 / Math.max(seconds, (to - Math.max(from, realFrom)) / 1e9)
+    return 1 / seconds
   }
 }

@@ -157,6 +157,8 @@ export const wholeSystem = scenarioDocument({
     metric('scriptMs', 'Time spent in commands', 'ms'),
   ],
   sessionParameters: { fanOut: 'parallel' },
+  // Without -B, a second press would find nothing to compile.
+  sessionButton: { label: 'Run the build', text: 'make -B' },
   view: { figure: 'activity' },
   ...lesson,
 })

@@ -1,0 +1,78 @@
+// The Sandbox of the whole system: one screen, one button, and a clock that the user controls.
+import { choose } from './menu.ts'
+import { expect, test } from './page.ts'
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
+
+const button = (page, name) => page.getByRole('button', { name, exact: true })
+const terminal = (page) => page.getByRole('region', { name: 'Terminal on W1' })
+const machine = (page, name) => page.locator(`[data-machine="${name}"]`)
+
+test('the machines, the Timeline and the terminals are together, and the Lesson keeps its tab', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('whole-system')
+  const pixelsOf = async (element) => Object.values(await element.boundingBox()).map(Math.round)
+  const places = () => Promise.all([terminal(page), machine(page, 'F1')].map(pixelsOf))
+  const before = await places()
+  await app.place('Sandbox').click()
+  await app.settled()
+  expect(await places()).toEqual(before)
+
+  await button(page, 'Run the build').click()
+  const timeline = page.getByRole('region', { name: 'Timeline' })
+  await expect(timeline).toContainText(/job 1 “make -B”/)
+  await expect(timeline).toContainText('T1 main.o')
+  await expect(timeline).toHaveAttribute('data-overflows', 'false')
+  const link = terminal(page).getByRole('button', { name: /cc -o calc/ })
+  const characters = await link.evaluate((element) => {
+    const { font, paddingLeft } = getComputedStyle(element)
+    const context = Object.assign(document.createElement('canvas').getContext('2d'), { font })
+    const width = element.clientWidth - 2 * Number.parseFloat(paddingLeft)
+    return width / context.measureText('0').width
+  })
+  expect(characters).toBeGreaterThanOrEqual(48)
+  expect(await app.findings()).toEqual([])
+
+  await app.place('Lesson').click()
+  await expect(timeline).toBeHidden()
+})
+
+test('a build fails without a majority, and succeeds after a restart; a paused clock stays paused', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('whole-system')
+  await app.place('Sandbox').click()
+  await app.settled()
+  await button(page, 'Run the build').click()
+  await expect(terminal(page)).toContainText("'calc' done")
+
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await button(page, 'Run the build').click()
+  await expect(button(page, 'Pause')).toBeVisible()
+  // A running clock runs on after a fault.
+  await machine(page, 'L1').click({ force: true })
+  await choose(page, /^Crash/)
+  await expect(machine(page, 'L1')).toContainText('crashed')
+  await button(page, 'Pause').click()
+  const clock = page.getByRole('timer', { name: 'Time' })
+  const time = await clock.textContent()
+  for (const name of ['F1', 'F2']) {
+    await machine(page, name).click({ force: true })
+    await choose(page, /^Crash/)
+    await expect(machine(page, name)).toContainText('crashed')
+    await app.settled()
+    await expect(clock).toHaveText(time)
+  }
+  await button(page, 'Skip ahead').click()
+  await expect(terminal(page)).toContainText('No quorum')
+
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await machine(page, 'F1').click({ force: true })
+  await choose(page, /^Restart/)
+  await app.settled()
+  await button(page, 'Run the build').click()
+  await expect(terminal(page)).toContainText(/No quorum.*cc -c main.c.*'calc' done/s)
+})
