@@ -77,7 +77,9 @@ function bindValues(document: ScenarioDocument, values: Values): BoundScenario {
       'timeMs' in until
         ? toNanos(number(endOf(until.timeMs, values), 'until: timeMs', 0, 0, LIMITS.milliseconds))
         : null,
-    ...('atMostMs' in until && until.atMostMs !== undefined
+    ...('atMostMs' in until &&
+    until.atMostMs !== undefined &&
+    (until.when ?? []).every((each) => holds(each, values))
       ? { atMostNs: toNanos(until.atMostMs) }
       : {}),
     warmUpNs: toNanos(document.warmUpMs ?? 0),

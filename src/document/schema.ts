@@ -74,6 +74,7 @@ const untilMs: Schema<Term | Bound<number>> = variant(
 const untilQuiescent = objectOf({
   quiescent: v.literal(true, 'must be true'),
   atMostMs: v.exactOptional(milliseconds),
+  when: v.exactOptional(list(condition, 8)),
 })
 export const until = variant([[hasKey('quiescent'), untilQuiescent]], objectOf({ timeMs: untilMs }))
 const when = optional(list(condition, 8), 'It is injected only if these hold.')
@@ -213,7 +214,11 @@ export const documentSchema = objectOf({
     wholeNumber(0, Number.MAX_SAFE_INTEGER),
     'The seed that the scenario opens with; 1 by default.',
   ),
-  until: optional(until, 'When the run ends.', { quiescent: true, atMostMs: 60_000 }),
+  until: optional(
+    until,
+    'When the run ends. With `when`, `atMostMs` applies only if those conditions hold.',
+    { quiescent: true, atMostMs: 60_000 },
+  ),
   warmUpMs: optional(milliseconds, 'Metrics count from this time on.'),
   checks: optional(
     list(checkId, LIMITS.checks),
