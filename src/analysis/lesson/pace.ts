@@ -2,11 +2,12 @@
 
 import { HELD_US } from '../../trace/calls.ts'
 import { groupBy } from '../../trace/group-by.ts'
-import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
 import { countWhile } from '../../trace/search.ts'
 import { NS_PER_MS, NS_PER_US } from '../../trace/time-units.ts'
+import { acrossNs } from '../signal.ts'
 import type { Item, LessonModel } from './model.ts'
+import { indexesOf } from './records.ts'
 
 export interface Pace {
   secondsAt(ns: number): number
@@ -22,11 +23,17 @@ export interface Pace {
 interface Stretch {
   readonly from: number
   readonly to: number
+  /** How long it takes to watch, if it is no message. */
+  readonly seconds?: number
 }
 
 const CROSSING_SECONDS = 1
+/** A station's signal is slower, so that the user can send from another station before it arrives. */
+const SIGNAL_SECONDS = 2
 /** A wait takes this much longer to watch for each factor of ten in its length. */
 const WAIT_SECONDS = { perDecade: 2.2, most: 6 }
+/** A pause shorter than this many crossings is a kernel's work on a message, of which nothing is seen. */
+const HANDLING = { crossings: 5, secondsEach: 0.06 }
 /** Messages that differ only in their numbers, such as the pages of a file, are repeats after this many. */
 const ALIKE_IN_FULL = 6
 
@@ -64,6 +71,20 @@ const flightsOf = ({ trace }: LessonModel, { at, arrivals }: Item): Stretch[] =>
     .map((arrival) => ({ from: trace.time(at), to: trace.time(arrival.at) }))
     .filter(({ from, to }) => from < to && to - from < HELD_US * NS_PER_US)
 
+/** The front and the end of each station's signal, on their way along the cable. Stations send no messages. */
+function signalFlights(model: LessonModel, actions: readonly number[]): Stretch[] {
+  const { trace, setup } = model
+  if (setup.networks || !setup.hosts.some(({ station }) => station)) return []
+  const signals = indexesOf(trace, 'transmitOpen').map((at) => ({ at }))
+  return withoutRepeats(model, actions, signals, ({ at }) => [
+    `${trace.field(at, 'transmitOpen', 'sender')}`,
+    trace.nameOf(trace.entity(at)),
+  ])
+    .flatMap(({ at }) => [at, trace.closeOf(at)].filter((edge) => edge !== NONE))
+    .map((edge) => trace.time(edge))
+    .map((from) => ({ from, to: from + acrossNs(setup.cable), seconds: SIGNAL_SECONDS }))
+}
+
 /** The seconds of watching at each of `times`. Each flight sets the pace while it lasts, and the stretches between are waits. */
 function secondsAtEach(
   times: readonly number[],
@@ -71,6 +92,7 @@ function secondsAtEach(
   crossingNs: number,
 ): number[] {
   const starting = groupBy(flights, ({ from }) => from)
+  const hasMessages = flights.some((each) => each.seconds === undefined)
   const seconds = [0]
   let flying: Stretch[] = []
   for (const [i, from] of times.slice(0, -1).entries()) {
@@ -78,9 +100,13 @@ function secondsAtEach(
     flying = [...flying.filter(({ to }) => to > from), ...(starting.get(from) ?? [])]
     const shares = flying.map((each) => {
       const ns = each.to - each.from
-      return (Math.max(CROSSING_SECONDS, waitSeconds(ns, crossingNs)) * length) / ns
+      return (Math.max(each.seconds ?? CROSSING_SECONDS, waitSeconds(ns, crossingNs)) * length) / ns
     })
-    const taken = shares.length > 0 ? Math.max(...shares) : waitSeconds(length, crossingNs)
+    const isHandling = hasMessages && length < HANDLING.crossings * crossingNs
+    const pause = isHandling
+      ? (HANDLING.secondsEach * length) / crossingNs
+      : waitSeconds(length, crossingNs)
+    const taken = shares.length > 0 ? Math.max(...shares) : pause
     seconds.push((seconds[i] as number) + taken)
   }
   return seconds
@@ -109,15 +135,18 @@ export interface PacedRun {
 
 export function paceOf(model: LessonModel, { actions, isCutOff, paceMs }: PacedRun): Pace {
   const { trace } = model
-  const events = model.events.flatMap((at) =>
-    trace.kind(at) === Kind.runEnd ? [] : trace.time(at),
-  )
+  const [runEnd = NONE] = indexesOf(trace, 'runEnd')
+  const events = model.events.flatMap((at) => (at < runEnd ? trace.time(at) : []))
   const messages = model.unfolded.all.filter(({ type }) => type === 'message')
   const { operations, decisions } = model.work()
-  const newFlights = withoutRepeats(model, actions, messages, ({ node, label, arrivals }) => [
+  const newMessages = withoutRepeats(model, actions, messages, ({ node, label, arrivals }) => [
     `${node.id} ${arrivals.map(({ to }) => to.id)}`,
     label,
-  ]).flatMap((item) => flightsOf(model, item))
+  ])
+  const newFlights = [
+    ...newMessages.flatMap((item) => flightsOf(model, item)),
+    ...signalFlights(model, actions),
+  ]
   const newDecisions = withoutRepeats(model, actions, decisions, ({ host, rule, act }) => [
     `${host} ${rule}`,
     act,
