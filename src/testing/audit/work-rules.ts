@@ -1,6 +1,7 @@
 /** The rules of the operations and reasons that a system states. They apply to the whole run, whatever the screen selects. */
 import type { Item } from '../../analysis/lesson/model.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
+import { servesCalls } from '../../trace/calls.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
@@ -37,6 +38,7 @@ function answerBefore(
   from: RecordIndex,
   at: RecordIndex,
   text: string,
+  process = NONE,
 ): Item | undefined {
   const { all } = model.unfolded
   const end = countWhile(all, (item) => item.at < at)
@@ -45,8 +47,14 @@ function answerBefore(
   const recent = all
     .slice(Math.max(0, end - SEARCHED), end)
     .filter((item) => item.type === 'message' && item.at >= from)
+  // A user's calls run side by side, and one says nothing of another's requests.
+  const isCall = process !== NONE && servesCalls(model.trace.nameOf(process))
+  const isOwn = ({ entity }: Item): boolean => {
+    const sender = model.trace.within(entity, EntityType.process)
+    return !isCall || sender === NONE || sender === process
+  }
   const asked = recent.filter(
-    (item) => item.node.host === host && item.request === undefined && !item.isReply,
+    (item) => item.node.host === host && item.request === undefined && !item.isReply && isOwn(item),
   )
   // A claim about one request, as in “resends READ”, says nothing of the machine's others.
   const [, request] = /^resends (.*?), because/.exec(text) ?? []
@@ -228,19 +236,20 @@ export const WORK_RULES: readonly Rule[] = [
       const claims = [
         ...operations.map(({ host, start, end, name, result, sentence = '' }) => ({
           host,
+          process: undefined,
           from: start,
           at: end,
           text: `${name}: ${result}. ${sentence}`,
         })),
-        ...run.model.work().decisions.map(({ host, at, act, reason }) => ({
-          ...{ host, at, text: `${act}, because ${reason}` },
+        ...run.model.work().decisions.map(({ host, process, at, act, reason }) => ({
+          ...{ host, process, at, text: `${act}, because ${reason}` },
           from:
             operations.findLast((each) => each.host === host && each.start <= at && at <= each.end)
               ?.start ?? at,
         })),
       ]
-      return claims.flatMap(({ host, from, at, text }) => {
-        const answer = NO_ANSWER.test(text) && answerBefore(run, host, from, at, text)
+      return claims.flatMap(({ host, process, from, at, text }) => {
+        const answer = NO_ANSWER.test(text) && answerBefore(run, host, from, at, text, process)
         return answer ? `“${text}”, but ${answer.node.name} has answered ${answer.label}.` : []
       })
     },

@@ -26,9 +26,9 @@ const openingValues = ({ byHand }: ScenarioDocument): RunInputs['parameters'] =>
 /** The number of random experiments in which a parameter may show its effect, and in which an unused one must show none. */
 const TRIES = { offered: 24, unused: 2 }
 
-const otherValues = (each: Parameter): ParameterValue[] =>
+const otherValues = (each: Parameter, present = each.default): ParameterValue[] =>
   (each.kind === 'choice' ? each.values.map(({ value }) => value) : [each.min, each.max]).filter(
-    (value) => value !== each.default,
+    (value) => value !== present,
   )
 
 /** The lesson's own experiments, and then random calls, every second time with a fault. */
@@ -98,7 +98,7 @@ async function withoutEffect(
     const usual = await appearance(document, experiment)
     expect(usual).not.toBeNull()
     for (const each of left)
-      for (const value of otherValues(each)) {
+      for (const value of otherValues(each, experiment.parameters[each.key])) {
         if (!left.has(each)) break
         const values = { ...experiment.parameters, [each.key]: value }
         const changed = await appearance(document, { ...experiment, parameters: values })
