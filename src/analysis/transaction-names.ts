@@ -2,15 +2,36 @@
  * What the page calls a distributed transaction. Its id, such as `T50`, comes from its start time. The page shows the
  * user's name for it instead, or else counts from `T1`.
  */
+import type { EntityId } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
 import { indexesOf, recordsOf } from './lesson/records.ts'
 import { perTrace } from './per-trace.ts'
+
+const idsOf = perTrace(
+  (trace): ReadonlySet<string> =>
+    new Set(recordsOf(trace, ['change:branchState']).map(({ name }) => name)),
+)
+
+/** The first few of `T1`, `T2` and so on that are not taken. */
+function freeNumbers(count: number, isTaken: (name: string) => boolean): string[] {
+  const names: string[] = []
+  for (let n = 1; names.length < count; n++) if (!isTaken(`T${n}`)) names.push(`T${n}`)
+  return names
+}
+
+/** By the process that runs it. A whole transaction is numbered when the user asks for it, and so before it has an id. */
+export const wholeTransactionNames = perTrace((trace): ReadonlyMap<EntityId, string> => {
+  const asked = recordsOf(trace, ['userAsked']).filter(({ request }) => /^run\b/.test(request))
+  const names = freeNumbers(asked.length, (name) => idsOf(trace).has(name))
+  return new Map(asked.map(({ entity }, i) => [entity, names[i] as string]))
+})
 
 /** By id. A name that is used again becomes `T#2`. */
 const userNamesOf = perTrace((trace): ReadonlyMap<string, string> => {
   const names = new Map<string, string>()
   const uses = new Map<string, number>()
-  for (const { transaction, label } of recordsOf(trace, ['userBegan'])) {
+  for (const { transaction, entity, label: given } of recordsOf(trace, ['userBegan'])) {
+    const label = wholeTransactionNames(trace).get(entity) ?? given
     const nth = (uses.get(label) ?? 0) + 1
     uses.set(label, nth)
     names.set(`T${transaction}`, nth > 1 ? `${label}#${nth}` : label)
@@ -32,7 +53,7 @@ export function userNames({ trace }: { readonly trace: Trace }): (text: string) 
   return (text) => text.replace(PATH, (path, id, below) => userPath(trace, id, below) ?? path)
 }
 
-/** By id. The user's transactions are not counted, so that they do not change the number of the lesson's own. */
+/** By id. The user's T and U are not counted, so that they do not change the number of the lesson's own transaction. */
 const namesOf = perTrace((trace): ReadonlyMap<string, string> => {
   // A shell's transactions have names already.
   if (indexesOf(trace, 'changeProposed').length > 0) return new Map()
@@ -41,8 +62,10 @@ const namesOf = perTrace((trace): ReadonlyMap<string, string> => {
     const name = userNames({ trace })(label)
     return name === label ? [] : name
   })
-  const ids = [...new Set(recordsOf(trace, ['change:branchState']).map(({ name }) => name))]
-  const numbers = ids.filter((id) => !users.has(id)).map((id, i) => [id, `T${i + 1}`] as const)
+  const ids = [...idsOf(trace)].filter((id) => !users.has(id))
+  const wholes = new Set(wholeTransactionNames(trace).values())
+  const free = freeNumbers(ids.length, (name) => wholes.has(name))
+  const numbers = ids.map((id, i) => [id, free[i] as string] as const)
   // Ids stay if a number is also the name of a user's child, or if a name could be taken for an id.
   const isTaken = numbers.some(([, name]) => children.includes(name))
   const names = new Map([...(isTaken ? [] : numbers), ...users])

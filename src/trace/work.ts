@@ -42,6 +42,11 @@ export interface Fate {
   readonly restsOn?: readonly RecordIndex[] | undefined
 }
 
+export interface Wait {
+  readonly at: RecordIndex
+  readonly words: string
+}
+
 /** Two runs pair their operations by machine, label and ordinal. */
 export interface Operation extends Fate {
   readonly host: EntityId
@@ -53,7 +58,7 @@ export interface Operation extends Fate {
   /** NONE while it waits. */
   readonly end: RecordIndex
   /** What it waits for from each record on, in a few words such as `waits for a majority`. The Sandbox shows them. */
-  readonly waits?: readonly { readonly at: RecordIndex; readonly words: string }[] | undefined
+  readonly waits?: readonly Wait[] | undefined
   /** The service's own aim, such as an election. It is paired whichever machine begins it. */
   readonly isShared?: boolean | undefined
   /** Otherwise a crash of its machine makes a waiting operation fail. */

@@ -4,11 +4,13 @@ import { countWhile } from '../../trace/search.ts'
 import { count } from '../numbers.ts'
 import { acrossNs } from '../signal.ts'
 import { overlapsOf, signalsOf, transmissionsSince, type WireSignal } from '../wire/signals.ts'
+import { isRunByHand } from './by-hand.ts'
 import type { LessonRun } from './description.ts'
-import type { FigureSource, SpaceTime } from './figure.ts'
+import type { FigureSource, Now, SpaceTime } from './figure.ts'
 import { indexesOf, recordsOf } from './records.ts'
 
 const TRANSMISSIONS_IN_VIEW = 6
+const SLOTS_BY_HAND = 4
 const MARKS_IN_VIEW = 24
 const DETAILED_CROSSINGS = 12
 /** The share of the view that a preamble and a jam need for their own labels. */
@@ -55,19 +57,34 @@ function marksOf({ trace, setup }: LessonRun): (SpaceTime['marks'][number] & { i
   })
 }
 
+/** The times in view. By hand, the view has a constant length and follows the cursor, so that nothing in it jumps. */
+function viewOf(run: LessonRun): (now: Now) => readonly [from: number, to: number] {
+  const { trace, setup } = run
+  const across = acrossNs(setup.cable)
+  if (isRunByHand(run)) {
+    const length = Math.max(SLOTS_BY_HAND * setup.cable.slotBits * setup.cable.bitNs, 4 * across)
+    return ({ time }) => [Math.max(0, time - length), Math.max(length, time)]
+  }
+  const starts = indexesOf(trace, 'transmitOpen')
+  return ({ prefix, time, until }) => {
+    const first = Math.max(0, countWhile(starts, (i) => i < prefix) - TRANSMISSIONS_IN_VIEW)
+    const from = trace.time(starts[first] ?? 0)
+    return [from, Math.max(first === 0 ? until : time, from + 2 * across)]
+  }
+}
+
 function indexed(run: LessonRun): FigureSource {
   const { trace, setup } = run
   const across = acrossNs(setup.cable)
-  const starts = indexesOf(trace, 'transmitOpen')
+  const viewAt = viewOf(run)
   const { metres, preambleBits, jamBits, bitNs } = setup.cable
   // A station finishes its preamble before it jams.
   const shortestNs = (preambleBits + jamBits) * bitNs
   const isCrowded = setup.hosts.length > STATIONS_LABELLED
   const marks = isCrowded ? [] : marksOf(run)
-  return ({ prefix, time, until, past }) => {
-    const first = Math.max(0, countWhile(starts, (i) => i < prefix) - TRANSMISSIONS_IN_VIEW)
-    const from = trace.time(starts[first] ?? 0)
-    const to = Math.max(first === 0 ? until : time, from + 2 * across)
+  return (now) => {
+    const { time, past } = now
+    const [from, to] = viewAt(now)
     const opens = transmissionsSince(run, from, trace.firstAt(Math.min(to, time + 1) + 1))
     const waves = signalsOf(run, opens, from)
     const isLong = to - from > DETAILED_CROSSINGS * across
@@ -79,7 +96,9 @@ function indexed(run: LessonRun): FigureSource {
     const labelOf = (wave: WireSignal, strip: number): string => {
       if (wave.strips[strip]?.jam) return namesParts ? 'jam' : ''
       if (isCrowded) return 'frame'
-      const isCutShort = wave.strips.some(({ jam }) => jam) && wave.to - wave.from <= shortestNs
+      const hasEnded = wave.to <= time || !isRunByHand(run)
+      const isCutShort =
+        hasEnded && wave.strips.some(({ jam }) => jam) && wave.to - wave.from <= shortestNs
       if (!isCutShort) return `frame from ${wave.host.name}`
       return namesParts ? `${wave.host.name}’s preamble` : ''
     }

@@ -1,8 +1,10 @@
 /** CSMA/CD in the Lesson view: each station's state, attempt and backoff. */
 
 import type { Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
+import { isRunByHand } from '../../../analysis/api.ts'
 import { describeWork } from './frame-work.ts'
 import { addLoadFigures } from './load-figures.ts'
+import { describeStageByHand } from './stage-by-hand.ts'
 
 const MOST_CARDS = 6
 const EVENTS = ['transmitOpen', 'collision', 'backoffOpen', 'deferOpen', 'frameDone'] as const
@@ -66,5 +68,6 @@ export function describeLesson(lesson: Lesson): void {
   lesson.defaultFigure('space-time')
   describeRanges(lesson)
   addLoadFigures(lesson)
+  if (isRunByHand(lesson)) describeStageByHand(lesson)
   lesson.work((work) => describeWork(lesson, work))
 }

@@ -1,15 +1,26 @@
 /** What becomes of each station's frames, and why the station sends, defers and stops. */
 
-import type { EntityId, Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
+import type {
+  EntityId,
+  Fate,
+  Lesson,
+  LessonRecord,
+  Wait,
+  WorkDraft,
+} from '../../../analysis/api.ts'
 import {
+  count,
   done,
   duration,
   EntityType,
   failed,
   groupBy,
   hostName,
+  isRunByHand,
   NONE,
+  waiting,
 } from '../../../analysis/api.ts'
+import { acrossNs } from '../../../analysis/signal.ts'
 import { isCall } from '../../../trace/calls.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { describeLoad } from './load-work.ts'
@@ -83,12 +94,37 @@ function addCarrierSense({ trace, records, setup }: Lesson, work: WorkDraft): vo
   }
 }
 
+function wordsAfter(event: Event): string | undefined {
+  if (event.type === 'transmitOpen')
+    return `is being sent (attempt ${event.name.replace('try', '')})`
+  if (event.type === 'collision') return 'has collided'
+  if (event.type === 'backoffOpen') return `backs off for ${count(event.slots, 'slot')}`
+  if (event.type === 'deferOpen') return 'waits for a quiet cable'
+  return event.type === 'frameDone' ? 'is on its way' : undefined
+}
+
+const waitsOf = (queued: number, events: readonly Event[]): Wait[] => [
+  { at: queued, words: 'waits for its turn' },
+  ...events.flatMap((event) => {
+    const words = wordsAfter(event)
+    return words ? { at: event.index, words } : []
+  }),
+]
+
+/** Whether the run stops before the end of a frame that has been sent can have reached the receiver. */
+function isUnderWay({ records, setup }: Lesson, events: readonly Event[]): boolean {
+  const ended = events.find((each) => each.type === 'frameDone')
+  const [stop] = records('runEnd')
+  if (ended?.outcome !== 'sent' || ended !== events.at(-1)) return false
+  return !!stop && stop.reason !== 'quiescent' && stop.time <= ended.time + acrossNs(setup.cable)
+}
+
 export function describeWork(lesson: Lesson, work: WorkDraft): void {
   const { trace } = lesson
   addSharedCable(work)
   // A load stays one operation, even if it ends early because all its stations crash.
   const isLoad = lesson.setup.until !== null || lesson.records('runEnd')[0]?.reason !== 'quiescent'
-  if (isLoad) return describeLoad(lesson, work)
+  if (isLoad && !isRunByHand(lesson)) return describeLoad(lesson, work)
   addCarrierSense(lesson, work)
   const frameOf = (entity: EntityId): EntityId => trace.within(entity, EntityType.frame)
   const eventsOf = groupBy(lesson.records(...EVENTS), ({ entity }) => frameOf(entity))
@@ -109,7 +145,16 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
     const call = isAsked ? calls.get(`${time} ${host}`)?.shift() : undefined
     const events = eventsOf.get(entity) ?? []
     const ended = events.find((each) => each.type === 'frameDone')
-    if (!ended) continue
+    const label = name.replace('frame', 'frame ')
+    const named = { label: call?.text ?? label, plural: 'frames', waits: waitsOf(index, events) }
+    if (!ended || isUnderWay(lesson, events)) {
+      work.operation(index, undefined, host, {
+        ...named,
+        ...waiting('the cable'),
+        isUnderWay: true,
+      })
+      continue
+    }
     const attempts = events.filter(({ type }) => type === 'transmitOpen')
     const arrivals = events.filter((each): each is Arrival => 'receiver' in each)
     const arrival =
@@ -129,7 +174,6 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
         restsOn,
       })
     }
-    const label = name.replace('frame', 'frame ')
     const fate = fateOf(
       `${host}’s ${hasSeveral ? label : 'frame'}`,
       ended,
@@ -140,8 +184,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
     const isContest = fate.state === 'done' || ended.outcome === 'abandoned'
     work.operation(index, crash ?? Math.max(ended.index, arrival?.index ?? 0), host, {
       ...fate,
-      label: call?.text ?? label,
-      plural: 'frames',
+      ...named,
       restsOn: isContest ? [first, later.at(-1) ?? rivals[0], ended] : [ended],
     })
   }
