@@ -62,6 +62,14 @@ export const Participation = {
 
 export type Participation = (typeof Participation)[keyof typeof Participation]
 
+const ITEMS = [...'abcdefgh']
+/** The items of a user's transactions, for a number of participants. */
+export const itemsAmong = (participants: number): string[] =>
+  ITEMS.slice(0, Math.max(3, participants))
+/** The items are dealt to the participants in turn: a to the first, b to the second. */
+export const placeOf = (item: string, participants: number): number =>
+  ITEMS.indexOf(item) % participants
+
 /** Commit protocol messages that get no reply. */
 export const datagrams = { GLOBAL_COMMIT: 115, GLOBAL_ABORT: 116, DECISION_ACK: 117 } as const
 
@@ -127,7 +135,7 @@ export const records = {
   }),
   userBegan: point(1334, 'transaction', 'process', {
     transaction: number(),
-    label: text("the user's name for it"),
+    label: text("the user's name for it, if any"),
   }),
   itemSeen: point(312, 'message', 'lock', { reader: entity("that reads the lock's item") }),
   // Transactions

@@ -1,9 +1,10 @@
 /** Two-phase commit in the Lesson view: votes, logs, locks and the time spent in doubt. */
 
 import type { ByCode, Chip, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import { hostName, userNames } from '../../../analysis/api.ts'
+import { groupBy, hostName, isRunByHand, userNames } from '../../../analysis/api.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { describeCommitWork } from './commit-work.ts'
+import { describeItemsStage } from './items-stage.ts'
 import { keepAlivesOf } from './keep-alives.ts'
 import { dequeued } from './lock-waits.ts'
 import { describeReaderWork } from './reader-work.ts'
@@ -51,8 +52,9 @@ export function describeLogs(lesson: Lesson, withIds = true, onCards = true): vo
         each.record.host === host && (type === 'crash' || each.record.sequence <= log.durable),
     )
     writing = writing.filter((each) => !ended.includes(each))
+    // By hand, the user can still interrupt a write that has begun, so its mark is at its end.
     for (const each of type === 'crash' ? [] : ended)
-      lesson.mark(each.record, host, `log ${each.word}`, 'strong')
+      lesson.mark(isRunByHand(lesson) ? record : each.record, host, `log ${each.word}`, 'strong')
     const chips = log.entries.map(
       (text, i): Chip => ({ text, tone: i < log.durable ? 'plain' : 'pending' }),
     )
@@ -126,7 +128,7 @@ export function describePhases(lesson: Lesson): void {
       const write = forced.get(`${record.host} ${record.name} commit`)
       if (record.type === 'decided')
         lesson.phase(
-          write && record.decision === 'commit' ? write : record,
+          write && record.decision === 'commit' && !isRunByHand(lesson) ? write : record,
           named(`Phase 2: decision on ${record.name}`),
         )
       else lesson.phase(record, '')
@@ -259,15 +261,17 @@ function describeVotes(lesson: Lesson): void {
   const asked = new Map(
     lesson.packets
       .filter(({ code }) => code === 'prepare')
-      .map(({ exchange, sent }) => [exchange, sent]),
+      .map(({ exchange, value }) => [exchange, `T${value}`]),
   )
-  for (const [i, { index, host }] of commits.entries()) {
-    const next = commits[i + 1]?.index ?? lesson.trace.length
+  const replies = groupBy(lesson.packets, ({ exchange }) => asked.get(exchange))
+  for (const [i, { index, host, name }] of commits.entries()) {
+    const next =
+      commits.find((each, j) => j > i && each.host === host)?.index ?? lesson.trace.length
     const votes = new Map<string, Chip>()
     lesson.row(index, host, 'Votes', [], { stageOnly: true })
-    for (const { exchange, code, from, arrivals } of lesson.packets) {
+    for (const { code, from, arrivals } of replies.get(name) ?? []) {
       const [vote, arrival] = [VOTES[code], arrivals.find(({ lost }) => !lost)]
-      if (!vote || !arrival || (asked.get(exchange) ?? 0) < index || arrival.at > next) continue
+      if (!vote || !arrival || arrival.at > next) continue
       votes.set(hostName(lesson.trace, from), vote)
       lesson.row(arrival.at, host, 'Votes', [...votes.values()], { stageOnly: true })
     }
@@ -312,10 +316,10 @@ export function describeLesson(lesson: Lesson): void {
   describeVotes(lesson)
   describeHolders(lesson, withIds)
   describeWaiters(lesson)
-  const participants = lesson
-    .processes('commit-participant')
-    .map((each) => hostName(lesson.trace, each))
-  describeStates(lesson, [...new Set(participants)], TWO_PHASE)
+  const sites = lesson.processes('commit-participant').map((each) => hostName(lesson.trace, each))
+  const participants = [...new Set(sites)]
+  describeStates(lesson, participants, TWO_PHASE)
+  if (isRunByHand(lesson)) describeItemsStage(lesson, participants)
   lesson.work((work) => describeReaderWork(lesson, work))
   for (const process of lesson.processes('item-reader')) lesson.role(process, 'client')
   for (const record of lesson.records('decided', 'inquiriesStopped')) {

@@ -1,44 +1,24 @@
 /** The fate of each call in a user's transactions, and the locks that explain it. */
 
 import type { Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
-import { done, failed, listed, userNames, waiting } from '../../../analysis/api.ts'
+import {
+  done,
+  failed,
+  groupBy,
+  listed,
+  userNames,
+  waiting,
+  wholeTransactionNames,
+} from '../../../analysis/api.ts'
+import { BRANCH_STATES, Field } from '../../../trace/fields.ts'
 import { findCycle, lockWaitsAt } from './lock-waits.ts'
-
-const KINDS = ['userAsked', 'userBegan', 'clientRead', 'clientWrote', 'clientEnded'] as const
-
-interface UserCall {
-  readonly start: LessonRecord<'userAsked'>
-  readonly verb: string
-  /** 0 until its transaction has begun. */
-  tid: number
-  end?: LessonRecord<(typeof KINDS)[number]>
-}
+import { endsTransaction, type UserCall, userCallsOf } from './user-calls.ts'
+import { userWaitsOf } from './user-waits.ts'
 
 interface Deadlock {
   readonly at: number
   readonly cycle: readonly string[]
   readonly restsOn: readonly number[]
-}
-
-function callsOf(lesson: Lesson): UserCall[] {
-  const calls: UserCall[] = []
-  const latest = new Map<number, UserCall>()
-  for (const record of lesson.records(...KINDS)) {
-    const call = latest.get(record.entity)
-    if (record.type === 'userAsked') {
-      const next = {
-        start: record,
-        verb: record.request.split(' ')[0] ?? '',
-        tid: record.transaction,
-      }
-      calls.push(next)
-      latest.set(record.entity, next)
-    } else if (call) {
-      if (record.type === 'userBegan') call.tid = record.transaction
-      if (record.type !== 'userBegan' || call.verb === 'begin') call.end = record
-    }
-  }
-  return calls
 }
 
 function deadlocksOf(lesson: Lesson): Deadlock[] {
@@ -85,7 +65,8 @@ function accessFate(lesson: Lesson, call: UserCall, deadlocks: readonly Deadlock
   return { ...fate, restsOn, sentence: `${names} deadlock${until}` }
 }
 
-function describeSuccess(work: WorkDraft, { start, end }: UserCall, name: string): void {
+function describeSuccess(work: WorkDraft, { start, end, verb }: UserCall, name: string): void {
+  if (verb === 'run') return
   const item = start.request.split(' ')[2]
   const state = (act: string, reason: string): void =>
     end && work.because(end, end.host, act, reason)
@@ -133,29 +114,60 @@ function nameDecisions(lesson: Lesson, work: WorkDraft): Map<string, number> {
 /** The end of a whole transaction, by its id. */
 export type Ending = (id: string) => { fate: Fate; end: LessonRecord | undefined }
 
+/** A transaction is under way while its coordinator has it open, or while a participant does and no site has decided. */
+function unfinishedOf(lesson: Lesson): Set<string> {
+  const { trace } = lesson
+  const decided = new Set(lesson.records('decided').map(({ name }) => name))
+  const branches = groupBy(lesson.records('change:branchState'), ({ name }) => name)
+  const isActive = ({ entity }: LessonRecord): boolean =>
+    BRANCH_STATES[trace.value(entity, Field.branchState, trace.length) ?? -1] === 'active'
+  const open = [...branches].filter(([id, changes]) =>
+    (decided.has(id) ? changes.slice(0, 1) : changes).some(isActive),
+  )
+  return new Set(open.map(([id]) => id))
+}
+
+/** The fate of a call that ends its transaction. One that has not begun yet fails if its machine crashes. */
+function endingFate(
+  { tid, end }: UserCall,
+  name: string,
+  unfinished: ReadonlySet<string>,
+  endingOf: Ending,
+): ReturnType<Ending> {
+  if (tid === 0 && end) return { fate: failed('aborted', `${name} cannot begin`), end }
+  const ending = endingOf(`T${tid}`)
+  const isUnderWay = tid === 0 || (unfinished.has(`T${tid}`) && ending.fate.state !== 'waiting')
+  return isUnderWay ? { fate: waiting('a reply'), end: undefined } : ending
+}
+
 export function describeUserWork(lesson: Lesson, work: WorkDraft, endingOf: Ending): void {
-  const calls = callsOf(lesson)
+  const calls = userCallsOf(lesson)
   if (calls.length === 0) return
   const deadlocks = deadlocksOf(lesson)
   const timeouts = nameDecisions(lesson, work)
   const named = userNames(lesson)
+  const waitsOf = userWaitsOf(lesson)
+  const unfinished = unfinishedOf(lesson)
   for (const call of calls) {
-    const { start, verb, tid } = call
-    const isEnd = verb === 'commit' || verb === 'abort'
+    const { asked, start, verb, tid } = call
+    const whole = wholeTransactionNames(lesson.trace).get(start.entity)
+    const name = whole ?? named(`T${tid}`)
+    const isEnd = endsTransaction(call)
     const { fate, end } = isEnd
-      ? endingOf(`T${tid}`)
+      ? endingFate(call, name, unfinished, endingOf)
       : { fate: accessFate(lesson, call, deadlocks), end: call.end }
     const timeout = fate.state === 'failed' ? timeouts.get(`T${tid}`) : undefined
     const isVictim = isEnd && timeout && deadlocks.some(({ cycle }) => cycle.includes(`T${tid}`))
-    describeSuccess(work, call, named(`T${tid}`))
-    work.operation(start, end && Math.max(end.index, (call.end ?? start).index), start.host, {
-      label: start.request,
-      plural: 'operations',
-      durable: isEnd,
+    describeSuccess(work, call, name)
+    work.operation(asked, end && Math.max(end.index, (call.end ?? start).index), start.host, {
+      label: whole ? `${whole} (value ${start.request.split(' ')[1] ?? 1})` : start.request,
+      plural: whole ? 'transactions' : 'operations',
+      durable: isEnd && tid > 0,
       ...fate,
-      ...(verb === 'abort' && { state: 'done' }),
+      ...(verb === 'abort' && end && { state: 'done' }),
       sentence: fate.sentence && named(fate.sentence) + (isVictim ? ' after a deadlock' : ''),
       restsOn: [...(fate.restsOn ?? []), timeout],
+      waits: waitsOf(call),
     })
   }
 }

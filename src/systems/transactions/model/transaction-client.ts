@@ -68,11 +68,11 @@ export const applicationProgram = defineProgram({
   name: 'transaction-client',
   args: CLIENT_ARGS,
   create: (args) => application({ ...args }),
-  operations: (args, self) => ({
-    ...userTransactions(args.coordinator, args.participants),
+  operations: (args, self) => {
     // A run has one T and one U, so only its first client offers them.
-    ...(args.running('transaction-client')[0] !== self && { offers: [] }),
-  }),
+    const isFirst = args.running('transaction-client')[0] === self
+    return userTransactions(args.coordinator, args.participants, isFirst)
+  },
 })
 
 export const readerProgram = defineProgram({

@@ -1,13 +1,14 @@
-/** A user's two transactions, T and U. Each has a process of its own, so that one goes on while the other waits. */
+/**
+ * A user's transactions: T and U go step by step, and `run` is a whole one. Each has a process of its own, so that one goes
+ * on while another waits.
+ */
 
-import type { Call, Fate, Operations, Pid, Step } from '../../../../kernel/api.ts'
+import type { Call, Fate, Offer, Operations, Pid, Step } from '../../../../kernel/api.ts'
 import { Because, Emit, machineOf, message, Refuse, Result, Send } from '../../../../kernel/api.ts'
+import { itemsAmong, placeOf } from '../../records.ts'
 import { Request } from '../protocol.ts'
 import { beginAt, endAt, itemKey } from './client-calls.ts'
 import { NO_SITES, type Tid, withSite } from './transaction.ts'
-
-/** They are dealt to the participants in turn: a to the first, b to the second. */
-const ITEMS = [...'abcdefgh']
 
 class UserTransaction {
   private readonly coordinator: Pid
@@ -43,6 +44,19 @@ class UserTransaction {
     return undefined
   }
 
+  /** Writes one value to every item, and commits. It has no label, so the page numbers it. */
+  *run({ args: [value, order], text }: Call): Step<undefined> {
+    yield* Emit('userAsked', { transaction: 0, request: text })
+    const tid = yield* this.begin('')
+    if (tid === null) return
+    const items = itemsAmong(this.participants.length)
+    for (const item of order === 'backwards' ? items.toReversed() : items) {
+      yield* this.access(tid, item, value)
+      if (this.hasFailed) return
+    }
+    yield* this.end(tid, true)
+  }
+
   private *begin(label: string): Step<Tid | null> {
     this.tid = yield* beginAt(this.coordinator)
     this.hasFailed = this.tid === null
@@ -50,13 +64,16 @@ class UserTransaction {
     if (this.tid !== null) yield* Emit('userBegan', { transaction: this.tid, label })
     else {
       yield* Emit('clientEnded', { outcome: 'aborted', transaction: label })
-      yield* Because(`cannot begin ${label}`, 'the coordinator does not answer')
+      yield* Because(
+        `cannot begin ${label || 'the transaction'}`,
+        'the coordinator does not answer',
+      )
     }
     return this.tid
   }
 
   private *access(tid: Tid, item: string, value: string | undefined): Step {
-    const place = ITEMS.indexOf(item) % this.participants.length
+    const place = placeOf(item, this.participants.length)
     const site = this.participants[place] as Pid
     const nth = (this.sent.get(place) ?? 0) + 1
     this.sent.set(place, nth)
@@ -88,27 +105,45 @@ class UserTransaction {
   }
 }
 
-export function userTransactions(coordinator: Pid, participants: readonly Pid[]): Operations {
+const VALUE = { name: 'value', usual: '1', range: [0, 9999], isOptional: true } as const
+const ORDER = {
+  name: 'order',
+  usual: 'forwards',
+  choices: ['forwards', 'backwards'],
+  isOptional: true,
+} as const
+
+function stepOffers(participants: number): Offer[] {
   const transaction = { name: 'transaction', usual: 'T', choices: ['T', 'U'] }
-  const item = {
-    name: 'item',
-    usual: 'a',
-    choices: ITEMS.slice(0, Math.max(3, participants.length)),
-  }
-  const value = { name: 'value', usual: '1', range: [0, 9999], isOptional: true } as const
+  const item = { name: 'item', usual: 'a', choices: itemsAmong(participants) }
+  return [
+    { name: 'begin', label: 'Begin a transaction', args: [transaction] },
+    { name: 'read', label: 'Read an item', args: [transaction, item] },
+    { name: 'write', label: 'Write an item', args: [transaction, item, VALUE] },
+    { name: 'commit', label: 'Commit', args: [transaction] },
+    { name: 'abort', label: 'Abort', args: [transaction] },
+  ]
+}
+
+export function userTransactions(
+  coordinator: Pid,
+  participants: readonly Pid[],
+  offersSteps: boolean,
+): Operations {
   return {
     offers: [
-      { name: 'begin', label: 'Begin a transaction', args: [transaction] },
-      { name: 'read', label: 'Read an item', args: [transaction, item] },
-      { name: 'write', label: 'Write an item', args: [transaction, item, value] },
-      { name: 'commit', label: 'Commit', args: [transaction] },
-      { name: 'abort', label: 'Abort', args: [transaction] },
+      ...(offersSteps ? stepOffers(participants.length) : []),
+      { name: 'run', label: 'Run a whole transaction', args: [VALUE, ORDER] },
     ],
-    processOf: ({ args }) => `user-${args[0]}`,
+    processOf: ({ name, args }) => `user-${name === 'run' ? name : args[0]}`,
     isDescribed: true,
     start() {
       const own = new UserTransaction(coordinator, participants)
-      return (call) => own.perform(call)
+      return (call, turn) => {
+        if (call.name !== 'run') return own.perform(call)
+        turn.stepAside()
+        return own.run(call)
+      }
     },
   }
 }

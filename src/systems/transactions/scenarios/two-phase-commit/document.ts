@@ -34,6 +34,23 @@ function crashAfterVote(fanOut: string, msPerParticipant: number): PlacedFault[]
 const exact = { tag: 'D', tolerancePercent: 0 } as const
 const TABLE = 'Haskin et al. 1988, Table I, presumed abort'
 
+const COORDINATOR_HOST = {
+  role: 'server',
+  processor: 'sun10',
+  buffers: 16,
+  disk: { preset: 'constant', accessMs: parameter('forceMs') },
+} as const
+const COORDINATOR = {
+  restarts: true,
+  args: {
+    participants: { processes: 'participant' },
+    transport: parameter('transport'),
+    group: { process: 'sites' },
+    fanOut: parameter('fanOut'),
+  },
+}
+const HAS_D = [is('coordinators', 2)]
+
 export const twoPhaseCommit = scenarioDocument({
   id: 'two-phase-commit',
   revision: 3,
@@ -45,7 +62,19 @@ export const twoPhaseCommit = scenarioDocument({
   from: 'S2 Fault tolerance ¶5–6, ¶9: atomic transactions as a distributed service. S1: votes collected from a group.',
   switches: parameters,
   effects,
-  byHand: { readyMs: 60, unused: ['readOnly'] },
+  byHand: {
+    readyMs: 60,
+    unused: ['readOnly'],
+    values: { coordinators: 2, fanOut: 'parallel' },
+    buttons: [
+      { label: 'Run a transaction', calls: ['C:run {n}', 'D:run {n}'] },
+      { label: 'Run one backwards', calls: ['D:run {n} backwards', 'C:run {n} backwards'] },
+    ],
+    questions: [
+      'If a coordinator crashes after the votes, what happens to the next transaction?',
+      'Can you make two transactions deadlock?',
+    ],
+  },
   constraints: [
     {
       left: { sum: [parameter('noVotes'), parameter('readOnly')] },
@@ -55,16 +84,11 @@ export const twoPhaseCommit = scenarioDocument({
     },
   ],
   network: { preset: 'eth10', metres: 500 },
-  kernel: { dialect: 'v', options: { aliens: 32 } },
+  // Each whole transaction takes three descriptors for a second, and a sandbox runs many in that time.
+  kernel: { dialect: 'v', options: { aliens: parameter('coordinators', { 1: 32, 2: 128 }) } },
   hosts: [
-    {
-      name: 'C',
-      role: 'server',
-      metre: 30,
-      processor: 'sun10',
-      buffers: 16,
-      disk: { preset: 'constant', accessMs: parameter('forceMs') },
-    },
+    { name: 'C', metre: 30, ...COORDINATOR_HOST },
+    { name: 'D', metre: 70, ...COORDINATOR_HOST, when: HAS_D },
     {
       name: 'P',
       role: 'server',
@@ -77,15 +101,7 @@ export const twoPhaseCommit = scenarioDocument({
   ],
   groups: [{ name: 'sites', number: 6 }],
   processes: [
-    process('C.coordinator', 'commit-coordinator', {
-      restarts: true,
-      args: {
-        participants: { processes: 'participant' },
-        transport: parameter('transport'),
-        group: { process: 'sites' },
-        fanOut: parameter('fanOut'),
-      },
-    }),
+    process('C.coordinator', 'commit-coordinator', COORDINATOR),
     process('C.client', 'transaction-client', {
       startMs: 50,
       args: {
@@ -115,6 +131,15 @@ export const twoPhaseCommit = scenarioDocument({
         byHand: parameter('byHand'),
       },
     },
+    process('D.coordinator', 'commit-coordinator', { ...COORDINATOR, when: HAS_D }),
+    process('D.client', 'transaction-client', {
+      when: HAS_D,
+      args: {
+        coordinator: { process: 'coordinator' },
+        participants: { processes: 'participant' },
+        byHand: 'on',
+      },
+    }),
     process('P.participant', 'commit-participant', {
       restarts: true,
       args: {
@@ -129,7 +154,7 @@ export const twoPhaseCommit = scenarioDocument({
     process('P.watcher', 'commit-watcher', {
       restarts: true,
       args: {
-        coordinator: { process: 'coordinator' },
+        coordinator: { process: 'C.coordinator' },
         participants: { processes: 'participant' },
         watchers: { processes: 'watcher' },
         // A user needs time between the operations of a transaction.
@@ -153,7 +178,8 @@ export const twoPhaseCommit = scenarioDocument({
       when: [is('happens', 'vote-lost'), is('fanOut', 'parallel'), NOT_BY_HAND],
     },
   ],
-  until: { quiescent: true },
+  // A transaction of D may wait for ever for a lock that one of C holds.
+  until: { quiescent: true, atMostMs: 10_000, when: HAS_D },
   checks: [
     'one-decision',
     'commit-after-prepared',

@@ -37,5 +37,10 @@ export const parameters: readonly Parameter[] = [
     step: 5,
   }),
   fanOutParameter(),
+  numberParameter('coordinators', 'Coordinators', [1, 1, 2], {
+    description:
+      'The second coordinator, D, runs only the transactions that you ask it for. It can do so while C is down.',
+    added: [],
+  }),
   byHandParameter(['byHand', 'patienceMs', 'idleRounds']),
 ]

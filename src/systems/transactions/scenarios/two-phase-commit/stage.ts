@@ -13,7 +13,7 @@ export const stage: StagePlan = {
   machines: [
     {
       ...SITE,
-      names: ['C'],
+      names: ['C', 'D'],
       label: 'Coordinator',
       outside: [{ state: 'Votes', as: 'cells', room: 3 }, STATUS],
     },

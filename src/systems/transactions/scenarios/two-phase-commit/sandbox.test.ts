@@ -1,0 +1,90 @@
+import { expect, test } from 'vitest'
+import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { twoPhaseCommit } from './document.ts'
+
+const play = (...actions: string[]) => sandboxRun(twoPhaseCommit, actions)
+
+const FIRST = '60ms:call:C:run 4'
+/** All three participants have voted YES, and C is writing COMMIT. */
+const CRASH = '95ms:crash:C'
+const SECOND = '200ms:call:D:run 5'
+
+test('one call runs a whole transaction, and says what it waits for', async () => {
+  const { operations, waitsOf, stageAt } = await play(FIRST)
+  expect(operations()).toEqual(['T1 (value 4): committed'])
+  expect(waitsOf(0)).toEqual(
+    expect.arrayContaining([
+      'waits for P2 to write b',
+      'waits for 3 votes',
+      'waits for P3’s vote',
+      'waits for C to log COMMIT',
+      'waits for P3 to commit',
+    ]),
+  )
+  expect(stageAt(60, 'P2')).toEqual(['b = 0', 'b is free', 'idle'])
+  expect(stageAt(75, 'P2')).toEqual(['b = 0 → 4', 'PREPARED T1', 'b held by T1', 'T1 active'])
+  expect(stageAt(1000, 'P2')).toEqual([
+    'b = 4',
+    'PREPARED T1',
+    'COMMIT T1',
+    'b is free',
+    'T1 committed',
+  ])
+})
+
+test('a second transaction waits for the lock of a blocked one, until its coordinator restarts', async () => {
+  const { operations, stageAt } = await play(FIRST, CRASH, SECOND, '4s:reboot:C', '6s:call:C:run 6')
+  expect(operations(3900)).toEqual([
+    'T1 (value 4): is blocked until C restarts',
+    'T2 (value 5): waits for the lock on a',
+  ])
+  expect(stageAt(3900, 'P1')).toEqual([
+    'a = 0 → 4',
+    'PREPARED T1',
+    'a held by T1',
+    'T2 waits',
+    'T1 prepared',
+  ])
+  expect(operations()).toEqual([
+    'T1 (value 4): aborted',
+    'T2 (value 5): committed',
+    'T3 (value 6): committed',
+  ])
+})
+
+test('a participant keeps a prepared value through a crash, and loses a tentative one', async () => {
+  const prepared = await play(FIRST, '95ms:crash:P2', '5s:reboot:P2')
+  expect(prepared.stageAt(4000, 'P2')).toContain('b = 0 → 4')
+  expect(prepared.operations(4000)).toEqual(['T1 (value 4): waits for P2 to commit'])
+  expect(prepared.stageAt(9000, 'P2')).toContain('b = 4')
+  const active = await play(FIRST, '68ms:crash:P1', '5s:reboot:P1', '6s:call:C:run 5')
+  expect(active.stageAt(67.9, 'P1')).toContain('a = 0 → 4')
+  expect(active.stageAt(69, 'P1')).toContain('a = 0')
+  expect(active.operations(200)).toEqual(['T1 (value 4): waits for P1’s vote'])
+  expect(active.operations()).toEqual(['T1 (value 4): aborted', 'T2 (value 5): committed'])
+})
+
+test('transactions in opposite orders deadlock', async () => {
+  const { operations } = await play(FIRST, '61ms:call:D:run 5 backwards')
+  expect(operations(1000).join()).toMatch(/T1.*waits for the lock on [bc].*T2.*the lock on [ab]/)
+  expect(operations()).toContain('T1 (value 4): aborted')
+})
+
+test('a later action changes nothing that is shown before it', async () => {
+  const before = await play(FIRST)
+  const after = await play(FIRST, CRASH, SECOND)
+  for (let ms = 60; ms < 95; ms++)
+    for (const machine of ['C', 'D', 'P1', 'P3'])
+      expect([after.stageAt(ms, machine), after.operations(ms)]).toEqual([
+        before.stageAt(ms, machine),
+        before.operations(ms),
+      ])
+})
+
+test('many transactions in a row keep their own names, although one’s id is T60', async () => {
+  const calls = Array.from({ length: 64 }, (_, i) => `${60 + 80 * i}ms:call:C:run ${i}`)
+  const { operations, stageAt } = await play(...calls)
+  const names = operations().map((each) => each.split(' ')[0])
+  expect(new Set(names).size).toBe(64)
+  expect(stageAt(20_000, 'P1').at(-1)).toBe(`${names.at(-1)} committed`)
+})
