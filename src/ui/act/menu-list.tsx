@@ -11,6 +11,7 @@ import { withCauses } from '../store/pictures/experiment-focus.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { challengeHere, mayUse } from '../store/scenario.ts'
 import { permitted } from './faults.tsx'
+import { processesWithOperations } from './process-operations.tsx'
 import { shownMessages } from './shown-messages.ts'
 
 interface Props {
@@ -29,6 +30,7 @@ export function MenuList({ place, model, onChoose }: Props): ReactElement {
   const mayStrike = FRAME_ACTIONS.some((action) => mayUse(state, action))
   const [picture] = mayStrike ? withCauses(state, pictureRuns(state)) : []
   const messages = picture ? shownMessages(picture) : []
+  const processes = mayUse(state, 'call') ? processesWithOperations(model, place.prefix) : []
   const item = (label: string, note: string | undefined, mark: Mark): ReactElement => (
     <button
       type="button"
@@ -53,6 +55,11 @@ export function MenuList({ place, model, onChoose }: Props): ReactElement {
           return item(shownName(place, name), role, { entity: name })
         })}
       </div>
+      {processes.length > 0 ? (
+        <div className="acts menu-section" role="group" aria-label="Processes">
+          {processes.map(({ name, machine, entity }) => item(name, `on ${machine}`, { entity }))}
+        </div>
+      ) : null}
       <div className="acts menu-section" role="group" aria-label="Messages">
         {messages.map(({ label, time, ...mark }) => item(label, moment(time), mark))}
       </div>

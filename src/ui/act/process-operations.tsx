@@ -1,12 +1,33 @@
 /** The operations in the menu of a process. */
 import type { ReactElement } from 'react'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
 import { offersOf } from '../../trace/calls.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
+import { current } from '../picture/machines/card-view.ts'
 import { useAppStore } from '../store/context.ts'
 import { mayUse } from '../store/scenario.ts'
 import { ask } from './asking.ts'
 import { Operations } from './operations.tsx'
+
+interface ListedProcess {
+  readonly name: string
+  readonly machine: string
+  readonly entity: string
+}
+
+export const processesWithOperations = (
+  { cards, trace }: LessonModel,
+  prefix: number,
+): ListedProcess[] =>
+  cards.flatMap(({ name: machine, chips, offered = [] }) =>
+    current(chips?.all, prefix)
+      .filter(({ text }) =>
+        latest(offered, prefix)?.names.some((name) => name.endsWith(` ${text}`)),
+      )
+      .map(({ text, entity }) => ({ name: text, machine, entity: trace.nameOf(entity) }))
+      .sort((a, b) => a.name.localeCompare(b.name)),
+  )
 
 interface Props {
   readonly machine: string
