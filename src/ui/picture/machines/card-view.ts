@@ -68,7 +68,7 @@ export function rowText({ row, chips, total }: RowView): string {
 const marksOf = (memberships: readonly Membership[]): string =>
   [...new Set(memberships.map(({ mark }) => mark))].join('')
 const groupsOf = (memberships: readonly Membership[]): string[] => [
-  ...new Set(memberships.map(({ group }) => `in group ${group}`)),
+  ...new Set(memberships.map(({ group }) => `in group ${group.replace(/^group /, '')}`)),
 ]
 
 export function cardView({ model, prefix, highlights }: Moment, node: LessonNode): CardView {

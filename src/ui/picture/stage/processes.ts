@@ -11,6 +11,7 @@ import { union } from './slots.ts'
 
 const DIAMETER = 36
 const SMALL_TYPE = 13
+const STATE_TYPE = 11.5
 const PADDING = 4
 const CORNER = 14
 
@@ -54,10 +55,9 @@ function processesOf(moment: Moment, { node, slot }: PlacedMachine): PlacedProce
 }
 
 function drawOutline(sketch: Sketch, group: string, members: readonly PlacedProcess[]): void {
-  const rows = union(members.map(({ row }) => row))
-  const box = { ...rows, x: rows.x + 2, width: rows.width - 4 }
+  const box = union(members.map(({ row }) => row))
   sketch.rect(box, { fill: 'group-tint', stroke: 'group', weight: 2 }, CORNER)
-  sketch.text([box.x + 2, box.y - SMALL_TYPE / 2 - 3], capital(group), {
+  sketch.text([box.x + PADDING, box.y - SMALL_TYPE / 2 - 3], capital(group), {
     size: SMALL_TYPE,
     bold: true,
     ink: 'group-ink',
@@ -75,12 +75,8 @@ function drawProcess(sketch: Sketch, { chip, circle, columnWidth }: PlacedProces
       DIAMETER / 2,
     )
     sketch.text([x, y], name, { size: TYPE, bold: true, anchor: 'middle', ink, room: DIAMETER - 4 })
-    sketch.text([x, y + (DIAMETER + SMALL_TYPE) / 2 + 1], state, {
-      size: SMALL_TYPE,
-      anchor: 'middle',
-      ink: 'ink',
-      room: columnWidth + 2 * PADDING,
-    })
+    const style = { size: STATE_TYPE, anchor: 'middle', ink: 'ink', room: columnWidth } as const
+    sketch.text([x, y + (DIAMETER + STATE_TYPE) / 2 + 1], state, style)
   })
   sketch.highlight(circle, matches, DIAMETER / 2)
   if (entity) sketch.targets.push({ type: 'chip', entity, label: name, description, box: circle })
