@@ -1,6 +1,6 @@
 /** The processes that a user starts: their states, each kernel's table, and the group's membership over time. */
 import type { EntityId, Lesson, StagePlan, Tone } from '../../../analysis/api.ts'
-import { groupBy, hostName, servesCalls } from '../../../analysis/api.ts'
+import { groupBy, hostName, listed, servesCalls } from '../../../analysis/api.ts'
 import { nameMessages } from './membership-diagram.ts'
 import { creatingJoins, describeWork, shortName } from './participant-work.ts'
 
@@ -72,14 +72,7 @@ function describeProcesses(lesson: Lesson, changes: readonly Change[]): void {
         tone,
         state: activity === 'idle' ? undefined : activity,
       })
-      if (activity === 'idle') continue
-      lesson.span(
-        index,
-        end,
-        process,
-        `${name} ${activity === 'waits' ? 'waits' : 'is suspended'}`,
-        { tone },
-      )
+      if (activity === 'waits') lesson.span(index, end, process, `${name} waits`, { tone })
     }
   }
   const started = new Set(changes.map(({ process }) => process))
@@ -88,6 +81,26 @@ function describeProcesses(lesson: Lesson, changes: readonly Change[]): void {
     const name = shortName(lesson, entity)
     if (reason === 'exit') lesson.mark(index, entity, `${name} exits`, 'muted')
     else lesson.mark(index, entity, `${name} is destroyed`, 'loss')
+  }
+}
+
+/** A machine has one bar for all its suspended processes, because several would cover one another. */
+function describeSuspensions(lesson: Lesson, changes: readonly Change[]): void {
+  const { trace } = lesson
+  for (const [host, own] of groupBy(changes, ({ process }) => hostName(trace, process))) {
+    const suspended = new Set<string>()
+    const states = own.flatMap(({ index, process, activity }) => {
+      const name = shortName(lesson, process)
+      if (activity === 'suspended') suspended.add(name)
+      else if (!suspended.delete(name)) return []
+      return { index, names: [...suspended].sort() }
+    })
+    for (const [i, { index, names }] of states.entries()) {
+      const end = states[i + 1]?.index
+      if (names.length === 0 || (end && trace.time(end) === trace.time(index))) continue
+      const label = `${listed(names)} ${names.length > 1 ? 'are' : 'is'} suspended`
+      lesson.span(index, end, host, label, { tone: TONES.suspended })
+    }
   }
 }
 
@@ -194,6 +207,7 @@ export function describeLesson(lesson: Lesson): void {
   })
   const changes = activityChanges(lesson)
   describeProcesses(lesson, changes)
+  describeSuspensions(lesson, changes)
   describeMachines(lesson, changes)
   describeGroup(lesson)
 }

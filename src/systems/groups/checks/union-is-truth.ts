@@ -6,8 +6,9 @@ export const unionIsTruth: Checker = {
   says: 'The union of the kernels’ tables is exactly the set of live members.',
   start(context, verdict) {
     const members = new Map<EntityId, EntityId>()
-    const gone = new Set<EntityId>()
-    context.on('processDestroyed', ({ entity }) => gone.add(entity))
+    /** The record at which each process has ended. */
+    const gone = new Map<EntityId, number>()
+    context.on('processDestroyed', ({ entity, index }) => gone.set(entity, index))
     context.on('change:memberOf', ({ entity, after, index }) => {
       verdict.exercised()
       const process = context.parentOf(entity)
@@ -21,6 +22,8 @@ export const unionIsTruth: Checker = {
         if (gone.has(process))
           verdict.broken(
             `${context.nameOf(process)} has terminated but is still in its kernel’s table.`,
+            undefined,
+            gone.get(process),
           )
     }
   },

@@ -83,7 +83,7 @@ export const nobodyHoldsTheList = scenarioDocument({
     ],
     questions: [
       'Does the sender notice if a member crashes?',
-      'What happens to a Send while every member is suspended?',
+      'What happens to a Send if you click each member and suspend it?',
     ],
     history: 'timeline',
   },

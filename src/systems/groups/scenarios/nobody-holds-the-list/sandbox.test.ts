@@ -1,5 +1,6 @@
 // The processes that a user starts in the Sandbox.
 import { expect, test } from 'vitest'
+import { hasFailed, invariantsAt } from '../../../../analysis/invariants.ts'
 import { chipText } from '../../../../analysis/lesson/figure.ts'
 import { latest } from '../../../../analysis/lesson/sorted.ts'
 import { runTracks } from '../../../../analysis/timeline/run-tracks.ts'
@@ -95,6 +96,14 @@ test('a Send to suspended members waits for the first reply until they are resum
   ])
 })
 
+test('a machine has one bar at a time for its suspended processes', async () => {
+  const { model } = await play('B:add, D:suspend-all, B:resume b1')
+  const bars = model.unfolded.all.filter(
+    ({ node, tone }) => node.name === 'B' && tone === 'pending',
+  )
+  expect(bars.map(({ label }) => label)).toEqual(['b1 and b2 are suspended', 'b2 is suspended'])
+})
+
 test('a restricted group refuses the processes of D’s user', async () => {
   const restricted = { group: 'restricted' }
   expect((await play('D:join d1', restricted)).result).toBe('d1 belongs to another user')
@@ -107,6 +116,13 @@ test('a faulty kernel keeps a process that has exited in its table', async () =>
     tables: 'a1|b1||',
     violations: ['union-is-truth'],
   })
+})
+
+test('that violation is shown from the exit on, and not only at the end of the run', async () => {
+  const { model } = await play('B:exit b1, C:add', { ended: 'kept' })
+  const hasFailedAt = (time: number): boolean =>
+    invariantsAt(model, model.trace.prefix({ time, ordinal: -1 })).some(hasFailed)
+  expect([hasFailedAt(0.9e9), hasFailedAt(1.1e9)]).toEqual([false, true])
 })
 
 test('machines and processes are offered only what makes sense', async () => {
