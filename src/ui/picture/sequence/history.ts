@@ -147,7 +147,9 @@ export function layOut(
 function nextEnd(scroll: Scroll, beginningOf: (end: number) => number): number {
   const { items, end } = scroll
   const ends = Array.from({ length: buttonStride(scroll) }, (_, i) => roundEnd(items, end + i + 1))
-  const adjoining = countWhile(ends, (each) => beginningOf(each) <= end)
+  const adjoins = (each: number): boolean => beginningOf(each) <= end
+  // Each trial is a whole layout, and the full stride usually adjoins.
+  const adjoining = adjoins(ends.at(-1) as number) ? ends.length : countWhile(ends, adjoins)
   return ends[Math.max(0, adjoining - 1)] as number
 }
 
