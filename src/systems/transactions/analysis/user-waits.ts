@@ -131,10 +131,11 @@ export function userWaitsOf(lesson: Lesson): (call: UserCall) => Wait[] {
   const add: Add = (id, at, apply) => pushTo(changes, id, { at, apply })
   for (const collect of [addMessages, addLockWaits, addSites]) collect(lesson, add)
   return (call) => {
-    const { asked, start, tid } = call
+    const { start, tid } = call
     const progress = new Progress(start.host)
     const own = [...(changes.get(`T${tid}`) ?? []), ...outagesOf(lesson, call)]
-    const waits: Wait[] = start.transaction === 0 ? [{ at: asked, words: progress.client }] : []
+    const waits: Wait[] =
+      start.transaction === 0 ? [{ at: start.index, words: progress.client }] : []
     for (const { at, apply } of own.sort((a, b) => a.at - b.at)) {
       apply(progress)
       const words = endsTransaction(call) ? progress.words() : progress.client

@@ -149,7 +149,7 @@ export function describeUserWork(lesson: Lesson, work: WorkDraft, endingOf: Endi
   const waitsOf = userWaitsOf(lesson)
   const unfinished = unfinishedOf(lesson)
   for (const call of calls) {
-    const { asked, start, verb, tid } = call
+    const { start, verb, tid } = call
     const whole = wholeTransactionNames(lesson.trace).get(start.entity)
     const name = whole ?? named(`T${tid}`)
     const isEnd = endsTransaction(call)
@@ -159,7 +159,7 @@ export function describeUserWork(lesson: Lesson, work: WorkDraft, endingOf: Endi
     const timeout = fate.state === 'failed' ? timeouts.get(`T${tid}`) : undefined
     const isVictim = isEnd && timeout && deadlocks.some(({ cycle }) => cycle.includes(`T${tid}`))
     describeSuccess(work, call, name)
-    work.operation(asked, end && Math.max(end.index, (call.end ?? start).index), start.host, {
+    work.operation(start, end && Math.max(end.index, (call.end ?? start).index), start.host, {
       label: whole ? `${whole} (value ${start.request.split(' ')[1] ?? 1})` : start.request,
       plural: whole ? 'transactions' : 'operations',
       durable: isEnd && tid > 0,
