@@ -135,7 +135,15 @@ export const andrewOrNfs = scenarioDocument({
   subtitle: 'Hundreds of users',
   section: 'Structure',
   minutes: 6,
-  byHand: { readyMs: 2000, unused: ['cache', 'commonStart', 'happens'] },
+  byHand: {
+    readyMs: 2000,
+    unused: ['cache', 'commonStart', 'happens'],
+    buttons: [
+      { label: 'E writes the file', calls: ['E:open; E:write new; E:close'] },
+      { label: 'R reads the file', calls: ['R:open; R:read; R:close'] },
+    ],
+    questions: ['Which reads need the server?'],
+  },
   pair: 'design',
   asks: 'Which file system design still works when the users multiply, and why?',
   from: 'Howard et al. 1988: Scale and performance in a distributed file system.',

@@ -48,7 +48,18 @@ export const orderedMulticast = scenarioDocument({
   from: 'S1: group communication promises no order. S2 Fault tolerance ¶10: consistency of copies. The sequencer is of 1989, after the survey.',
   switches: parameters,
   effects,
-  byHand: { unused: ['happens', 'lossPercent', 'senders', 'letters', 'messageBytes'] },
+  byHand: {
+    unused: ['happens', 'lossPercent', 'senders', 'letters', 'messageBytes'],
+    buttons: [
+      {
+        label: '{machine} multicasts a message',
+        calls: ['R1:send', 'R2:send', 'R3:send', 'R4:send', 'R5:send'],
+      },
+    ],
+    questions: [
+      'If you press twice quickly, do all members deliver the messages in the same order?',
+    ],
+  },
   constraints: [
     {
       left: { product: [parameter('messageBytes'), parameter('lossPercent')] },

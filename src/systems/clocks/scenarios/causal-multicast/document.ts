@@ -8,6 +8,17 @@ import protocol from './protocol.py?raw'
 export const document = protocolDocument({
   id: 'causal-multicast',
   revision: 1,
+  byHand: {
+    buttons: [
+      {
+        label: '{machine} multicasts m{n}',
+        calls: ['P1:multicast m{n}', 'P2:multicast m{n}', 'P3:multicast m{n}'],
+      },
+    ],
+    questions: [
+      'If you delay a message to one receiver, what does that receiver do with the next?',
+    ],
+  },
   title: 'Causal multicast',
   subtitle: 'Vector clocks and the hold-back queue',
   section: 'Time and coordination',

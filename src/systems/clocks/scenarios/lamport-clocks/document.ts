@@ -8,6 +8,13 @@ import protocol from './protocol.py?raw'
 export const document = protocolDocument({
   id: 'lamport-clocks',
   revision: 1,
+  byHand: {
+    buttons: [
+      { label: '{machine} does local work', calls: ['P1:local', 'P2:local', 'P3:local'] },
+      { label: '{machine} sends a message', calls: ['P1:send P2', 'P2:send P3', 'P3:send P1'] },
+    ],
+    questions: ['Can two concurrent events have different timestamps?'],
+  },
   title: 'Lamport clocks',
   subtitle: 'Ordering events without physical time',
   section: 'Time and coordination',

@@ -8,6 +8,13 @@ import protocol from './protocol.py?raw'
 export const document = protocolDocument({
   id: 'paxos',
   revision: 1,
+  byHand: {
+    buttons: [
+      { label: 'P1 proposes X', calls: ['P1:propose X'] },
+      { label: 'P2 proposes Y', calls: ['P2:propose Y'] },
+    ],
+    questions: ['Can you get Y chosen after a majority has accepted X?'],
+  },
   title: 'Paxos',
   subtitle: 'Choosing one value with majorities',
   section: 'Consensus',

@@ -8,6 +8,13 @@ import protocol from './protocol.py?raw'
 export const document = protocolDocument({
   id: 'primary-backup',
   revision: 2,
+  byHand: {
+    buttons: [
+      { label: 'Write x = {n}', calls: ['C1:write {n}'] },
+      { label: 'Read x', calls: ['C2:read'] },
+    ],
+    questions: ['Is a write lost if the primary crashes?', 'What happens if it is only cut off?'],
+  },
   title: 'Primary-backup replication',
   subtitle: 'Views, split brain and fencing',
   section: 'Consensus',

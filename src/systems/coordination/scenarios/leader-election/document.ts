@@ -8,6 +8,10 @@ import protocol from './protocol.py?raw'
 export const document = protocolDocument({
   id: 'leader-election',
   revision: 2,
+  byHand: {
+    buttons: [{ label: '{machine} holds an election', calls: ['P1:elect', 'P2:elect'] }],
+    questions: ['Who wins if the coordinator has crashed?'],
+  },
   title: 'Leader election',
   subtitle: 'The bully and the ring',
   section: 'Time and coordination',

@@ -24,7 +24,13 @@ export const document = protocolDocument({
   protocolDisplay,
   switches: parameters,
   effects,
-  byHand: { unused: ['entries'] },
+  byHand: {
+    unused: ['entries'],
+    buttons: [
+      { label: '{machine} asks to enter', calls: ['P1:request', 'P2:request', 'P3:request'] },
+    ],
+    questions: ['If you press twice quickly, who enters first?', 'Can anyone enter after a crash?'],
+  },
   sweeps: [
     {
       id: 'cost',

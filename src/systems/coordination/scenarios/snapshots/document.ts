@@ -18,6 +18,16 @@ export const document = protocolDocument({
   protocolDisplay,
   switches: parameters,
   effects,
-  byHand: { unused: ['initiators', 'transfers'] },
+  byHand: {
+    unused: ['initiators', 'transfers'],
+    buttons: [
+      {
+        label: '{machine} transfers money',
+        calls: ['B1:transfer B2 10', 'B2:transfer B3 10', 'B3:transfer B1 10'],
+      },
+      { label: 'Start the snapshot', calls: ['B1:snapshot'] },
+    ],
+    questions: ['Where does the snapshot count money that is on its way?'],
+  },
   ...lesson,
 })

@@ -116,7 +116,31 @@ export const processorPool = scenarioDocument({
   from: 'S2 Introduction ¶3–4: personal computers, or a pool of processors beside workstations for windows and editor. S2 Parallelism ¶7.',
   switches: parameters,
   effects,
-  byHand: { readyMs: 500, unused: ['jobsPerMinute', 'happens'] },
+  byHand: {
+    readyMs: 500,
+    unused: ['jobsPerMinute', 'happens'],
+    buttons: [
+      {
+        label: '{machine} submits a job',
+        calls: [
+          'W1:submit 20',
+          'W2:submit 20',
+          'W3:submit 20',
+          'W4:submit 20',
+          'W5:submit 20',
+          'W6:submit 20',
+          'W7:submit 20',
+          'W8:submit 20',
+          'W9:submit 20',
+          'W10:submit 20',
+        ],
+      },
+    ],
+    questions: [
+      'What becomes of a job if its processor crashes?',
+      'Can a job start while R is down?',
+    ],
+  },
   constraints: [
     {
       left: { sum: [parameter('jobKB'), parameter('textKB')] },

@@ -32,7 +32,15 @@ export const staleCache = scenarioDocument({
   from: 'S2 Structure ¶6: caching file systems with a proper degree of consistency. S2 Structure ¶5: whole files on open and close.',
   switches: parameters,
   effects,
-  byHand: { readyMs: 400, unused: ['opens', 'opensPerMinute', 'sharedPercent', 'savePercent'] },
+  byHand: {
+    readyMs: 400,
+    unused: ['opens', 'opensPerMinute', 'sharedPercent', 'savePercent'],
+    buttons: [
+      { label: 'W1 writes v{n}', calls: ['W1:open; W1:write v{n}; W1:close'] },
+      { label: 'W2 reads', calls: ['W2:open; W2:read; W2:close'] },
+    ],
+    questions: ['Can you make W2 read an old version?'],
+  },
   network: { preset: 'eth10', metres: 300 },
   kernel: { dialect: 'v', options: { aliens: 32 } },
   hosts: [

@@ -19,7 +19,12 @@ export const firstReply = scenarioDocument({
   from: 'S1: operations on process groups, and group interprocess communication.',
   switches: parameters,
   effects,
-  byHand: { readyMs: 5, unused: ['lossPercent', 'nextSendMs'] },
+  byHand: {
+    readyMs: 5,
+    unused: ['lossPercent', 'nextSendMs'],
+    buttons: [{ label: 'Send an update to the group', calls: ['A:send'] }],
+    questions: ['Does the sender notice that a member has crashed?'],
+  },
   network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   kernel: {
     dialect: 'v',

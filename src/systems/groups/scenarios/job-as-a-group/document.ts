@@ -26,7 +26,15 @@ export const jobAsAGroup = scenarioDocument({
   from: 'S1: a group that executes a job, a group that executes a distributed parallel computation, process management.',
   switches: parameters,
   effects,
-  byHand: { unused: ['share', 'destroyAtMs', 'suspendAtMs', 'lossPercent', 'ends'] },
+  byHand: {
+    unused: ['share', 'destroyAtMs', 'suspendAtMs', 'lossPercent', 'ends'],
+    buttons: [
+      { label: 'Create the job', calls: ['O:create 3'] },
+      { label: 'Suspend it for a second', calls: ['O:suspend 1000'] },
+      { label: 'Destroy it', calls: ['O:destroy'] },
+    ],
+    questions: ['What becomes of a worker whose machine is cut off when the job is destroyed?'],
+  },
   network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   kernel: { dialect: 'v', options: { aliens: 32 } },
   hosts: [

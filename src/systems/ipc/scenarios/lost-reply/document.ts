@@ -27,7 +27,14 @@ export const lostReply = scenarioDocument({
   from: 'S2 Communication ¶10: request/response protocols. S2 Fault tolerance ¶4: at which point was the work interrupted? S1: the implementation of the kernel’s messages.',
   switches: parameters,
   effects,
-  byHand: { unused: ['operation', 'lossPercent', 'requests'] },
+  byHand: {
+    unused: ['operation', 'lossPercent', 'requests'],
+    buttons: [
+      { label: 'Add 5 to the balance', calls: ['A:add 5'] },
+      { label: 'Read the balance', calls: ['A:get'] },
+    ],
+    questions: ['If you lose a reply, how often is 5 added?'],
+  },
   network: { preset: 'eth3', metres: 200, lossPercent: parameter('lossPercent') },
   kernel: {
     dialect: 'v',

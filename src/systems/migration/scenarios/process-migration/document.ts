@@ -93,7 +93,15 @@ export const processMigration = scenarioDocument({
   from: 'S1: memory and process management, transparent boundaries. S2 Parallelism ¶7: processors allotted as needed.',
   switches: parameters,
   effects,
-  byHand: { readyMs: 50, unused: ['happens'] },
+  byHand: {
+    readyMs: 50,
+    unused: ['happens'],
+    buttons: [
+      { label: 'Call the program', calls: ['C:call'] },
+      { label: 'Migrate the program', calls: ['Old:migrate New'] },
+    ],
+    questions: ['Does a call get its reply while the program migrates?'],
+  },
   network: { preset: 'eth10', metres: 300 },
   kernel: {
     dialect: 'v',

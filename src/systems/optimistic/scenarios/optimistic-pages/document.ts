@@ -25,7 +25,15 @@ export const optimisticPages = scenarioDocument({
   from: 'Mullender and Tanenbaum 1985: A distributed file service based on optimistic concurrency control.',
   switches: parameters,
   effects,
-  byHand: { readyMs: 25, unused: ['workload', 'pagesTouched', 'rounds', 'slowMs'] },
+  byHand: {
+    readyMs: 25,
+    unused: ['workload', 'pagesTouched', 'rounds', 'slowMs'],
+    buttons: [
+      { label: 'C1 updates page 0', calls: ['C1:begin; C1:read 0; C1:write 0 {n}; C1:commit'] },
+      { label: 'C2 updates page 0', calls: ['C2:begin; C2:read 0; C2:write 0 {n}; C2:commit'] },
+    ],
+    questions: ['If you press both buttons quickly, which transaction commits?'],
+  },
   network: { preset: 'eth10', metres: 300 },
   kernel: { dialect: 'v', options: { aliens: 32, retransmitMs: 500, alienRetentionMs: 5000 } },
   hosts: [

@@ -47,7 +47,16 @@ export const priceOfConsistency = scenarioDocument({
   from: 'S2 Fault tolerance ¶3, ¶10: files on several servers, consistency against efficiency, any single failure; Introduction ¶7.',
   switches: parameters,
   effects,
-  byHand: { readyMs: 220, unused: ['happens', 'readPercent'], values: { writers: 'each' } },
+  byHand: {
+    readyMs: 220,
+    unused: ['happens', 'readPercent'],
+    values: { writers: 'each' },
+    buttons: [
+      { label: 'A writes v{n}', calls: ['A:write v{n}'] },
+      { label: 'B reads', calls: ['B:read'] },
+    ],
+    questions: ['How many replicas can crash before a read fails?'],
+  },
   constraints: [
     {
       left: parameter('r'),

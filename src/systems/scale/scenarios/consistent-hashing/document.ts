@@ -19,6 +19,12 @@ export const document = protocolDocument({
   protocolDisplay,
   switches: parameters,
   effects,
-  byHand: { unused: ['key'] },
+  byHand: {
+    unused: ['key'],
+    buttons: [
+      { label: 'N1 looks up a key', calls: ['N1:lookup 54', 'N1:lookup 24', 'N1:lookup 38'] },
+    ],
+    questions: ['Which keys move when a server leaves the ring?'],
+  },
   ...lesson,
 })

@@ -18,6 +18,16 @@ export const document = protocolDocument({
   protocolDisplay,
   switches: parameters,
   effects,
-  byHand: { unused: ['removal'] },
+  byHand: {
+    unused: ['removal'],
+    buttons: [
+      { label: 'A adds milk', calls: ['A:add milk'] },
+      { label: 'B removes milk', calls: ['B:remove milk'] },
+      { label: 'C reads the cart', calls: ['C:read'] },
+    ],
+    questions: [
+      'If you cut a replica off and change both sides, what is in the cart after the repair?',
+    ],
+  },
   ...lesson,
 })

@@ -45,7 +45,16 @@ export const intentionsList = scenarioDocument({
   from: 'S2: Fault tolerance, paragraphs 6 and 7: start, identifier, commit, abort, intentions list, flag.',
   switches: parameters,
   effects,
-  byHand: { readyMs: 1200, unused: ['end', 'cutAfter', 'cutAgainAfter'] },
+  byHand: {
+    readyMs: 1200,
+    unused: ['end', 'cutAfter', 'cutAgainAfter'],
+    buttons: [
+      { label: 'Set both accounts to {n}', calls: ['A:write A {n}; A:write B {n}; A:commit'] },
+    ],
+    questions: [
+      'Can a crash leave one account with the new balance and the other with the old one?',
+    ],
+  },
   network: { preset: 'eth10', metres: 300 },
   hosts: [
     { name: 'A', role: 'workstation', metre: 60, processor: 'survey' },

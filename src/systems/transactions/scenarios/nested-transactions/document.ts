@@ -29,7 +29,23 @@ export const nestedTransactions = scenarioDocument({
   from: 'S2 Fault tolerance ¶8: transactions within transactions; Moss 1981.',
   switches: parameters,
   effects,
-  byHand: { readyMs: 60, unused: ['failure', 'end', 'depth', 'children', 'trips'] },
+  byHand: {
+    readyMs: 60,
+    unused: ['failure', 'end', 'depth', 'children', 'trips'],
+    buttons: [
+      {
+        label: 'Book in a subtransaction',
+        calls: [
+          'W:write T1 A; W:commit T1',
+          'W:write T2 B; W:commit T2',
+          'W:write T3 C; W:commit T3',
+        ],
+      },
+      { label: 'Commit T', calls: ['W:commit T'] },
+      { label: 'Abort T', calls: ['W:abort T'] },
+    ],
+    questions: ['What becomes of a committed subtransaction if T aborts?'],
+  },
   network: { preset: 'eth10', metres: 500 },
   pair: 'nesting',
   kernel: { dialect: 'v', options: { aliens: 128 } },
