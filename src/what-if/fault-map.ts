@@ -33,6 +33,7 @@ export async function faultMapOf(
   inputs: RunInputs,
   kind: FaultKind,
   onProgress?: () => void,
+  untilNs = Number.POSITIVE_INFINITY,
 ): Promise<FaultMap> {
   const baseline = await recorded(document, inputs, RECORDED_EVENTS_MAX, onProgress)
   onProgress?.()
@@ -47,7 +48,8 @@ export async function faultMapOf(
   // Without cases, a title tells whether the work takes place, which a machine's own lane may not show.
   const first = written ? undefined : operationsOf(baseline)[0]
   const edges = first && first.startNs < round.toNs ? [first.startNs] : []
-  return { document, baseline, round, points: faultPointsOf(model, kind, round, edges) }
+  const points = faultPointsOf(model, kind, round, edges).filter(({ fromNs }) => fromNs < untilNs)
+  return { document, baseline, round, points }
 }
 
 export function runWith(

@@ -10,8 +10,8 @@ import type { FromMap, MapRequest } from './messages.ts'
 const post = (message: FromMap): void => self.postMessage(message)
 
 async function tryFaults({ job, fromNs, tried, slice, slices }: MapRequest): Promise<void> {
-  const { document, inputs, kind } = job
-  const map = await faultMapOf(document, inputs, kind)
+  const { document, inputs, kind, untilNs } = job
+  const map = await faultMapOf(document, inputs, kind, undefined, untilNs)
   const { points, round } = map
   const known = new Set(tried)
   const isLeftOut = (index: number): boolean =>

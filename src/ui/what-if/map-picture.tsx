@@ -43,6 +43,8 @@ function openingOf(
 ): { fromNs: number; toNs?: number } {
   const round = roundOf(job.document, job.inputs)
   if (round && isOwnBaseline(job)) return stretchOf(model, round)
+  const latest = job.inputs.interventions.findLast(({ time }) => time < (job.untilNs ?? 0))
+  if (latest) return { fromNs: latest.time }
   const { first, from } = stepFocus(state)
   return { fromNs: (first ?? from)?.time ?? 0 }
 }

@@ -14,8 +14,14 @@ import type { Store } from '../store/app-state.ts'
 const THROTTLE_MS = 120
 const KEPT_MAX = 12
 
-function keyOfJob({ document, inputs, kind, baseline, showsCode }: MapJob): string {
-  return [kind, showsCode, runKey(document, inputs), baseline && runKey(document, baseline)].join()
+function keyOfJob({ document, inputs, kind, baseline, showsCode, untilNs }: MapJob): string {
+  return [
+    kind,
+    showsCode,
+    untilNs,
+    runKey(document, inputs),
+    baseline && runKey(document, baseline),
+  ].join()
 }
 
 export class MapRuns {

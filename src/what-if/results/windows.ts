@@ -19,6 +19,8 @@ export interface MapJob {
   /** The run with which the page's experiment compares a fault. Null in a typed session, where it depends on the fault. */
   readonly baseline: RunInputs | null
   readonly showsCode: boolean
+  /** No fault is tried after this instant. A sandbox's run goes on beyond what the user has seen. */
+  readonly untilNs?: number | undefined
 }
 
 /** What one fault leads to. */

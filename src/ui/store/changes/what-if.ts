@@ -8,7 +8,7 @@ import { formatIntervention, parseIntervention } from '../../../share/interventi
 import { linesOf, type MapLine, type MapProgress } from '../../../what-if/results/window-list.ts'
 import type { MapJob, MapWindow } from '../../../what-if/results/windows.ts'
 import type { AppState } from '../app-state.ts'
-import { experimentHere } from '../modes/mode.ts'
+import { experimentHere, runModeOf } from '../modes/mode.ts'
 import { modeAfter } from '../modes/recognise.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { isLessonRun } from '../story/pages.ts'
@@ -35,7 +35,10 @@ export function mapJobOf(state: AppState): MapJob | null {
   const interventions = [...inputs.interventions, { time: 0, action: 'crash', target: '' } as const]
   const experiment = experimentHere(modeAfter(state, { ...inputs, interventions }))
   const baseline = hasTyped(state) ? null : (experiment?.baseline ?? inputs)
-  return { document, inputs, kind: whatIf.kind, baseline, showsCode: showsCode(state) }
+  // A run without a horizon is mapped whole, because released links may name any of its windows.
+  const isOpenEnded = runModeOf(state).kind === 'operations' && inputs.horizonNs !== undefined
+  const untilNs = isOpenEnded ? state.cursor.time : undefined
+  return { document, inputs, kind: whatIf.kind, baseline, showsCode: showsCode(state), untilNs }
 }
 
 export const isOwnBaseline = ({ document, inputs, baseline }: MapJob): boolean =>
