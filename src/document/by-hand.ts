@@ -1,6 +1,8 @@
 /** What a lesson offers by hand: the instant from which it is ready, and the parameters that still apply. */
+
 import { isByHand } from '../trace/calls.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
+import { SHELL_PROGRAM } from '../trace/terminal.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
 import type { Parameter, ScenarioDocument } from './document.ts'
 
@@ -20,3 +22,12 @@ export function applicableParameters(
 ): readonly Parameter[] {
   return isByHand(values) ? switches.filter(({ key }) => !byHand?.unused?.includes(key)) : switches
 }
+
+const offersOperations = ({ switches }: ScenarioDocument): boolean =>
+  switches.some((each) => each.key === 'byHand' && each.default === 'off')
+
+export const runsShell = ({ processes }: ScenarioDocument): boolean =>
+  processes.some(({ program }) => program === SHELL_PROGRAM)
+
+export const hasSandbox = (document: ScenarioDocument): boolean =>
+  offersOperations(document) || runsShell(document)

@@ -6,6 +6,7 @@
 
 import { labelOf, rangeWords } from '../analysis/numbers.ts'
 import { categoryOf, isCalibrated, isRecalled } from '../analysis/provenance.ts'
+import { hasSandbox } from '../document/by-hand.ts'
 import type { Challenge } from '../document/challenge-schema.ts'
 import type { Figure, ScenarioDocument } from '../document/document.ts'
 import type { GlossaryEntry, LibraryEntry } from '../document/library-entry.ts'
@@ -50,6 +51,7 @@ export interface GalleryEntry {
   readonly minutes: number
   /** One parameter selects between a faulty and a correct variant. */
   readonly pair: boolean
+  readonly hasSandbox: boolean
   /** The question on the card. */
   readonly asks: string
   /** Of a make, where a reader’s own makefile can be made: the known program that is there too. */
@@ -97,6 +99,7 @@ export const gallery: readonly GalleryEntry[] = entries.map(({ document, exercis
   subtitle: document.subtitle ?? '',
   minutes: document.minutes,
   pair: document.pair !== undefined,
+  hasSandbox: hasSandbox(document),
   asks: document.asks,
   // ‘Lua, 26 sources’: its name is enough.
   alsoMakes: otherProgram(document, {})?.label.split(',')[0] ?? null,

@@ -54,6 +54,7 @@ export function toRaw(state: LinkState): Raw {
   if (state.page) raw.page = state.page.step
   if (state.page?.question) raw.question = state.page.question
   if (state.answer || state.page?.isAnswer) raw.answer = 'shown'
+  if (state.entersSandbox) raw.place = 'sandbox'
   if (state.isExact) raw.exact = 'yes'
   if (state.main) {
     raw.mainSeed = state.main.seed
@@ -150,6 +151,7 @@ const rawSchema = objectOf({
   page: v.exactOptional(kebab),
   question: v.exactOptional(kebab),
   answer: v.exactOptional(oneOf(['shown'] as const)),
+  place: v.exactOptional(oneOf(['sandbox'] as const)),
   exact: v.exactOptional(oneOf(['yes'] as const)),
   main: v.exactOptional(parameters),
   mainSeed: v.exactOptional(wholeNumber(0, SEED_MAX)),
@@ -210,6 +212,7 @@ export function fromRaw(input: unknown, load: (raw: PackedRaw) => Packed): LinkS
     cursor: readCursor(raw.t),
     ...(raw.step === undefined ? {} : { step: raw.step }),
     ...pageFromRaw(raw),
+    ...(raw.place === undefined ? {} : { entersSandbox: true }),
     ...(raw.exact === undefined ? {} : { isExact: true }),
     ...((raw.main ?? raw.mainSeed) === undefined
       ? {}

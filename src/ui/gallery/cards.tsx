@@ -4,7 +4,7 @@ import type { GalleryEntry } from '../../registry/catalogue.ts'
 import { Button } from '../controls/button.tsx'
 import { cardsOf, fetchAhead } from '../loading/library.ts'
 import { useAppStore } from '../store/context.ts'
-import { linkTo } from '../store/links/plain-links.ts'
+import { linkTo, linkToSandbox } from '../store/links/plain-links.ts'
 import { LEAD } from '../thumbs/film.ts'
 import { Thumb } from '../thumbs/thumb.tsx'
 import { leaveBy } from './state.ts'
@@ -34,6 +34,15 @@ export function Shelf({
         {entries.map((entry) => (
           <li key={entry.id}>
             <Card entry={entry} />
+            {entry.hasSandbox ? (
+              <a
+                className="sandbox-link"
+                href={linkToSandbox(entry)}
+                aria-label={`Sandbox of ${entry.title}`}
+              >
+                Sandbox
+              </a>
+            ) : null}
           </li>
         ))}
       </ul>

@@ -272,6 +272,7 @@ export interface Opening
   readonly watch?: LinkState['watch']
   /** The “What if?” map of the run is open. */
   readonly isMap?: boolean
+  readonly entersSandbox?: LinkState['entersSandbox']
   readonly cursor?: Cursor
   readonly selection?: Mark | null
   readonly tab?: Tab

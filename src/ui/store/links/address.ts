@@ -220,7 +220,7 @@ export class Address {
     const named = openedRun(opening)
     const isElsewhere = named !== state.named || openedPage(opening) || opening.step === TAKEAWAY
     const isLeaving = answerHere(state) || placeOf(state) === 'map'
-    const isEntering = opening.answer || opening.isMap || opening.watch
+    const isEntering = opening.answer || opening.isMap || opening.watch || opening.entersSandbox
     if (isLeaving || isEntering || isElsewhere || !sameRun(state, opening))
       return this.reopen(opening)
     this.store.setState({

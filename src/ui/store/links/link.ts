@@ -321,6 +321,7 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
     changes: state.changes,
     experiment: state.experiment,
     watch: state.watch,
+    entersSandbox: state.entersSandbox,
     isMap: view.whatIf !== undefined,
     selection: selectionOf(state),
     viewpoint: viewpointOf(state),

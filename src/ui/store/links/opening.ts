@@ -101,6 +101,7 @@ export function openRun(store: StoreApi<Store>, linked: Opening): void {
   if (page) openPage(store, page, opening)
   else if (opening.answer) afterRun(store, () => openAnswer(store, opening))
   else openInstant(store, opening)
+  if (opening.entersSandbox) before.visit('sandbox')
 }
 
 /** Shows what the sender of the link was looking at. */

@@ -40,6 +40,13 @@ export function linkTo(
   return signed(`p.${formatPreset(challenge ? { ...raw, challenge: challenge.id } : raw)}`)
 }
 
+/** The link that leads straight into a scenario's Sandbox, however its author has set that up. */
+export const linkToSandbox = ({
+  id,
+  revision,
+}: Pick<ScenarioDocument, 'id' | 'revision'>): string =>
+  signed(`p.${formatPreset({ scenario: `${id}@${revision}`, place: 'sandbox' })}`)
+
 /** A guess at the scenario of a link, good enough to prefetch its document. */
 export function scenarioIn(hash: string): string {
   return /^#s=\d+p\.([\w-]+)@/.exec(hash)?.[1] ?? ''

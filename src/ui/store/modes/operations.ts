@@ -27,9 +27,6 @@ import { leavePage } from './left-pages.ts'
 import { newExperiment, operationsMode } from './mode.ts'
 import { showText } from './story.ts'
 
-export const offersOperations = ({ document }: AppState): boolean =>
-  document?.switches.some((each) => each.key === 'byHand' && each.default === 'off') ?? false
-
 /** Opens the main run without its workload. */
 export function beginOperations(store: StoreApi<Store>, along: Partial<AppState>): void {
   const state = store.getState()

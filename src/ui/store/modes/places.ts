@@ -1,6 +1,7 @@
 /** Moves between the Lesson, the Sandbox and “What if?”. Each is found as it was left. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { hasSandbox } from '../../../document/by-hand.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { offersMap } from '../changes/what-if.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
@@ -12,7 +13,7 @@ import { undoBookmark } from './change-run.ts'
 import { returnTo } from './go.ts'
 import { openMap } from './map.ts'
 import { type Place, placeOf } from './mode.ts'
-import { beginOperations, offersOperations } from './operations.ts'
+import { beginOperations } from './operations.ts'
 import { beginShell, offersShell } from './shell.ts'
 
 /** What a change of place closes. */
@@ -25,10 +26,9 @@ const NEW_VIEW = { figure: null, topic: null, chosenEvent: null, timeRange: null
 export function placesHere(state: AppState): Place[] {
   const { document } = state
   if (!document || !hasStory(state)) return ['lesson']
-  const hasSandbox = offersOperations(state) || offersShell(state)
   return [
     'lesson',
-    ...(hasSandbox ? (['sandbox'] as const) : []),
+    ...(hasSandbox(document) ? (['sandbox'] as const) : []),
     ...(document.exercise ? [] : (['map'] as const)),
   ]
 }

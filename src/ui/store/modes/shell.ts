@@ -2,6 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { BEGIN } from '../../../analysis/steps.ts'
+import { runsShell } from '../../../document/by-hand.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { type Scene, sceneInputs, sceneOfRun } from '../../../document/scenes.ts'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
@@ -31,7 +32,7 @@ import { showText } from './story.ts'
 const CLEARED = { selection: null, topic: null, figure: null, notice: null } as const
 
 export const offersShell = ({ document }: AppState): boolean =>
-  document?.processes.some(({ program }) => program === SHELL_PROGRAM) ?? false
+  document !== null && runsShell(document)
 
 /** The windows whose side column holds the terminals and a caption. */
 export const LARGE_WINDOW = '(min-width: 1100px) and (min-height: 620px)'
