@@ -10,7 +10,7 @@ import { actWords, targetEntity } from '../describe-intervention.ts'
 import { capital } from '../names.ts'
 import { withDiagramNames } from './diagram-names.ts'
 import type { LessonModel } from './model.ts'
-import { knownAt } from './operation-rows.ts'
+import { askedIn, knownAt } from './operation-rows.ts'
 import { indexesOf } from './records.ts'
 import { decisionSentence, machineNamer } from './work.ts'
 
@@ -55,7 +55,10 @@ function faultSentences(model: LessonModel, { all, given, missed }: Actions): [n
 
 export function eventLinesOf(model: LessonModel, actions: Actions): EventLine[] {
   const { trace } = model
-  const { decisions, operations } = model.work()
+  const { decisions } = model.work()
+  const operations = askedIn(model, actions.all, actions.missed).flatMap(
+    ({ operation }) => operation ?? [],
+  )
   const times = actions.all.map(({ time }) => time).sort((a, b) => a - b)
   const lineAt = (at: number, kind: EventLine['kind'], sentence: string): EventLine => ({
     ...{ kind, sentence, prefix: at + 1, repeats: [] },
@@ -81,7 +84,7 @@ export function eventLinesOf(model: LessonModel, actions: Actions): EventLine[] 
         : [],
     ),
     ...operations.flatMap((each) =>
-      each.sentence && each.end !== NONE && !each.isShared
+      each.sentence && each.end !== NONE
         ? lineAt(knownAt(each), 'result', `${each.sentence}.`)
         : [],
     ),

@@ -25,17 +25,21 @@ export function askedIn(
   entries: readonly Intervention[],
   missed: readonly string[],
 ): Asked[] {
-  const free = new Set(work().operations.filter(({ isShared }) => !isShared))
+  const free = new Set(work().operations)
   const calls = entries.filter(isCall).map((call): Asked => {
     const host = missed.includes(written(call)) ? NONE : trace.find(call.target)
     const later = [...free].filter(
       (each) => each.host === host && trace.time(each.start) >= call.time,
     )
-    const operation = later.find(({ label }) => label === call.text) ?? later[0]
+    const operation =
+      later.find(({ label }) => label === call.text) ??
+      later.find(({ isShared, start }) => !isShared || trace.time(start) === call.time)
     if (operation) free.delete(operation)
     return { time: call.time, call, operation }
   })
-  const others = [...free].map((operation) => ({ time: trace.time(operation.start), operation }))
+  const others = [...free]
+    .filter(({ isShared }) => !isShared)
+    .map((operation) => ({ time: trace.time(operation.start), operation }))
   return [...calls, ...others].sort((a, b) => a.time - b.time)
 }
 

@@ -147,10 +147,12 @@ export function paceOf(model: LessonModel, { actions, isCutOff, paceMs }: PacedR
     ...newMessages.flatMap((item) => flightsOf(model, item)),
     ...signalFlights(model, actions),
   ]
-  const newDecisions = withoutRepeats(model, actions, decisions, ({ host, rule, act }) => [
-    `${host} ${rule}`,
-    act,
-  ])
+  const newDecisions = withoutRepeats(
+    model,
+    actions,
+    decisions.filter(({ isShared }) => !isShared),
+    ({ host, rule, act }) => [`${host} ${rule}`, act],
+  )
   const marks = ascending([
     0,
     ...actions.filter((time) => time <= trace.simulatedNs),

@@ -157,9 +157,10 @@ class Explainer {
     const view = runOf(state, selection)
     const run = this.withModel(view)
     if (!run) return
-    const isExperiment = experiment !== null && view === state.run
+    const isSandbox = state.mode.kind === 'operations'
+    const isExperiment = experiment !== null && view === state.run && !isSandbox
     // A run that is its own baseline has only the lesson's faults.
-    const usual = hasTyped(state) ? null : run
+    const usual = hasTyped(state) || isSandbox ? null : run
     const baseline = isExperiment ? this.prepared(document, experiment.baseline) : usual
     if (baseline === undefined) return
     const { model } = run

@@ -53,6 +53,9 @@ export function runToPrepare(state: AppState): RunInputs | undefined {
   const { document, prepared, needed } = state
   const experiment = experimentHere(state)
   if (!document) return undefined
+  // A sandbox of operations is compared with no other run, and keeps the worker free for the next action.
+  if (state.mode.kind === 'operations')
+    return needed && !prepared.has(runKey(document, needed)) ? needed : undefined
   const named = hasStory(state) ? (document.runs ?? []) : []
   return [
     needed ?? [],
