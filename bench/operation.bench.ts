@@ -27,7 +27,7 @@ async function compare(
   const page = await open(browser, site)
   await page.locator(`#scn-${id}`).press('Enter')
   await page.getByRole('button', { name: 'Sandbox' }).click()
-  await page.getByRole('heading', { name: 'Nothing has been asked for yet' }).waitFor()
+  await page.getByRole('group', { name: 'Ask now' }).waitFor()
   const empty = await sharedLink(page)
   for (let entry = 1; entry < 30; entry++) {
     const dialog = await chooseMachine(page, machine)

@@ -1,16 +1,16 @@
 // Questions that a user stages with operations of their own.
+
 import { choose, openList, openMenu, openMenuByMore } from './menu.ts'
 import { chooseMore, expect, test } from './page.ts'
+import { bar, events, resultOf } from './pointing.ts'
 import { defaultInputs, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
 
-const heading = (app) => app.story.getByRole('heading', { level: 2 })
-
 async function begin(app, lesson) {
   await app.openLesson(lesson)
   await app.place('Sandbox').click()
-  await expect(heading(app)).toHaveText('Nothing has been asked for yet')
+  await expect(bar(app).getByRole('button').first()).toBeVisible()
   await app.settled()
 }
 
@@ -39,7 +39,6 @@ async function openWith(app, id, parameters, calls = []) {
 }
 
 const picture = (app) => app.page.getByLabel('Lesson picture')
-const resultOf = (app, name) => app.story.getByRole('row', { name }).last().getByRole('cell').last()
 
 /** Presses the head of the first arrow, and returns its place. */
 async function grip(app) {
@@ -64,15 +63,17 @@ test('a clock diagram is entered, kept by Home and by its link, and edited', asy
   await begin(app, 'lamport-clocks')
   await ask(app, 'P1', 'Send a message')
   await ask(app, 'P2', 'Do local work')
-  await expect(heading(app)).toHaveText('P2’s local event has the timestamp 3')
+  await expect(events(app)).toContainText('P2’s local event has the timestamp 3')
   await expect(page).toHaveURL(/call:P2:local/)
   await page.reload()
-  await expect(heading(app)).toHaveText('P2’s local event has the timestamp 3')
+  await expect(events(app)).toContainText('P2’s local event has the timestamp 3')
   await page.keyboard.press('Home')
   await app.story.getByText('Your operations and faults (2)').click()
   await app.story.getByRole('textbox', { name: /New time.*local/ }).fill('1')
   await page.keyboard.press('Enter')
-  await expect(heading(app)).toHaveText('P2’s local event has the timestamp 1')
+  await app.settled()
+  await page.keyboard.press('End')
+  await expect(events(app)).toContainText('P2’s local event has the timestamp 1')
   await app.place('Lesson').click()
   await expect(app.story).toContainText('Step 1 of')
 })
@@ -87,7 +88,9 @@ test('who wins if the coordinator of eight crashes, and P5 notices first?', asyn
   await expect(dialog.locator('.act')).toHaveText(['Restart it', 'More faults…', 'Details'])
   await page.keyboard.press('Escape')
   await ask(app, 'P5', 'Hold an election')
-  await expect(heading(app)).toHaveText('P7 wins the election')
+  await page.keyboard.press('End')
+  await app.story.getByRole('button', { name: /^All \d+ events/ }).click()
+  await expect(events(app)).toContainText('P7 wins the election')
   await expect(app.story).toContainText('no higher process has answered')
 })
 
@@ -106,6 +109,7 @@ test('what does a read return after a late copy of an earlier write?', async ({ 
   await app.settled()
   await app.page.keyboard.press('End')
   await ask(app, 'A', 'Read the balance')
+  await app.page.keyboard.press('End')
   await expect(resultOf(app, /get/)).toHaveText('10')
 })
 
@@ -143,26 +147,32 @@ test('an arrowhead that is dropped between two events arrives between them', asy
     await page.mouse.up()
     await expect(app.story).toContainText(`Your operations and faults (${isCancelled ? 3 : 4})`)
   }
-  await expect(resultOf(app, /2\. P2/)).toHaveText('1')
-  await expect(resultOf(app, /3\. P2/)).toHaveText('3')
+  await page.keyboard.press('End')
+  await expect(app.story.getByRole('row', { name: /P2: local/ }).getByRole('cell')).toHaveText([
+    '1',
+    '3',
+  ])
   await expect(page.locator('.fault-marks [data-asked="true"]')).toHaveCount(3)
 })
 
-test('a link holds 64 entries, refuses another, and Undo takes back one', async ({ app, page }) => {
+test('a link holds 200 entries, refuses another, and Undo takes back one', async ({
+  app,
+  page,
+}) => {
   await openWith(
     app,
     'lamport-clocks',
     {},
-    Array.from({ length: 63 }, (_, ms) => [ms, 'P1', 'local']),
+    Array.from({ length: 199 }, (_, ms) => [ms, 'P1', 'local']),
   )
   await ask(app, 'P2', 'Do local work')
   await ask(app, 'P3', 'Do local work')
-  await expect(page.getByText('A link holds 64 operations and faults').first()).toBeVisible()
+  await expect(page.getByText('A link holds 200 operations and faults').first()).toBeVisible()
   await expect(page).toHaveURL(/call:P2:local/)
   await page.reload()
-  await expect(app.story).toContainText('Your operations and faults (64)')
+  await expect(app.story).toContainText('Your operations and faults (200)')
   await app.story.getByRole('button', { name: 'Undo' }).click()
-  await expect(app.story).toContainText('Your operations and faults (63)')
+  await expect(app.story).toContainText('Your operations and faults (199)')
 })
 
 test('two ticked machines give a partition or a broken link, and the partition is healed', async ({
@@ -211,7 +221,7 @@ test('a Chord ring is entered, kept by its link, and asked for a key', async ({ 
   await expect(ring).toHaveValue('1,8,14')
   await app.story.getByRole('button', { name: 'Back', exact: true }).click()
   await ask(app, 'N8', 'Look up a key')
-  await expect(heading(app)).toHaveText('N8 finds K54 at N1 in 1 hop')
+  await expect(events(app)).toContainText('N8 finds K54 at N1 in 1 hop')
   await expect(picture(app)).toContainText('N8 looks up K54')
   await expect(picture(app)).toContainText('Finger tables')
 })
@@ -235,18 +245,24 @@ test('an event is chosen by click or key, and names its concurrent events', asyn
   await expect(picture(app)).not.toContainText('concurrent with c')
 })
 
-test('liveness is not judged until a held message is released', async ({ app }) => {
+test('an operation waits, without a violation, until its held message is released', async ({
+  app,
+}) => {
   await openWith(app, 'mutual-exclusion', { algorithm: 'central' }, [[0, 'P1', 'request']])
   await app.page.keyboard.press('End')
   const dialog = await openMenu(app.page, /^REQUEST/i)
   await dialog.getByRole('button', { name: 'Hold it until you release it' }).click()
   await app.settled()
   await app.page.keyboard.press('End')
-  await app.story.getByText(': not judged').click()
-  await expect(app.story.getByText('A message is still held')).toBeVisible()
+  await expect(app.story.getByRole('row', { name: /P1: / })).toHaveAttribute(
+    'data-state',
+    'waiting',
+  )
+  await expect(app.story).not.toContainText(/Violated|not met/)
   await app.story.getByRole('button', { name: /^Release/ }).click()
   await app.settled()
-  await expect(app.story).not.toContainText('not judged')
+  await app.page.keyboard.press('End')
+  await expect(app.story.getByRole('row', { name: /P1: / })).toHaveAttribute('data-state', 'done')
 })
 
 test('the values are one press away after the first operation', async ({ app, page }) => {
@@ -255,7 +271,8 @@ test('the values are one press away after the first operation', async ({ app, pa
   await app.story.getByRole('button', { name: 'Parameters' }).click()
   await page.getByLabel(/^Starting clocks: your own/).fill('41')
   await page.keyboard.press('Enter')
-  await expect(app.story).toContainText('timestamp 42')
+  await app.story.getByRole('button', { name: 'Back', exact: true }).click()
+  await expect(events(app)).toContainText('timestamp 42')
 })
 
 test('Reset view covers neither Earlier nor Later', async ({ app, page }) => {
@@ -273,5 +290,5 @@ test('in Quorum replication, each client makes its own writes', async ({ app, pa
   await begin(app, 'price-of-consistency')
   await expect(page).toHaveURL(/writers=each/)
   await page.reload()
-  await expect(heading(app)).toHaveText('Nothing has been asked for yet')
+  await expect(bar(app).getByRole('button').first()).toBeVisible()
 })

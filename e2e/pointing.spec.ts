@@ -1,5 +1,5 @@
 // Operations and faults that are placed by pointing at the picture, with motion on.
-import { choose } from './menu.ts'
+import { choose, openMenu } from './menu.ts'
 import { expect, test } from './page.ts'
 import {
   ask,
@@ -8,11 +8,13 @@ import {
   button,
   drag,
   entries,
+  events,
   expectEntries,
-  heading,
   laneOf,
   menuOf,
   middle,
+  press,
+  resultOf,
   textOf,
 } from './pointing.ts'
 
@@ -25,11 +27,11 @@ test('a drag between lanes sends, and an entry is moved and removed on its lane'
   await begin(app, 'lamport-clocks')
   const [one, two] = [await laneOf(app, 'P1'), await laneOf(app, 'P2')]
   await drag(app, { ...one, x: 500 }, { ...two, x: 560 }, 'Send a message')
-  await ask(app, 'P2: Do local work')
-  await expect(heading(app)).toContainText('timestamp 3')
+  await ask(app, 'P2', 'Do local work')
+  await expect(events(app)).toContainText('timestamp 3')
   const handle = middle(await app.picture.locator('.entry-handle').last().boundingBox())
   await drag(app, handle, { x: 110, y: handle.y }, 'Move to here')
-  await expect(heading(app)).toContainText('timestamp 1')
+  await expect(resultOf(app, /local/)).toHaveText('1')
   const moved = middle(await app.picture.locator('.entry-handle').last().boundingBox())
   await page.mouse.click(moved.x, moved.y)
   await button(menuOf(app), 'Remove local').click()
@@ -68,7 +70,7 @@ test('an arrow is held for its receiver and released, and the time never goes ba
   page,
 }) => {
   await begin(app, 'causal-multicast')
-  await ask(app, 'P3: Multicast')
+  await ask(app, 'P3', 'Multicast')
   const time = await page.getByRole('timer').innerText()
   const place = await app.picture.locator('[data-type="message"] path').evaluate((path) =>
     DOMPoint.fromPoint(path.getPointAtLength(path.getTotalLength() - 40))
@@ -81,56 +83,46 @@ test('an arrow is held for its receiver and released, and the time never goes ba
   await app.settled()
   await expect(page.getByRole('timer')).toHaveText(time)
   await expect(app.picture).toBeFocused()
-  await expect(app.story).toContainText('from P3 to P1 is held back')
-  await expect(app.story).not.toContainText('violated')
-  await ask(app, 'P2: Multicast')
+  await expect(app.story).toContainText(/You hold.*P1/)
+  await expect(app.story).not.toContainText('Violated')
+  await ask(app, 'P2', 'Multicast')
   await expect(button(app.picture, /^Process P1/)).toHaveAccessibleName(/held back.*2\.1/)
-  await button(app.story, /^Release X/).click()
-  await expect(heading(app)).toContainText('Every process delivers')
+  await button(app.story, /^Release /).click()
+  await expect(events(app)).toContainText('Every process delivers')
 })
 
-test('play stops where a read waits for a lock, and the commit lets it through', async ({
-  app,
-}) => {
+test('a read waits for a lock, and the commit lets it through', async ({ app, page }) => {
   await begin(app, 'two-phase-commit')
-  await ask(app, 'C: Begin')
-  await ask(app, 'C: Write', { item: 'c' })
-  await ask(app, 'C: Begin', { transaction: 'U' })
-  await ask(app, 'C: Read')
-  await expect(heading(app)).toContainText('U wait')
-  await ask(app, 'C: Commit', { transaction: 'T' })
-  await expect(app.story.getByRole('row', { name: /read U c/ }).getByRole('cell')).toHaveText('1')
-  await expect(app.story.getByRole('row', { name: /commit T/ })).toContainText('committed')
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await ask(app, 'C', 'Begin a transaction', { transaction: 'T' })
+  await ask(app, 'C', 'Write an item', { item: 'c' })
+  await ask(app, 'C', 'Begin a transaction', { transaction: 'U' })
+  await ask(app, 'C', 'Read an item')
+  await expect(resultOf(app, /read U c/)).toContainText('waits')
+  await ask(app, 'C', 'Commit', { transaction: 'T' })
+  await page.keyboard.press('End')
+  await expect(resultOf(app, /read U c/)).toHaveText('1')
+  await expect(resultOf(app, /commit T/)).toContainText('committed')
 })
 
-test('quick clicks give the run of slow ones, and a read stays after its write', async ({
+test('a read stays after its write when a parameter makes the write slower', async ({
   app,
   page,
 }) => {
   const times = () => page.url().match(/do=[^:]*/g)
   await begin(app, 'price-of-consistency')
-  await ask(app, 'A: Write')
-  await ask(app, 'B: Read')
+  await press(app, 'A writes v1')
+  await press(app, 'B reads')
   await expect.poll(times).toHaveLength(2)
-  const slow = times()
-  for (const _ of slow) await button(app.story, 'Undo').click()
-  await expectEntries(app)
-  await bar(app).evaluate((bar) => {
-    for (const name of ['A: Write', 'B: Read'])
-      [...bar.querySelectorAll('button')]
-        .find((each) => (each.ariaLabel ?? each.textContent).startsWith(name))
-        .click()
-  })
-  await expect.poll(times).toEqual(slow)
-  await app.settled()
-  await expect(app.story.getByRole('rowheader')).toHaveText(['1. A: write a', '2. B: read'])
-  // The start of the write has scrolled out of view.
-  await expect(app.picture.locator('.entry-handle')).toHaveCount(1)
+  const before = times()
+  await expect(app.story.getByRole('rowheader')).toHaveText(['A: write v1', 'B: read'])
   await button(app.story, 'Parameters').click()
   await app.story.getByRole('slider', { name: /Write quorum/ }).fill('5')
-  await expect.poll(times).not.toEqual(slow)
+  await expect.poll(times).not.toEqual(before)
   await app.settled()
   await button(app.story, /^Back$/).click()
+  await page.keyboard.press('End')
+  await expect(resultOf(app, /B: read/)).toContainText('v1')
   const [acknowledged, handle] = [
     await textOf(app, /^ACK/),
     app.picture.locator('.entry-handle').last(),
@@ -144,7 +136,8 @@ test('in Present, the keyboard places an operation before an earlier one', async
 }) => {
   await begin(app, 'lamport-clocks')
   await page.keyboard.press('p')
-  await ask(app, 'P1: Send')
+  await button(bar(app), 'P1 sends').press('Enter')
+  await app.settled()
   await button(app.picture, 'Act on P2').press('Enter')
   await expect(menuOf(app)).toHaveAccessibleName(/^P2, after receiving/)
   await page.keyboard.press('Escape')
@@ -152,7 +145,7 @@ test('in Present, the keyboard places an operation before an earlier one', async
   for (const key of ['Enter', 'ArrowLeft']) await page.keyboard.press(key)
   await expect(menuOf(app)).toHaveAccessibleName('P2, at the start')
   for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key)
-  await expect(heading(app)).toContainText('timestamp 1')
+  await expect(resultOf(app, /local/)).toHaveText('1')
   await expect(page.getByRole('main')).toHaveAttribute('data-mode', 'presentation')
 })
 
@@ -161,18 +154,21 @@ test('two frames collide if they are sent at one instant, or at a typed time wit
   page,
 }) => {
   await begin(app, 'ethernet-collision')
-  await bar(app).getByLabel('Stay at this instant').check()
-  await ask(app, 'S1: Send')
-  await ask(app, 'S2: Send')
-  await button(app.story, 'Play on').click()
-  await expect(app.story.getByRole('row', { name: /S1: send/ })).toContainText(/attempt [2-9]/)
+  const skip = () => button(page, 'Skip ahead').click()
+  await button(page, 'Pause').click()
+  await ask(app, 'S1', 'Send a frame')
+  await ask(app, 'S2', 'Send a frame')
+  await page.keyboard.press('End')
+  await expect(resultOf(app, /S1: send/)).toContainText(/attempt [2-9]/)
   await button(app.story, 'Undo').click()
-  await expect(app.story.getByRole('row', { name: /S1: send/ })).toContainText('attempt 1')
+  await skip()
+  await expect(resultOf(app, /S1: send/)).toContainText('attempt 1')
   await button(app.picture, 'Act on S2').click()
   await menuOf(app).getByLabel('Time').fill('10us')
   await button(menuOf(app), 'Send a frame').click()
   await expect(page).toHaveURL(/do=10us:call:S2/)
-  await expect(app.story.getByRole('row', { name: /S1: send/ })).toContainText(/attempt [2-9]/)
+  await page.keyboard.press('End')
+  await expect(resultOf(app, /S1: send/)).toContainText(/attempt [2-9]/)
 })
 
 test('the focus stays in the picture after an entry of the menu', async ({ app, page }) => {
@@ -190,37 +186,42 @@ test('the focus stays in the picture after an entry of the menu', async ({ app, 
 
 test('an operation names its machine as the card does, and Enter in a field asks for it', async ({
   app,
+  page,
 }) => {
   await begin(app, 'intentions-list')
-  await expect(button(bar(app), /^Client: Write/)).toBeVisible()
-  await bar(app)
+  const menu = await openMenu(page, 'Client')
+  await menu
     .getByRole('form', { name: /^Write/ })
     .getByRole('textbox')
     .last()
     .press('Enter')
   await expect.poll(() => entries(app)).toEqual([expect.stringMatching(/^call:A:write/)])
-  await app.settled()
-  await expect(button(bar(app), /^A: /)).toHaveCount(0)
+  await expect(app.story.getByRole('rowheader')).toHaveText([/^Client: write/])
 })
 
-test('Chord offers a server that is not in the ring only to join it', async ({ app }) => {
+test('Chord offers a server that is not in the ring only to join it', async ({ app, page }) => {
   await begin(app, 'consistent-hashing')
-  await expect(button(bar(app), /^N26/)).toHaveText(['N26: Join the ring'])
-  await ask(app, 'N26: Join the ring')
-  await expect(button(bar(app), /^N26/)).toHaveCount(2)
-  await expect(button(bar(app), /Join/)).toHaveCount(0)
+  const offers = async () => (await openMenu(page, 'N26')).getByRole('form').getByRole('button')
+  await expect(await offers()).toHaveText(['Join the ring'])
+  await choose(page, 'Join the ring')
+  await app.settled()
+  await expect(await offers()).toHaveText(['Look up a key', 'Leave the ring'])
 })
 
-test('a partition runs below the lane at first, and replaces the one before', async ({ app }) => {
+test('a partition runs below the lane at first, and replaces the one before', async ({
+  app,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   await begin(app, 'raft-log')
-  await ask(app, 'C1: Write')
+  await press(app, 'Write x = 1')
   await button(app.picture, 'Act on S1').click()
   await choose(app.page, 'More faults…')
-  await button(menuOf(app), 'Partition S1 and C1 from S2, S3 and C2').click()
+  await button(menuOf(app), 'Partition S1 and C1 from S2').click()
   await app.settled()
   await button(app.picture, 'Act on S2').click()
   await choose(app.page, 'More faults…')
   await menuOf(app).getByRole('checkbox', { name: 'C1' }).check()
-  await button(menuOf(app), 'Partition S2 and C1 from S1, S3 and C2 instead').click()
+  await button(menuOf(app), /^Partition S2 and C1 from S1, S3.* instead/).click()
   await expectEntries(app, 'call:C1:write 1', 'isolate:S1,C1', 'heal:cable', 'isolate:S2,C1')
 })

@@ -1,8 +1,9 @@
 // Helpers for tests that act on the picture.
-import { menuIn } from './menu.ts'
+import { menuIn, openMenuByMore } from './menu.ts'
 import { expect } from './page.ts'
 
-export const heading = (app) => app.story.getByRole('heading', { level: 2 })
+export const events = (app) => app.story.getByRole('region', { name: 'Events' })
+export const resultOf = (app, name) => app.story.getByRole('row', { name }).last().getByRole('cell')
 export const menuOf = (app) => menuIn(app.page)
 export const button = (root, name) => root.getByRole('button', { name })
 export const bar = (app) => app.page.getByRole('group', { name: 'Ask now' })
@@ -25,12 +26,20 @@ export async function begin(app, lesson) {
   await app.settled()
 }
 
-export async function ask(app, name, choices = {}) {
-  const form = bar(app)
-    .getByRole('form')
-    .filter({ has: button(app.page, name) })
-  for (const [label, word] of Object.entries(choices))
-    await form.getByLabel(label, { exact: true }).selectOption(word)
+/** Presses one of the Sandbox's buttons. */
+export async function press(app, name) {
+  await button(bar(app), name).click()
+  await app.settled()
+}
+
+/** Asks a machine for an operation in its menu. `words` has a value for some of the arguments. */
+export async function ask(app, machine, name, words = {}) {
+  const form = (await openMenuByMore(app.page, machine)).getByRole('form', { name })
+  for (const [label, word] of Object.entries(words)) {
+    const field = form.getByLabel(label, { exact: true })
+    const isChoice = await field.evaluate((each) => each.tagName === 'SELECT')
+    await (isChoice ? field.selectOption(word) : field.fill(word))
+  }
   await button(form, name).click()
   await app.settled()
 }

@@ -206,11 +206,11 @@ test('a counterexample with too many faults for a link is shown, and a reload ke
   page,
 }) => {
   test.slow()
-  const reason = 'This run does not fit in a link: it has 65 faults, and the limit is 64.'
+  const reason = 'This run does not fit in a link: it has 201 faults, and the limit is 200.'
   await openFile(app, readFileSync('src/testing/fixtures/many-faults.py', 'utf8'))
   await button(page, 'Check').click()
   await expect(result(page)).toContainText('Violated: Few errors.', { timeout: 90_000 })
-  await expect(panel(page)).toContainText('Your faults (65)')
+  await expect(panel(page)).toContainText('Your faults (201)')
   await expect(panel(page)).toContainText(reason)
   await button(page, 'Share').click()
   await expect(page.getByRole('dialog')).toContainText(reason)

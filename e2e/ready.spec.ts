@@ -1,7 +1,7 @@
 // The Sandbox starts from a ready system, and takes an exercise's own data.
-import { choose } from './menu.ts'
+import { choose, openMenu } from './menu.ts'
 import { expect, test } from './page.ts'
-import { ask, bar, begin, button, laneOf, menuOf, textOf } from './pointing.ts'
+import { begin, button, laneOf, menuOf, press, textOf } from './pointing.ts'
 import { defaultInputs, encodeLink, libraryDocument, USUAL_VIEW } from './product.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
@@ -9,8 +9,9 @@ test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
 test('Raft has a leader before the first write', async ({ app, page }) => {
   await begin(app, 'raft-log')
   await expect(app.picture).toContainText('leader')
-  await ask(app, 'C1: Write')
-  await expect(page).toHaveURL(/do=310ms:call:C1/)
+  await press(app, 'Write x = 1')
+  const { readyMs } = libraryDocument('raft-log').byHand
+  await expect(page).toHaveURL(new RegExp(`do=${readyMs}(\\.001)?ms:call:C1`))
 })
 
 test('a bank takes an opening balance, forgets a refusal, and names its client as the picture does', async ({
@@ -25,7 +26,7 @@ test('a bank takes an opening balance, forgets a refusal, and names its client a
   await expect(app.picture).toContainText('237')
   await expect(page.getByText('Crash, after the commit begins')).toHaveCount(0)
   await button(app.story, /^Back$/).click()
-  const field = bar(app).getByRole('textbox')
+  const field = (await openMenu(page, 'Client')).getByRole('textbox').first()
   const { width } = await field.boundingBox()
   await field.fill('123456789')
   expect((await field.boundingBox()).width).toBe(width)
@@ -33,7 +34,8 @@ test('a bank takes an opening balance, forgets a refusal, and names its client a
   const refusal = page.getByText(/must be a whole number/).first()
   await expect(refusal).toBeVisible()
   await field.fill('8')
-  await ask(app, /^Client: Write/)
+  await choose(page, /^Write/)
+  await app.settled()
   await expect(page).toHaveURL(/do=1.2s:call:A/)
   await expect(refusal).toBeHidden()
   await button(app.picture, 'Act on F').click()

@@ -81,7 +81,7 @@ test('in the Sandbox, an operation, a fault and Undo leave the machines in place
   await button(page, 'Sandbox').click()
   await runHasArrived(app)
   const layouts = await watchMachines(page)
-  await app.story.getByRole('button', { name: /^S1: / }).click()
+  await app.story.getByRole('group', { name: 'Ask now' }).getByRole('button').first().click()
   await runHasArrived(app)
   await crash(app, 'S2')
   for (const _ of [1, 2]) await undo(app)

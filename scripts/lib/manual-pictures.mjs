@@ -51,13 +51,9 @@ async function question(page) {
   await page.setViewportSize({ width: 1366, height: 900 })
   await page.locator('#scn-paxos').click()
   await press(page, 'Sandbox')
-  await page.getByRole('heading', { name: 'Nothing has been asked for yet' }).waitFor()
   for (const [proposer, value] of Object.entries({ P1: 'X', P2: 'Y' })) {
-    const name = `${proposer}: Propose a value`
-    const button = page.getByRole('button', { name })
-    await page.getByRole('form').filter({ has: button }).getByRole('textbox').fill(value)
-    await button.click()
-    await page.getByRole('heading', { name: `${proposer} learns that X is chosen` }).waitFor()
+    await press(page, `${proposer} proposes ${value}`)
+    await page.getByRole('button', { name: `${proposer} learns that X is chosen` }).waitFor()
   }
 }
 

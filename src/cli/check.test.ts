@@ -50,7 +50,7 @@ test('a violation with too many faults for a link is reported, and its faults re
   const selection = ['--file', 'src/testing/fixtures/many-faults.py']
   const found = await sim('check', ...selection)
   expect(found).toMatchObject({ status: 1, found: true, link: null })
-  expect(found.err).toContain('it has 65 faults, and the limit is 64')
+  expect(found.err).toContain('it has 201 faults, and the limit is 200')
   const faults = found.faults.flatMap((fault) => ['--at', fault])
   const run = await sim('run', ...selection, '--seed', String(found.seed), ...faults)
   expect(run.violations).toContainEqual(expect.objectContaining(found.violation))

@@ -217,7 +217,9 @@ test('a counterexample with too many faults fails the exercise, and the row says
   expect(await markClass(assignment, rows, { simulator, site: '' })).toMatchObject([
     {
       ...{ verdict: 'not solved', link: null },
-      reason: expect.stringMatching(/“few_errors” is violated\. .* 65 faults, and the limit is 64/),
+      reason: expect.stringMatching(
+        /“few_errors” is violated\. .* 201 faults, and the limit is 200/,
+      ),
     },
   ])
 })

@@ -144,7 +144,7 @@ const fixture = (name) => documentFrom(readFileSync(`src/testing/fixtures/${name
 test('when a counterexample is too long for a link, the search goes on for one that fits', () => {
   const check = checkOf(fixture('many-faults.py'), { fault: 'loss' })
   const index = check.firstFailing(100)
-  expect(check.attempt(index, 0).inputs.interventions).toHaveLength(LIMITS.interventions + 1)
+  expect(check.attempt(index, 0).inputs.interventions).toHaveLength(LIMITS.actions + 1)
   expect(words([check.attempt(index).inputs.interventions])).toMatch(/^\S+isolate\S+ \S+heal\S+$/)
 })
 

@@ -205,8 +205,8 @@ describe('a link that cannot be opened says why', () => {
       'is not the one that the link names',
     ],
     [
-      JSON.stringify({ scenario: 'x@1', do: Array(65).fill('1ms:crash:A') }),
-      'it has 65 operations and faults, and a link holds at most 64',
+      JSON.stringify({ scenario: 'x@1', do: Array(201).fill('1ms:crash:A') }),
+      'it has 201 operations and faults, and a link holds at most 200',
     ],
     ['['.repeat(300), 'nested deeper than 32 levels'],
   ])('%s', (json, expected) => {

@@ -1,4 +1,5 @@
 /** The page's store without a browser: runs are simulated in this process. */
+
 import { vi } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
@@ -6,6 +7,7 @@ import { runScenario } from '../runner/run.ts'
 import { loadLessonModel } from '../ui/picture/load-model.ts'
 import { secondRunOf } from '../ui/store/pictures/step-focus.ts'
 import { playLesson } from '../ui/store/playback/lesson-playback.ts'
+import { clockOf, hasClock, skipToResult } from '../ui/store/playback/sandbox-clock.ts'
 import { whenIdle } from '../ui/store/runs/slices.ts'
 import { createAppStore } from '../ui/store/store.ts'
 import { SimulationClient } from '../worker/client.ts'
@@ -54,7 +56,10 @@ export function testPage(find = libraryDocument, { plays = true } = {}) {
       for (const run of [state().run, secondRunOf(state())])
         if (run?.summary) await loadLessonModel(run)
       await vi.dynamicImportSettled()
-      if (plays && before === state() && state().playing) playLesson(store, 1000)
+      if (!plays || before !== state() || !state().playing) continue
+      // A sandbox's clock may never stop, so it goes only as far as anything new happens.
+      if (!hasClock(state())) playLesson(store, 1000)
+      else if (state().cursor.time < clockOf(state()).settledNs) skipToResult(store)
     }
   }
   async function act(action) {

@@ -108,7 +108,7 @@ test('that of one’s own file waits until the run rests, for its link holds the
 
 test('the address of a run with too many faults for a link still opens its scenario', () => {
   open(true)
-  const interventions = Array.from({ length: 65 }, (_, time) => ({
+  const interventions = Array.from({ length: 201 }, (_, time) => ({
     time,
     action: 'lose',
     target: '*',

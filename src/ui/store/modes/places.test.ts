@@ -1,4 +1,5 @@
 // The three places keep their state, and the picture is held while a run is simulated.
+
 import { expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../../share/link.ts'
@@ -7,6 +8,7 @@ import { USUAL_VIEW } from '../../../share/state.ts'
 import { testPage } from '../../../testing/page.ts'
 import { SimulationClient } from '../../../worker/client.ts'
 import { isHistoryFolded } from '../../picture/stage/seating.ts'
+import { latestResult } from '../../sandbox/latest-events.tsx'
 import { explanationHere } from '../changes/experiment.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { stepFocus } from '../pictures/step-focus.ts'
@@ -14,7 +16,6 @@ import { shownState } from '../runs/held.ts'
 import { questionHere } from '../story/questions.ts'
 import { pageHere } from '../story/steps.ts'
 import { placeOf } from './mode.ts'
-import { setStays, staysHere } from './operations.ts'
 import { placesHere, startAgain } from './places.ts'
 
 async function opened(id) {
@@ -77,12 +78,12 @@ test('an open question is still open after a visit to the Sandbox, and keeps the
   expect(openQuestion).not.toBeNull()
 })
 
-test('“Stay at this instant” ends with the Sandbox', async () => {
+test('the Sandbox’s pause does not hold up an experiment in the Lesson', async () => {
   const page = await opened('two-phase-commit')
   await page.visit('sandbox')
-  setStays(page.store, true)
+  await page.act((s) => s.play(false))
   await page.call('begin T')
-  expect(staysHere(page.state())).toBe(true)
+  expect(page.state().mode.isPaused).toBe(true)
   await page.visit('lesson')
   await page.crash('P2')
   expect(page.state().cursor).toEqual(explanationHere(page.state()).steps.at(-1).picture.to)
@@ -204,7 +205,7 @@ test.each(Object.keys(DETOURS))('the Sandbox outlasts %s', async (name) => {
   await DETOURS[name](page)
   await page.visit('sandbox')
   expect(page.state().inputs.interventions).toEqual(page.interventions)
-  expect(explanationHere(page.state()).title).toBe('T begins')
+  expect(latestResult(page.state())).toBe('T begins.')
 })
 
 test('Compare in the Lesson does not show a run of the Sandbox', async () => {

@@ -1,0 +1,82 @@
+// What every sandbox of operations does in a browser, with motion on.
+import { choose, openMenu } from './menu.ts'
+import { expect, test } from './page.ts'
+import { bar, button, events, resultOf } from './pointing.ts'
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'no-preference' })
+
+const timer = (page) => page.getByRole('timer')
+
+test('the gallery leads into a Sandbox, whose clock runs, holds for a menu and stays paused @fast', async ({
+  app,
+  page,
+}) => {
+  await app.open()
+  await page.getByRole('link', { name: 'Sandbox of Raft: leader election' }).click()
+  await expect(app.place('Sandbox')).toHaveAttribute('aria-pressed', 'true')
+  await app.whole()
+  await expect(timer(page)).not.toHaveText(await timer(page).innerText())
+  await openMenu(page, 'S1')
+  const held = await timer(page).innerText()
+  await app.findings()
+  await expect(timer(page)).toHaveText(held)
+  await choose(page, 'Crash it')
+  await expect(events(app)).toContainText('You crash S1.')
+  await expect(timer(page)).not.toHaveText(held)
+  await button(page, 'Pause').click()
+  await app.settled()
+  const paused = await timer(page).innerText()
+  await openMenu(page, 'S1')
+  await choose(page, 'Restart it')
+  await app.settled()
+  await expect(timer(page)).toHaveText(paused)
+  await expect(page).toHaveURL(/reboot:S1.*horizon=.*print=/)
+  await page.reload()
+  await app.settled()
+  await expect(timer(page)).toHaveText(paused)
+  await expect(button(page, /^Play$/)).toBeVisible()
+  expect(await app.findings()).toEqual([])
+})
+
+test('a press is listed at once, and after going back it is a later action that can be removed', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('paxos')
+  await app.place('Sandbox').click()
+  await app.settled()
+  await button(page, 'Pause').click()
+  const listed = await button(bar(app), 'P1 proposes X').evaluate(async (each: HTMLElement) => {
+    each.click()
+    await new Promise(requestAnimationFrame)
+    return document.querySelector('.sandbox-operations')?.textContent
+  })
+  expect(listed).toContain('P1: propose X')
+  await button(page, 'Skip ahead').click()
+  await expect(resultOf(app, /P1/)).toContainText('X')
+  await expect(page.locator('.announcements')).toHaveText('P1 learns that X is chosen.')
+  await button(bar(app), 'P2 proposes Y').click()
+  await app.settled()
+  await page.keyboard.press('Home')
+  await expect(resultOf(app, /P1/)).not.toContainText('X')
+  await expect(app.story.getByRole('region', { name: 'Later actions' })).toContainText('propose Y')
+  await button(app.story, 'Remove later actions').click()
+  await expect(page).not.toHaveURL(/propose\$20Y/)
+})
+
+test('on a phone, the machines, the buttons and the clock are in view together', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await app.openLesson('raft-log')
+  await app.place('Sandbox').click()
+  await expect(bar(app)).toBeInViewport({ ratio: 1 })
+  await app.whole()
+  for (const name of ['Pause', 'Skip ahead'])
+    await expect(button(page, name)).toBeInViewport({ ratio: 1 })
+  const machines = await app.picture.locator('[data-machine] > rect').all()
+  expect(machines.length).toBeGreaterThan(5)
+  for (const machine of machines) await expect(machine).toBeInViewport({ ratio: 1 })
+  expect(await app.tooWide()).toBe(0)
+})

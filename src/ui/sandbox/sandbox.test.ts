@@ -1,0 +1,80 @@
+// Every sandbox of operations is played with its own buttons.
+import { describe, expect, test } from 'vitest'
+import { askedIn } from '../../analysis/lesson/operation-rows.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { scenarios } from '../../registry/generated/scenarios.ts'
+import { testPage } from '../../testing/page.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
+import { sceneOf } from '../picture/scene.ts'
+import { linkOf, readLink } from '../store/links/link.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { press, pressesHere } from './pressing.ts'
+
+const IDS = Object.values(scenarios)
+  .flat()
+  .map(({ document }) => document)
+  .filter(({ switches }) => switches.some(({ key }) => key === 'byHand'))
+  .map(({ id }) => id)
+
+async function sandbox(id) {
+  const page = testPage()
+  await page.open(libraryDocument(id), { entersSandbox: true })
+  return page
+}
+
+const recordsOf = ({ trace }, count) =>
+  Array.from({ length: count }, (_, i) =>
+    [trace.time(i), trace.kind(i), trace.nameOf(trace.entity(i)), trace.cause(i)].join(),
+  )
+
+const screenOf = (state) => ({
+  cursor: state.cursor,
+  fingerprint: state.run.summary.fingerprint,
+  picture: sceneOf(pictureRuns(state), undefined, { width: 1006, height: 630 }).map(({ sketch }) =>
+    JSON.stringify(sketch),
+  ),
+})
+
+function askedSince({ run }, earlier) {
+  const { interventions } = run.inputs
+  return askedIn(lessonModelOf(run), interventions, run.summary.didNotApply).filter(
+    ({ call }) => call && !earlier.includes(call),
+  )
+}
+
+describe.each(IDS)('%s', (id) => {
+  test('each button starts operations that end, and a link shows the same screen', async () => {
+    const { store, state, act } = await sandbox(id)
+    for (const i of pressesHere(state()).keys()) {
+      const earlier = state().inputs.interventions
+      await act(() => press(store, i))
+      expect(state().notice).toBeNull()
+      const asked = askedSince(state(), earlier)
+      expect(asked.length).toBeGreaterThan(0)
+      for (const { call, operation } of asked)
+        expect(operation?.state, `${call.text}: ${operation?.result}`).toMatch(
+          i === 0 ? /done/ : /done|failed/,
+        )
+    }
+    await act((s) => s.play(false))
+    const screen = screenOf(state())
+    const { opening } = await readLink(linkOf(state()), libraryDocument)
+    await act((s) => s.gallery())
+    await act((s) => s.openRun(opening))
+    expect(state().mode).toMatchObject({ kind: 'operations', isPaused: true })
+    expect(screenOf(state())).toEqual(screen)
+  })
+
+  test('a later horizon changes no earlier record', async () => {
+    const { store, state, act } = await sandbox(id)
+    await act(() => press(store, 0))
+    await act((s) => s.play(false))
+    const { run } = state()
+    const endNs = run.summary.simulatedNs
+    const count = run.trace.firstAt(endNs)
+    await act((s) => s.change({ horizonNs: 2 * endNs }))
+    if (run.summary.endReason === 'time')
+      expect(state().run.summary.simulatedNs).toBeGreaterThan(endNs)
+    expect(recordsOf(state().run, count)).toEqual(recordsOf(run, count))
+  })
+})
