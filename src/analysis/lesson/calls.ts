@@ -47,7 +47,9 @@ export const firstCutOff = (
   )?.sent
 
 /** The exchange that a record's process is serving, which is the last that it has received. */
-export function servedExchanges(lesson: Lesson): (record: LessonRecord) => EntityId {
+export function servedExchanges(
+  lesson: Lesson,
+): (record: Pick<LessonRecord, 'entity' | 'index'>) => EntityId {
   const receipts = groupBy(lesson.records('received'), ({ receiver }) => receiver)
   return (record) => lastBefore(receipts.get(record.entity), record)?.entity ?? NONE
 }

@@ -98,12 +98,16 @@ function outcomes(
 
 /** A unicast is broadcast while its destination's address is unknown: losses elsewhere do not count. */
 function unicastOutcomes(
+  trace: Trace,
   all: Arrival<EntityId>[],
   to: EntityId,
   done: RecordIndex,
   wasReceived: boolean,
 ): Arrival<EntityId>[] {
-  const delivered = all.filter(({ lost }) => !lost)
+  // A bystander that crashes never gets as far as ignoring the frame that its interface has accepted.
+  const isBystander = (each: Arrival<EntityId>): boolean =>
+    to !== NONE && each.to !== to && trace.kind(each.at) === Kind.accepted
+  const delivered = all.filter((each) => !each.lost && !isBystander(each))
   if (delivered.length > 0) return delivered
   if (to === NONE) return all
   return [
@@ -183,7 +187,7 @@ function framePackets(run: LessonRun): Packet[] {
     )
     const arrivals = isMulticast
       ? all
-      : unicastOutcomes(all, hop, trace.closeOf(queued), wasReceived)
+      : unicastOutcomes(trace, all, hop, trace.closeOf(queued), wasReceived)
     const identity = [
       trace.parentOf(entity),
       type,

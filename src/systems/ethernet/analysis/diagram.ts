@@ -38,7 +38,10 @@ function describeRanges(lesson: Lesson): void {
 }
 
 export function describeLesson(lesson: Lesson): void {
-  if (lesson.setup.networks) return
+  // Stations are described before any of them has sent, because a sandbox begins that way.
+  const isSilent = lesson.records('transmitOpen').length === 0
+  if (lesson.setup.networks || (isSilent && !lesson.setup.hosts.some(({ station }) => station)))
+    return
   const stations = lesson.setup.hosts.map(({ name }) => name)
   const isCrowded = stations.length > MOST_CARDS
   if (isCrowded) lesson.group('Stations', stations, { pool: true })

@@ -140,13 +140,20 @@ function operationsOf(lesson: Lesson) {
 function acknowledgements(lesson: Lesson): Acknowledgement[] {
   const { trace } = lesson
   const exchanges = new Set(operationsOf(lesson).map(({ entity }) => entity))
+  // An ACK counts once the kernel has taken it, although its arrow may end earlier, at the interface.
+  const taken = new Map(
+    lesson
+      .records('packetIn')
+      .map((each) => [`${each.entity} ${each.receiver}`, each.index] as const)
+      .toReversed(),
+  )
   return lesson.packets
     .filter(({ type, exchange }) => type === 'REPLY' && exchanges.has(exchange))
-    .flatMap(({ from, exchange, arrivals }) =>
+    .flatMap(({ entity, from, exchange, arrivals }) =>
       arrivals
         .filter(({ lost }) => !lost)
         .map(({ at, to }) => ({
-          index: at,
+          index: Math.max(at, taken.get(`${entity} ${trace.find(hostName(trace, to))}`) ?? at),
           host: hostName(trace, to),
           from: hostName(trace, from),
           exchange,

@@ -1,7 +1,7 @@
 /** Optimistic concurrency control in the Lesson view: page trees and the chain of versions. */
 
 import type { Chip, EntityId, Lesson, Now } from '../../../analysis/api.ts'
-import { firstCutOff, hostName } from '../../../analysis/api.ts'
+import { firstCutOff, hostName, servedExchanges } from '../../../analysis/api.ts'
 import { describeWork } from './booking-work.ts'
 import { describeNewestVersion, describeSets } from './stage-state.ts'
 import { accessSets, advance, pageGrid, type TreeState, treeGraph } from './trees.ts'
@@ -30,7 +30,7 @@ function splitTests({ packets }: Lesson): ReadonlySet<EntityId> {
 
 function nameMessages(lesson: Lesson): void {
   const proposed = new Map<EntityId, number>()
-  const decisions = lesson.records('treeCommitted', 'treeOvertaken')
+  const served = servedExchanges(lesson)
   const tests = splitTests(lesson)
   const stopped = firstCutOff(
     lesson,
@@ -55,10 +55,8 @@ function nameMessages(lesson: Lesson): void {
     if (request === 'test-and-set' && isReply)
       return value === proposed.get(exchange) ? 'SET' : { label: 'TAKEN', tone: 'loss' }
     proposed.set(exchange, Number(text))
-    if (request === 'test-and-set') {
-      const decision = decisions.find(({ entity, index }) => entity === from && index > sent)
-      if (decision) return `TEST-AND-SET ${hostName(lesson.trace, decision.client)}`
-    }
+    if (request === 'test-and-set')
+      return `TEST-AND-SET ${hostName(lesson.trace, served({ entity: from, index: sent }))}`
     if (isReply) return request === 'read leaf' ? `${value} sold` : null
     return request.endsWith('leaf')
       ? `${request.slice(0, -5).toUpperCase()} p${text.split(' ')[0]}`
