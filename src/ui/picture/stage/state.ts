@@ -1,7 +1,9 @@
 /** Looks up the state that a thing on the stage draws. */
 import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
 import type { RowState } from '../../../analysis/lesson/model.ts'
-import { latest } from '../../../analysis/lesson/sorted.ts'
+import { Intervals, latest } from '../../../analysis/lesson/sorted.ts'
+import { perTrace } from '../../../analysis/per-trace.ts'
+import { NONE } from '../../../trace/record.ts'
 import type { Thing } from '../../../trace/stage-plan.ts'
 import { pendingTimers } from '../../../trace/timers.ts'
 import type { CardView } from '../machines/card-view.ts'
@@ -23,6 +25,12 @@ export interface State {
   /** How much of a timer or a task has passed, from 0 to 1. */
   readonly part?: number | undefined
 }
+
+/** A long run has many timers, and each frame asks for those that are pending. */
+const timersOf = perTrace(
+  ({ notes }) =>
+    new Intervals((notes?.timers ?? []).map((each) => ({ ...each, at: each.from, end: each.to }))),
+)
 
 const elapsed = (from: number, to: number, time: number): number =>
   clamp((time - from) / Math.max(1, to - from), 0, 1)
@@ -68,8 +76,7 @@ export function stateOf(
     const values = view.chips.map((chip) => ({ ...chip, text: chip.name }))
     return { values, total: values.length }
   }
-  const timer = pendingTimers(trace.notes?.timers, node.name, prefix).find(
-    (each) => each.name === name,
-  )
+  const pending = timersOf(trace).overlapping(prefix, prefix, NONE)
+  const timer = pendingTimers(pending, node.name, prefix).find((each) => each.name === name)
   return timer && { values: [], total: 0, part: elapsed(trace.time(timer.from), timer.dueNs, time) }
 }
