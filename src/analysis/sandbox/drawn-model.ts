@@ -1,10 +1,15 @@
 /** Prepares a run's model for a sandbox, whose picture must not show at one instant what happens at a later one. */
+
+import { isCall } from '../../trace/calls.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 import { countWhile } from '../../trace/search.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
-import { byRecord, Intervals } from '../lesson/sorted.ts'
+import { indexesOf } from '../lesson/records.ts'
+import { Intervals } from '../lesson/sorted.ts'
+import type { Addition } from '../lesson/subject.ts'
 import { cached } from '../timeline/track.ts'
 
 type Arrival = Item['arrivals'][number]
@@ -43,32 +48,31 @@ function withTrueEnds(model: LessonModel, item: Item): Item {
   return { ...item, arrivals, end, underWayTo: undefined }
 }
 
-/** A mark for each operation, unless the lesson begins a mark or a bar of its own at that instant. */
-function operationMarks(model: LessonModel): Item[] {
-  const { trace, unfolded, cards } = model
-  return model.work().operations.flatMap(({ host, start, label, isShared }): Item[] => {
-    const node = cards.find((card) => card.host === host)
-    const time = trace.time(start)
-    const [first, end] = [time, time + 1].map((each) =>
-      countWhile(unfolded.all, ({ at }) => trace.time(at) < each),
+/** A mark for each call, unless the lesson begins a mark or a bar of its own at that instant. */
+export function callMarks(model: LessonModel, interventions: readonly Intervention[]): Addition[] {
+  const { trace, unfolded } = model
+  return indexesOf(trace, 'intervention').flatMap((at): Addition[] => {
+    const number = Number(trace.localName(trace.entity(at)).split('@')[1])
+    const entry = interventions[number - 1]
+    if (!entry || !isCall(entry)) return []
+    const host = trace.find(entry.target)
+    const [first, end] = [entry.time, entry.time + 1].map((time) =>
+      countWhile(unfolded.all, (item) => trace.time(item.at) < time),
     )
     const isMarked = unfolded.all
       .slice(first, end)
       .some((item) => item.type !== 'message' && item.node.host === host && !item.power)
-    if (!node || isShared || isMarked) return []
-    const mark = { at: start, end: start, node, label, entity: host, arrivals: [] }
-    return [{ ...mark, type: 'mark', tone: 'request' }]
+    return isMarked ? [] : [{ at, host, label: entry.text ?? '', tone: 'request' }]
   })
 }
 
 /** Every machine has a lane here, and `lanesAt` says which of them are drawn. */
 export const sandboxModel = cached((model: LessonModel): LessonModel => {
-  const marks = operationMarks(model)
-  const items = [...marks, ...model.unfolded.all.map((item) => withTrueEnds(model, item))]
+  const items = model.unfolded.all.map((item) => withTrueEnds(model, item))
   const lanes = [...model.lanes]
   for (const card of model.cards.filter((each) => !lanes.includes(each)))
     lanes.splice(lanes.findLastIndex((lane) => lane.isTrack || lane.host < card.host) + 1, 0, card)
-  const unfolded = new Intervals(items.sort(byRecord))
+  const unfolded = new Intervals(items)
   const traffic = new Intervals(model.traffic.all.map((item) => withTrueEnds(model, item)))
   return { ...model, lanes, unfolded, items: unfolded, traffic }
 })

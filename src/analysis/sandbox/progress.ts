@@ -14,7 +14,7 @@ export interface Instant {
   readonly time: number
 }
 
-/** Where a message stands while it is held, and where one stops that has been dropped or cut off. */
+/** Where a message stands whose time is unknown or that is held, and where one stops that has been dropped or cut off. */
 const HALFWAY = 0.5
 /** The stages of a machine's costs that a frame passes between the cable and the kernel. */
 const RECEIVING = ['interface, each end', 'from interface', 'protocol in']
@@ -34,11 +34,13 @@ export function transmissionOf(run: Run, item: Item, prefix: number): RecordInde
 
 /**
  * The time that a message needs if nothing is in its way. A protocol draws it when it sends the message. A frame's real
- * time depends on what its receiver does meanwhile, so this is the time on the cable and in an idle kernel.
+ * time depends on what its receiver does meanwhile, so this is the time on the cable and in an idle kernel. It is
+ * infinite where it cannot be known in advance, as for a transfer of many frames.
  */
 export function transitNs(run: Run, item: Item, { to, at }: Arrival): number {
   const { trace, setup } = run
-  if (!isFrame(run, item)) return at === NONE ? Infinity : trace.time(at) - trace.time(item.at)
+  if (setup.protocol && at !== NONE) return trace.time(at) - trace.time(item.at)
+  if (!isFrame(run, item)) return Infinity
   const queued = trace.recordsOf(item.entity).find((each) => trace.kind(each) === Kind.frameQueued)
   const bytes = queued === undefined ? 0 : trace.field(queued, 'frameQueued', 'bytes')
   const { preset } = setup.hosts.find(({ entity }) => entity === to.host) ?? {}

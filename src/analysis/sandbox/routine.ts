@@ -20,6 +20,9 @@ class Judge {
   private readonly periodic = new Set<string>()
   /** The instants at which each machine receives something new. */
   private readonly prompts = new Set<string>()
+  /** The same for repeats. */
+  private readonly echoes = new Set<string>()
+  private readonly sinceFault = new Set<string>()
   private actedAt = -1
 
   constructor(model: LessonModel) {
@@ -31,7 +34,9 @@ class Judge {
     this.actedAt = trace.time(record)
     this.sinceAction.clear()
     this.sinceNovelty.clear()
-    if (trace.field(record, 'intervention', 'action') !== 'call') this.periodic.clear()
+    if (trace.field(record, 'intervention', 'action') === 'call') return
+    this.periodic.clear()
+    this.sinceFault.clear()
   }
 
   private instantOf({ host }: LessonNode, record: RecordIndex): string {
@@ -41,11 +46,12 @@ class Judge {
   /** A protocol answers at the instant of a call or an arrival, so any other message comes from a timer or a repeat. */
   private goesOnAnyway(item: Item, kind: string): boolean {
     const { setup, trace } = this.model
+    const instant = this.instantOf(item.node, item.at)
     return (
       !!setup.protocol &&
-      this.periodic.has(kind) &&
+      (this.periodic.has(kind) || (this.echoes.has(instant) && this.sinceFault.has(kind))) &&
       trace.time(item.at) !== this.actedAt &&
-      !this.prompts.has(this.instantOf(item.node, item.at))
+      !this.prompts.has(instant)
     )
   }
 
@@ -59,10 +65,10 @@ class Judge {
       !mendsLoss &&
       (this.sinceNovelty.has(kind) || this.goesOnAnyway(item, kind))
     if (isRoutine) this.periodic.add(kind)
-    else {
-      if (!previous) this.sinceNovelty.clear()
-      for (const { to, at } of item.arrivals) this.prompts.add(this.instantOf(to, at))
-    }
+    else if (!previous) this.sinceNovelty.clear()
+    const arrivals = isRoutine ? this.echoes : this.prompts
+    for (const { to, at } of item.arrivals) arrivals.add(this.instantOf(to, at))
+    this.sinceFault.add(kind)
     this.sinceAction.set(kind, item)
     this.sinceNovelty.add(kind)
     return isRoutine

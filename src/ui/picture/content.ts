@@ -12,13 +12,15 @@ import { isHistoryFolded } from './stage/seating.ts'
 
 function figureAt(
   source: FigureSource,
-  { model, prefix, time, step }: Moment,
+  { model, prefix, time, step, show }: Moment,
   { zoom, pan, event }: View,
   width: number,
 ): Figure {
   const ask = (prefix: number, time: number, until: number): Figure => {
     const figure = source(nowAt(prefix, time, until))
-    return figure.type === 'events' ? withChosenEvent(figure, event) : figure
+    if (figure.type !== 'events') return figure
+    // In a sandbox, an arrow must not give away where its message is going to arrive.
+    return withChosenEvent(show.sandbox ? { ...figure, goals: new Map() } : figure, event)
   }
   const figure = ask(prefix, time, Math.max(time, step?.time ?? 0))
   if (!('from' in figure) || (zoom <= 1 && pan === 0)) return figure

@@ -13,6 +13,7 @@ import { costOf, findPlace, formsOf, LABEL_HEIGHT, type Plot, writeLabel } from 
 const REPEAT_GAP = 120
 const PADDING = 4
 const TICK = 4
+const HANDLE = 6
 
 /** A running timer counts down. */
 function formsAt(bar: Bar, { prefix, time }: Now): readonly string[] {
@@ -104,6 +105,8 @@ export function labelBeside(plot: Plot, bars: readonly Bar[], row?: readonly Bar
       continue
     const [x, y] = centreOf(box)
     const away = (box.height + LABEL_HEIGHT) / 2 + 1
+    // In a sandbox, the handle of the user's call lies below its mark.
+    const isCall = !!plot.moment.show.sandbox && bar.tone === 'request'
     const isClear = (middle: number, width: number): boolean =>
       middle - width / 2 >= plot.left &&
       middle + width / 2 <= plot.sketch.width - 3 &&
@@ -115,7 +118,7 @@ export function labelBeside(plot: Plot, bars: readonly Bar[], row?: readonly Bar
             .filter(([middle]) => isClear(middle, width))
         : [0, width / 2, -width / 2].flatMap((dx): Point[] => [
             [x + dx, y - away],
-            [x + dx, y + away],
+            [x + (isCall ? width / 2 + HANDLE : dx), y + away],
           ])
     const place = findPlace(plot, bar, places)
     if (!place) continue

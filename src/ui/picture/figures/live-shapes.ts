@@ -1,7 +1,9 @@
 /** Makes a figure's machines and messages selectable, and names the failures that its own text does not. */
+
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { Edge, Figure } from '../../../analysis/lesson/figure.ts'
 import { type LiveMachine, machineAt } from '../../../analysis/lesson/live.ts'
+import { progressAt } from '../../../analysis/sandbox/progress.ts'
 import { type Moment, progressOf } from '../moment.ts'
 import {
   type Box,
@@ -79,7 +81,10 @@ export class LiveShapes {
 
   /** How much of its way a message in transit has covered, from 0 to 1. */
   progress({ live }: Edge): number | undefined {
-    return live && (progressOf(this.moment, live.item.at, live.arrival.at) - 0.3) / 0.7
+    const { moment } = this
+    if (live && moment.show.sandbox && live.arrival.at >= moment.prefix)
+      return progressAt(moment.model, live.item, live.arrival, moment)
+    return live && (progressOf(moment, live.item.at, live.arrival.at) - 0.3) / 0.7
   }
 
   placeArrow(edge: Edge, points: readonly Point[]): void {

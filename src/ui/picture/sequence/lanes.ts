@@ -161,6 +161,9 @@ export function arrangeLanes(
     (height - 2 * end - thin * THIN) / Math.max(1, wide - 1)
   const most = Math.max(2, Math.floor(pitchOf(2, 0) / LANE_PITCH) + 1)
   const until = range?.prefix ?? NONE
+  // In a sandbox the user acts on each machine's lane, so the lanes move closer before any are shared.
+  if (show.sandbox && show.keepsLanes && model.lanes.length > most)
+    return compactLanes(model, model.lanes, top, bottom, until)
   const every = foldLanes(model, model.lanes.length, isWanted, until)
   const idle = every.filter((lane) => !lane.some(isBusy))
   // Under a stage, the lanes keep their places as its machines do.

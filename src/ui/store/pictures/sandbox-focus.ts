@@ -1,28 +1,42 @@
 /** The picture of a sandbox of operations. It follows the cursor, and needs no explanation of the run. */
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import type { Addition } from '../../../analysis/lesson/subject.ts'
+import { callMarks } from '../../../analysis/sandbox/drawn-model.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { sandboxFigures, showByHand } from '../../../experiment/picture-by-hand.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import { NONE } from '../../../trace/record.ts'
+import type { Intervention } from '../../../trace/run-inputs.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { PictureStep } from '../../picture/moment.ts'
 import type { AppState } from '../app-state.ts'
 
+/** A run with its interventions, in the order in which its trace numbers them. */
+export interface SandboxRun {
+  readonly model: LessonModel
+  readonly interventions?: readonly Intervention[] | undefined
+}
+
+const marks = new WeakMap<LessonModel, Addition[]>()
+
 /** `opened` has the names of the folds that the user has opened. */
 export function sandboxStep(
   document: ScenarioDocument,
-  model: LessonModel,
+  { model, interventions = [] }: SandboxRun,
   cursor: Cursor,
   opened: readonly string[] = [],
 ): PictureStep {
   const { readyMs = 0, paceMs } = document.byHand ?? {}
+  const additions = marks.get(model) ?? callMarks(model, interventions)
+  marks.set(model, additions)
   return {
     to: cursor,
     figures: sandboxFigures(document, model),
     show: {
       ...(model.setup.protocol && { labels: 'values' }),
       ...showByHand(document, model),
+      additions,
       history: { entries: [], end: NONE, opened },
       sandbox: { readyNs: readyMs * NS_PER_MS, paceNs: paceMs && paceMs * NS_PER_MS },
     },
@@ -31,5 +45,7 @@ export function sandboxStep(
 
 export function sandboxFocus({ document, run, cursor, unfolded }: AppState): PictureStep {
   const model = lessonModelOf(run)
-  return document && model ? sandboxStep(document, model, cursor, unfolded) : { to: cursor }
+  if (!document || !run || !model) return { to: cursor }
+  const { interventions = run.inputs.interventions } = run
+  return sandboxStep(document, { model, interventions }, cursor, unfolded)
 }

@@ -8,7 +8,17 @@ import { routineOf } from '../../../analysis/sandbox/routine.ts'
 import { messagesOf } from '../../../analysis/timeline/lane-tracks.ts'
 import { drawFailure, reachOf } from '../../picture/failures.ts'
 import { drawRay, pathOf, type Ray } from '../../picture/sequence/arrows.ts'
-import { along, type Box, boxAround, overlap, type Point } from '../../picture/sketch.ts'
+import { crosses, type Line } from '../../picture/sequence/grid.ts'
+import { touches } from '../../picture/sequence/labels.ts'
+import {
+  along,
+  type Box,
+  boxAround,
+  centreOf,
+  grown,
+  overlap,
+  type Point,
+} from '../../picture/sketch.ts'
 import { textWidth } from '../../picture/text.ts'
 import { formsOf, type Plot } from '../plot.ts'
 import type { Row } from '../rows.ts'
@@ -22,7 +32,9 @@ const REPEATS_SELECTABLE = 12
 const LABEL_HEIGHT = 18
 const WIDEST_LABEL = 130
 /** An equal label within this distance is not written again. */
-const REPEAT_GAP = 50
+const REPEAT_GAP = 40
+const CLOSE_ROWS = 40
+const ARROWS_CHECKED = 24
 
 interface Arrow {
   readonly item: Item
@@ -59,11 +71,14 @@ function raysOf({ moment, range, x }: Plot, item: Item, rows: readonly Row[]): R
   })
 }
 
+const passesThrough = (line: Line, box: Box): boolean =>
+  crosses(line, centreOf(box)[1]) && touches(grown(box, -2), line)
+
 /** A label stands before its arrow, beside the sender's row. It gives way only to earlier labels, and so it never moves. */
 function labelsOf(plot: Plot, arrows: readonly Arrow[], rows: readonly Row[]): Map<Item, Box> {
   const placed: { text: string; box: Box }[] = []
   const boxes = new Map<Item, Box>()
-  for (const { item } of arrows) {
+  for (const [n, { item }] of arrows.entries()) {
     const i = rows.findIndex(({ node }) => node === item.node)
     const others = rows.filter(({ node }) => item.arrivals.some(({ to }) => to === node))
     const { y, edge, height } = rows[i] as Row
@@ -79,10 +94,17 @@ function labelsOf(plot: Plot, arrows: readonly Arrow[], rows: readonly Row[]): M
       sides.map((side) => boxAround([start - width / 2 - 1, y + side * line], width, LABEL_HEIGHT)),
     )
     const isNamed = placed.some(
-      ({ text: other, box }) =>
-        other === text && places.some((each) => each.y === box.y && each.x - box.x < REPEAT_GAP),
+      ({ text: other, box }) => other === text && start - box.x - box.width < REPEAT_GAP,
     )
-    const box = places.find((each) => !placed.some((other) => overlap(other.box, each)))
+    // Between close rows, a label would hide the greater part of an earlier arrow.
+    const hidesArrow = (place: Box): boolean =>
+      height < CLOSE_ROWS &&
+      arrows
+        .slice(Math.max(0, n - ARROWS_CHECKED), n)
+        .some(({ rays }) => rays.some(({ line }) => passesThrough(line, place)))
+    const box = places.find(
+      (each) => !placed.some((other) => overlap(other.box, each)) && !hidesArrow(each),
+    )
     if (isNamed || !box) continue
     placed.push({ text, box })
     if (box.x < plot.left - 8) continue
@@ -126,8 +148,8 @@ export function drawSandboxMessages(plot: Plot, rows: readonly Row[]): () => voi
   const pathsOf = (arrows: readonly Arrow[]): string =>
     arrows.flatMap(({ rays }) => rays.map(pathOf)).join('')
   sketch.path(pathsOf(repeats), { stroke: 'edge', weight: 1, opacity: 0.45 })
-  const crosses = repeats.flatMap(({ rays }) => rays.filter(({ fate }) => fate))
-  sketch.path(crosses.map(({ tip: [x, y] }) => `M${x - 2} ${y - 2}l4 4m0 -4l-4 4`).join(''), {
+  const failures = repeats.flatMap(({ rays }) => rays.filter(({ fate }) => fate))
+  sketch.path(failures.map(({ tip: [x, y] }) => `M${x - 2} ${y - 2}l4 4m0 -4l-4 4`).join(''), {
     stroke: 'loss',
     weight: 1,
   })

@@ -1,0 +1,95 @@
+import { describe, expect, test } from 'vitest'
+import { transitNs, transmissionOf } from '../../../analysis/sandbox/progress.ts'
+import { library, libraryDocument } from '../../../registry/catalogue.ts'
+import { parseFault } from '../../../search/mutants.ts'
+import { explainedOnce, explainedRun } from '../../../testing/experiments.ts'
+import { changesByLaterActions, shapesAt } from '../../../testing/library/later-actions.ts'
+import { sweepSize } from '../../../testing/sweep-size.ts'
+import { Kind } from '../../../trace/kinds.ts'
+import { sceneOf } from '../../picture/scene.ts'
+import { sandboxStep } from '../../store/pictures/sandbox-focus.ts'
+import { sandboxScene } from './scene.ts'
+
+const sandboxes = library.filter(({ switches }) => switches.some(({ key }) => key === 'byHand'))
+
+describe.each(sandboxes.map((document) => [document.id, document]))('%s', (_, document) => {
+  test('a later action changes nothing in the picture of an earlier instant', async () => {
+    for (let seed = 1; seed <= sweepSize(5); seed++)
+      expect(await changesByLaterActions(document, seed)).toEqual([])
+  })
+})
+
+async function sandbox(id: string, entries: string[], horizonNs?: number) {
+  const document = libraryDocument(id)
+  const parameters = { ...document.byHand?.values, byHand: 'on' }
+  const inputs = { parameters, interventions: entries.map(parseFault), horizonNs }
+  const run = await explainedOnce(document, inputs)
+  const runsAt = (ms: number, opened: string[] = []) => {
+    const cursor = { time: Math.round(ms * 1e6), ordinal: -1 }
+    return [{ model: run.model, cursor, step: sandboxStep(document, run, cursor, opened) }]
+  }
+  return {
+    document,
+    run,
+    timelineAt: (ms: number) =>
+      sandboxScene(runsAt(ms), { width: 1000, height: 300 }, { timeRange: null, unfolded: [] }),
+    diagramAt: (ms: number, opened?: string[]) =>
+      sceneOf(runsAt(ms, opened), undefined, { width: 1000, height: 620 }).at(-1).sketch,
+  }
+}
+
+const COMMIT = ['60ms:call:C:begin T', '61ms:call:C:write T a 1', '64ms:call:C:commit T']
+
+test('with a constant pace, the window holds 25 seconds of watching before the cursor', async () => {
+  const { document, timelineAt } = await sandbox('raft-election', [], 3e9)
+  for (const ms of [1000, 2500])
+    expect(ms - timelineAt(ms).range.from / 1e6).toBeCloseTo(25 * document.byHand.paceMs)
+})
+
+test('without a constant pace, the Timeline only scrolls, and says that it is not to scale', async () => {
+  const { timelineAt } = await sandbox('two-phase-commit', [...COMMIT, '66ms:crash:P1'])
+  const scenes = [64.5, 65, 67, 90].map(timelineAt)
+  const distances = scenes.map(({ x }) => x(64.4e6) - x(64e6))
+  for (const distance of distances) expect(distance).toBeCloseTo(distances[0])
+  expect(scenes[0].panels[0].sketch.description).toContain('not to scale')
+})
+
+test('a frame reaches its receiver on the stage about when an idle kernel takes it', async () => {
+  for (const id of ['lost-reply', 'two-phase-commit', 'stale-cache', 'nested-transactions']) {
+    const document = libraryDocument(id)
+    const { model } = await explainedRun(document, {})
+    const shares = model.traffic.all.flatMap((item) =>
+      item.arrivals
+        .filter(({ at, lost }) => !lost && model.trace.kind(at) === Kind.packetIn)
+        .map((arrival) => {
+          const taken =
+            model.trace.time(arrival.at) - model.trace.time(transmissionOf(model, item, arrival.at))
+          return transitNs(model, item, arrival) / taken
+        }),
+    )
+    // The estimate leaves out the bits that frame a packet.
+    expect(Math.abs(Math.max(...shares) - 1), id).toBeLessThan(0.15)
+  }
+})
+
+test('heartbeats are one band in the Diagram, which opens, and no frame grows with the run', async () => {
+  const { diagramAt, timelineAt } = await sandbox('raft-election', [], 8e9)
+  const bandsOf = ({ targets }) => targets.filter(({ type }) => type === 'fold')
+  const [band, ...others] = bandsOf(diagramAt(7000))
+  expect([band.label, others]).toEqual([expect.stringMatching(/^\d\d repeats$/), []])
+  expect(bandsOf(diagramAt(7000, [band.entity]))).toEqual([])
+  expect(diagramAt(7000).shapes.length).toBe(diagramAt(2000).shapes.length)
+  const [early, late] = [2000, 7000].map((ms) => timelineAt(ms).panels[0].sketch.shapes.length)
+  expect(late).toBeLessThan(1.2 * early)
+})
+
+test('a longer run changes nothing in the picture', async () => {
+  const [short, long] = await Promise.all(
+    [2e9, 4e9].map((horizonNs) => sandbox('raft-election', ['400ms:crash:S2'], horizonNs)),
+  )
+  expect(long.run.model.trace.length).toBeGreaterThan(short.run.model.trace.length)
+  for (const time of [185e6, 600e6, 1500e6])
+    expect(shapesAt(long.document, long.run, time)).toEqual(
+      shapesAt(short.document, short.run, time),
+    )
+})
