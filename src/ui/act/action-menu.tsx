@@ -22,7 +22,7 @@ import { challengeHere } from '../store/scenario.ts'
 import { Faults, type MenuPlace, placeOf } from './faults.tsx'
 import { MenuList } from './menu-list.tsx'
 import { CableCut, Heal, NetworkFaults } from './network-faults.tsx'
-import { Operations, Timers } from './operations.tsx'
+import { Operations, RingTimer, Timers } from './operations.tsx'
 import { showDetails } from './pick.ts'
 import { entityOf } from './pointing.ts'
 import { OwnOperations } from './process-operations.tsx'
@@ -176,6 +176,7 @@ function Choices({ menu, run, place, machine, isMore }: ChoicesProps): ReactElem
     <>
       {machine && entity ? <OwnOperations {...{ machine, entity, time }} /> : null}
       {faults}
+      {machine ? <RingTimer {...{ machine, time }} /> : null}
       {machine || !subject ? <Heal place={place} /> : null}
       {entries.map((entry, i) => (
         <button

@@ -2,12 +2,16 @@
 
 import { type ReactElement, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { latest } from '../../analysis/lesson/sorted.ts'
 import { machineName } from '../../analysis/lesson/work.ts'
+import { identityMatcher } from '../../analysis/matching.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { type Offer, type OfferedArgument, offersOf } from '../../trace/calls.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { pendingTimers } from '../../trace/timers.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
+import { ringTimerOf } from '../picture/stage/slots.ts'
+import { rowOf } from '../picture/stage/state.ts'
 import { isByHandHere, presentOf } from '../store/changes/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { shownState } from '../store/runs/held.ts'
@@ -37,6 +41,32 @@ export function Operations({ machine, time, other }: PlaceProps): ReactElement |
       ))}
     </div>
   )
+}
+
+/** The name of the timer that the stage draws as a ring around a machine. */
+function ringAround(model: LessonModel | null, machine: string, prefix: number): string | null {
+  const set = model?.stage?.machines.find(({ names }) =>
+    names.some((name) => identityMatcher(name)(machine)),
+  )
+  const ring = set && ringTimerOf(set)
+  if (!ring?.while) return ring?.state ?? null
+  const node = model?.cards.find(({ id }) => id === machine)
+  const row = node && rowOf(node, ring.while)
+  return row && latest(row.history, prefix)?.total ? ring.state : null
+}
+
+/** In a run by hand, the timer that the user sees running can be fired from the first menu. */
+export function RingTimer({ machine, time }: PlaceProps): ReactElement | null {
+  const state = useAppStore().getState()
+  const trace = state.run?.trace
+  const prefix = trace?.prefix({ time, ordinal: -1 }) ?? 0
+  const name = ringAround(lessonModelOf(state.run), machine, prefix)
+  const isPending = pendingTimers(trace?.notes?.timers, machine, prefix).some(
+    (timer) => timer.name === name,
+  )
+  if (!isPending || !isByHandHere(state) || !mayUse(state, 'fire')) return null
+  const intervention = { time, action: 'fire' as const, target: `${machine}/${name}` }
+  return <Acts choices={[{ label: 'Make it time out', vain: null, intervention }]} />
 }
 
 export function Timers({ machine, time }: PlaceProps): ReactElement {

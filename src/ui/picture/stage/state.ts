@@ -1,6 +1,6 @@
 /** Looks up the state that a thing on the stage draws. */
 import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
-import type { RowState } from '../../../analysis/lesson/model.ts'
+import type { LessonNode, RowState } from '../../../analysis/lesson/model.ts'
 import { Intervals, latest } from '../../../analysis/lesson/sorted.ts'
 import { perTrace } from '../../../analysis/per-trace.ts'
 import { NONE } from '../../../trace/record.ts'
@@ -43,6 +43,9 @@ function partOf({ during, chips }: RowState, time: number): number | undefined {
   return Number.isNaN(part) ? undefined : clamp(part, 0, 1)
 }
 
+export const rowOf = (node: LessonNode, name: string): LessonNode['rows'][number] | undefined =>
+  [...(node.stageRows ?? []), ...node.rows].find(({ label }) => label === name)
+
 /** The state that a thing draws, unless the thing is hidden at this instant. */
 export function stateOfThing(moment: Moment, view: CardView, thing: Thing): State | undefined {
   const isHidden = thing.while !== undefined && !stateOf(moment, view, thing.while)?.total
@@ -61,7 +64,7 @@ export function stateOf(
     tone: chipTone(chip),
     matches: [name, chipText(chip)].flatMap(match),
   })
-  const row = [...(node.stageRows ?? []), ...node.rows].find(({ label }) => label === name)
+  const row = rowOf(node, name)
   if (row) {
     const state = latest(row.history, prefix)
     return (
