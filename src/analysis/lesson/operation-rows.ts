@@ -37,8 +37,9 @@ export function askedIn(
     if (operation) free.delete(operation)
     return { time: call.time, call, operation }
   })
+  // What nobody has asked for, and ends as it begins, is only an event.
   const others = [...free]
-    .filter(({ isShared }) => !isShared)
+    .filter(({ isShared, start, end }) => !isShared && start !== end)
     .map((operation) => ({ time: trace.time(operation.start), operation }))
   return [...calls, ...others].sort((a, b) => a.time - b.time)
 }
