@@ -270,4 +270,4 @@ def progress():
 faults(loss=True, duplication=True, reordering=True, reboot=[Server])
 if SLOW:
     latency(8, 12)
-run_for(3000 if SLOW else 900 if BY_HAND else 600)
+run_for(900 if BY_HAND else 3000 if SLOW else 600)

@@ -1,7 +1,8 @@
 # What a run by hand shows. This text follows display.py, whose names it uses.
 
-PENTAGON = [[3.5, 0], [5.5, 1.1], [4.75, 2.9], [2.25, 2.9], [1.5, 1.1]]
-TRIANGLE = [[3.5, 0], [5.2, 2.9], [1.8, 2.9]]
+PENTAGON = [[29, 0], [43.5, 8.8], [38, 23], [20, 23], [14.5, 8.8]]
+TRIANGLE = [[29, 0], [41, 23], [17, 23]]
+CLIENTS = [[0, 3.5], [1.5, 18.5]]  # From here, their messages pass between the servers.
 LATEST_COLUMNS = 5
 ENTRY_TONES = ["group", "request", "reply", "timer"]
 
@@ -44,7 +45,7 @@ if BY_HAND:
     figure(aligned_logs)
     on_stage(Server, standing=role_and_votes, follows=lambda s: s.role != "leader" or None)
     stage("graph", share=0.58, figure="aligned-logs", machines=[
-        {"names": ["C*"], "shape": "workstation", "width": 60, "at": [[0, 0], [0, 2.9]],
+        {"names": ["C*"], "shape": "workstation", "width": 60, "at": CLIENTS,
          "outside": [{"state": "request", "width": 110}]},
         {"names": ["S*"], "width": 76, "colour": "standing",
          "at": PENTAGON if Server.count == 5 else TRIANGLE,
@@ -58,7 +59,7 @@ if BY_HAND and SLOW:
     # Several of these are under way at once, so their labels are short.
     message("append",
             lambda entries, **rest: command(entries[0][1][2]) if entries else "heartbeat",
-            tone=lambda entries, **rest: "request" if entries else "group")
+            tone=lambda entries, **rest: "request" if entries else "muted")
 
 
 def is_pending(c, s):
