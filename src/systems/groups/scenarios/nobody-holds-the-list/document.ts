@@ -76,7 +76,7 @@ export const nobodyHoldsTheList = scenarioDocument({
   byHand: {
     readyMs: CREATED_MS + 30,
     values: { processes: 'started', group: 'open' },
-    unused: ['place', 'list', 'joinRate', 'numbers', 'processes'],
+    unused: ['place', 'list', 'joinRate', 'numbers'],
     buttons: [
       { label: 'Send to the group', calls: ['D:multicast'] },
       { label: 'Add a member', calls: ['C:add', 'B:add', 'A:add', 'D:add'] },
