@@ -27,7 +27,7 @@ export type Strip = readonly Stretch[]
 /** In a wait, each doubling of its length takes this many units: after a new event, and after a repeat. */
 const DOUBLING = { event: 0.3, repeat: 0.06 }
 /** The scale until the first message. A station's frame is no message, and its signal needs only microseconds. */
-const FIRST_PACE_NS = { machines: NS_PER_MS, stations: 10e3 }
+const FIRST_PACE_NS = { machines: NS_PER_MS, stations: 1e3 }
 const LONGEST_WAIT_NS = 1e15
 
 export const evenStrip = (paceNs: number): Strip => [
