@@ -46,3 +46,9 @@ test('a signal takes two seconds to cross, and a collision with its retries less
   expect(secondsAt(metres * nsPerMetre)).toBeCloseTo(2, 1)
   expect(secondsAt(restNs)).toBeLessThan(30)
 })
+
+test('the stage is the same before the first frame', async () => {
+  const idle = await sandboxRun(ethernetCollision, [])
+  expect(idle.model.stage).toEqual((await play()).model.stage)
+  expect(idle.stageAt(0.001, 'S1')).toEqual(['idle'])
+})

@@ -1,0 +1,21 @@
+// The Sandbox of the Ethernet: two presses make a collision.
+import { expect, test } from './page.ts'
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
+
+test('two frames collide and back off, and the stations stay in place', async ({ app, page }) => {
+  const press = async (name) => {
+    await page.getByRole('button', { name, exact: true }).click()
+    await app.settled()
+  }
+  const station = page.locator('[data-machine="S2"]').first()
+  await app.openLesson('ethernet-collision')
+  await app.place('Sandbox').click()
+  await app.settled()
+  const place = await station.boundingBox()
+  for (const name of ['Pause', 'Send from S1', 'Send from S2', 'Skip ahead', 'Skip ahead'])
+    await press(name)
+  await expect(app.story.getByText(/arrives at attempt [2-9]/)).toHaveCount(2)
+  await expect(page.getByLabel('Lesson picture')).toContainText(/backoff \d slots?/)
+  expect(await station.boundingBox()).toEqual(place)
+})
