@@ -30,7 +30,7 @@ function planOf(coordinators: string[], participants: string[], items: number): 
         ...site,
         names: participants,
         label: 'Participants',
-        inside: [{ state: 'Items', as: 'list', room: items }, LOG],
+        inside: [{ state: 'Items', as: 'list', room: items, large: items === 1 }, LOG],
         outside: [...locks, { state: 'Queue' }, STATUS],
       },
     ],
@@ -129,6 +129,13 @@ function describeLocks(lesson: Lesson, itemsAt: ReadonlyMap<string, readonly str
   for (const { index, host } of changes) if (itemsAt.has(host)) show(index, host)
 }
 
+/** The votes on an earlier transaction must not stand under the name of a new one. */
+function clearOldVotes(lesson: Lesson, coordinators: readonly string[]): void {
+  for (const record of lesson.records('change:branchState'))
+    if (record.after === 'active' && coordinators.includes(record.host))
+      lesson.row(record, record.host, 'Votes', [], { stageOnly: true })
+}
+
 export function describeItemsStage(lesson: Lesson, participants: string[]): void {
   const coordinators = lesson
     .processes('commit-coordinator')
@@ -139,6 +146,7 @@ export function describeItemsStage(lesson: Lesson, participants: string[]): void
   lesson.stage(planOf([...new Set(coordinators)], participants, Math.ceil(items.length / length)), {
     overrides: true,
   })
+  clearOldVotes(lesson, coordinators)
   describeValues(lesson, itemsAt)
   describeLocks(lesson, itemsAt)
 }

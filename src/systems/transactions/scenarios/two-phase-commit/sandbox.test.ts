@@ -52,6 +52,12 @@ test('a second transaction waits for the lock of a blocked one, until its coordi
   ])
 })
 
+test('a coordinator shows no votes of an earlier transaction', async () => {
+  const { stageAt } = await play(FIRST, '200ms:call:C:run 5')
+  expect(stageAt(199, 'C')).toContain('YES')
+  expect(stageAt(202, 'C')).toEqual(['COMMIT T1', 'END T1', 'T2 active'])
+})
+
 test('a participant keeps a prepared value through a crash, and loses a tentative one', async () => {
   const prepared = await play(FIRST, '95ms:crash:P2', '5s:reboot:P2')
   expect(prepared.stageAt(4000, 'P2')).toContain('b = 0 → 4')
