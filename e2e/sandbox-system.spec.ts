@@ -33,10 +33,14 @@ test('the machines, the Timeline and the terminals are together, and the Lesson 
     return width / context.measureText('0').width
   })
   expect(characters).toBeGreaterThanOrEqual(48)
-  expect(await app.findings()).toEqual([])
 
   await app.place('Lesson').click()
   await expect(timeline).toBeHidden()
+  await app.place('Sandbox').click()
+  await expect(timeline).toBeVisible()
+  await button(page, 'Files').click()
+  await expect(page.getByRole('region', { name: 'Events' })).toContainText('F3 commits, because')
+  expect(await app.findings()).toEqual([])
 })
 
 test('a build fails without a majority, and succeeds after a restart; a paused clock stays paused', async ({

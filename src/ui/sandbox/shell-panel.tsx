@@ -60,7 +60,7 @@ function Session(): ReactElement {
         <h2 className="aside">Your session</h2>
         <CommandCaption />
         <InvariantList failedOnly />
-        <LatestEvents most={3} />
+        <LatestEvents />
         <Done isFolded />
         {values ? (
           <p className="kept-values">
