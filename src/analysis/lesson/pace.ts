@@ -30,15 +30,18 @@ interface Stretch {
 const CROSSING_SECONDS = 1
 /** A station's signal is slower, so that the user can send from another station before it arrives. */
 const SIGNAL_SECONDS = 2
-/** A wait takes this much longer to watch for each factor of ten in its length. */
-const WAIT_SECONDS = { perDecade: 2.2, most: 6 }
+/** No wait takes longer to watch than `seconds`, and one of `halfAt` crossings takes half of that. */
+const WAIT = { seconds: 6, halfAt: 25 }
 /** A pause shorter than this many crossings is a kernel's work on a message, of which nothing is seen. */
 const HANDLING = { crossings: 5, secondsEach: 0.06 }
 /** Messages that differ only in their numbers, such as the pages of a file, are repeats after this many. */
 const ALIKE_IN_FULL = 6
 
-const waitSeconds = (ns: number, crossingNs: number): number =>
-  Math.min(WAIT_SECONDS.most, WAIT_SECONDS.perDecade * Math.log10(1 + ns / crossingNs))
+function waitSeconds(ns: number, crossingNs: number): number {
+  const crossings = ns / crossingNs
+  const root = Math.sqrt(crossings / WAIT.halfAt)
+  return Math.min(crossings * CROSSING_SECONDS, (WAIT.seconds * root) / (root + 1))
+}
 
 const ascending = (times: Iterable<number>): number[] => [...new Set(times)].sort((a, b) => a - b)
 
