@@ -15,6 +15,8 @@ import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
 import { type Density, space } from './fit.ts'
 import type { Grid, Slot, Spacing } from './grid.ts'
+import type { Scroll } from './history.ts'
+import { buttonStride } from './history.ts'
 import { settleLabels } from './labels.ts'
 import type { Layout } from './layout.ts'
 import { LONG, type Wait } from './timing.ts'
@@ -139,7 +141,12 @@ function layOut(moment: Moment, events: readonly Item[], until: RecordIndex, gri
 }
 
 /** The page that ends before the record `until`. */
-function pageBefore(moment: Moment, size: Size, until: RecordIndex, gridOf: GridOf): Layout {
+function pageBefore(
+  moment: Moment,
+  size: Size,
+  until: RecordIndex,
+  gridOf: GridOf,
+): Layout & { scroll: Scroll } {
   const { model, show } = moment
   const { all } = remembered(moment, { width: 0, height: 0 }, 'events', () =>
     eventsOf(model, show.history?.opened ?? []),
@@ -210,9 +217,11 @@ function withFlights(moment: Moment, page: Layout): Layout {
 /** `back` is how many events the user has scrolled into the past. */
 export function sandboxLayout(moment: Moment, size: Size, back: number, gridOf: GridOf): Layout {
   const present = pageBefore(moment, size, Math.max(1, moment.prefix), gridOf)
-  const { items = [], earlier = 0, end = 0 } = present.scroll ?? {}
+  const { items, earlier, end } = present.scroll
   const next = back > 0 && earlier > 0 ? items[Math.max(1, end - back)] : undefined
   if (!next || next.at >= moment.prefix) return withFlights(moment, present)
   const page = pageBefore(moment, size, next.at, gridOf)
-  return { ...page, playhead: reachOf(page, page.grid, next.at) + DENSITY.slant / 2 }
+  const { scroll } = page
+  const playhead = reachOf(page, page.grid, next.at) + DENSITY.slant / 2
+  return { ...page, playhead, scroll: { ...scroll, later: scroll.end + buttonStride(scroll) } }
 }

@@ -93,3 +93,22 @@ test('a longer run changes nothing in the picture', async () => {
       shapesAt(short.document, short.run, time),
     )
 })
+
+test('Earlier leads to the first event of the Diagram, and Later back to the present', async () => {
+  const { document, run } = await sandbox('raft-election', ['400ms:crash:S2'], 2e9)
+  const cursor = { time: 900e6, ordinal: -1 }
+  const runs = [{ model: run.model, cursor, step: sandboxStep(document, run, cursor) }]
+  const buttonAt = (pan: number, label: string) =>
+    sceneOf(runs, undefined, { width: 1000, height: 620 }, { zoom: 1, pan })
+      .at(-1)
+      .sketch.targets.find((each) => each.label === label)
+  const pressed = (start: number, label: string): number => {
+    let pan = start
+    for (let i = 0; i < 40 && buttonAt(pan, label); i++) pan = buttonAt(pan, label).pan
+    expect(buttonAt(pan, label)).toBeUndefined()
+    return pan
+  }
+  const first = pressed(0, '‹ Earlier')
+  expect(first).toBeGreaterThan(0)
+  expect(pressed(first, 'Later ›')).toBe(0)
+})
