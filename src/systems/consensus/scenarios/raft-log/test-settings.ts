@@ -10,6 +10,11 @@ export const settings: TestSettings = {
         '320ms:heal:cable',
       ],
     },
+    // Without a majority, the leader S2 receives the same request again and again.
+    {
+      parameters: { servers: '5' },
+      faults: ['310ms:crash:S1', '310ms:crash:S3', '310ms:crash:S4', '310ms:call:C1:write 1'],
+    },
   ],
   outage: [
     outage(['1ms:crash:S1', '1ms:crash:S2'], {
