@@ -26,12 +26,21 @@ export interface EventLine {
 }
 
 /** Such as “you crash **S2**”. */
-export const actionWords = (model: LessonModel, action: Intervention): string =>
-  withDiagramNames(
-    model,
-    targetEntity(model.trace, action),
-    actWords(model.trace, action, 'you', machineNamer(model)),
+export function actionWords(model: LessonModel, action: Intervention): string {
+  const { trace, outages } = model
+  const [target, nameOf] = [targetEntity(trace, action), machineNamer(model)]
+  // The menu calls this a restart, and keeps “reboot” for a machine that is running.
+  const endsOutage = outages.some(
+    ({ host, at, end }) =>
+      host === target &&
+      end !== NONE &&
+      trace.time(at) < action.time &&
+      trace.time(end) === action.time,
   )
+  return action.action === 'reboot' && endsOutage
+    ? `you restart **${nameOf(action.target)}**`
+    : withDiagramNames(model, target, actWords(trace, action, 'you', nameOf))
+}
 
 export interface Actions {
   /** All the run's interventions, as its trace numbers them. The first `given` are the scenario's own. */

@@ -2,6 +2,7 @@
 import { type ReactElement, useState } from 'react'
 import { type EventLine, eventLinesOf } from '../../analysis/lesson/event-lines.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { readyNs } from '../../document/by-hand.ts'
 import { countBelow, countWhile } from '../../trace/search.ts'
 import { Bold } from '../controls/bold.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'
@@ -21,8 +22,13 @@ function linesHere(state: AppState): readonly EventLine[] {
   const model = lessonModelOf(run)
   if (!run || !model || placeOf(shown) !== 'sandbox') return NO_LINES
   const { interventions: all = run.inputs.interventions, given = 0, summary } = run
+  // The system's start lies before the user's part of the run, where the slider does not reach.
+  const fromNs = shown.document ? readyNs(shown.document, run.inputs) : 0
   const lines =
-    lists.get(model) ?? eventLinesOf(model, { all, given, missed: summary?.didNotApply ?? [] })
+    lists.get(model) ??
+    eventLinesOf(model, { all, given, missed: summary?.didNotApply ?? [] }).filter(
+      ({ cursor }) => cursor.time >= fromNs,
+    )
   lists.set(model, lines)
   return lines
 }

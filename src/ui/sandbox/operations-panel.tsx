@@ -60,9 +60,12 @@ export function OperationsPanel(): ReactElement {
       <PressButtons />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
       <div className="sandbox-text" tabIndex={0}>
-        <p className="sandbox-questions">
-          Click a machine or a message to change it. {questions?.join(' ')}
-        </p>
+        <div className="sandbox-questions">
+          <p>Click a machine or a message to change it.</p>
+          {questions?.map((question) => (
+            <p key={question}>{question}</p>
+          ))}
+        </div>
         <YourOperations />
         <Violations />
         <HeldMessages />
