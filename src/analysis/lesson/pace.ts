@@ -8,6 +8,7 @@ import { NS_PER_MS, NS_PER_US } from '../../trace/time-units.ts'
 import { acrossNs } from '../signal.ts'
 import type { Item, LessonModel } from './model.ts'
 import { indexesOf } from './records.ts'
+import { LONG_WAIT_NS } from './waiting.ts'
 
 export interface Pace {
   secondsAt(ns: number): number
@@ -16,6 +17,8 @@ export interface Pace {
   readonly restNs: number
   /** The end of the last thing that is no repeat. */
   readonly settledNs: number
+  /** The instants at which a long wait begins, in order. */
+  readonly lullsNs: readonly number[]
   /** Whether events such as heartbeats continue beyond the end of the run. */
   readonly goesOn: boolean
 }
@@ -166,7 +169,8 @@ export function paceOf(model: LessonModel, { actions, isCutOff, paceMs }: PacedR
   const settledNs = marks.at(-1) ?? 0
   const restNs = Math.max(settledNs, events.at(-1) ?? 0)
   const goesOn = isCutOff && 2 * restNs > trace.simulatedNs + (actions.at(-1) ?? 0)
-  const facts = { restNs, settledNs, goesOn }
+  const lullsNs = marks.filter((time, i) => (marks[i + 1] ?? time) - time >= LONG_WAIT_NS)
+  const facts = { restNs, settledNs, lullsNs, goesOn }
   if (paceMs !== undefined) {
     const perSecond = paceMs * NS_PER_MS
     return { ...facts, secondsAt: (ns) => ns / perSecond, timeAt: (second) => second * perSecond }

@@ -5,7 +5,7 @@ import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { LessonModel } from './model.ts'
 
 /** Rounds of messages and their retransmissions are shorter. */
-const LONG_WAIT_NS = 1e9
+export const LONG_WAIT_NS = 1e9
 
 /** The first instant after the last call from which a decision leaves an operation open, and nothing is decided for long. */
 export function waitsAt({ trace, work }: LessonModel, inputs: RunInputs): number | null {

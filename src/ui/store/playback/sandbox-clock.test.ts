@@ -129,3 +129,13 @@ test('a link with an absurd horizon is refused before anything is simulated', as
     sentence: expect.stringContaining('can run for at most'),
   })
 })
+
+test('Skip ahead stops at a result before a later timeout, so that a transaction can be staged step by step', async () => {
+  const { act, call, skip, results } = await sandbox('two-phase-commit')
+  await act((s) => s.play(false))
+  for (const text of ['begin T', 'write T a 1', 'commit T']) {
+    await call('C', text)
+    await skip()
+  }
+  expect(results().at(-1)).toBe('committed')
+})

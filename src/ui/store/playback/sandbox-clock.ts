@@ -90,10 +90,10 @@ export function keepClockRunning(store: StoreApi<Store>): void {
 
 /**
  * The next instant at which an operation ends, a safety property is violated, or a long wait begins. The last result
- * includes the work that follows it, such as the arrival of a message that has been sent.
+ * includes the work that follows it, such as the arrival of a message that has been sent, but no later timeout.
  */
 function nextResultNs(state: AppState, clock: Clock): number {
-  const { model, settledNs, restNs, goesOn } = clock
+  const { model, settledNs, lullsNs, restNs, goesOn } = clock
   const { trace } = model
   const { cursor, run } = state
   const lastAction = run?.inputs.interventions.at(-1)?.time ?? 0
@@ -103,9 +103,10 @@ function nextResultNs(state: AppState, clock: Clock): number {
     .work()
     .operations.flatMap(({ end }) => (end === NONE ? [] : trace.time(end)))
     .sort((a, b) => a - b)
+  const afterLast = lullsNs.find((time) => time >= (ends.at(-1) ?? settledNs)) ?? settledNs
   const safety = model.setup.checks.filter(({ kind }) => kind === 'safety').map(({ id }) => id)
   const results = [
-    ...(settles ? [...ends.slice(0, -1), settledNs] : ends),
+    ...(settles ? [...ends.slice(0, -1), afterLast, settledNs] : ends),
     ...(run?.summary?.violations ?? []).flatMap(({ check, time }) =>
       safety.includes(check) ? time : [],
     ),
