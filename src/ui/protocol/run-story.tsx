@@ -1,4 +1,5 @@
 /** The run on screen in words: the explanation of its faults, and the violation or error in which they end. */
+
 import type { ReactElement, ReactNode } from 'react'
 import { capital } from '../../analysis/names.ts'
 import { count, grouped, moment } from '../../analysis/numbers.ts'
@@ -15,6 +16,7 @@ import { ExperimentText } from '../experiment/experiment-text.tsx'
 import type { RunView } from '../store/app-state.ts'
 import { explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { afterRun } from '../store/runs/when-ready.ts'
 import { Done } from '../story/done.tsx'
 import { violationWords } from '../story/failures.ts'
@@ -36,6 +38,9 @@ export function Verdict({ run, found }: Props): ReactNode {
   const isPlaying = useApp(
     (s) => explanationHere(s) !== null && s.approach !== null && !isAtResult(s),
   )
+  // A verdict on the whole run would give a sandbox's future away.
+  const isSandbox = useApp(hasClock)
+  if (isSandbox) return null
   if (isPlaying && !found) return 'The run is playing.'
   const { violation } = failureOf(run)
   const where = !found
