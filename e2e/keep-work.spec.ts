@@ -104,7 +104,8 @@ test('Check finds a bug while the lesson is run by hand, and the staged run can 
   })
   await button(app, 'Return to it').click()
   await expect(page).toHaveURL(/call:P1:propose/)
-  await expect(page.getByRole('list', { name: 'Events' })).toContainText('**y**')
+  await button(app, 'Skip ahead').click()
+  await expect(page.getByRole('region', { name: 'Events' })).toContainText('**y**')
 })
 
 test('Check shows no tick if no run does any work', async ({ app, page }) => {

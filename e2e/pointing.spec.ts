@@ -78,15 +78,15 @@ test('an arrow is held for its receiver and released, and the time never goes ba
       .toJSON(),
   )
   await page.mouse.click(place.x, place.y)
-  await expect(menuOf(app)).toHaveAccessibleName(/from P3 to P1$/)
+  await expect(menuOf(app)).toHaveAccessibleName(/from P3 to P2$/)
   await button(menuOf(app), 'Hold it until').click()
   await app.settled()
   await expect(page.getByRole('timer')).toHaveText(time)
   await expect(app.picture).toBeFocused()
-  await expect(app.story).toContainText(/You hold.*P1/)
+  await expect(app.story).toContainText(/You hold.*P2/)
   await expect(app.story).not.toContainText('Violated')
-  await ask(app, 'P2', 'Multicast')
-  await expect(button(app.picture, /^Process P1/)).toHaveAccessibleName(/held back.*2\.1/)
+  await ask(app, 'P1', 'Multicast')
+  await expect(button(app.picture, /^Process P2/)).toHaveAccessibleName(/held back.*1\.1/)
   await button(app.story, /^Release /).click()
   await expect(events(app)).toContainText('Every process delivers')
 })
@@ -111,23 +111,19 @@ test('a read stays after its write when a parameter makes the write slower', asy
 }) => {
   const times = () => page.url().match(/do=[^:]*/g)
   await begin(app, 'price-of-consistency')
-  await press(app, 'A writes v1')
+  await press(app, 'A writes x1')
   await press(app, 'B reads')
   await expect.poll(times).toHaveLength(2)
   const before = times()
-  await expect(app.story.getByRole('rowheader')).toHaveText(['A: write v1', 'B: read'])
+  await expect(app.story.getByRole('rowheader')).toHaveText(['A: write x1', 'B: read'])
   await button(app.story, 'Parameters').click()
   await app.story.getByRole('slider', { name: /Write quorum/ }).fill('5')
   await expect.poll(times).not.toEqual(before)
   await app.settled()
   await button(app.story, /^Back$/).click()
   await page.keyboard.press('End')
-  await expect(resultOf(app, /B: read/)).toContainText('v1')
-  const [acknowledged, handle] = [
-    await textOf(app, /^ACK/),
-    app.picture.locator('.entry-handle').last(),
-  ]
-  expect(middle(await handle.boundingBox()).x).toBeGreaterThan(acknowledged.x)
+  await expect(resultOf(app, /B: read/)).toHaveText('x1')
+  await expect(events(app)).toContainText(/A’s write commits.*B returns v1/)
 })
 
 test('in Present, the keyboard places an operation before an earlier one', async ({

@@ -36,7 +36,7 @@ export const staleCache = scenarioDocument({
     readyMs: 400,
     unused: ['opens', 'opensPerMinute', 'sharedPercent', 'savePercent'],
     buttons: [
-      { label: 'W1 writes v{n}', calls: ['W1:open; W1:write v{n}; W1:close'] },
+      { label: 'W1 writes x{n}', calls: ['W1:open; W1:write x{n}; W1:close'] },
       { label: 'W2 reads', calls: ['W2:open; W2:read; W2:close'] },
     ],
     questions: ['Can you make W2 read an old version?'],

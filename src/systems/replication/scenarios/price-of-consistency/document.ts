@@ -52,7 +52,7 @@ export const priceOfConsistency = scenarioDocument({
     unused: ['happens', 'readPercent'],
     values: { writers: 'each' },
     buttons: [
-      { label: 'A writes v{n}', calls: ['A:write v{n}'] },
+      { label: 'A writes x{n}', calls: ['A:write x{n}'] },
       { label: 'B reads', calls: ['B:read'] },
     ],
     questions: ['How many replicas can crash before a read fails?'],
