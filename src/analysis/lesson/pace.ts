@@ -146,7 +146,8 @@ export function paceOf(model: LessonModel, { actions, isCutOff, paceMs }: PacedR
   const messages = model.unfolded.all.filter(({ type }) => type === 'message')
   const { operations, decisions } = model.work()
   const newMessages = withoutRepeats(model, actions, messages, ({ node, label, arrivals }) => [
-    `${node.id} ${arrivals.map(({ to }) => to.id)}`,
+    // Random latencies change the order in which a multicast arrives, which does not make it new.
+    `${node.id} ${arrivals.map(({ to }) => to.id).sort()}`,
     label,
   ])
   const newFlights = [
