@@ -26,14 +26,23 @@ export function askedIn(
   missed: readonly string[],
 ): Asked[] {
   const free = new Set(work().operations)
-  const calls = entries.filter(isCall).map((call): Asked => {
+  const calls = entries.filter(isCall).map((call, i, all): Asked => {
     const host = missed.includes(written(call)) ? NONE : trace.find(call.target)
     const later = [...free].filter(
       (each) => each.host === host && trace.time(each.start) >= call.time,
     )
+    // An operation that starts at the instant when the call is repeated belongs to the repetition.
+    const repeats = all
+      .slice(i + 1)
+      .filter(
+        ({ target, text, time }) =>
+          target === call.target && text === call.text && time > call.time,
+      )
+      .map(({ time }) => time)
     const operation =
-      later.find(({ label }) => label === call.text) ??
-      later.find(({ isShared, start }) => !isShared || trace.time(start) === call.time)
+      later.find(
+        ({ label, start }) => label === call.text && !repeats.includes(trace.time(start)),
+      ) ?? later.find(({ isShared, start }) => !isShared || trace.time(start) === call.time)
     if (operation) free.delete(operation)
     return { time: call.time, call, operation }
   })
