@@ -197,7 +197,7 @@ function bindProcess(
         program: part.program,
         args: {},
         startNs: toNanos(startMs),
-        restarts: part.restarts ?? false,
+        restarts: !!part.restarts && (part.restartsWhen ?? []).every((each) => holds(each, values)),
         user,
       }
     }),

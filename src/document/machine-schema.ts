@@ -180,6 +180,10 @@ const processBase = {
     'Its owner, which is checked when it joins a restricted group.',
   ),
   restarts: optional(yesOrNo, 'Whether it starts again when its machine reboots.'),
+  restartsWhen: optional(
+    list(condition, 8),
+    'With `restarts`, it starts again only if these hold.',
+  ),
   when: optional(list(condition, 8), 'The process exists only if these hold.'),
 }
 export const process = objectOf({
