@@ -142,6 +142,17 @@ function* acceptBound(known: Known, length: number, tour: Tour | null): Step<voi
   yield* Emit('boundKnown', { length, origin: 'heard' })
 }
 
+/** A process has the same arguments after each reboot of one run, so they tell a restart from the first start. */
+const STARTED = new WeakSet<object>()
+
+/** A restarted worker has its predecessor's identifier, so it asks the operator to take that off the list. */
+function* idleWorker(args: Arguments<typeof WORKER_ARGS>): Program {
+  const [operator] = args.running('job-operator')
+  if (operator && STARTED.has(args)) yield* Send(operator, message(Request.other))
+  STARTED.add(args)
+  yield* standBy(args.group)
+}
+
 const WORKER_ARGS = {
   group: arg.process('the group that is the job'),
   master: arg.process('the master, which assigns tasks'),
@@ -157,7 +168,7 @@ export const searchWorkerProgram = defineProgram({
   args: WORKER_ARGS,
   create: (args, self) =>
     args.byHand
-      ? standBy(args.group)
+      ? idleWorker(args)
       : searchWorker({ ...args, self, shares: args.share === 'on-improvement' }),
   // The workload's operator has a fixed list, and takes no reports.
   operations: (args, self) =>

@@ -45,6 +45,7 @@ test('creating a second group is not told as a join', async () => {
 })
 
 const CUT = 'O:create, isolate:W2, O:destroy'
+const RESTART = { restart: 'on' }
 
 testStaged('job-as-a-group', 100, [
   ['+0:O:create', {}, 'O creates a job on W1, W2 and W3'],
@@ -59,6 +60,12 @@ testStaged('job-as-a-group', 100, [
   ],
   ['O:create, crash:W2, O:suspend', {}, 'on W1 and W3', 'never answers is dead'],
   ['O:create, O:destroy, W1:join', {}, 'fails: W1’s worker no longer exists'],
+  ['reboot:O, O:create', {}, 'fails: O’s operator no longer exists'],
+  ['reboot:O, O:create', RESTART, 'O creates a job on W1, W2 and W3'],
+  ['O:create, reboot:O, O:destroy', RESTART, 'O destroys the job’s processes on W1, W2 and W3'],
+  ['O:create, O:destroy, reboot:W1, O:create', RESTART, 'O creates a job on W1, W4 and W5'],
+  ['O:create, reboot:W2, O:suspend', RESTART, 'O suspends the job’s processes on W1 and W3'],
+  ['O:create, reboot:W2, W2:join', RESTART, 'W2’s worker joins the job'],
   ['O:create, O:create', {}, 'fails: the job exists already'],
   ['O:create, O:destroy, O:create 2', {}, 'O creates a job on W4 and W5'],
   ['O:create 6, O:destroy, O:create', {}, 'No worker confirms'],

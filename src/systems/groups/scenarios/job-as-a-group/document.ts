@@ -8,7 +8,9 @@ import { stage } from './stage.ts'
 
 const JOB = { process: 'job' }
 const SHARE = parameter('share')
+const restarting = { restarts: true, restartsWhen: [is('byHand', 'on'), is('restart', 'on')] }
 const worker = {
+  ...restarting,
   program: 'search-worker',
   args: { group: JOB, master: { process: 'master' }, share: SHARE, ...bound('byHand') },
 }
@@ -28,12 +30,16 @@ export const jobAsAGroup = scenarioDocument({
   effects,
   byHand: {
     unused: ['share', 'destroyAtMs', 'suspendAtMs', 'lossPercent', 'ends'],
+    values: { restart: 'on' },
     buttons: [
       { label: 'Create the job', calls: ['O:create 3'] },
       { label: 'Suspend it for a second', calls: ['O:suspend 1000'] },
       { label: 'Destroy it', calls: ['O:destroy'] },
     ],
-    questions: ['What becomes of a worker whose machine is cut off when the job is destroyed?'],
+    questions: [
+      'What becomes of a worker whose machine is cut off when the job is destroyed?',
+      'Can a machine whose worker was destroyed take part in a new job after a restart?',
+    ],
   },
   network: { preset: 'eth10', metres: 500, lossPercent: parameter('lossPercent') },
   kernel: { dialect: 'v', options: { aliens: 32 } },
@@ -64,6 +70,7 @@ export const jobAsAGroup = scenarioDocument({
       startMs: after(150),
     },
     process('O.operator', 'job-operator', {
+      ...restarting,
       args: {
         job: JOB,
         master: { process: 'master' },

@@ -42,5 +42,11 @@ export const parameters: readonly Parameter[] = [
     values: { 'empty-queue': 'task queue is empty', 'all-parts': 'all tasks are complete' },
     fix: 'all-parts',
   }),
+  choiceParameter('restart', 'Restart processes', {
+    description:
+      'Whether, by hand, a machine that reboots starts a new operator or worker. A new worker is not in the job, and a new operator has no list.',
+    default: 'off',
+    added: [],
+  }),
   byHandParameter(),
 ]
