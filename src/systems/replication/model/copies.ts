@@ -15,7 +15,7 @@ import { copyOperations } from './copies/by-hand.ts'
 import { courier } from './copies/courier.ts'
 import { type Reading, readFile } from './copies/reader.ts'
 import { type ReplicaOptions, replica } from './copies/replica.ts'
-import { type QuorumOptions, writeFile, writer } from './copies/writer.ts'
+import { type QuorumOptions, type VersionNumbers, writeFile, writer } from './copies/writer.ts'
 
 const SCHEMES = ['lazy', 'available-copies', 'quorum'] as const
 const SCHEME = {
@@ -97,18 +97,30 @@ export const copyCourierProgram = defineProgram({
   },
 })
 
+/** A process has the same arguments after each reboot of one run, so they identify its stable storage. */
+const SAVED = new WeakMap<object, VersionNumbers>()
+
+function savedBy(args: object): VersionNumbers {
+  const saved = SAVED.get(args) ?? { given: 0, committed: 0 }
+  SAVED.set(args, saved)
+  return saved
+}
+
 export const copyWriterProgram = defineProgram({
   name: 'copy-writer',
   args: { ...QUORUM_ARGS, replicas: REPLICAS, writers: WRITERS },
   create: (args, self) =>
-    writer({
-      ...quorumOptions(args),
-      replicas: args.replicas,
-      fanOut: args.fanOut,
-      fromTheLast: false,
-      writers: Math.max(1, args.writers.length),
-      place: Math.max(0, args.writers.indexOf(self)),
-    }),
+    writer(
+      {
+        ...quorumOptions(args),
+        replicas: args.replicas,
+        fanOut: args.fanOut,
+        fromTheLast: false,
+        writers: Math.max(1, args.writers.length),
+        place: Math.max(0, args.writers.indexOf(self)),
+      },
+      savedBy(args),
+    ),
 })
 
 interface Workload extends Reading {

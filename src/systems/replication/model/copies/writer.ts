@@ -65,23 +65,27 @@ export function* writeFile(to: Pid, content: string, preferred = 0): Step<WriteO
   return answer?.text === NOT_WRITTEN ? NOT_WRITTEN : 'outcome unknown'
 }
 
-export function* writer(writing: Writing): Program {
+/** What a writer keeps in stable storage. Without it, a restarted writer could give two writes the same number. */
+export interface VersionNumbers {
   /** The last number it gave: a write that found too few copies has used its number up. */
-  let given: Version = 0
-  let committed: Version = 0
+  given: Version
+  committed: Version
+}
+
+export function* writer(writing: Writing, saved: VersionNumbers): Program {
   for (;;) {
     const { from, message: request } = yield* Receive()
     if (request.code === Request.whatIsCommitted) {
-      yield* reply(from, Result.ok, { ...ORIGINAL, version: committed })
+      yield* reply(from, Result.ok, { ...ORIGINAL, version: saved.committed })
     } else if (request.code === Request.changeFile) {
       yield* Emit('copyWriteBegun', { quorum: mustStore(writing) }, FILE)
       const asking = { ...writing, preferred: request.value }
-      const next = yield* numberNext(asking, given)
-      if (next !== null) given = next
+      const next = yield* numberNext(asking, saved.given)
+      if (next !== null) saved.given = next
       const isDone = next !== null && (yield* storeAll(asking, next, request.text))
-      if (isDone) committed = given
+      if (isDone) saved.committed = saved.given
       const code = isDone ? Result.ok : Result.refused
-      yield* Reply(message(code, given, next === null ? NOT_WRITTEN : ''), from)
+      yield* Reply(message(code, saved.given, next === null ? NOT_WRITTEN : ''), from)
     } else yield* reply(from, Result.refused)
   }
 }

@@ -28,6 +28,12 @@ const WRITER = { process: 'writer' } as const
 const WRITERS = { processes: 'writer' } as const
 const QUORUM_ARGS = { ...bound('scheme', 'r', 'w', 'fanOut'), replicas: ALL } as const
 
+const writer = {
+  args: { ...QUORUM_ARGS, writers: WRITERS },
+  restarts: true,
+  restartsWhen: [is('restart', 'on')],
+}
+
 const INTERSECTING_QUORUMS = [
   is('scheme', 'quorum'),
   is('catchUp', 'on'),
@@ -50,7 +56,7 @@ export const priceOfConsistency = scenarioDocument({
   byHand: {
     readyMs: 220,
     unused: ['happens', 'readPercent'],
-    values: { writers: 'each' },
+    values: { writers: 'each', restart: 'on' },
     buttons: [
       { label: 'A writes x{n}', calls: ['A:write x{n}'] },
       { label: 'B reads', calls: ['B:read'] },
@@ -88,10 +94,10 @@ export const priceOfConsistency = scenarioDocument({
     { name: 'B', role: 'workstation', metre: 470, processor: 'sun10' },
   ],
   processes: [
-    process('A.writer', 'copy-writer', { args: { ...QUORUM_ARGS, writers: WRITERS } }),
+    process('A.writer', 'copy-writer', writer),
     process('B.writer', 'copy-writer', {
+      ...writer,
       when: [is('writers', 'each'), is('scheme', 'quorum')],
-      args: { ...QUORUM_ARGS, writers: WRITERS },
     }),
     process('A.near', 'copy-client', {
       startMs: 200,

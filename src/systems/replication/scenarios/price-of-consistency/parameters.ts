@@ -61,5 +61,11 @@ export const parameters: readonly Parameter[] = [
     values: { one: 'one writer on A', each: 'each client itself' },
     added: ['writers'],
   }),
+  choiceParameter('restart', 'Restart writers', {
+    description:
+      'Whether a client’s machine starts its writer again after a reboot. The writer keeps its last version numbers in stable storage, which takes no time here.',
+    default: 'off',
+    added: [],
+  }),
   byHandParameter(),
 ]

@@ -10,6 +10,7 @@ export const settings: TestSettings = {
       parameters: { scheme: 'available-copies' },
       faults: ['300ms:crash:S1', '400ms:call:A:write', '3s:reboot:S1', '5s:call:A:read'],
     },
+    { faults: ['300ms:reboot:A', '400ms:call:A:write'] },
   ],
   outage: [
     {

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { priceOfConsistency } from './document.ts'
+
+const results = async (...actions) => (await sandboxRun(priceOfConsistency, actions)).operations()
+
+test('a restarted writer does not use the number of its unfinished write again', async () => {
+  const { model, operations } = await sandboxRun(priceOfConsistency, [
+    '300ms:call:A:write x',
+    '320ms:reboot:A',
+    '1s:call:A:write y S3 S4 S5',
+    '2s:call:B:read',
+  ])
+  const acts = model.work().decisions.map(({ act }) => act)
+  expect(acts.filter((act) => act.startsWith('numbers'))).toEqual([
+    'numbers the write v1',
+    'numbers the write v3',
+  ])
+  expect(operations().at(-1)).toBe('read: y')
+})
+
+test('a replica with a new disk catches up with a write from before the writer’s restart', async () => {
+  const operations = await results(
+    '300ms:call:A:write x',
+    '1s:reboot:A',
+    '2s:crash:S3',
+    '2001ms:replace:S3/disk',
+    '2100ms:reboot:S3',
+    '4s:call:B:read S3 S4 S5',
+  )
+  expect(operations.at(-1)).toBe('read S3 S4 S5: x')
+})
