@@ -16,6 +16,8 @@ import { beginAt, endAt } from '../commitment/client-calls.ts'
 import { Attempt, type TripOptions } from './trip-client.ts'
 
 const NAMES = 'T T1 T2 T3 T11 T12 T21 T22 T211 U U1 U2'.split(' ')
+/** Each digit of a name stands for one level. */
+const CHILDREN = [...'123456789'].map((digit) => `T${digit}`)
 const POLL_NS = 10e6
 const PROVISIONAL = 'has committed provisionally'
 const ANCESTORS_DECIDE = 'a child’s commit counts only if all its ancestors commit'
@@ -43,6 +45,12 @@ const lineageOf = (name: string): string[] => [...name].map((_, i) => name.slice
 const descendants = ({ nodes }: Context, name: string): Node[] =>
   [...nodes.values()].filter((each) => each.name !== name && each.name.startsWith(name))
 
+/** Frees the names of a top level and its descendants for a new transaction. */
+function forgetIfEnded({ nodes }: Context, top: string): void {
+  if (!nodes.get(top)?.ending) return
+  for (const name of [...nodes.keys()]) if (name.startsWith(top)) nodes.delete(name)
+}
+
 /** A transaction's calls run in turn, and it ends only after those of its descendants. */
 function* awaitTurn({ calls, call, turn }: Context, isEnd: boolean): Step {
   const name = nameIn(call)
@@ -61,8 +69,7 @@ function* perform(context: Context): Step<Fate | undefined> {
   const [parent, isEnd] = [name.slice(0, -1), call.name === 'commit' || call.name === 'abort']
   if (parent && !nesting) return yield* Refuse(call, 'a flat transaction has no children')
   yield* awaitTurn(context, isEnd)
-  if (call.name === 'begin' && !parent && nodes.get(name)?.ending)
-    for (const each of NAMES) if (each.startsWith(name)) nodes.delete(each)
+  if (call.name === 'begin' && !parent) forgetIfEnded(context, name)
   const ended = lineageOf(name)
     .map((each) => nodes.get(each))
     .find((each) => each?.ending)
@@ -195,6 +202,30 @@ function* end(context: Context, node: Node, wantsCommit: boolean): Step<Fate | u
   return (wantsCommit ? failed : done)('aborted', sentence)
 }
 
+/** Other calls see this one while it is under way. */
+function* carryOut(context: Context): Step<Fate | undefined> {
+  context.calls.add(context.call)
+  const fate = yield* perform(context)
+  context.calls.delete(context.call)
+  return fate
+}
+
+/** Writes and commits in a new child of T, and begins a new T if the last one has ended. */
+function* book(context: Context): Step<Fate | undefined> {
+  const { call, calls, nodes } = context
+  const [place = ''] = call.args
+  if (![...calls].some((each) => nameIn(each).startsWith('T'))) forgetIfEnded(context, 'T')
+  const name = CHILDREN.find((each) => !nodes.has(each))
+  if (!name) return yield* Refuse(call, `T can have only ${CHILDREN.length} children here`)
+  const step = (verb: string, ...args: string[]): Step<Fate | undefined> =>
+    carryOut({ ...context, call: { ...call, name: verb, args } })
+  const written = yield* step('write', name, place)
+  if (written?.state !== 'done') return written
+  const ended = yield* step('commit', name)
+  if (ended?.state !== 'done') return ended
+  return done(`${name} is provisional`, `${name} books at ${place}, and commits provisionally`)
+}
+
 export function userTrees(options: TripOptions): Operations {
   const places = options.participants.map((each) => options.namesOf(each)[0] ?? '')
   const transaction = { name: 'transaction', usual: 'T1', choices: NAMES }
@@ -205,14 +236,13 @@ export function userTrees(options: TripOptions): Operations {
       { name: 'write', label: 'Write a booking', args: [transaction, server] },
       { name: 'commit', label: 'Commit', args: [transaction] },
       { name: 'abort', label: 'Abort', args: [transaction] },
+      { name: 'book', label: 'Book in a new child of T', args: [server] },
     ],
     start: (self) =>
       function* (call, turn) {
         const shared = yield* SharedMemory(memory)
-        shared.calls.add(call)
-        const fate = yield* perform({ ...options, ...shared, self, call, turn, places })
-        shared.calls.delete(call)
-        return fate
+        const context = { ...options, ...shared, self, call, turn, places }
+        return yield* (call.name === 'book' ? book : carryOut)(context)
       },
   }
 }

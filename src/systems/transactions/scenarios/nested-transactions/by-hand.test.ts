@@ -29,6 +29,12 @@ testStaged(ID, 200, [
   ['crash:B, W:write T1 B', {}, 'aborts without its parent', 'B does not answer'],
   ['W:write T1 A, W:commit T', {}, 'T1 is still open', 'only after all its children have ended'],
   [`${CHILD}, W:abort T1`, {}, 'fails: T1 has committed provisionally'],
+  ['W:book A, W:book B, W:commit T', {}, 'T commits with T1 and T2'],
+  ['W:book A, +0:W:book A, +0:W:commit T', {}, 'T commits with T1 and T2'],
+  ['W:book A, W:commit T, W:book B', {}, 'T1 books at B, and commits provisionally'],
+  ['W:book A, W:abort T, W:book B, W:commit T', {}, 'T#2 commits with T1#2'],
+  ['W:book A, +11000:W:commit T', {}, 'T aborts', 'PREPARE has not come in time'],
+  ['crash:A, W:book A', {}, 'aborts without its parent'],
   ['W:commit T2', {}, 'fails: T2 is not open'],
   ['W:begin T1', { nesting: 'off' }, 'a flat transaction has no children'],
 ])

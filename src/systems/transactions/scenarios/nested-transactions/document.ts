@@ -35,16 +35,15 @@ export const nestedTransactions = scenarioDocument({
     buttons: [
       {
         label: 'Book in a subtransaction',
-        calls: [
-          'W:write T1 A; W:commit T1',
-          'W:write T2 B; W:commit T2',
-          'W:write T3 C; W:commit T3',
-        ],
+        calls: ['W:book A', 'W:book B', 'W:book C'],
       },
       { label: 'Commit T', calls: ['W:commit T'] },
       { label: 'Abort T', calls: ['W:abort T'] },
     ],
-    questions: ['What becomes of a committed subtransaction if T aborts?'],
+    questions: [
+      'What becomes of a committed subtransaction if T aborts?',
+      'What does a server do if you wait too long before you commit T?',
+    ],
   },
   network: { preset: 'eth10', metres: 500 },
   pair: 'nesting',
