@@ -23,7 +23,7 @@ export const document = protocolDocument({
     unused: ['polling'],
     buttons: [
       { label: 'C1 synchronizes', calls: ['C1:synchronize 0 10 10'] },
-      { label: 'C2 has a slow way back', calls: ['C2:synchronize 0 10 50'] },
+      { label: 'C2 has a slow way back', calls: ['C2:synchronize 0 5 25'] },
     ],
     questions: ['How wrong is a clock if the reply takes longer than the request?'],
   },

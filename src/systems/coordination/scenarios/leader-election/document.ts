@@ -10,7 +10,7 @@ export const document = protocolDocument({
   revision: 2,
   byHand: {
     buttons: [{ label: '{machine} holds an election', calls: ['P1:elect', 'P2:elect'] }],
-    questions: ['Who wins if the coordinator has crashed?'],
+    questions: ['If you crash the winner, who wins the next election?'],
   },
   title: 'Leader election',
   subtitle: 'The bully and the ring',
