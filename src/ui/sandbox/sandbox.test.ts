@@ -8,6 +8,7 @@ import { lessonModelOf } from '../picture/load-model.ts'
 import { sceneOf } from '../picture/scene.ts'
 import { linkOf, readLink } from '../store/links/link.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { clockOf, skipToResult } from '../store/playback/sandbox-clock.ts'
 import { press, pressesHere } from './pressing.ts'
 
 const IDS = Object.values(scenarios)
@@ -42,6 +43,38 @@ function askedSince({ run }, earlier) {
   )
 }
 
+/** The protocols that never settle, such as an election without a majority, are left after this many results. */
+const MOST_SKIPS = 8
+
+/** A paused sandbox, in which each action is followed to its results with Skip ahead. */
+async function pausedSandbox(id) {
+  const { store, state, act, open } = testPage(libraryDocument, { plays: false })
+  await open(libraryDocument(id), { entersSandbox: true })
+  await act((s) => s.play(false))
+  async function follow(action) {
+    await act(action)
+    for (let n = 0; n < MOST_SKIPS && state().cursor.time < clockOf(state()).settledNs; n++)
+      await act(() => skipToResult(store))
+  }
+  async function askedBy(button) {
+    const earlier = state().inputs.interventions
+    await follow(() => press(store, button))
+    const asked = askedSince(state(), earlier)
+    expect(asked.length, state().notice?.sentence).toBeGreaterThan(0)
+    return asked
+  }
+  return { state, act, follow, askedBy }
+}
+
+/** A refusal is no reason of the protocol's: it means that the sandbox cannot even try. */
+const hasOutcome = (operation) =>
+  operation?.state === 'done' ||
+  (operation?.state === 'failed' && !operation.isRefused && !!operation.sentence)
+
+/** The first of each set of machines whose names differ only in their numbers. */
+const oneOfEachRole = (hosts) =>
+  new Map(hosts.toReversed().map(({ name }) => [name.replace(/\d+$/, ''), name])).values()
+
 describe.each(IDS)('%s', (id) => {
   test('each button starts operations that end, and a link shows the same screen', async () => {
     const { store, state, act } = await sandbox(id)
@@ -64,6 +97,34 @@ describe.each(IDS)('%s', (id) => {
     expect(state().mode).toMatchObject({ kind: 'operations', isPaused: true })
     expect(screenOf(state())).toEqual(screen)
   })
+
+  test('the buttons can be pressed again', async () => {
+    const { state, askedBy } = await pausedSandbox(id)
+    const buttons = [...pressesHere(state()).keys()]
+    for (const i of [...buttons, ...buttons])
+      for (const { call, operation } of await askedBy(i))
+        expect(operation?.state, `${call.text}: ${operation?.result}`).toMatch(
+          i === 0 ? /done/ : /done|failed/,
+        )
+  })
+
+  test.each([
+    ['crash', (target) => ({ action: 'reboot', target })],
+    ['isolate', () => ({ action: 'heal', target: 'cable' })],
+  ])(
+    'after “%s” and its repair, an operation completes or gives its reason',
+    async (action, repairOf) => {
+      const { state, act, follow, askedBy } = await pausedSandbox(id)
+      for (const target of oneOfEachRole(state().run.setup.hosts)) {
+        for (const entry of [{ action, target }, repairOf(target)])
+          await follow((s) => s.intervene({ time: s.cursor.time, ...entry }))
+        expect(state().inputs.interventions).toHaveLength(2)
+        for (const { call, operation } of await askedBy(0))
+          expect(hasOutcome(operation), `${target}, ${call.text}: ${operation?.result}`).toBe(true)
+        for (let left = 3; left > 0; left--) await act((s) => s.undo())
+      }
+    },
+  )
 
   test('a later horizon changes no earlier record', async () => {
     const { store, state, act } = await sandbox(id)
