@@ -38,6 +38,9 @@ class Progress {
     if (doubting && decision) return `waits for ${doubting} to ${decision}`
     if (doubting && this.isForgotten) return `waits for ${doubting} to ask ${coordinator}`
     const active = this.sitesThatAre('active')
+    // A participant that has been asked for its vote may still prepare, so it is not known to abort.
+    if (this.isForgotten && voted && !decision && active)
+      return `has lost its coordinator ${coordinator}`
     if (this.isForgotten || decision) return active ? `waits for ${active} to abort` : 'is ending'
     if (!voted) return this.client
     const missing = [...this.sites].filter((site) => !voted.has(site))

@@ -94,3 +94,11 @@ test('many transactions in a row keep their own names, although one’s id is T6
   expect(new Set(names).size).toBe(64)
   expect(stageAt(20_000, 'P1').at(-1)).toBe(`${names.at(-1)} committed`)
 })
+
+test('participants that are preparing when their coordinator crashes are not said to abort', async () => {
+  const { waitsOf } = await play('60ms:call:C:run 1', '73.5ms:crash:C')
+  expect(waitsOf(0).slice(-2)).toEqual([
+    'has lost its coordinator C',
+    'is blocked until C restarts',
+  ])
+})
