@@ -79,4 +79,9 @@ test('a build fails without a majority, and succeeds after a restart; a paused c
   await app.settled()
   await button(page, 'Run the build').click()
   await expect(terminal(page)).toContainText(/No quorum.*cc -c main.c.*'calc' done/s)
+
+  await page.getByRole('slider', { name: 'Position in the run' }).fill('1')
+  await expect(app.story.getByRole('region', { name: 'Later actions' })).toContainText('make')
+  await button(page, 'Remove later actions').click()
+  await expect(page).not.toHaveURL(/crash:F1/)
 })

@@ -47,9 +47,10 @@ function clockNote(state: AppState): string {
   if (state.cursor.time >= clock.limitNs)
     return `A sandbox lasts for ${LIMITS.sandboxSeconds / 60} minutes of watching, and this one has reached that limit. Its link still works. Press Start again for a new one.`
   if (summary.error) return `The run stops with an error in the code: ${summary.error.message}`
-  return ['time', 'quiescent'].includes(summary.endReason)
-    ? ''
-    : 'The run stops at a limit of the simulator. Press Undo or Start again.'
+  if (!['time', 'quiescent'].includes(summary.endReason))
+    return 'The run stops at a limit of the simulator. Press Undo or Start again.'
+  if (clock.goesOn) return ''
+  return isPaused(state) ? 'The clock is paused.' : 'The clock waits for your next action.'
 }
 
 export function OperationsPanel(): ReactElement {
@@ -69,8 +70,8 @@ export function OperationsPanel(): ReactElement {
         <YourOperations />
         <Violations />
         <HeldMessages />
-        <LatestEvents />
         <LaterActions />
+        <LatestEvents />
       </div>
       {note ? <p className="clock-note">{note}</p> : null}
       <Done isFolded least={2} />

@@ -17,6 +17,7 @@ import { InvariantList } from '../story/invariant-list.tsx'
 import { SuggestionsButton } from '../story/suggestions.tsx'
 import { LatestEvents } from './latest-events.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
+import { LaterActions } from './your-operations.tsx'
 import './sandbox.css'
 
 const CommandCaption = part(async () => (await loadTerminal()).CommandCaption)
@@ -60,6 +61,7 @@ function Session(): ReactElement {
         <h2 className="aside">Your session</h2>
         <CommandCaption />
         <InvariantList failedOnly />
+        <LaterActions />
         <LatestEvents />
         <Done isFolded />
         {values ? (

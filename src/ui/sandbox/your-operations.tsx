@@ -13,8 +13,9 @@ import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { presentOf } from '../store/changes/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { placeOf } from '../store/modes/mode.ts'
 import { laterActions, removeLaterActions } from '../store/modes/operations.ts'
-import { clockOf, hasClock } from '../store/playback/sandbox-clock.ts'
+import { clockOf } from '../store/playback/sandbox-clock.ts'
 import { shownState } from '../store/runs/held.ts'
 import { prefixOnScreen } from './latest-events.tsx'
 
@@ -22,7 +23,7 @@ const MOST_LATER = 3
 
 /** The run on screen, unless that is still the lesson's. */
 const runHere = (state: AppState): AppState['run'] =>
-  hasClock(shownState(state)) ? shownState(state).run : null
+  placeOf(shownState(state)) === 'sandbox' ? shownState(state).run : null
 
 function useRows(): OperationRow[] {
   const run = useApp(runHere)

@@ -1,9 +1,8 @@
 /** The user's operations and faults, each of which can be moved or removed. */
 
 import type { ReactElement } from 'react'
-import { actWords, targetEntity } from '../../analysis/describe-intervention.ts'
-import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
-import { machineNamer } from '../../analysis/lesson/work.ts'
+import { actWords } from '../../analysis/describe-intervention.ts'
+import { actionWords } from '../../analysis/lesson/event-lines.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { isCall } from '../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
@@ -34,10 +33,11 @@ export function Done({ isFolded = false, least = 1 }: Props): ReactElement | nul
   const sentence = (i: number): string => {
     const what = list[i]
     if (!what) return ''
-    const target = targetEntity(run.trace, what)
     const words = what.typedOn
       ? `you type **${faultLine(what)}**`
-      : withDiagramNames(model, target, actWords(run.trace, what, 'you', machineNamer(model)))
+      : model
+        ? actionWords(model, what)
+        : actWords(run.trace, what)
     return `At ${moment(what.time)} ${words}`
   }
   const hasMissed = (what: Intervention): boolean =>
