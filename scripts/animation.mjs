@@ -9,12 +9,14 @@ import { findBrowser } from './lib/browser.mjs'
 import { BROWSER_FLAGS } from './lib/browser-flags.mjs'
 import { root } from './lib/project.mjs'
 
-const FRAME_MS = 250
+const FRAME_MS = 400
 const MOST_FRAMES = 240
-const CONTROLS_FADE_MS = 10_000
-const STEPS_SKIPPED = [/Every write/, /A read/]
-/** The group, the pool, the crash and its answer. */
-const STEPS_FILMED = 4
+const MENU_FRAMES = 3
+/** What the user does during the build: the frame, the machine and the entry of its menu. */
+const ACTIONS = [
+  [14, 'F1', 'Crash it'],
+  [30, 'F1', 'Restart it'],
+]
 
 await build({ root, logLevel: 'error' })
 const server = await preview({ root, configFile: false, preview: { host: '127.0.0.1', port: 0 } })
@@ -25,37 +27,35 @@ const browser = await chromium.launch({
 })
 const folder = mkdtempSync(join(tmpdir(), 'one-machine-'))
 try {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 } })
   // The page's clock is turned by hand, so that the film is the same on a slow computer.
   await page.clock.install()
   await page.goto(server.resolvedUrls?.local[0] ?? '')
-  await page.locator('a[href*=".whole-system@"]').first().click()
-  const settled = page.locator('[data-settled="true"]')
+  await page.getByRole('link', { name: 'Sandbox of The whole system' }).first().click()
+  const settled = page.locator('[data-activity="shell"] [data-settled="true"]')
   await settled.waitFor()
-  await page.getByRole('button', { name: 'Present' }).click()
-  await page.mouse.move(0, 300)
-  await page.emulateMedia({ reducedMotion: 'reduce' })
-  for (const name of STEPS_SKIPPED) {
-    await page.keyboard.press('PageDown')
-    await page.getByRole('heading', { name }).waitFor()
-    await settled.waitFor()
-  }
-  await page.emulateMedia({ reducedMotion: 'no-preference' })
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + CONTROLS_FADE_MS)
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 10_000)
   /** @type {string[]} */
   const film = []
-  let frames = 0
-  for (let step = 0; step < STEPS_FILMED; step++) {
-    await page.keyboard.press('PageDown')
-    for (let isAtRest = false; !isAtRest; frames++) {
-      if (frames === MOST_FRAMES) throw new Error(`The steps take more than ${MOST_FRAMES} frames.`)
-      await page.clock.runFor(FRAME_MS)
-      const path = join(folder, `${frames}.png`)
-      isAtRest = (await settled.count()) > 0
-      await page.screenshot({ path, animations: 'disabled' })
-      film.push('-delay', isAtRest ? '250' : '16', `${path}[900x]`)
-    }
+  /** @param {string} delay in hundredths of a second */
+  const shoot = async (delay) => {
+    await page.clock.runFor(FRAME_MS)
+    const path = join(folder, `${film.length}.png`)
+    await page.screenshot({ path, animations: 'disabled' })
+    film.push('-delay', delay, `${path}[900x]`)
   }
+  await page.getByRole('button', { name: 'Run the build' }).click()
+  for (let frame = 0; frame < 5 || (await settled.count()) === 0; frame++) {
+    if (frame === MOST_FRAMES) throw new Error(`The build takes more than ${MOST_FRAMES} frames.`)
+    const [, machine, name] = ACTIONS.find(([at]) => at === frame) ?? []
+    if (machine) {
+      await page.locator(`[data-machine="${machine}"] > rect`).first().click({ force: true })
+      for (let i = 0; i < MENU_FRAMES; i++) await shoot('30')
+      await page.getByRole('button', { name: `${name}` }).click()
+    }
+    await shoot('20')
+  }
+  await shoot('300')
   // A reader who has turned animations off sees only the first frame, so the film opens on its last.
   film.unshift(...film.splice(-3))
   // Colours are reduced last, so that a frame stores only the pixels that change.
