@@ -260,7 +260,7 @@ testStated('raft-log', [
   ['50ms:crash:S2 50ms:crash:S3', LOG, /not answered, because it can reach only 1 of the 3/],
   ['50ms:isolate:C1', LOG, /C1’s write is not answered/, /C1 resends its request to all/],
   [PARTITION, LOG, /x=2 is committed/, /S1 replaces entry \d \(x=2\), because the leader S3/],
-  [`${PARTITION} 179.1ms:reboot:C2`, LOG, /a wrong value/, /C2’s request number 2/],
+  [`${PARTITION} 179.1ms:reboot:C2`, LOG, /a wrong value/, /C2’s serial number 2/],
 ])
 
 test.each([

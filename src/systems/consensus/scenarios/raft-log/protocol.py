@@ -157,7 +157,7 @@ class Server(Node):
                 self.x, self.serials[client] = value or self.x, serial
             elif value and self.role == "leader":
                 self.because(f"treats the write of x={value} as a duplicate",
-                             f"it has already applied {client}’s request number {serial}")
+                             f"it has already applied {client}’s serial number {serial}")
             if self.role == "leader":
                 record("committed", (self.term, i, self.log[i]))
                 self.send(client, "reply", serial=serial, x=self.x)

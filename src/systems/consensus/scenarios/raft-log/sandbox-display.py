@@ -13,18 +13,22 @@ def role_and_votes(s):
     return (s.role, ROLE_TONES[s.role])
 
 
-def entry_cell(s, i, text=None):
+def entry_cell(s, i):
     if not 0 < i < len(s.log):
         return ""
     term, (_, _, value) = s.log[i]
-    return {"text": text or command(value), "note": f"term {term}",
+    return {"text": command(value), "note": f"term {term}",
             "tone": ENTRY_TONES[term % len(ENTRY_TONES)], "dashed": i > s.commit_index}
 
 
 def earlier_cell(s, last):
     """One cell for a server's entries up to `last`, in which it can be seen to catch up"""
     i = min(last, len(s.log) - 1)
-    return entry_cell(s, i, f"1–{i}" if i > 1 else None)
+    if i < 2:
+        return entry_cell(s, i)
+    first, latest = s.log[1][0], s.log[i][0]
+    terms = f"term {first}" if first == latest else f"terms {first}–{latest}"
+    return dict(entry_cell(s, i), text=f"1–{i}", note=terms)
 
 
 def aligned_logs():

@@ -107,3 +107,8 @@ test('fifteen minutes of writes stay within the limits of a run', { timeout: 120
   expect([summary.error, summary.warnings]).toEqual([undefined, undefined])
   expect(summary.metrics.answered).toBe(count)
 })
+
+test('the cell of the earlier entries names all their terms', async () => {
+  const { logsAt } = await play(...writes(1, 310, 0), '400ms:crash:S2', ...writes(7, 1000, 50))
+  expect(logsAt(1600).S1[0]).toMatch(/^1–3, terms 1–\d$/)
+})
