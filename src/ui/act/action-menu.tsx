@@ -19,7 +19,7 @@ import type { RunView } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { challengeHere } from '../store/scenario.ts'
-import { Faults, type MenuPlace, placeOf } from './faults.tsx'
+import { Faults, hasOnlyStations, type MenuPlace, placeOf } from './faults.tsx'
 import { MenuList } from './menu-list.tsx'
 import { CableCut, Heal, NetworkFaults } from './network-faults.tsx'
 import { Operations, RingTimer, Timers } from './operations.tsx'
@@ -177,6 +177,7 @@ function Choices({ menu, run, place, machine, isMore }: ChoicesProps): ReactElem
       {machine && entity ? <OwnOperations {...{ machine, entity, time }} /> : null}
       {faults}
       {machine ? <RingTimer {...{ machine, time }} /> : null}
+      {machine && hasOnlyStations(place) ? <CableCut place={place} /> : null}
       {machine || !subject ? <Heal place={place} /> : null}
       {entries.map((entry, i) => (
         <button

@@ -44,6 +44,13 @@ export function permitted(state: AppState, choices: readonly FaultChoice[] = [])
   return choices.filter(({ intervention }) => !challenge || permits(challenge.budget, intervention))
 }
 
+/**
+ * Stations are about the signals on their cable. A partition stops frames but no signals, so they would still collide
+ * across it, and their menus offer to cut the cable instead.
+ */
+export const hasOnlyStations = ({ setup }: Place): boolean =>
+  setup.hosts.every(({ station }) => station !== undefined)
+
 interface Props {
   readonly place: Place
   readonly entity: string
@@ -76,6 +83,7 @@ export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactEl
     const { target } = (receiver ?? choice).intervention
     const intervention = { ...choice.intervention, target }
     const own = { ...choice, intervention, vain: receiver?.vain ?? choice.vain }
+    if (action === 'isolate' && hasOnlyStations(place)) return []
     if (receiver && !AT_ONE_RECEIVER.includes(action)) return []
     if (action !== 'hold' || state.challenge || !(receiver || isByHandHere(state))) return [own]
     const held = { ...intervention, amount: HELD_US }

@@ -17,7 +17,7 @@ import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { mayUse } from '../store/scenario.ts'
 import { readAmount } from './act-with-amount.tsx'
-import { Acts, permitted } from './faults.tsx'
+import { Acts, hasOnlyStations, permitted } from './faults.tsx'
 import { sidesOfPartition } from './partition-sides.ts'
 
 const NAMED = 8
@@ -65,7 +65,7 @@ export function NetworkFaults({ place, machine = '' }: Props): ReactElement | nu
   const names = place.setup.hosts.map(({ name }) => name)
   const [one, setChosen] = useState(names.filter((name) => name === machine))
   const [hasSides, hasLinks] = [
-    mayUse(state, 'isolate'),
+    mayUse(state, 'isolate') && !hasOnlyStations(place),
     place.setup.protocol && mayUse(state, 'disconnect'),
   ]
   if (names.length < 2 || !(hasSides || hasLinks)) return null
