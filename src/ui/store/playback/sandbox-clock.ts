@@ -82,7 +82,7 @@ export function keepClockRunning(store: StoreApi<Store>): void {
     const state = store.getState()
     if (!hasClock(state) || isPaused(state) || state.playing || state.screen !== 'scenario') return
     const isBusy = state.held !== null || state.waiting.length > 0 || !isReady(state)
-    const isCovered = state.pane !== 'story' || state.dialog !== null || state.blank
+    const isCovered = state.pane === 'why' || state.dialog !== null || state.blank
     if (isBusy || isCovered || state.refused !== null || prefersNoAnimation()) return
     if (canAdvance(state)) store.setState({ playing: true })
   })
