@@ -51,15 +51,15 @@ const OF_THE_SERVER: WrittenCase[] = [
   {
     id: 'server-silent-in-store',
     situation: 'F, with v1, until the last INVALIDATE has left',
-    label: 'old copy in use',
-    effect: 'harms',
+    label: 'store fails',
+    effect: 'fails',
     title: 'Version 1 is on the disk, but version 0 is still read',
-    text: 'A workstation that gets no INVALIDATE takes the silence to mean “unchanged”, and goes on reading version 0. W1 gets no ACK, so it cannot tell whether its store took effect.',
+    text: 'A workstation that gets no INVALIDATE goes on reading version 0. Such a read is not stale, because F never acknowledges the store. W1 cannot tell whether its store took effect.',
     domains: [
       crashOf('F', { after: ON_DISK, before: LAST_INVALIDATE }),
       isolationOf('F', { after: receives('STORE'), before: LAST_INVALIDATE }),
     ],
-    when: [STORE_UNKNOWN, decides(USES_V0)],
+    when: [FRESH, STORE_UNKNOWN, decides(USES_V0)],
   },
   {
     id: 'server-silent-later',
@@ -123,10 +123,7 @@ const OF_A_READER: WrittenCase[] = [
     effect: 'succeeds',
     title: '{machine} has no copy that could go stale',
     text: 'The crash cancels any open that {machine} has begun. Its cache is empty, so it cannot read the file without a FETCH, which returns the latest version.',
-    domains: [
-      erasureOf(READERS, { before: HAS_COPY }),
-      restartOf('W1', { before: sends('FETCH') }),
-    ],
+    domains: [erasureOf('W*', { before: HAS_COPY })],
     when: [FRESH, neverDecides(DROPS_CALLBACK)],
   },
   {
@@ -195,20 +192,29 @@ const OF_A_READER: WrittenCase[] = [
   },
 ]
 
+const BEFORE_STORE = { after: HAS_COPY, before: sends('STORE') }
+const V0_STAYS = [FRESH, decides('W2 uses its cached v0*'), decides('W3 uses its cached v0*')]
+
 const OF_THE_WRITER: WrittenCase[] = [
   {
+    id: 'writer-crashes',
+    situation: 'W1, with a copy, before its STORE',
+    label: 'not stored',
+    effect: 'succeeds',
+    title: 'F keeps version 0',
+    text: 'W1 crashes before it sends an edit, so F has no change to report. W2 and W3 keep their **callbacks**, and rightly read version 0 from their caches.',
+    domains: [erasureOf('W1', BEFORE_STORE)],
+    when: V0_STAYS,
+  },
+  {
     id: 'never-stored',
-    situation: 'W1, before its STORE',
+    situation: 'W1, with a copy, before its STORE',
     label: 'not stored',
     effect: 'fails',
     title: 'F keeps version 0',
     text: 'W1’s edit never reaches F, so F has no change to report. W2 and W3 keep their **callbacks**, and rightly read version 0 from their caches.',
-    domains: [
-      crashOf('W1', { before: sends('STORE') }),
-      restartOf('W1', { after: sends('FETCH'), before: sends('STORE') }),
-      isolationOf('W1', { after: HAS_COPY, before: sends('STORE') }),
-    ],
-    when: [FRESH, decides('W2 uses its cached v0*'), decides('W3 uses its cached v0*')],
+    domains: [isolationOf('W1', BEFORE_STORE)],
+    when: V0_STAYS,
   },
   {
     id: 'stored-unconfirmed',

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { inputsOfRound } from '../../../../document/case-rounds.ts'
+import { endingOf } from '../../../../experiment/ending.ts'
+import { pairsOf } from '../../../../experiment/operations.ts'
+import { libraryDocument } from '../../../../registry/catalogue.ts'
+import { faultMapOf, outcomeOf, runWith } from '../../../../what-if/fault-map.ts'
+
+// The second store has no cases, so a case that judged differently would give one outcome two colours.
+test('a case gives a crash the result that the operations would give it', async () => {
+  const document = libraryDocument('stale-cache')
+  const inputs = inputsOfRound(document, document.whatIf.rounds[1])
+  const map = await faultMapOf(document, inputs, 'crash')
+  const [written, derived] = [{}, {}]
+  for (const { fault } of map.points.filter(({ toNs }) => toNs <= map.round.toNs)) {
+    const run = await runWith(map, fault)
+    const outcome = outcomeOf(map, run)
+    const name = `${fault.target} at ${fault.time}: ${outcome.case}`
+    written[name] = outcome.result
+    derived[name] = endingOf(run, pairsOf(run, map.baseline)).result
+  }
+  expect(new Set(Object.values(written))).toEqual(new Set(['ok', 'failed']))
+  expect(written).toEqual(derived)
+})
