@@ -34,7 +34,7 @@ export function addDiskReasons({ lesson, state, outageBefore }: ReasonContext): 
         DISK_STATES[trace.value(entity, Field.diskState, crash) ?? 0] !== 'transferring'
       const write = block === `block ${request.block}` ? 'a disk write' : `its write of ${block}`
       if (isUntouched && (type !== 'diskClose' || record.outcome === 'powerLost'))
-        state(crash, entity, [`loses ${write}`, 'a crash cancels writes that have not begun'])
+        state(crash, entity, [`loses ${write}`, 'none of that data is on the disk yet'])
     }
   }
 }
