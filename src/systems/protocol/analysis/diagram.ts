@@ -20,6 +20,13 @@ interface CardRow {
   readonly chips: readonly Chip[]
 }
 
+interface Bar {
+  readonly at: RecordIndex
+  readonly chip: Chip
+  /** A former label, by which stored steps still find it. */
+  readonly former: Chip | undefined
+}
+
 type BeginOf = (record: RecordIndex) => RecordIndex
 
 export function describeLesson(lesson: Lesson): void {
@@ -99,11 +106,12 @@ function describeMessages(lesson: Lesson): void {
 
 function describeCards(lesson: Lesson, beginOf: BeginOf): void {
   const shown = new Map<string, string>()
-  const bars = new Map<EntityId, { readonly at: RecordIndex; readonly chip: Chip }>()
+  const bars = new Map<EntityId, Bar>()
   const endBar = (host: EntityId, end: RecordIndex): void => {
     const bar = bars.get(host)
     const tone = typeof bar?.chip === 'object' ? chipTone(bar.chip) : 'strong'
-    if (bar) lesson.span(bar.at, end, host, chipText(bar.chip), { tone })
+    const alias = bar?.former ? { alias: chipText(bar.former) } : {}
+    if (bar) lesson.span(bar.at, end, host, chipText(bar.chip), { tone, ...alias })
     bars.delete(host)
   }
   let boots = 0
@@ -118,7 +126,7 @@ function describeCards(lesson: Lesson, beginOf: BeginOf): void {
     for (const { label, durable, chips } of JSON.parse(record.rows) as CardRow[]) {
       if (shown.get(`${entity} ${label}`) === JSON.stringify(chips)) continue
       shown.set(`${entity} ${label}`, JSON.stringify(chips))
-      const [chip = ''] = chips
+      const [chip = '', former] = chips
       if (label === 'status') lesson.status(at, entity, chipText(chip), chipTone(chip))
       else if (label === 'offered_operations') lesson.offered(at, entity, chips.map(chipText))
       else if (label !== 'bar')
@@ -126,7 +134,7 @@ function describeCards(lesson: Lesson, beginOf: BeginOf): void {
       else {
         // Ending after the handler's first record keeps the bar open until the message that ends it arrives.
         endBar(entity, chipText(chip) === '' ? index : at)
-        if (chipText(chip) !== '') bars.set(entity, { at: beginOf(index), chip })
+        if (chipText(chip) !== '') bars.set(entity, { at: beginOf(index), chip, former })
       }
     }
   }

@@ -26,7 +26,8 @@ def activity(p):
             (f"Phase 1 ({p.ballot})", "request") if p.phase == "phase 1" else ("Phase 2", "group")
         )
     if p.phase == "decided":
-        return (f"{named(p.value)} is chosen", "reply")
+        # The second item is the bar's former label, which stored steps may highlight.
+        return [(f"has learned {named(p.value)}", "reply"), f"{named(p.value)} is chosen"]
     return ("random wait", "pending") if p.phase == "waiting" and p.seen and BACK_OFF else None
 
 
@@ -54,13 +55,15 @@ def aim(p):
 
 
 def proposer_at(name, share, side):
+    numbers = ["ballot", "quorum"] if QUORUM == 1 else ["ballot"]
     return {"names": [name], "at": [[share * (N - 1), 0]], "width": 60, "side": side,
             "colour": "aim",
-            "outside": [{"state": "aim", "large": True, "width": 135},
-                        {"state": "ballot", "label": "ballot", "width": 135}]}
+            "outside": [{"state": "aim", "large": True, "width": 135}]
+                       + [{"state": each, "label": each, "width": 135} for each in numbers]}
 
 
-on_stage(Proposer, aim=aim, ballot=lambda p: p.ballot if p.ballot > p.index else None)
+on_stage(Proposer, aim=aim, ballot=lambda p: p.ballot if p.ballot > p.index else None,
+         quorum=lambda p: QUORUM)
 on_stage(Acceptor, promised=lambda a: (a.promised, "request") if a.promised else ("none", "muted"))
 stage("graph", share=0.55, machines=[
     proposer_at("P1", 0.21, "left"),

@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest'
+import { Highlights } from '../../../../analysis/lesson/highlights.ts'
+import { libraryDocument } from '../../../../registry/catalogue.ts'
+import { explainedRun } from '../../../../testing/experiments.ts'
+
+test('a proposer’s last bar says what it has learned, and answers to its former label', async () => {
+  const { model } = await explainedRun(libraryDocument('paxos'), { seed: 6 })
+  const highlights = new Highlights(['P1: X is chosen'], model)
+  const found = model.unfolded.all.filter((item) => highlights.ofLabel(item).length > 0)
+  expect(found.map(({ label }) => label)).toEqual(['has learned X'])
+})
