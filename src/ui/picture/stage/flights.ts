@@ -15,6 +15,7 @@ import { gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
 import { boxAround, clamp, overlap, type Point } from '../sketch.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
+import { partBeforeOutline } from './outlines.ts'
 import { forkOf, lengthOf, travelled } from './routes.ts'
 
 /** One copy of a message, on its way to one receiver. */
@@ -26,6 +27,8 @@ export interface Flight {
   readonly route: readonly Point[]
   /** How much of the route it has travelled, from 0 to 1. */
   readonly part: number
+  /** The part at which a partition's outline stops it. */
+  readonly limit?: number | undefined
   /** Present once it has failed. */
   readonly fate?: Fate | undefined
   /** Below 1 while its failure fades. */
@@ -97,14 +100,17 @@ function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
     const stopped = fate === 'cut off' && untilBreak(moment, layout, from, to, at)
     const route = stopped || forkOf(layout, from, to, receivers)
     const reach = stopped ? 1 : reachOf(lost, fate)
-    const part =
-      passed * (fate && !layout.bus ? clearOfOthers(layout, route, reach, [from, to]) : reach)
+    const limit =
+      fate === 'cut off' ? partBeforeOutline(moment, layout, [from, to], route, at) : undefined
+    const end =
+      limit ?? (fate && !layout.bus ? clearOfOthers(layout, route, reach, [from, to]) : reach)
     return {
       item,
       to,
       arrival: at,
       route,
-      part,
+      part: passed * end,
+      limit,
       fate: at < prefix ? fate : undefined,
     }
   })

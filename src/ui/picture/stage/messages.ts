@@ -92,7 +92,7 @@ interface Token extends Flight {
 function labelled(sketch: Sketch, flight: Flight, text: string, obstacles: readonly Box[]): Token {
   const width = textWidth(text, TYPE) + 16
   for (const shift of SHIFTS) {
-    const moved = { ...flight, part: clamp(flight.part + shift, 0, 1) }
+    const moved = { ...flight, part: clamp(flight.part + shift, 0, flight.limit ?? 1) }
     const [x, y] = tipOf(moved)
     const box = boxAround([clamp(x, width / 2, sketch.width - width / 2), y], width, TOKEN)
     if (!obstacles.some((each) => overlap(each, box)) && sketch.firstFree([box]))

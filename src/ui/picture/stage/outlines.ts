@@ -4,11 +4,21 @@ import { partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
 import { rangeName } from '../alike.ts'
 import { drawBreak, gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
-import { type Box, boxAround, centreOf, clamp, grown, overlap, type Sketch } from '../sketch.ts'
+import {
+  type Box,
+  boxAround,
+  centreOf,
+  clamp,
+  grown,
+  overlap,
+  type Point,
+  type Sketch,
+} from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { LINE, TYPE } from './kit.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
 import { linesOf } from './lines.ts'
+import { lengthOf, travelled } from './routes.ts'
 import { union } from './slots.ts'
 
 export const boxOf = ({ slot, box }: PlacedMachine): Box => (slot.set.crowd ? box : slot.box)
@@ -74,18 +84,54 @@ function drawCaption(sketch: Sketch, box: Box, text: string): Box {
   return place ?? boxAround([x, box.y], LINE, LINE)
 }
 
+type Cut = ReturnType<typeof partitionsAt>[number]
+
+/** The two sides of a partition, of which the smaller comes first. */
+const sidesOf = ({ machines }: StageLayout, cut: Cut): PlacedMachine[][] =>
+  ['1', '0']
+    .map((side) => [...machines.values()].filter(({ node }) => sideOf([cut], node) === side))
+    .sort((a, b) => a.length - b.length)
+
+const outlineOf = (cluster: readonly PlacedMachine[]): Box => grown(union(cluster.map(boxOf)), 7)
+
+/** A line draws its own cut. */
+const isOnLine = (moment: Moment, layout: StageLayout, cut: Cut): boolean =>
+  !cut.isolated && linesOf(moment, layout).some(({ entity }) => entity === cut.network)
+
+/** The part of a route that lies before the outline of the partition that separates its ends at a record, if one is drawn. */
+export function partBeforeOutline(
+  moment: Moment,
+  layout: StageLayout,
+  ends: readonly [from: PlacedMachine, to: PlacedMachine],
+  route: readonly Point[],
+  at: number,
+): number | undefined {
+  const [from, to] = ends
+  const cut = partitionsAt(moment.model, at).find(
+    (each) => sideOf([each], from.node) !== sideOf([each], to.node),
+  )
+  if (!cut || layout.bus || isOnLine(moment, layout, cut)) return undefined
+  const cluster = clusters(layout, sidesOf(layout, cut)[0] ?? []).find((each) =>
+    ends.some((end) => each.includes(end)),
+  )
+  if (!cluster) return undefined
+  const outline = outlineOf(cluster)
+  const stride = 2 / Math.max(2, lengthOf(route))
+  for (let part = stride; part < 1; part += stride) {
+    const tip = boxAround(travelled(route, part).at(-1) as Point, 1, 1)
+    if (overlap(outline, tip) !== cluster.includes(from)) return part
+  }
+  return undefined
+}
+
 /** A partition breaks the cable if that separates its sides. Otherwise it encloses the smaller side. */
 export function drawPartitions(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const { model, prefix, highlights } = moment
   const { bus } = layout
   const all = [...layout.machines.values()]
   for (const cut of partitionsAt(model, prefix)) {
-    // A line draws its own cut.
-    if (!cut.isolated && linesOf(moment, layout).some(({ entity }) => entity === cut.network))
-      continue
-    const [smaller = [], larger = []] = ['1', '0']
-      .map((side) => all.filter(({ node }) => sideOf([cut], node) === side))
-      .sort((a, b) => a.length - b.length)
+    if (isOnLine(moment, layout, cut)) continue
+    const [smaller = [], larger = []] = sidesOf(layout, cut)
     const gap = bus && gapOf({ cards: all, bus }, cut)
     const places = gap
       ? [
@@ -96,7 +142,7 @@ export function drawPartitions(sketch: Sketch, moment: Moment, layout: StageLayo
           ),
         ]
       : clusters(layout, smaller).map((cluster) => {
-          const box = grown(union(cluster.map(boxOf)), 7)
+          const box = outlineOf(cluster)
           sketch.rect(box, { stroke: 'loss', weight: 3, dashed: true }, 16)
           return drawCaption(sketch, box, 'cut off')
         })

@@ -6,6 +6,7 @@ import { reachOf } from '../failures.ts'
 import type { Moment } from '../moment.ts'
 import { asOneFrame, type Flight, opacityOf, untilBreak, withOneSign } from './flights.ts'
 import type { StageLayout } from './layout.ts'
+import { partBeforeOutline } from './outlines.ts'
 import { forkOf } from './routes.ts'
 
 const MOST_UNDER_WAY = 256
@@ -24,12 +25,18 @@ function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
     if (!from || !to || (at < prefix && !fate)) return []
     const route = forkOf(layout, from, to, receivers)
     const part = progressAt(model, item, arrival, moment)
-    const flight = { item, to, arrival: at, route, part }
+    const limitAt = (record: number): number | undefined =>
+      partBeforeOutline(moment, layout, [from, to], route, record)
+    // A message that was sent into a partition waits at its outline for as long as the partition lasts.
+    const limit = limitAt(item.at) && limitAt(Math.min(at, prefix))
+    const flight = { item, to, arrival: at, route, part: Math.min(part, limit ?? 1), limit }
     if (!fate) return [flight]
     const stopped = fate === 'cut off' && untilBreak(moment, layout, from, to, at)
     const reached = model.setup.protocol ? part : 0
     const reach = Math.min(Math.max(reachOf(lost, fate), reached), reachOf('host down', fate))
-    const end = stopped ? { route: stopped, part: 1 } : { part: reach }
+    const end = stopped
+      ? { route: stopped, part: 1 }
+      : { part: (fate === 'cut off' && limit) || reach }
     return [{ ...flight, ...end, fate, opacity: opacityOf(moment, flight) }]
   })
 }

@@ -8,7 +8,7 @@ import { replacesCards } from '../../store/scenario.ts'
 import { drawFailure } from '../failures.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
-import { centreOf, grown, overlap, Sketch } from '../sketch.ts'
+import { boxAround, centreOf, grown, overlap, Sketch } from '../sketch.ts'
 
 const PING = `
 class Peer(Node):
@@ -119,6 +119,20 @@ test('the cross of a lost message keeps clear of a machine that it passes', asyn
     expect(stage.sketch.signs).not.toEqual([])
     expect(stage.sketch.signs.filter((sign) => overlap(sign, grown(passed, 8)))).toEqual([])
   }
+})
+
+test('a message that a partition stops goes no further than the partition’s outline', async () => {
+  const cut = [{ time: 0, action: 'isolate', target: 'A3,P2' }]
+  const at = await stageOf(libraryDocument('paxos'), cut, { quorum: 1 })
+  const outsideAt = (ms) => {
+    const { shapes, targets } = at(ms, {}, { width: 1000, height: 350 }).sketch
+    const { box: outline } = shapes.find(({ box, weight, dashed }) => box && weight === 3 && dashed)
+    return targets
+      .filter(({ type, entity }) => type === 'message' && entity.startsWith('P2/'))
+      .map(({ box }) => !overlap(grown(outline, 4), boxAround(centreOf(box), 1, 1)))
+  }
+  const outside = Array.from({ length: 60 }, (_, i) => outsideAt(i / 2)).flat()
+  expect(new Set(outside)).toEqual(new Set([false]))
 })
 
 test('a machine has an arrow to another only while its state names it', async () => {
