@@ -138,7 +138,15 @@ export function repeatsFold(picture: SampledPicture): string[] {
     const rounds = cycle?.rounds.filter((at) => at < prefix).length ?? 0
     const count = cycle ? rounds : begun.length
     if (count < 2) return wrong
-    if (!texts.includes(`× ${count} `)) wrong.push(`${label} is not counted ${count} times`)
+    // In the middle of a round, the count is a range.
+    const round = cycle ? layout.slots.filter((each) => each.source.cycle === cycle) : []
+    const isPartial = round.some(
+      ({ source: { repeats = [] } }) =>
+        repeats.filter(({ at }) => at < prefix).length * (cycle?.rounds.length ?? 0) <
+        count * repeats.length,
+    )
+    const times = isPartial ? `${count - 1}–${count}` : count
+    if (!texts.includes(`× ${times} `)) wrong.push(`${label} is not counted ${times} times`)
     const arrows = drawn.filter((other) => other.group === group).length
     if (!cycle) return rays.length > 0 && arrows < 2 ? [...wrong, `${label} is no sheaf`] : wrong
     const box = layout.brackets.find((each) => each.cycle === cycle)?.box

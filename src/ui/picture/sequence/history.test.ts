@@ -179,3 +179,19 @@ test.each([260, 340, 480, 920])(
     }
   },
 )
+
+test('in the middle of a round, the count is true of every sender', async () => {
+  const document = libraryDocument('two-phase-commit')
+  const parameters = { fanOut: 'parallel' }
+  const baseline = await explainedRun(document, { parameters })
+  const interventions = faultsIn('70ms:isolate:C')
+  const run = await explainedRun(document, { parameters, interventions })
+  const { picture } = explain({ document, run, baseline }).steps.at(-1)
+  const countsAt = (ms) => {
+    const runs = [{ model: run.model, cursor: { time: ms * 1e6, ordinal: -1 }, step: picture }]
+    const { shapes } = sceneOf(runs, undefined, { width: 1000, height: 590 }).at(-1).sketch
+    return shapes.flatMap(({ text = '' }) => (text.startsWith('×') ? text : []))
+  }
+  // The participants resend for the fifth time between 1,960 and 1,966 ms.
+  expect([1950, 1961, 1966].map((ms) => countsAt(ms).at(-1))).toEqual(['× 4', '× 4–5', '× 5'])
+})

@@ -52,14 +52,24 @@ export function drawBracket(sketch: Sketch, { x, y, width, height }: Box): void 
 }
 
 /** Writes a bracket's count beside it, clear of the labels, and returns its place. */
-export function drawCount(sketch: Sketch, box: Box, rounds: number, size: number): Box {
+export function drawCount(sketch: Sketch, box: Box, rounds: number | string, size: number): Box {
   const { x, y, width, height } = box
   const room = roundsWidth(rounds, size)
+  const middle = Math.min(x + width + 2, sketch.width - room) + room / 2
   const placeAt = (down: number): Box =>
-    boxAround([x + width + 2 + room / 2, y + Math.min(height / 2, 44) + down], room, size + 5)
+    boxAround([middle, y + Math.min(height / 2, 44) + down], room, size + 5)
   const count = sketch.firstFree([0, 1, 2, -1].map((i) => placeAt(i * (size + 5)))) ?? placeAt(0)
   sketch.label(count, `× ${rounds}`, 'strong')
   return count
+}
+
+/** In the middle of a round, some of a bracket's items have occurred once more than the others, so the count is `4–5`. */
+function countOf({ slots }: Layout, { cycle }: Bracket, begun: number, prefix: number): string {
+  const isWhole = slots.every(({ source: { cycle: own, repeats = [] } }) => {
+    const perRound = repeats.length / cycle.rounds.length
+    return own !== cycle || (repeats[begun * perRound - 1]?.at ?? 0) < prefix
+  })
+  return isWhole ? `${begun}` : `${begun - 1}–${begun}`
 }
 
 /** A label with no room on its arrow is tied to the arrow's start, or it would seem to name a neighbour. */
@@ -209,7 +219,8 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
   })
   for (const bracket of repeated) {
     const { cycle, box } = bracket
-    const count = drawCount(sketch, box, roundsOf(bracket), textSize + 2)
+    const rounds = countOf(layout, bracket, roundsOf(bracket), Math.min(prefix, layout.until))
+    const count = drawCount(sketch, box, rounds, textSize + 2)
     for (const { source } of slots)
       for (const { at, end } of source.cycle === cycle ? (source.repeats ?? []) : [])
         if (at >= (cycle.rounds[1] ?? 0)) sketch.laterRounds.set(at, count).set(end, count)
