@@ -92,6 +92,7 @@ export function bandedGrid(
     reserved,
     left: laneLeft + indent,
     width: laneWidth - indent - MARGIN,
+    separatesArrivals: true,
     phases: [],
     sendingTakesTime: !moment.model.setup.protocol,
     timeOf: (record) => trace.time(record),

@@ -144,3 +144,38 @@ test('a written case holds for its whole window, which therefore has no marks', 
   const { bands } = await laneOf('two-phase-commit', PARALLEL, 'C')
   expect(bands.flatMap(({ triedXs }) => triedXs)).toEqual([])
 })
+
+test.each(['causal-multicast', 'paxos'])(
+  'in %s, a later arrival lies further right',
+  async (id) => {
+    const document = libraryDocument(id)
+    const inputs = inputsOfRound(document, document.whatIf.rounds[0])
+    const { model } = (await faultMapOf(document, inputs, 'crash')).baseline
+    const { layout } = mapDiagram(
+      momentOfMap(model, 'crash'),
+      { width: 980, height: 620 },
+      { start: 0 },
+    )
+    const heads = layout.slots.flatMap(({ item, endXs }) =>
+      item.arrivals.map(({ at }, i) => ({ ns: model.trace.time(at), x: endXs[i] })),
+    )
+    expect(heads.length).toBeGreaterThan(7)
+    expect(heads.filter((a) => heads.some((b) => a.ns < b.ns && b.x - a.x < 7))).toEqual([])
+  },
+)
+
+test('a band ends at the run’s last event if that lies on its lane', async () => {
+  const document = libraryDocument('causal-multicast')
+  const inputs = inputsOfRound(document, document.whatIf.rounds[0])
+  const { bands, diagram } = await laneOf('causal-multicast', inputs, 'P2')
+  const { box } = bands.at(-1)
+  expect(box.x + box.width).toBeCloseTo(
+    Math.max(...diagram.layout.slots.flatMap(({ endXs }) => endXs)),
+  )
+})
+
+test.each(['P1', 'P2', 'P3'])('the bar of %s ends where its RELEASE leaves', async (machine) => {
+  const changes = { parameters: { algorithm: 'central', entries: '1' }, seed: 22 }
+  const { drawn } = await laneOf('mutual-exclusion', changes, machine)
+  expect(drawn('inside').endXs[0]).toBeCloseTo(drawn('RELEASE').x)
+})

@@ -60,7 +60,9 @@ function bandsOf(diagram: MapDiagram, place: Box, own: readonly Listed[], endNs:
     // Several events may share the instant at which two windows meet.
     const closing = next?.fromNs === window.toNs ? next.from : window.to
     const x = window.fromNs <= fromNs && i === 0 ? left : edge(window.from, window.fromNs)
-    const end = window.toNs >= Math.min(toNs, endNs) ? right : edge(closing, window.toNs)
+    // The last band of a lane stops at the run's last event if that is the lane's own.
+    const isOpen = window.toNs >= toNs || (window.toNs >= endNs && closing === NONE)
+    const end = isOpen ? right : edge(closing, window.toNs)
     reached = Math.max(x, end)
     const box = { ...place, x, width: reached - x }
     return { line, window, box, triedXs: triedXsOf(diagram, window, box) }

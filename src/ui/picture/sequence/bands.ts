@@ -65,6 +65,9 @@ export class Bands {
   private readonly barStarts: { readonly time: number; readonly x: number }[] = []
   private readonly marks = new Map<number, { readonly time: number; readonly middle: number }>()
   private readonly lastOf = new Map<Group, Slot>()
+  /** The bars from whose ends a message has left. */
+  private readonly endedBySending = new Set<Entry['item'] | undefined>()
+  private lastArrival = { time: 0, x: 0 }
   private latest: Entry['item'] | undefined
   private opened = 0
   private x: number
@@ -224,6 +227,7 @@ export class Bands {
       this.take(band, x + advance(band) + (offset ? 2 * HEAD : width / 2))
     }
     this.leave(way, x)
+    if (this.endsBar(own, item.at)) this.endedBySending.add(this.bars.get(own))
     this.tick(item.at, x, x + slant / 2)
   }
 
@@ -268,6 +272,12 @@ export class Bands {
     return Math.max(nearest, (this.edges[band] ?? 0) + 1.5 * this.step)
   }
 
+  private afterLastArrival(at: number): number {
+    const { time, x } = this.lastArrival
+    const isLater = this.grid.separatesArrivals && time < this.grid.timeOf(at)
+    return isLater ? x + Math.max(this.step, 2 * HEAD) : 0
+  }
+
   /** An arrival of a message, or the end of a span. */
   finish(entry: Entry, at: number, arrival: number): void {
     const { item, x: start, box, endXs } = this.slots.get(entry) as Slot
@@ -281,12 +291,15 @@ export class Bands {
       endXs[arrival] = endXs[twin] as number
       return
     }
+    const isBar = item.type === 'span'
+    const padding = this.endedBySending.has(item) ? 0 : this.step
     const x = Math.max(
       this.x,
-      start + (item.type === 'span' ? (box?.width ?? 0) + this.step : this.style.slant),
+      start + (isBar ? (box?.width ?? 0) + padding : this.style.slant),
       band === 2 * this.grid.laneOf(item.node) ? this.enclosed(band, at) : this.headOn(band),
-      item.type === 'span' ? this.overlapping(at) : 0,
+      isBar ? this.overlapping(at) : this.afterLastArrival(at),
     )
+    if (!isBar && this.grid.separatesArrivals) this.lastArrival = { time: this.grid.timeOf(at), x }
     endXs[arrival] = x
     this.take(band, x + HEAD)
     // The next label stands before its arrow, where it would cover the end of this one.

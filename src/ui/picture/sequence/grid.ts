@@ -15,6 +15,8 @@ export interface Grid extends Lanes {
   readonly isUpright?: boolean
   /** Places that no label may take. */
   readonly reserved?: readonly Box[]
+  /** Arrivals at different times keep apart even on different lanes, because bands end at them. */
+  readonly separatesArrivals?: boolean
   readonly phases: readonly Status[]
   /** A kernel needs time for each message that it sends, whereas a protocol's node needs none. */
   readonly sendingTakesTime: boolean
@@ -109,7 +111,7 @@ export function labelSize(entry: Entry, grid: Grid, size: number, wraps = false)
   ]
 }
 
-export const roundsWidth = (rounds: number, size: number): number =>
+export const roundsWidth = (rounds: number | string, size: number): number =>
   textWidth(`× ${rounds}`, size) + 8
 
 export const laneY = (grid: Grid, node: LessonNode): number => grid.y(2 * grid.laneOf(node))
