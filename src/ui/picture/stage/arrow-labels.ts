@@ -22,6 +22,18 @@ function samplesOf(flight: Flight): Box[] {
   return Array.from({ length: count }, (_, i) => boxAround(pointAt(route, i / count), 2, 2))
 }
 
+/** A partition may leave an arrow too short for its label, which then stands just beyond the sign. */
+function placesBeyondSign({ route, part, fate, limit }: Flight, width: number): Box[] {
+  if (!fate || limit === undefined) return []
+  const beyond = (length: number): Point => pointAt(route, part + length / lengthOf(route))
+  const onRoute = Array.from({ length: Math.ceil(width / SAMPLE_GAP) }, (_, i) =>
+    beyond(TIP + i * SAMPLE_GAP),
+  )
+  const [x, y] = beyond((TIP + width) / 2)
+  const aside = [1, -1, 1.5, -1.5, 2, -2].map((rows): Point => [x, y + rows * HEIGHT])
+  return [...onRoute, ...aside].map((centre) => boxAround(centre, width, HEIGHT))
+}
+
 /** The label lies on its arrow, or else on the side that faces away from the opposite direction. */
 export function clearLabel(
   sketch: Sketch,
@@ -47,5 +59,6 @@ export function clearLabel(
         boxAround([x + aside * asideX, y + aside * asideY], width, HEIGHT),
       ),
     )
+    .concat(placesBeyondSign(flight, width))
     .find((box) => !taken.some((each) => overlap(each, box)) && sketch.firstFree([box]))
 }

@@ -135,6 +135,11 @@ test('a message that a partition stops goes no further than the partition’s ou
   expect(new Set(outside)).toEqual(new Set([false]))
 })
 
+test('a highlighted message keeps its label if a partition stops it at once', async () => {
+  const at = await stageOf(load(RING).document, [{ time: 0, action: 'isolate', target: 'P1' }])
+  expect(textsOf(at(21, { highlight: ['HELLO'] }))).toContain('HELLO')
+})
+
 test('a machine has an arrow to another only while its state names it', async () => {
   const display = `stage("ring", [{"names": ["P*"], "pointsTo": "next"}])
 on_stage(Peer, next=lambda p: "P3" if p.log else None)`
