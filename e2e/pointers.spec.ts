@@ -84,7 +84,7 @@ test('the click that ends a drag in the Timeline neither seeks nor closes the me
   page,
 }) => {
   await begin(app, 'snapshots')
-  await ask(app, 'B1: Transfer')
+  await ask(app, 'B1', 'Transfer money')
   await app.tab('Timeline')
   const time = await page.getByRole('timer').innerText()
   const [two, three] = await placesOn(app, 'B2', 'B3')
@@ -129,6 +129,8 @@ test('a menu stays within the visible part of a zoomed page, and scrolls to its 
     const { offsetLeft: x, offsetTop: y, width, height } = visualViewport
     return left >= x && top >= y && right <= x + width && bottom <= y + height
   }
+  // With motion, Raft's clock never comes to rest.
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   await begin(app, 'raft-log')
   const { zoom } = await devicesOf(page)
   try {
