@@ -7,6 +7,7 @@ import { NONE } from '../../trace/record.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import { countWhile } from '../../trace/search.ts'
 import { actWords, targetEntity } from '../describe-intervention.ts'
+import { literal } from '../marks.ts'
 import { capital } from '../names.ts'
 import { withDiagramNames } from './diagram-names.ts'
 import type { LessonModel } from './model.ts'
@@ -27,6 +28,7 @@ export interface EventLine {
 
 /** Such as “you crash **S2**”. */
 export function actionWords(model: LessonModel, action: Intervention): string {
+  if (isTyped(action)) return `you type **${literal(action.text ?? '')}** on ${action.target}`
   const { trace, outages } = model
   const [target, nameOf] = [targetEntity(trace, action), machineNamer(model)]
   // The menu calls this a restart, and keeps “reboot” for a machine that is running.
