@@ -48,8 +48,5 @@ test('each election that the user starts is listed with its winner', async ({ ap
   await press(page, 'Start an election at S1')
   await expect(operations(page)).toHaveText([/S1 leads term 1/])
   await press(page, 'Start an election at S3')
-  // The first result is that S1 steps down.
-  await expect(page.getByRole('region', { name: 'Events' })).toContainText('S1 to step down')
-  await page.getByRole('button', { name: 'Skip ahead' }).click()
   await expect(operations(page)).toHaveText([/S1 leads term 1/, /S3 leads term 2/])
 })

@@ -2,6 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { askedIn } from '../../../analysis/lesson/operation-rows.ts'
 import { type Pace, paceOf } from '../../../analysis/lesson/pace.ts'
 import { waitsAt } from '../../../analysis/lesson/waiting.ts'
 import { readyNs } from '../../../document/by-hand.ts'
@@ -99,14 +100,20 @@ function nextResultNs(state: AppState, clock: Clock): number {
   const lastAction = run?.inputs.interventions.at(-1)?.time ?? 0
   // In a run that goes on, work that is still new so late is periodic, and never settles.
   const settles = !goesOn || 2 * settledNs <= trace.simulatedNs + lastAction
-  const ends = model
-    .work()
-    .operations.flatMap(({ end }) => (end === NONE ? [] : trace.time(end)))
+  // A result that the side column does not list would be a stop without a reason.
+  const listed = askedIn(model, run?.inputs.interventions ?? [], run?.summary?.didNotApply ?? [])
+  const ends = [
+    ...listed.flatMap(({ operation }) => operation ?? []),
+    ...model.work().operations.filter(({ isShared }) => isShared),
+  ]
+    .flatMap(({ end }) => (end === NONE ? [] : trace.time(end)))
     .sort((a, b) => a - b)
   const afterLast = lullsNs.find((time) => time >= (ends.at(-1) ?? settledNs)) ?? settledNs
   const safety = model.setup.checks.filter(({ kind }) => kind === 'safety').map(({ id }) => id)
   const results = [
-    ...(settles ? [...ends.slice(0, -1), afterLast, settledNs] : ends),
+    ...(settles
+      ? [...ends.filter((time) => time < (ends.at(-1) ?? 0)), afterLast, settledNs]
+      : ends),
     ...(run?.summary?.violations ?? []).flatMap(({ check, time }) =>
       safety.includes(check) ? time : [],
     ),
