@@ -46,6 +46,8 @@ export interface MapDiagram {
   /** The times at the two edges. Beyond the last page there is nothing, so it has no end. */
   readonly fromNs: number
   readonly toNs: number
+  /** Where the page's time ends. A message that was sent on this page may arrive beyond that. */
+  readonly toX: number
   /** The adjacent pages. */
   readonly earlier: PagePlace | null
   readonly later: PagePlace | null
@@ -146,6 +148,7 @@ export function mapDiagram(moment: Moment, size: Size, place: PagePlace): MapDia
     edgeOf: laneEdges(moment.model, layout.slots, xOf),
     fromNs: earlier > 0 ? timeOf(earlier) : 0,
     toNs: timeOf(end),
+    toX: end < items.length ? xOf(NONE, timeOf(end)) : right,
     earlier: earlier > 0 ? { end: earlier + kept } : null,
     later: end < items.length ? { start: end - kept } : null,
   }

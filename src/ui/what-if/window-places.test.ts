@@ -179,3 +179,26 @@ test.each(['P1', 'P2', 'P3'])('the bar of %s ends where its RELEASE leaves', asy
   const { drawn } = await laneOf('mutual-exclusion', changes, machine)
   expect(drawn('inside').endXs[0]).toBeCloseTo(drawn('RELEASE').x)
 })
+
+test('the bands end with the page’s time, before a message that arrives later', async () => {
+  const document = libraryDocument('paxos')
+  const inputs = inputsOfRound(document, document.whatIf.rounds[1])
+  const { baseline, points } = await faultMapOf(document, inputs, 'crash')
+  const lines = linesOf([], { points, outcomes: new Map(points.map((_, i) => [i, { key: '' }])) })
+  const endNs = Math.max(...points.map(({ toNs }) => toNs))
+  const moment = momentOfMap(baseline.model, 'crash')
+  const end = moment.model.unfolded.all.findIndex(({ label }) => label.startsWith('ACCEPT(12'))
+  const diagram = mapDiagram(moment, { width: 1000, height: 620 }, { start: 0, end })
+  const heads = diagram.layout.slots.flatMap(({ item, endXs }) =>
+    item.arrivals.map(({ at }, i) => ({ ns: baseline.model.trace.time(at), x: endXs[i] })),
+  )
+  const late = heads.filter(({ ns }) => ns > diagram.toNs).map(({ x }) => x)
+  const timely = heads.filter(({ ns }) => ns <= diagram.toNs).map(({ x }) => x)
+  const bands = placeWindows(diagram, lines, endNs)
+  expect(late).toHaveLength(1)
+  expect(bands).toHaveLength(5)
+  for (const { box } of bands) {
+    expect(box.x + box.width).toBeLessThan(late[0])
+    expect(box.x + box.width).toBeGreaterThanOrEqual(Math.max(...timely))
+  }
+})

@@ -49,8 +49,11 @@ function triedXsOf({ edgeOf, fromNs, toNs }: MapDiagram, window: MapWindow, box:
 }
 
 function bandsOf(diagram: MapDiagram, place: Box, own: readonly Listed[], endNs: number): Band[] {
-  const { edgeOf, fromNs, toNs } = diagram
-  const [left, right] = [place.x, place.x + place.width]
+  const { edgeOf, fromNs, toNs, toX } = diagram
+  const left = place.x
+  // The box of a forced write may reach further than the events of the other lanes.
+  const ownEnd = edgeOf(own[0]?.window.point.host ?? NONE, NONE, toNs)
+  const right = Math.min(left + place.width, Math.max(toX, ownEnd))
   const inOrder = own.toSorted((a, b) => a.window.fromNs - b.window.fromNs)
   let reached = left
   return inOrder.map(({ line, window }, i) => {
