@@ -31,7 +31,7 @@ export const lesson: Lesson = {
       overrides: { quorum: '1' },
       interventions: [{ time: 0, action: 'isolate', target: 'A3,P2' }],
     }),
-    run('clean', 'Equal delays', { seed: IN_TURN, interventions: EVEN }),
+    run('clean', 'No message is lost', { seed: IN_TURN, interventions: EVEN }),
     run('overlap', 'Paxos: P2 adopts the reported value', { ...OVERLAP }),
     run('own', 'Not Paxos: P2 keeps its own value', {
       ...OVERLAP,
