@@ -253,3 +253,16 @@ test.each([
   expect(pictureOf(model, 1000).machines.description).toContain('job 1 “make -j4”')
   expect(pictureOf(model, 9001).machines.description).not.toContain('job 1')
 })
+
+test('each server’s doubt ends at its own place, after the last answer has arrived', async () => {
+  const model = await session([100, 'W2', 'rm util.c'], [170, 'reboot', 'W2'])
+  const { shapes, lanes, tips } = pictureOf(model, 1700).diagram
+  const ends = ['F1', 'F2', 'F3'].map((server) => {
+    const { y } = lanes.find(({ name }) => name === server)
+    const onLane = shapes.filter(({ box }) => box && box.y < y && y < box.y + box.height)
+    return Math.max(...onLane.map(({ box }) => box.x + box.width))
+  })
+  const answer = model.unfolded.all.findLast(({ label }) => label === 'ABORTED')
+  const [arrival] = tips.get(answer.arrivals[0].at)
+  for (const [i, end] of ends.entries()) expect(end).toBeGreaterThan((ends[i - 1] ?? arrival) + 4)
+})

@@ -278,6 +278,14 @@ export class Bands {
     return isLater ? x + Math.max(this.step, 2 * HEAD) : 0
   }
 
+  /** Between close rows, the end of a bar would seem to belong to an earlier event at the same place. */
+  private afterLastEvent(end: number): number {
+    const { isCompact, timeOf } = this.grid
+    const last = this.ticks.at(-1)
+    const isLater = isCompact && last && timeOf(last.at) < timeOf(end)
+    return isLater ? last.x + 2 * HEAD : 0
+  }
+
   /** An arrival of a message, or the end of a span. */
   finish(entry: Entry, at: number, arrival: number): void {
     const { item, x: start, box, endXs } = this.slots.get(entry) as Slot
@@ -297,7 +305,7 @@ export class Bands {
       this.x,
       start + (isBar ? (box?.width ?? 0) + padding : this.style.slant),
       band === 2 * this.grid.laneOf(item.node) ? this.enclosed(band, at) : this.headOn(band),
-      isBar ? this.overlapping(at) : this.afterLastArrival(at),
+      isBar ? Math.max(this.overlapping(at), this.afterLastEvent(at)) : this.afterLastArrival(at),
     )
     if (!isBar && this.grid.separatesArrivals) this.lastArrival = { time: this.grid.timeOf(at), x }
     endXs[arrival] = x
