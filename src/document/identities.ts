@@ -6,7 +6,11 @@ import { outcomes } from './parameters.ts'
 import { either, shown } from './refusal.ts'
 
 /** The names of processes that programs create at run time. */
-export const DYNAMIC_PROCESS_NAMES: readonly string[] = ['report', 'counter', 'worker']
+export const DYNAMIC_PROCESS_NAMES: readonly string[] = [
+  ...['report', 'counter', 'worker'],
+  // The user starts these in the Sandbox of group membership.
+  ...['a', 'b', 'c', 'd'].flatMap((machine) => [1, 2, 3].map((number) => `${machine}${number}`)),
+]
 /** Entities on no machine, apart from the document's groups. A group that a program creates is numbered. */
 const ON_NO_MACHINE = /^(cable|run|group\d+)$/
 
