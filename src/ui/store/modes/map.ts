@@ -22,7 +22,7 @@ import { bookmarkOf, lastBookmark } from './bookmark.ts'
 import { changeRun, undoBookmark } from './change-run.ts'
 import { EXPERIMENT, resumeStory } from './experiment.ts'
 import { go, returnTo } from './go.ts'
-import { experimentHere, runModeOf, STORY } from './mode.ts'
+import { experimentHere, runModeOf, STORY, watchMode } from './mode.ts'
 import { modeAfter, sessionExperiment } from './recognise.ts'
 import { resumeSession, resumeTour } from './shell.ts'
 
@@ -113,7 +113,7 @@ export function watchChoice(store: StoreApi<Store>): void {
   if (!fault || !inputs) return
   const experiment = experimentHere(modeAfter(state, inputs)) ?? sessionExperiment(inputs)
   const cursor = { time: fault.time, ordinal: -1 }
-  const mode = { kind: 'watch', experiment, fault } as const
+  const mode = watchMode(experiment, fault)
   const announcement = actionSentence(state, fault)
   changeRun(store, inputs, { mode, back: undoBookmark(state), cursor, announcement }, () =>
     WATCH.showAction(store, { at: cursor, shownNs: cursor.time }),

@@ -120,3 +120,11 @@ export const operationsMode = (experiment: Experiment, isPaused: boolean): Opera
   isPaused,
   seenNs: 0,
 })
+
+/** A watched fault is explained, even if its map is of a sandbox, whose run is not. */
+export function watchMode(
+  { explanation: _none, ...experiment }: Experiment,
+  fault: Intervention,
+): RunMode {
+  return { kind: 'watch', experiment, fault }
+}

@@ -19,6 +19,7 @@ import {
   type RunMode,
   runModeOf,
   STORY,
+  watchMode,
 } from './mode.ts'
 
 export const sessionExperiment = (inputs: RunInputs): Experiment =>
@@ -91,7 +92,5 @@ export function linkedMode(state: AppState, opening: Opening): RunMode {
   if (mode.kind === 'operations' && isEntrance) return { ...mode, isPaused: false }
   const experiment = mode.kind === 'challenge' ? null : experimentHere({ mode })
   const fault = inputs.interventions.find((each) => formatIntervention(each) === watch)
-  if (!experiment || !fault) return mode
-  const { explanation: _none, ...unexplained } = experiment
-  return { kind: 'watch', experiment: unexplained, fault }
+  return experiment && fault ? watchMode(experiment, fault) : mode
 }
