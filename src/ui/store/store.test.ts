@@ -205,14 +205,17 @@ describe('links', () => {
   })
 
   test('with a document in them wait for what reads it', async () => {
+    // The reader stays loaded once any test has used it, so this test takes a fresh copy of the module.
+    vi.resetModules()
+    const fresh = await import('./links/link.ts')
     const own = exchange(1)
     const inputs = defaultInputs(own)
     const cursor = { time: 0, ordinal: -1 }
     const link = encodeLink({ inputs, document: own, cursor, selection: null, view: USUAL_VIEW })
-    const read = readLink(link, () => undefined)
+    const read = fresh.readLink(link, () => undefined)
     expect(read).toBeInstanceOf(Promise)
     expect(await read).toMatchObject({ ok: true, opening: { authored: true } })
-    expect(readLink(link, () => undefined)).toMatchObject({ ok: true })
+    expect(fresh.readLink(link, () => undefined)).toMatchObject({ ok: true })
   })
 
   test('to a scenario that is not here are refused with a sentence', () => {
