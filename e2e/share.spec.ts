@@ -55,8 +55,11 @@ test('the handout has every step, and answers only on request', async ({ app, pa
   await expect(handout.locator('h2')).toHaveText(steps.map(({ title }, i) => `${i + 1}. ${title}`))
   await expect(handout.locator('section > svg')).toHaveCount(steps.length)
   await expect(handout.locator('ol')).toHaveCount(2)
+  await expect(handout).not.toContainText(lesson.takeaway.text)
   await click(page, 'Print with answers')
   await expect(handout.locator('strong')).toHaveCount(2)
+  await expect(handout).toContainText(lesson.notes.assumptions)
+  await expect(handout.locator('.handout-map')).toHaveCount(0)
   expect(await page.evaluate(() => window.printed)).toBe(2)
   const [answer] = await handout.locator('strong').allTextContents()
   await page.emulateMedia({ media: 'print' })
@@ -68,6 +71,30 @@ test('the handout has every step, and answers only on request', async ({ app, pa
   await expect(app.story.locator('h2')).toHaveText(steps[3].title)
   for (let i = 3; !steps[i - 1].ask; i++) await page.keyboard.press('PageDown')
   await expect(page.locator('.choice.right')).toContainText(answer.slice('1. '.length))
+})
+
+test('the handout of the map has every case, and prints on white in the dark theme', async ({
+  page,
+}) => {
+  await page.evaluate(() => {
+    window.print = () => {}
+  })
+  await page.keyboard.press('Escape')
+  for (const key of 'tks') await page.keyboard.press(key)
+  await expect(page.getByLabel('“What if?” cases')).toBeChecked()
+  await page.getByLabel('Notes', { exact: true }).uncheck()
+  await click(page, 'Print without answers')
+  await expect(page.getByText('It has no cases, because')).toBeVisible()
+  await expect(page.locator('.handout-map')).toHaveCount(0)
+  await click(page, 'Print with answers')
+  const handout = page.locator('.handout')
+  await expect(handout.locator('.handout-map .map-band').first()).toBeAttached()
+  for (const { title } of lesson.whatIf.cases) await expect(handout).toContainText(title)
+  await expect(handout).not.toContainText(lesson.notes.assumptions)
+  await expect(page.locator('html')).toHaveCSS('color-scheme', /dark/)
+  await page.emulateMedia({ media: 'print' })
+  await expect(page.locator('html')).toHaveCSS('color-scheme', /light/)
+  await page.emulateMedia({ media: 'screen' })
 })
 
 test('a link that is too long for a small QR code gets one that fills the screen', async ({

@@ -39,6 +39,7 @@ export const SLOW = [
   'ui/lecture/',
   'ui/picture/experiment-picture.',
   'ui/picture/machines/',
+  'ui/share/handout.',
   'ui/store/',
   'ui/timeline/',
   'what-if/',

@@ -2,6 +2,7 @@
 
 import { memo, type ReactElement, type ReactNode, type RefObject, useState } from 'react'
 import { CauseMarks } from './cause-marks.tsx'
+import { withoutSigns } from './footnote.ts'
 import { keepLast } from './last-scene.ts'
 import { unzoomed } from './legible-height.ts'
 import type { PictureRun, PictureStep } from './moment.ts'
@@ -60,7 +61,11 @@ export function LessonSvg({
       transform={`translate(${panel.x} ${panel.y}) scale(${panel.scale})`}
     >
       <desc>{panel.sketch.description}</desc>
-      <KeptShapes sketch={panel.sketch} />
+      <KeptShapes
+        sketch={
+          onPick ? panel.sketch : { ...panel.sketch, shapes: withoutSigns(panel.sketch.shapes) }
+        }
+      />
       <Targets
         isReadOnly={runs[panel.comparedRun - 1]?.isReadOnly}
         panel={panel}

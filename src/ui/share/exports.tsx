@@ -5,6 +5,7 @@ import { Button } from '../controls/button.tsx'
 import { download } from '../controls/download.ts'
 import { saveLecture } from '../lecture/lecture-file.ts'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
+import { canMap, showsMap } from '../store/changes/what-if.ts'
 import { useAppStore } from '../store/context.ts'
 import { FILES, failedToLoad, fileStem } from './files.ts'
 
@@ -46,6 +47,17 @@ export function Exports({ page }: { readonly page: string }): ReactElement {
   const { getState } = useAppStore()
   const [status, start] = useTask()
   const isStored = useOffline((state) => state.ready)
+  const [parts, setParts] = useState(() => ({ notes: true, map: showsMap(getState()) }))
+  const tickbox = (label: string, part: keyof typeof parts): ReactElement => (
+    <label className="tickbox">
+      <input
+        type="checkbox"
+        checked={parts[part]}
+        onChange={({ target }) => setParts({ ...parts, [part]: target.checked })}
+      />
+      {label}
+    </label>
+  )
   const button = (label: string, task: Task): ReactElement => (
     <Button look="line" onClick={() => start(task)}>
       {label}
@@ -62,8 +74,10 @@ export function Exports({ page }: { readonly page: string }): ReactElement {
     (answers: boolean): Task =>
     async (signal) => {
       const { printHandout } = await import('./handout.tsx').catch(failedToLoad)
-      await printHandout(getState(), { page, answers }, signal)
-      return 'The handout is ready. The print dialog can also save it as a PDF.'
+      await printHandout(getState(), { page, answers, ...parts }, signal)
+      const lacksMap = parts.map && !answers && getState().document?.story.some(({ ask }) => ask)
+      const reason = lacksMap ? ' It has no cases, because they would answer its questions.' : ''
+      return `The handout is ready.${reason} The print dialog can also save it as a PDF.`
     }
   const { lecture } = getState()
   const subject = getState().inputs?.interventions.some(isTyped) ? 'session' : 'scenario'
@@ -78,6 +92,8 @@ export function Exports({ page }: { readonly page: string }): ReactElement {
         <h3>Handout</h3>
         {button('Print without answers', print(false))}
         {button('Print with answers', print(true))}
+        {tickbox('Notes', 'notes')}
+        {canMap(getState()) ? tickbox('“What if?” cases', 'map') : null}
       </div>
       <div className="row">
         <h3>Whole run</h3>

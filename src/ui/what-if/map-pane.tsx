@@ -1,14 +1,12 @@
 /** The map's panel: the numbered list of cases, of which the chosen one is open. */
 
 import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
-import { literal, withoutMarks } from '../../analysis/marks.ts'
-import { distinctTimes, shortTime } from '../../analysis/numbers.ts'
+import { withoutMarks } from '../../analysis/marks.ts'
 import {
   instantsNote,
   lineText,
   type MapLine,
   RESULT_WORDS,
-  untoldWrong,
 } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
 import { Button } from '../controls/button.tsx'
@@ -18,29 +16,9 @@ import { mapChoice, mapLines, otherRunNote } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { chooseWindow } from '../store/modes/map.ts'
 import { Prose } from '../story/prose.tsx'
+import { describeWindow, textOf } from './case-words.ts'
 import { KIND_QUESTIONS } from './kinds.ts'
 import { LineNumber, triedAt } from './window-marks.tsx'
-
-function describeWindow({ point: { machine, message }, fromNs, toNs }: MapWindow): string {
-  return message
-    ? `${message.label}, ${machine} to ${message.receiver}, at ${shortTime(fromNs)}`
-    : `${machine}, from ${distinctTimes(fromNs, toNs).join(' to ')}`
-}
-
-const asSentence = (words: string): string => (/[.?!]$/.test(words) ? words : `${words}.`)
-
-/** What stands under the chosen line: its case, and the fact behind its result if nothing else tells that. */
-function textOf({ outcome }: MapWindow): string {
-  const { title, text, evidence, case: id } = outcome
-  // Without a case, the line's heading already says what is wrong.
-  if (untoldWrong(outcome))
-    return id === null
-      ? literal(asSentence(title))
-      : `**${literal(asSentence(evidence))}**\n\n${asSentence(title)} ${text}`
-  if (outcome.heading) return ''
-  const written = id === null ? [] : [`**${asSentence(title)}** ${text}`]
-  return [...written, ...(evidence ? [literal(asSentence(evidence))] : [])].join('\n\n')
-}
 
 function Windows({
   line,

@@ -31,7 +31,7 @@ import { momentOfMap, openingPlace, type PagePlace, placeOfTimes } from './map-d
 import { type MapRuns, mapRunsOf } from './map-runs.ts'
 import { MapStatus } from './map-status.tsx'
 import { WindowMarks } from './window-marks.tsx'
-import { placeWindows } from './window-places.ts'
+import { endOfPoints, placeWindows } from './window-places.ts'
 
 const KeptShapes = memo(Shapes)
 
@@ -119,10 +119,7 @@ function MapOfRun({
     () => (width > 0 && height > 0 ? fitted(moment, { width, height }, place, isPresented) : []),
     [moment, width, height, place, isPresented],
   )
-  const endNs = useMemo(
-    () => points?.reduce((end, { toNs }) => Math.max(end, toNs), 0) ?? 0,
-    [points],
-  )
+  const endNs = useMemo(() => endOfPoints(points ?? []), [points])
   const windows = useMemo(
     () => (diagram ? placeWindows(diagram, lines, endNs) : []),
     [diagram, lines, endNs],

@@ -1,4 +1,4 @@
-/** Draws the windows. Each result has its own colour, and its own shape around the number. */
+/** Draws the windows. Each result has its own colour, and its own shape around the number. An export needs no style sheet for them. */
 
 import type { ReactElement } from 'react'
 import { moment } from '../../analysis/numbers.ts'
@@ -25,11 +25,45 @@ const OUTLINES: Readonly<Record<EndResult, string>> = {
   wrong: 'M-13 0l6 -10h14l6 10l-6 10h-14z',
 }
 
-function Badge({ line, at }: { readonly line: MapLine; readonly at: Point }): ReactElement {
+interface Colours {
+  readonly fill: string
+  readonly edge: string
+  readonly ink: string
+}
+
+const COLOURS: Readonly<Record<EndResult, Colours>> = {
+  ok: { fill: 'var(--reply-ink)', edge: 'none', ink: 'var(--surface)' },
+  unknown: { fill: 'var(--surface)', edge: 'var(--edge)', ink: 'var(--ink-2)' },
+  failed: { fill: 'var(--line)', edge: 'var(--edge)', ink: 'var(--ink)' },
+  blocked: { fill: 'var(--blocked)', edge: 'var(--timer-ink)', ink: 'var(--on-blocked)' },
+  wrong: { fill: 'var(--loss-ink)', edge: 'none', ink: 'var(--surface)' },
+}
+const EDGE_WIDTH = 1.25
+
+interface BadgeProps {
+  readonly line: MapLine
+  readonly at: Point
+  /** On a band of its own colour, only an outline shows its shape. */
+  readonly isOnBand?: boolean
+}
+
+function Badge({ line, at, isOnBand }: BadgeProps): ReactElement {
+  const { fill, edge, ink } = COLOURS[line.result]
   return (
     <g className="map-badge" transform={`translate(${at.join(' ')})`}>
-      <path d={OUTLINES[line.result]} />
-      <text dy="0.35em" textAnchor="middle" letterSpacing={line.number > 9 ? -1 : undefined}>
+      <path
+        d={OUTLINES[line.result]}
+        fill={fill}
+        stroke={isOnBand ? ink : edge}
+        strokeWidth={EDGE_WIDTH}
+      />
+      <text
+        dy="0.35em"
+        textAnchor="middle"
+        fill={ink}
+        fontWeight={700}
+        letterSpacing={line.number > 9 ? -1 : undefined}
+      >
         {line.number}
       </text>
     </g>
@@ -62,17 +96,35 @@ const isApart = ({ box, number }: PlacedWindow): boolean => number.y !== box.y
 /** A band is solid and has square corners, so that nobody takes it for the pale, rounded bar of a state. */
 function Band(placed: PlacedWindow): ReactElement {
   const { line, box, number } = placed
+  const { fill, edge, ink } = COLOURS[line.result]
   const [middle, y] = centreOf(box)
   const hasLabel = NUMBER_ROOM + textWidth(line.label, TYPE_SIZE) + 4 <= box.width
   const width = Math.max(THINNEST, box.width - 1.5)
   const leader = `M${middle} ${y}v${Math.sign(number.y - box.y) * 15}L${centreOf(number).join(' ')}`
   return (
     <>
-      {isApart(placed) ? <path className="map-leader" d={leader} /> : null}
-      <rect className="map-band" {...box} x={middle - width / 2} width={width} />
-      <Badge line={line} at={centreOf(number)} />
+      {isApart(placed) ? (
+        <path className="map-leader" d={leader} fill="none" stroke="var(--ink)" strokeWidth={1.5} />
+      ) : null}
+      <rect
+        className="map-band"
+        {...box}
+        x={middle - width / 2}
+        width={width}
+        fill={fill}
+        stroke={edge}
+        strokeWidth={EDGE_WIDTH}
+      />
+      <Badge line={line} at={centreOf(number)} isOnBand={!isApart(placed)} />
       {hasLabel ? (
-        <text className="map-label" x={box.x + NUMBER_ROOM} y={y} dy="0.35em">
+        <text
+          className="map-label"
+          x={box.x + NUMBER_ROOM}
+          y={y}
+          dy="0.35em"
+          fill={ink}
+          fontWeight={700}
+        >
           {line.label}
         </text>
       ) : null}
@@ -82,8 +134,8 @@ function Band(placed: PlacedWindow): ReactElement {
 
 interface Props {
   readonly windows: readonly PlacedWindow[]
-  readonly chosen: MapWindow | undefined
-  readonly onChoose: (window: MapWindow) => void
+  readonly chosen?: MapWindow | undefined
+  readonly onChoose?: (window: MapWindow) => void
 }
 
 /** The panel lists the same windows for the keyboard and for screen readers. */
@@ -100,7 +152,7 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
         data-apart={isApart(placed)}
         data-number={line.number}
         data-target={window.point.fault.target}
-        onClick={() => onChoose(window)}
+        onClick={() => onChoose?.(window)}
       >
         <title>
           {`${line.number}. ${window.outcome.title} (${RESULT_WORDS[line.result]}) ${triedAt(window)}`.trim()}
@@ -116,6 +168,10 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
       data-chosen={window === chosen}
       {...grown(box, 3)}
       rx={3}
+      fill="none"
+      stroke="var(--ink)"
+      strokeWidth={window === chosen ? 2.5 : 1}
+      pointerEvents="none"
     />
   )
   const dots = windows.flatMap(({ box, triedXs }) => triedXs.map((x) => [x, box.y - DOT + 1]))
@@ -125,8 +181,17 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
       {windows.toSorted((a, b) => Number(isApart(a)) - Number(isApart(b))).map(mark)}
       {windows.filter(({ line }) => line === chosenLine).map(outline)}
       {dots.map(([x, y], i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: two dots may lie at one place
-        <circle key={i} className="map-tried" cx={x} cy={y} r={DOT} />
+        <circle
+          // biome-ignore lint/suspicious/noArrayIndexKey: two dots may lie at one place
+          key={i}
+          className="map-tried"
+          cx={x}
+          cy={y}
+          r={DOT}
+          fill="var(--ink)"
+          stroke="var(--surface)"
+          pointerEvents="none"
+        />
       ))}
     </g>
   )

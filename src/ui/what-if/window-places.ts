@@ -1,5 +1,6 @@
 /** Where the windows lie on the map's Diagram: a band under a lane, or a number on a message's arrow. */
 
+import type { FaultPoint } from '../../experiment/fault-points.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { hasMarkedInstants, type MapLine } from '../../what-if/results/window-list.ts'
@@ -18,6 +19,10 @@ import {
 } from '../picture/sketch.ts'
 import { BAND_HEIGHT, NUMBER_OFFSETS, NUMBER_ROOM, NUMBER_WIDTH } from './banded-grid.ts'
 import type { MapDiagram } from './map-diagram.ts'
+
+/** The end of the last stretch in which a fault is tried. */
+export const endOfPoints = (points: readonly FaultPoint[]): number =>
+  points.reduce((end, { toNs }) => Math.max(end, toNs), 0)
 
 export interface PlacedWindow {
   readonly line: MapLine

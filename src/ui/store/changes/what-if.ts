@@ -16,10 +16,14 @@ import { questionHere } from '../story/questions.ts'
 import { hasTyped } from './faults.ts'
 import { isSameRun } from './values.ts'
 
-/** The map would give away a challenge, an exercise or the answer to a question. */
+/** The map would give away a challenge or an exercise. */
+export const canMap = (state: AppState): boolean =>
+  !!state.document && !state.document.exercise && hasStory(state)
+
+/** The map would also give away the answer to an open question. */
 export function offersMap(state: AppState): boolean {
-  const { document, answers, refused } = state
-  if (!document || document.exercise || !hasStory(state) || refused !== null) return false
+  const { answers, refused } = state
+  if (!canMap(state) || refused !== null) return false
   const question = questionHere(state)
   return !question || answers[question.id]?.revealed === true
 }

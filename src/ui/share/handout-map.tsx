@@ -1,0 +1,58 @@
+/** A “What if?” map on paper, with the text of every case. */
+
+import type { ReactElement } from 'react'
+import { directionOf } from '../../trace/text-direction.ts'
+import { instantsNote, RESULT_WORDS } from '../../what-if/results/window-list.ts'
+import { RUNS_MAX } from '../../what-if/results/windows.ts'
+import { Bold } from '../controls/bold.tsx'
+import { MapSvg, mapPages } from '../what-if/map-pages.tsx'
+import { LineNumber } from '../what-if/window-marks.tsx'
+import type { LessonMap, MapCase } from './lesson-maps.ts'
+
+const PICTURE = { width: 1100, height: 400 }
+
+function Case({ line, paragraphs }: MapCase): ReactElement {
+  return (
+    <div className="handout-case">
+      <LineNumber line={line} />
+      <div>
+        <h3>
+          <span className="aside">{line.number}. </span>
+          {line.heading} ({RESULT_WORDS[line.result]})
+        </h3>
+        {paragraphs.map((text) => (
+          <p key={text} dir={directionOf(text)}>
+            <Bold text={text} />
+          </p>
+        ))}
+      </div>
+    </div>
+  )
+}
+
+export function HandoutMap({ map }: { readonly map: LessonMap }): ReactElement {
+  const { heading, runTitle, lines, cases, isPartial } = map
+  const remarks = [
+    runTitle ? `The map shows the run “${runTitle}”.` : 'The map shows the lesson’s default run.',
+    instantsNote(lines),
+    isPartial ? `Only the first ${RUNS_MAX} faults were tried.` : '',
+  ]
+  return (
+    <div className="handout-map">
+      {mapPages(map, PICTURE).map((page, i) => (
+        <figure key={page.diagram.fromNs}>
+          {i === 0 ? <h2>{heading}</h2> : null}
+          <p>
+            {i === 0 ? remarks.filter(Boolean).join(' ') : 'This is a later part of the same run.'}
+          </p>
+          <MapSvg page={page} />
+        </figure>
+      ))}
+      <div className="handout-cases">
+        {cases.map((each) => (
+          <Case key={each.line.key} {...each} />
+        ))}
+      </div>
+    </div>
+  )
+}

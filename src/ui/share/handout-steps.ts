@@ -1,0 +1,76 @@
+/** Decides what a handout prints of each step. On paper a student can read ahead, so later steps must not answer a question. */
+
+import type { Prediction, ScenarioDocument } from '../../document/document.ts'
+import { answeringInputs } from '../../document/pages.ts'
+import { playsNothing, runKey } from '../../document/pictures.ts'
+import type { AppState } from '../store/app-state.ts'
+import { figuresHere, secondRunOf } from '../store/pictures/step-focus.ts'
+import { isOfThisRun, questionHere } from '../store/story/questions.ts'
+import { stepHere } from '../store/story/steps.ts'
+import type { WalkedLesson } from './walk-lesson.ts'
+
+type WalkedStep = WalkedLesson['steps'][number]
+
+export interface HandoutStep extends WalkedStep {
+  /** The number of an earlier step whose answer this one would show. */
+  readonly answersStep: number | null
+  /** A question's own note stands with its answer. */
+  readonly showsNote: boolean
+  /** Whether the steps after its question begin on a new page, because their captions may build on the answer. */
+  readonly endsPage: boolean
+}
+
+function showsRunOf(later: AppState, asking: AppState, question: Prediction): boolean {
+  const { document } = later
+  if (!document) return false
+  const keyOf = ({ inputs }: Pick<AppState, 'inputs'>): string | null =>
+    inputs && runKey(document, inputs)
+  const answering =
+    playsNothing(question) || isOfThisRun(asking, question)
+      ? asking.inputs
+      : asking.inputs && answeringInputs(document, asking.inputs, question, () => undefined)
+  return [later, secondRunOf(later)].some(
+    (run) => run && keyOf(run) === keyOf({ inputs: answering }),
+  )
+}
+
+const plots = (
+  { sweeps = [] }: ScenarioDocument,
+  figures: readonly string[],
+  metric: string,
+): boolean =>
+  sweeps.some(({ id, metrics }) => figures.includes(`plot:${id}`) && metrics.includes(metric))
+
+/** A later step tells the answer if it draws the answering run, or plots or quotes the result that was asked for. */
+function tellsAnswer(later: AppState, asking: AppState): boolean {
+  const question = questionHere(asking)
+  if (!question || !later.document) return false
+  if (showsRunOf(later, asking, question)) return true
+  const { metric, run } = question
+  if (metric === undefined) return false
+  const isQuoted = stepHere(later)?.text.includes(`{metric:${metric}@${run}}`) === true
+  return isQuoted || plots(later.document, figuresHere(later), metric)
+}
+
+export function handoutSteps({ steps }: WalkedLesson, hasAnswers: boolean): HandoutStep[] {
+  const asks = ({ state }: WalkedStep): boolean => questionHere(state) !== null
+  if (hasAnswers)
+    return steps.map((step) => ({
+      ...step,
+      answersStep: null,
+      showsNote: !asks(step),
+      endsPage: false,
+    }))
+  const answered = steps.map(
+    (step, i) =>
+      steps.slice(0, i).find(({ state }) => tellsAnswer(step.state, state))?.number ?? null,
+  )
+  const last = steps.findLastIndex((step, i) => asks(step) || answered[i] === null)
+  return steps.map((step, i) => ({
+    ...step,
+    answer: null,
+    answersStep: answered[i] ?? null,
+    showsNote: !steps.slice(0, i + 1).some(asks),
+    endsPage: asks(step) && i < last,
+  }))
+}

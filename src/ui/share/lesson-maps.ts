@@ -1,0 +1,141 @@
+/** Makes a lesson's “What if?” maps away from the screen, for an export. `mapPages` draws them. */
+
+import { filled } from '../../analysis/placeholders.ts'
+import { inputsOfRound } from '../../document/case-rounds.ts'
+import { type CaseRound, FAULT_KINDS, type FaultKind } from '../../document/case-schema.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { runOfStep } from '../../document/pictures.ts'
+import { type FaultPoint, stretchOf } from '../../experiment/fault-points.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
+import { linesOf, type MapLine, type MapProgress } from '../../what-if/results/window-list.ts'
+import {
+  type FaultOutcome,
+  type MapJob,
+  type MapWindow,
+  RUNS_MAX,
+} from '../../what-if/results/windows.ts'
+import { SimulationClient } from '../../worker/client.ts'
+import { runMap } from '../../worker/client-pool.ts'
+import { loadLessonModel } from '../picture/load-model.ts'
+import type { RunView } from '../store/app-state.ts'
+import { collect } from '../store/runs/run-view.ts'
+import { figuresOfRun } from '../story/prose.tsx'
+import { textOf } from '../what-if/case-words.ts'
+import { KIND_QUESTIONS } from '../what-if/kinds.ts'
+import type { TriedMap } from '../what-if/map-pages.tsx'
+import { endOfPoints } from '../what-if/window-places.ts'
+
+export interface MapCase {
+  readonly line: MapLine
+  /** What the screen shows under the line. Each may contain `**bold**`, and is meant for `Bold`. */
+  readonly paragraphs: readonly string[]
+}
+
+export interface LessonMap extends TriedMap {
+  readonly heading: string
+  /** The title of the mapped run, if it is a named one. */
+  readonly runTitle: string | undefined
+  readonly cases: readonly MapCase[]
+  /** Whether the limit on runs may have left faults untried. */
+  readonly isPartial: boolean
+}
+
+// One for all exports, because a client keeps its worker.
+const client = new SimulationClient()
+
+function simulate(
+  document: ScenarioDocument,
+  inputs: RunInputs,
+  signal: AbortSignal,
+): Promise<RunView> {
+  return new Promise((resolve, reject) => {
+    const listener = collect(inputs, document, resolve, (sentence) => reject(new Error(sentence)))
+    const cancel = client.run({ inputs, document, level: 'everything' }, listener)
+    signal.addEventListener('abort', () => {
+      cancel()
+      reject(signal.reason)
+    })
+  })
+}
+
+/** Tries the faults that the map tries when it opens. */
+function tryFaults(job: MapJob, fromNs: number | null, signal: AbortSignal): Promise<MapProgress> {
+  signal.throwIfAborted()
+  return new Promise((resolve, reject) => {
+    let points: readonly FaultPoint[] = []
+    const outcomes = new Map<number, FaultOutcome>()
+    const cancel = runMap(
+      { job, fromNs, tried: [] },
+      {
+        found: (all) => {
+          points = all
+        },
+        tried: (index, outcome) => void outcomes.set(index, outcome),
+        failed: (sentence) => reject(new Error(sentence)),
+        ended: () =>
+          signal.aborted
+            ? reject(signal.reason)
+            : resolve({ points, outcomes, expected: null, failure: null }),
+      },
+    )
+    signal.addEventListener('abort', cancel)
+  })
+}
+
+function casesOf(document: ScenarioDocument, run: RunView, lines: readonly MapLine[]): MapCase[] {
+  const values = figuresOfRun({ document, run, prepared: new Map() })
+  return lines.map((line) => ({
+    line,
+    paragraphs: textOf(line.windows[0] as MapWindow)
+      .split(/\n\s*\n/)
+      .filter(Boolean)
+      .map((paragraph) => filled(paragraph, values)),
+  }))
+}
+
+function kindsWithCases({ whatIf }: ScenarioDocument): FaultKind[] {
+  const named = (whatIf?.cases ?? [])
+    .flatMap(({ domains }) => domains)
+    .flatMap((domain): readonly FaultKind[] => ('lose' in domain ? ['lose'] : domain.faults))
+  return FAULT_KINDS.filter((kind) => named.includes(kind))
+}
+
+function firstRound(document: ScenarioDocument): CaseRound {
+  const run = document.story[0] && runOfStep(document, document.story[0])
+  return run ? { run } : {}
+}
+
+/**
+ * The maps that show the lesson's written cases, in the runs for which they were written.
+ * A lesson without cases gets one map, of `otherwise` in the run of its first step.
+ */
+export async function lessonMaps(
+  document: ScenarioDocument,
+  otherwise: FaultKind,
+  signal: AbortSignal,
+): Promise<LessonMap[]> {
+  const { whatIf } = document
+  const maps: LessonMap[] = []
+  for (const written of whatIf?.rounds ?? [firstRound(document)]) {
+    signal.throwIfAborted()
+    const inputs = inputsOfRound(document, written)
+    const run = await simulate(document, inputs, signal)
+    const model = await loadLessonModel(run)
+    const round = whatIf && stretchOf(model, written)
+    const runTitle = document.runs?.find(({ id }) => id === written.run)?.title
+    for (const kind of whatIf ? kindsWithCases(document) : [otherwise]) {
+      const job = { document, inputs, kind, baseline: inputs, showsCode: false }
+      const progress = await tryFaults(job, round ? null : 0, signal)
+      const lines = linesOf(whatIf?.cases ?? [], progress)
+      if (lines.length === 0) continue
+      maps.push({
+        ...{ model, kind, lines, round, runTitle },
+        endNs: endOfPoints(progress.points ?? []),
+        heading: KIND_QUESTIONS[kind],
+        cases: casesOf(document, run, lines),
+        isPartial: progress.outcomes.size === RUNS_MAX,
+      })
+    }
+  }
+  return maps
+}
