@@ -29,6 +29,17 @@ function describeDuplicateFilter(lesson: Lesson): void {
   }
 }
 
+/** A server's new boot number matters only once a request has named an earlier one. */
+function markBoots(lesson: Lesson): void {
+  const bound = lesson.packets.find(
+    ({ type, field }) => type === 'SEND' && field('bound to boot') > 0,
+  )
+  const servers = lesson.processes('account-server').map((each) => hostName(lesson.trace, each))
+  for (const { index, host, incarnation } of lesson.records('reboot'))
+    if (bound && bound.sent < index && servers.includes(host))
+      lesson.mark(index + 1, host, `boot ${incarnation}`, 'group')
+}
+
 export function describeLesson(lesson: Lesson): void {
   describeCalls(lesson, 'account-client', 'account-server')
   describeCallState(lesson, 'account-client', 'account-server')
@@ -37,14 +48,17 @@ export function describeLesson(lesson: Lesson): void {
     const balance = lesson.setup.programs?.[lesson.trace.nameOf(server)]?.args.balance
     if (balance !== undefined) lesson.row(0, server, 'Balance', [String(balance)])
   }
-  lesson.nameMessages(({ program, type, code, value, exchange }) => {
+  lesson.nameMessages(({ program, type, code, value, exchange, field }) => {
     if (program !== 'account-client') return undefined
     const operation = code === 'read' ? 'GET' : `${code === 'add' ? 'ADD' : 'SET'} ${value}`
-    if (type === 'SEND')
-      return {
-        label: `${operation} (#${lesson.trace.localName(exchange).replace('send', '')})`,
-        train: operation,
-      }
+    if (type === 'SEND') {
+      const number = lesson.trace.localName(exchange).replace('send', '#')
+      const label = `${operation} (${number})`
+      const boot = field('bound to boot')
+      return boot > 0
+        ? { label: `${operation} (${number}, boot ${boot})`, alias: label, train: operation }
+        : { label, train: operation }
+    }
     return type === 'REPLY' ? { label: `REPLY ${value}`, train: 'REPLY' } : undefined
   })
   for (const record of lesson.records('executed')) {
@@ -61,6 +75,7 @@ export function describeLesson(lesson: Lesson): void {
       isRepeat ? 'loss' : 'strong',
     )
   }
+  markBoots(lesson)
   // Without filtering, the kernel still tracks the request that it is serving.
   if (lesson.inputs?.parameters.duplicateTable !== 'off') describeDuplicateFilter(lesson)
 }

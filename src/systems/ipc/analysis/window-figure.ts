@@ -56,10 +56,10 @@ export function addWindowFigure(lesson: Lesson, numbers: Counts, acks: Counts): 
       .past(drops, 3)
       .map(({ entity }): Chip => ({ text: String(numbers.get(entity)), tone: 'loss' }))
     const at = buffers.length + 1
-    const inFlight =
-      size < total
-        ? range(done, done + size, `window of ${size}`)
-        : range(done, highest, 'sent, no ACK yet')
+    // A blast has no window, so nothing frames its packets.
+    const isBlast = size >= total
+    const unacknowledged = { ...range(done, highest, 'sent, no ACK yet'), tone: 'request' } as const
+    const window = { ...range(done, done + size, `window of ${size}`), tone: 'request' } as const
     return {
       type: 'slots',
       title: `F awaits an ACK for ${count(highest - done, 'packet')}, and W has dropped ${count(now.past(drops).length, 'packet')}`,
@@ -67,8 +67,11 @@ export function addWindowFigure(lesson: Lesson, numbers: Counts, acks: Counts): 
         {
           label: 'F’s packets',
           cells,
-          outlines: [{ ...inFlight, tone: 'request' }],
-          captions: [{ ...range(0, done, 'ACKed'), tone: 'reply' }],
+          outlines: isBlast ? [] : [window],
+          captions: [
+            { ...range(0, done, 'ACKed'), tone: 'reply' },
+            ...(isBlast ? [unacknowledged] : []),
+          ],
         },
         {
           label: 'W’s buffers',

@@ -80,7 +80,7 @@ export const lesson: Lesson = {
       from: WRITTEN,
       at: FULL,
       show: FLOW,
-      text: 'Now the packets are smaller, and B reads slowly. It has three buffers, so A may send a **window** of three packets.\n\nThey fill B’s buffers.\n\nB acknowledges them, but has not read them yet. The window is closed, and A must wait.',
+      text: 'Now the packets are smaller, and B’s reads are larger but rare. B has three buffers, so A may send a **window** of three packets.\n\nThey fill B’s buffers.\n\nB acknowledges them, but has not read them yet. The window is closed, and A must wait.',
       note: 'An ACK says that a packet has arrived, so A need not send it again. It does not say that B has room for more, which depends on when B’s program reads. B therefore reports the two separately. If A sent more packets now, B would have to discard them, and A would have to send them again.',
       ties: [
         {

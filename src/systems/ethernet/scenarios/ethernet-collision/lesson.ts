@@ -35,7 +35,7 @@ export const lesson: Lesson = {
       aliases: ['second', 'second-by-chance', 'heard-on-3'],
       run: 'standard',
       at: { ms: 0.019 },
-      text: 'S1’s signal takes time to travel, so S2 still finds the cable idle, and starts.\n\nThe second rule is **collision detection**: S2 keeps listening, and hears S1.\n\nIt finishes the **preamble** that begins every frame, and sends a short **jam signal**.',
+      text: 'S1’s signal takes time to travel, so S2 still finds the cable idle. It starts at the last moment.\n\nThe second rule is **collision detection**: S2 keeps listening, and hears S1.\n\nIt finishes the **preamble** that begins every frame, and sends a short **jam signal**.',
       note: 'Carrier sense tells a station only about the cable at its own position. S1’s signal needs about 11 µs to cover the 2.5 km, and during that time S2 hears nothing. Here S2 starts at the last possible moment, which is the worst case, so it detects the collision at once.\n\nWhy jam, and not simply stop? A very short overlap might go unnoticed. The jam makes the collision last long enough to be detected.',
       ties: [
         { sentence: 'The second', at: collision('S2'), highlight: ['S2: collision detected'] },

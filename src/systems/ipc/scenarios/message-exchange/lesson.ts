@@ -41,7 +41,7 @@ export const lesson: Lesson = {
       at: RECEIVED,
       ...KERNELS,
       text: 'Send is **synchronous**: the client is blocked until the reply comes.\n\nA’s kernel sends the REQUEST over the Ethernet.\n\nThe server has been waiting in **Receive**, which now returns the request.',
-      note: 'Why block the client? It usually needs the answer before it can go on, as it would after a procedure call. Blocking also keeps the kernel simple. Each process has at most one request outstanding, so no client can build up a queue of messages, and it waits for only one reply. A program that wants to do several things at once uses several processes.',
+      note: 'Why block the client? It usually needs the answer before it can go on, as it would after a procedure call. Blocking also keeps the kernel simple. Each process has at most one request outstanding, so it cannot build up a queue of messages, and it waits for only one reply. A program that wants to do several things at once uses several processes.',
       ties: [
         { sentence: 'A’s kernel', at: SENT, highlight: ['client'] },
         { sentence: 'The server has', at: RECEIVED, highlight: ['client', 'Receive() returns'] },
@@ -54,7 +54,7 @@ export const lesson: Lesson = {
       from: RECEIVED,
       at: ANSWERED,
       ...KERNELS,
-      text: 'The server passes its answer to **Reply**, and waits in Receive again. Frames can be lost, so A’s kernel must learn that its request arrived.',
+      text: 'The server passes its answer to **Reply**, and waits in Receive again. Frames can be lost, so A’s kernel would repeat a request that stayed unanswered.',
       note: 'A general transport protocol acknowledges each message, because it cannot know whether an answer will follow. This kernel knows that every request gets a reply.\n\nThe REPLY needs no acknowledgement either. If it is lost, A’s kernel sends the REQUEST again, and S’s kernel answers with a copy of the reply that it has saved.',
       highlight: ['Reply()'],
       keywords: { Reply: 'Reply()' },
@@ -103,7 +103,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'frames',
-      question: 'How many Ethernet frames does one exchange need?',
+      question: 'If none is lost, how many frames does an exchange need?',
       run: 'remote',
       reveal: {
         to: RETURNED,
@@ -113,26 +113,20 @@ export const lesson: Lesson = {
         ],
         keywords: { REQUEST: 'REQUEST', REPLY: 'REPLY' },
       },
-      metric: 'framesPerExchange',
+      metric: 'framesSent',
       choices: [
         answer('Two: the request and the reply', '=', 2),
         answer(
-          'Three: the request is also acknowledged',
+          'Three: the reply is acknowledged',
           '=',
           3,
-          'A separate acknowledgement would tell A nothing new, because S cannot reply to a request that it has not received.',
+          'S need not learn that its reply arrived, because A asks again if it did not.',
         ),
         answer(
           'Four: both are acknowledged',
           '=',
           4,
-          'S need not learn that its reply arrived, because A asks again if it did not.',
-        ),
-        answer(
-          'None: it is copied in memory',
-          '=',
-          0,
-          'A kernel can copy a message only between processes on its own machine, and the server is on another one.',
+          'A separate acknowledgement would tell A nothing new, because S cannot reply to a request that it has not received.',
         ),
       ],
       because:
@@ -229,8 +223,7 @@ export const lesson: Lesson = {
     sources:
       'The calls and their timings follow Cheriton and Zwaenepoel, “The Distributed V Kernel and its Performance for Diskless Workstations” (1983). The processor costs are fitted to its Tables 4-1, 5-1 and 5-2.',
     text: 'Send, Receive and Reply form a synchronous **request-reply protocol**. The same calls work locally and remotely, and the reply doubles as the acknowledgement.',
-    today:
-      'IPC in the QNX and seL4 microkernels, and the request-reply pattern of every RPC framework.',
+    today: 'IPC in the QNX and seL4 microkernels, and the request-reply pattern of RPC frameworks.',
     omits: 'The model has no marshalling, authentication or asynchronous sends.',
     next: 'where-the-millisecond-goes',
   },

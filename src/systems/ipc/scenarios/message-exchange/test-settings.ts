@@ -2,7 +2,7 @@ import { outage, raises, type TestSettings } from '../../../../testing/library/s
 
 export const settings: TestSettings = {
   otherAnswers: [
-    { prediction: 'frames', parameters: { place: 'local' }, answer: /^None/ },
+    { prediction: 'frames', parameters: { exchanges: 2 }, answer: /^Four/ },
     { prediction: 'overlap', parameters: { place: 'local' }, answer: /^About the same/ },
     { prediction: 'crashed', parameters: { place: 'local' }, answer: /as usual/ },
   ],

@@ -92,7 +92,7 @@ export const lesson: Lesson = {
       from: { kind: 'lost' },
       at: MOVED,
       show: PACKETS,
-      text: 'With **selective retransmission**, W keeps packets 6 to 8, and leaves a gap in its memory.\n\nIts ACK lists what it has.\n\nF resends only packet 5, which fills the gap.',
+      text: 'With **selective retransmission**, W keeps packets 6 to 8, and leaves a gap in its memory.\n\nIts ACK asks for 5, and lists the later packets that it has.\n\nF resends only packet 5, which fills the gap.',
       note: 'Go-back-N needs only one number at the receiver, but an early loss makes the sender repeat almost the whole blast. Selective retransmission repeats only what was lost, but the receiver must record which packets it has, and report them.\n\nIf losses are rare, the two take almost the same time on average, and the simpler one is good enough.',
       ties: [
         { sentence: 'Its ACK', at: FIRST_ACK, highlight: ['keeps *'] },
@@ -105,10 +105,10 @@ export const lesson: Lesson = {
       run: 'overrun',
       at: DROPPED,
       ...WINDOW,
-      text: 'Now W is slow. A packet waits in one of two receive buffers until W has copied it into memory.\n\nBoth buffers are still full when packet 4 arrives, so W must drop it.',
+      text: 'Now W is slow. A packet waits in one of two receive buffers until W has copied it into memory.\n\nPacket 1 is in memory, but 2 and 3 still fill both buffers when 4 arrives. W must drop it.',
       suggestions: [{ label: 'Give W eight buffers', set: { nicBuffers: 8 } }],
       from: MOVING,
-      ties: [{ sentence: 'Both buffers', at: DROPPED, highlight: ['dropped'] }],
+      ties: [{ sentence: 'Packet 1 is', at: DROPPED, highlight: ['dropped'] }],
       keywords: { drop: 'dropped' },
     }),
     step('window', 'A slow receiver needs a window', {

@@ -24,7 +24,7 @@ const WITH_ORPHAN = {
   ...TO_SCALE,
   messages: [...CALL, 'takes effect', 'discarded', 'has an orphan'],
 }
-const HEARTBEATS = { messages: ['RUN', 'REPLY*', 'job', 'call fails'] }
+const HEARTBEATS = { ...TO_SCALE, messages: CALL }
 const ORPHANS = {
   ...TO_SCALE,
   messages: ['RUN', 'new RUN', 'REPLY', 'job', '*orphan', 'takes effect', 'discarded'],
@@ -88,7 +88,7 @@ export const lesson: Lesson = {
       aliases: ['done-and-dead', 'too-late'],
       from: CALLED,
       at: { ms: 295 },
-      text: 'The slow server receives RUN three times, and filters duplicates. At its third timeout, A gives up.',
+      text: 'The slow server receives RUN three times, and filters duplicates. A is about to give up, at its third timeout.',
       note: 'Giving up is a decision of A’s alone, and S is not told of it. A could send a message to cancel the job, but that message might be lost, or arrive after the job has taken effect.\n\nThe duplicate filter does not protect a program that simply calls again after the error. The new call has a new sequence number, so S would run the job a second time.',
       show: TO_SCALE,
       ask: 'executed',
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RETURNED,
       text: 'Now the job takes 450 ms, and S’s kernel answers each retry with REPLY-PENDING, which means “still working”.\n\nThis **heartbeat** sets A’s count of retries back to 0.\n\nSo A waits as long as the job takes, and the call returns.',
-      note: 'Without heartbeats, A’s patience has to cover the longest job, so it notices a crash late. With them, it has to cover only the time that S’s kernel needs to answer, however long the job is.\n\nA heartbeat shows that the kernel is running, and not that the job is making progress. If the server is stuck in an endless loop, A waits forever unless it also sets a deadline for the whole call.',
+      note: 'Without heartbeats, A’s timeouts together have to cover the longest job, so it notices a crash late. With heartbeats, they have to cover only the time that S’s kernel needs to answer, however long the job is.\n\nA heartbeat shows that the kernel is running, and not that the job is making progress. If the server is stuck in an endless loop, A waits forever unless it also sets a deadline for the whole call.',
       show: HEARTBEATS,
       suggestions: [
         { label: 'Cut S off during the job', action: 'isolate', target: 'S', at: { ms: 150 } },
@@ -117,7 +117,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: HEARD,
       at: RETURNED,
-      show: { messages: [...HEARTBEATS.messages, 'timeout'] },
+      show: HEARTBEATS,
       text: 'This time, A hears only one heartbeat.\n\nS crashes, and two retries go unanswered.\n\nThe call fails. It is still only a suspicion, because a broken network would look the same.',
       ties: [
         { sentence: 'S crashes', at: S_CRASHES, highlight: ['crashed'] },

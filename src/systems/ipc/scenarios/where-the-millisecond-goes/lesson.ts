@@ -11,7 +11,6 @@ const BUDGET = { figures: ['budget'], show: { cards: false } }
 const BASELINE = { run: 'ethernet', at: RETURNED, place: 'below' } as const
 const SENT = { kind: 'packetOut' }
 const ARRIVED = { kind: 'change:buffersUsed', entity: 'S/interface', where: { after: 0 } }
-const COSTS = { protocol: 'protocol', hardware: 'hardware', scheduling: 'scheduling' }
 
 export const lesson: Lesson = {
   runs: [
@@ -21,6 +20,7 @@ export const lesson: Lesson = {
   ],
   story: [
     step('request', 'What makes a remote call slow?', {
+      aliases: ['answer'],
       from: CALLED,
       at: REPLIED,
       text: 'Client A makes a **null RPC**: server S does no work and replies at once.\n\nThe call still takes **{metric:nullRpcMs}**, all of it overhead. Where does that time go?',
@@ -50,7 +50,7 @@ export const lesson: Lesson = {
     step('leg', 'Would a faster network help?', {
       aliases: ['null-call'],
       at: SENT,
-      text: 'The reply has the same costs as the request. Above, the Ethernet is replaced with a network that takes no time at all.',
+      text: 'The reply has the same costs as the request. Above, the Ethernet is replaced with a network that takes almost no time.',
       note: 'The hardware takes 0.4 ms of the 1.4 ms, or 29%, and removing it cannot save more than that. This is **Amdahl’s law**: if a part takes a fraction f of the time, improving only that part makes the whole at most 1 / (1 − f) times as fast. Here the limit is 1.4 times.',
       ...BUDGET,
       compare: { ...BASELINE, at: RECEIVED },
@@ -58,18 +58,10 @@ export const lesson: Lesson = {
       ask: 'free-wire',
       from: CALLED,
     }),
-    step('answer', 'The three costs add up', {
-      at: REPLIED,
-      text: 'Back on the Ethernet, the reply pays for protocol, hardware and scheduling, just as the request did.\n\nNone of them overlap, so they add up to the **{metric:nullRpcMs}** of the call.',
-      ...BUDGET,
-      from: RECEIVED,
-      ties: [{ sentence: 'None of', at: REPLIED }],
-      keywords: COSTS,
-    }),
     step('heavyweight', 'Software can cost far more', {
       run: 'heavyweight',
       at: RETURNED,
-      text: 'Above, scheduling takes ten times as long, as it may for a process with its own address space.\n\nThe call takes **{metric:nullRpcMs}** on the same Ethernet. This is why fast RPC systems use lightweight processes, or threads.',
+      text: 'Both runs now use the Ethernet. Above, scheduling takes ten times as long, as it may for a process with its own address space.\n\nThat call takes **{metric:nullRpcMs}**. This is why fast RPC systems use lightweight processes, or threads.',
       note: 'Threads of one program share an address space, so a switch between them changes little more than the registers. A switch to another address space also changes the memory mapping, and the processor may have to refill its caches afterwards. The factor of ten is an assumption of this lesson. It raises each of the two switches from 0.25 ms to 2.5 ms.',
       ...BUDGET,
       compare: BASELINE,

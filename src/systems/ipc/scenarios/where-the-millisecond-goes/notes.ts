@@ -16,7 +16,7 @@ export const notes: Notes = {
       question: 'Why not use a general-purpose protocol for these calls?',
       answer:
         'Such a protocol also handles routing, fragmentation and byte streams, which a small call on one cable does not need. Suppose that it takes 2 ms per message. The call then takes 4.9 ms, of which 4 ms are spent in the protocol.',
-      step: 'answer',
+      step: 'scheduling',
       suggestion: { label: 'Use a general-purpose protocol', set: { protocolMicros: 2000 } },
       facts: [
         metricIs('nullRpcMs', '>', 4.89),
@@ -29,7 +29,7 @@ export const notes: Notes = {
       question: 'What if the processors were five times as fast?',
       answer:
         'Protocol and scheduling would each take 50 µs per message, and the call would take 0.6 ms. That is only a little more than twice as fast, because the hardware’s time has not changed.',
-      step: 'answer',
+      step: 'scheduling',
       suggestion: {
         label: 'Make the software five times as fast',
         set: { protocolMicros: 50, schedulingMicros: 50 },

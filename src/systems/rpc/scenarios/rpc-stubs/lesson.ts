@@ -124,14 +124,14 @@ export const lesson: Lesson = {
       metric: 'remoteResultState',
       choices: [
         answer(
-          'It executes the new call',
+          'It executes it, because the call is new',
           '=',
           'same-as-local',
           'The call is new, but S cannot know that, because the reboot has erased its record of earlier calls.',
         ),
-        answer('It refuses the call', '=', 'stale-binding'),
+        answer('It refuses it, because it might be a repeat', '=', 'stale-binding'),
         answer(
-          'It ignores the call',
+          'It ignores it, as meant for another server',
           '=',
           'no-answer',
           'S is running again, and silence would only make A keep retransmitting a call that cannot succeed.',

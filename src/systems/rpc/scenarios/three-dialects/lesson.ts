@@ -119,7 +119,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RETURNED,
       show: PAIR,
-      text: 'This client makes only one call. It sends an ACK only when it gets the same RESULT twice.',
+      text: 'This client makes only one call, and it sends no ACK unless it is asked for one.',
       note: 'The protocol is designed for calls that follow each other quickly, and makes that case the cheapest. It pays for the two extra packets only when the client pauses for longer than the server’s timeout, here 100 ms. The client already has its result by then, so they do not delay the call.',
       suggestions: [],
       ask: 'packets',
@@ -165,7 +165,7 @@ export const lesson: Lesson = {
         answer('Four', '=', 4),
       ],
       because:
-        'The server hears nothing for 100 ms, so it sends its RESULT again.\n\nOnly then does an ACK free the saved reply.',
+        'The server hears nothing for 100 ms, so it asks by sending its RESULT again.\n\nOnly then does an ACK free the saved reply.',
       reveal: {
         to: RELEASED,
         ties: [
@@ -177,23 +177,23 @@ export const lesson: Lesson = {
     },
     {
       id: 'crash',
-      question: 'The client times out, and asks about its request. What does it learn?',
+      question: 'The client times out, and asks about its request. How does the call end?',
       run: 'reboot',
       metric: 'clientOutcomeState',
       choices: [
         answer(
-          'It was certainly executed',
+          'It returns the saved reply',
           '=',
           'executed',
-          'We can see that it was, but the only evidence was the saved reply, which the reboot has erased.',
+          'The saved reply was only in the server’s memory, which the reboot has erased.',
         ),
         answer(
-          'It was not executed: there is no record',
+          'It fails, and is known to be safe to repeat',
           '=',
           'surely-not-executed',
           'The server has no record of the request, but after a reboot that does not show that it never executed it.',
         ),
-        answer('It may have been executed', '=', 'maybe-executed'),
+        answer('It fails, and its effect is unknown', '=', 'maybe-executed'),
       ],
       because:
         'The saved reply is gone, so the server refuses any call from before its reboot as STALE.\n\nA crash just before execution would look the same.',

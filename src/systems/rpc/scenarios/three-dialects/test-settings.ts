@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   scale: { requests: 20 },
   otherAnswers: [
     { prediction: 'packets', parameters: { requests: 5 }, answer: /^Two/ },
-    { prediction: 'crash', parameters: { dialect: 'all' }, answer: /certainly executed/ },
+    { prediction: 'crash', parameters: { dialect: 'all' }, answer: /saved reply/ },
   ],
   outage: [
     {
