@@ -131,9 +131,9 @@ test('intentions-list: a write of the flag gets its row only when the disk shows
   expect([...seen]).toEqual([undefined, 'set flag', 'clear flag'])
 })
 
-test('occam-channels: T4 is still in its output when the first step says so', async () => {
+test('occam-channels: T4 is still computing when the first step says so', async () => {
   expect(labelsOf(await slideOf('occam-channels', 'problem'))).toEqual(
-    expect.arrayContaining(['output to T1: blocked', 'input from T3', 'output to T4: blocked']),
+    expect.arrayContaining(['computing', 'input from T3', 'output to T4: blocked']),
   )
 })
 

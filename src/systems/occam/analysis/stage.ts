@@ -1,5 +1,5 @@
 /** The stage of a ring of four: each Transputer shows its program, and how far each statement has come. */
-import type { Chip, Lesson } from '../../../analysis/api.ts'
+import { argumentsOf, type Chip, type Lesson } from '../../../analysis/api.ts'
 
 type Direction = 'input' | 'output'
 
@@ -43,6 +43,15 @@ function describeProgram(
   }
 }
 
+/** The last Transputer may compute before its first statement. */
+function describeComputing(lesson: Lesson): void {
+  const last = lesson.processes('occam-node').at(-1)
+  if (last === undefined || !Number(argumentsOf(lesson, last).computeMicros)) return
+  lesson.row(0, last, 'deadlock', [{ text: 'computing', tone: 'pending' }], { stageOnly: true })
+  const first = lesson.records('occamWaits').find(({ entity }) => entity === last)
+  if (first) lesson.row(first, last, 'deadlock', [], { stageOnly: true })
+}
+
 export function describeStage(lesson: Lesson, hosts: readonly string[], order: string): void {
   const next = (i: number): string => hosts[(i + 1) % hosts.length] ?? ''
   lesson.stage({
@@ -69,6 +78,7 @@ export function describeStage(lesson: Lesson, hosts: readonly string[], order: s
       },
     ],
   })
+  describeComputing(lesson)
   for (const [i, host] of hosts.entries())
     describeProgram(
       lesson,

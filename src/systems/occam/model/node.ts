@@ -3,6 +3,7 @@ import {
   type Arguments,
   arg,
   Because,
+  Compute,
   Emit,
   IfLost,
   openPort,
@@ -17,6 +18,7 @@ export const NODE_ARGS = {
   shape: arg.oneOf(['ring', 'grid'], 'exchange on a ring, or matrix product on a torus', 'ring'),
   side: arg.number('nodes along one side of the grid', 2),
   rounds: arg.number('repetitions', 1),
+  computeMicros: arg.number('work of the last node before it communicates, µs', 0),
   buffers: arg.oneOf(
     ['none', 'one', 'all'],
     'buffer processes in each ring, row and column',
@@ -128,6 +130,7 @@ export function* runNode(args: Arguments<typeof NODE_ARGS>, self: Pid): Program 
       sum += flows.reduce((product, { value }) => product * value, 1)
     }
   }
+  if (me === nodes.length - 1 && args.computeMicros > 0) yield* Compute(args.computeMicros * 1000)
   yield* transputer.run(parallel([work(), ...buffers]))
   yield* Emit('occamFinished', { result: sum })
   yield* Because('finishes without deadlock', ORDERS[args.order])

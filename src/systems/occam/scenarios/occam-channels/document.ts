@@ -66,7 +66,7 @@ export const occamChannels = scenarioDocument({
   })),
   processes: upTo(16).map((i) =>
     process(`T${i + 1}.node${i + 1}`, 'occam-node', {
-      args: bound('order', 'shape', 'side', 'buffers', 'rounds'),
+      args: bound('order', 'shape', 'side', 'buffers', 'rounds', 'computeMicros'),
       when: needs(i),
     }),
   ),

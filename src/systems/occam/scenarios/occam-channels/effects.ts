@@ -12,6 +12,11 @@ import {
 import { is, metricIs } from '../../../../document/shorthand.ts'
 
 export const effects: readonly Effect[] = [
+  whenChanged(
+    'computeMicros',
+    [follows('makespanMs')],
+    'A channel makes the earlier of its two ends wait, so one Transputer’s work also holds up its neighbours.',
+  ),
   whenSet(
     'order',
     'output-first',

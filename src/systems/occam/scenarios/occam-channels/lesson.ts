@@ -9,8 +9,8 @@ const STAGE = { figures: ['topology'] }
 const BLOCKED = { blocked: 'output*blocked' }
 const input = (host: string) => ({ kind: 'occamInput', entity: `${host}.*` })
 const waits = (nth: number) => ({ kind: 'occamWaits', nth })
-/** T3’s DATA has arrived, and T4 is still blocked in its own output. */
-const STILL_BLOCKED = { ms: 0.015 }
+/** T3’s DATA has arrived, and T4 is still computing. */
+const STILL_BLOCKED = { ms: 0.035 }
 const CRASH = { label: 'Crash T3', action: 'crash', target: 'T3', at: waits(1) } as const
 const MULTIPLY = { label: 'Multiply 3 × 3 matrices', set: { order: 'par', shape: 'grid', side: 3 } }
 const FINISHED = { kind: 'occamFinished', nth: -1 }
@@ -19,6 +19,7 @@ const BUFFER = { label: 'Add one buffer process', set: { buffers: 'one' } }
 
 export const lesson: Lesson = {
   runs: [
+    run('busy', 'T4 computes first', { overrides: { computeMicros: 40 } }),
     run('seq', 'SEQ: output, then input', { overrides: { order: 'output-first' } }),
     run('reversed', 'SEQ, but T1 inputs first', { overrides: { order: 'one-reversed' } }),
     run('par', 'PAR: output and input at once'),
@@ -27,24 +28,23 @@ export const lesson: Lesson = {
     step('problem', 'An output waits for its input', {
       aliases: ['waits'],
       ...STAGE,
-      run: 'reversed',
+      run: 'busy',
       from: waits(1),
       at: STILL_BLOCKED,
-      formerlyAt: [{ ms: 0.02 }],
-      show: { machines: ['T1', 'T3', 'T4'] },
-      text: 'Four processors, called Transputers, run Occam programs in a ring. Each **outputs** (sends) a value and **inputs** (receives) one. T3 outputs DATA to T4. It arrives, but T4 has not reached its input, because its own output still waits for T1’s ACK. A **synchronous channel** has no buffer, so T3 stays blocked.',
+      show: { machines: ['T3', 'T4'] },
+      text: 'Four processors, called Transputers, run Occam programs in a ring. Each **outputs** (sends) a value and **inputs** (receives) one, here in parallel. T3 outputs DATA to T4. It arrives, but T4 is still computing, so the link holds the value. On a **synchronous channel**, T3’s output stays blocked meanwhile.',
       highlight: ['DATA', 'T3: output*'],
-      ties: [{ sentence: 'It arrives', at: input('T1') }],
-      keywords: { ...BLOCKED, DATA: 'DATA', ACK: 'ACK' },
+      ties: [{ sentence: 'It arrives', at: STILL_BLOCKED }],
+      keywords: { ...BLOCKED, DATA: 'DATA' },
     }),
     step('input', 'The input releases the sender', {
       ...STAGE,
-      run: 'reversed',
+      run: 'busy',
       historyFrom: waits(1),
       from: STILL_BLOCKED,
       at: { kind: 'occamOutput', entity: 'T3.*' },
       show: { machines: ['T3', 'T4'] },
-      text: 'When its own output is done, T4 reaches its input. It takes the value, and sends an ACK. Only then is T3’s output done, and T3 can go on.',
+      text: 'T4 finishes its work, and reaches its input. It takes the value, and sends an ACK. Only then is T3’s output done. Such a meeting of sender and receiver is called a **rendezvous**.',
       note: 'The ACK means that the receiving process has taken the value, not merely that the value has arrived. A completed output thus tells the sender how far the receiver has got: the channel synchronizes the two as well as carrying data. A sender can never run ahead, so there is no queue to allocate and none that can overflow.',
       highlight: ['DATA', 'ACK'],
       ties: [
@@ -62,7 +62,7 @@ export const lesson: Lesson = {
       aliases: ['deadlock'],
       at: { ms: 0 },
       ...STAGE,
-      text: 'Now all four run the same sequence of statements, a **SEQ**: first output to the next Transputer, and then input from the previous one.',
+      text: 'Now nobody computes, and all four run their two statements in sequence, a **SEQ**: first output to the next Transputer, and then input from the previous one.',
       ask: 'all-output',
       suggestions: [BUFFER],
     }),
@@ -90,7 +90,7 @@ export const lesson: Lesson = {
       run: 'par',
       from: { ms: 0 },
       at: END,
-      text: 'In a **PAR**, the input and the output are concurrent processes. Every input is ready even while the output is blocked, so there is no cycle. All four Transputers take their DATA at once, and each sends its ACK.',
+      text: 'In a **PAR**, as at the start, the input and the output are concurrent processes. Every input is ready even while the output is blocked, so there is no cycle. All four Transputers take their DATA at once, and each sends its ACK.',
       suggestions: [],
       highlight: ['DATA', 'ACK'],
       ties: [
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       show,
       compare: { run: 'par', from: waits(1), at: END, place: 'below' },
       text: 'With one Transputer reversed, the outputs complete one after another.\n\nWith PAR, all four complete together, and the exchange takes about half as long.',
-      suggestions: [MULTIPLY],
+      suggestions: [MULTIPLY, CRASH],
     }),
     step.withoutButtons('product', 'A systolic matrix product', {
       at: END,

@@ -29,6 +29,11 @@ export const parameters: readonly Parameter[] = [
       'A buffer process holds one value, so a sender can continue before its neighbour is ready.',
     values: { none: 'none', one: 'one per ring', all: 'one per channel' },
   }),
+  numberParameter('computeMicros', 'Work before the exchange', [0, 0, 100], {
+    description: 'The last Transputer computes for this long before it outputs or inputs anything.',
+    unit: 'µs',
+    added: ['computeMicros'],
+  }),
   numberParameter('rounds', 'Rounds', [1, 1, 20], {
     description: 'The Transputers repeat the exchange or the matrix product this many times.',
   }),
