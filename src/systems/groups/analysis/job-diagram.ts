@@ -5,6 +5,8 @@ import { argumentsOf, hostName, NONE, servesCalls } from '../../../analysis/api.
 import { machinesIn } from '../../../trace/run-inputs.ts'
 import { describeWork, multicastsOf } from './job-work.ts'
 
+const GROUP = 'Process group of the job'
+
 const TONES = {
   running: 'reply',
   'not in the job': 'muted',
@@ -313,6 +315,15 @@ function addFigures(lesson: Lesson, members: readonly Member[]): void {
   }))
 }
 
+/** By hand, the group's outline follows the joins and departures. */
+function outlineMembers(lesson: Lesson): void {
+  const departures = lesson.records('left')
+  for (const { index, member } of lesson.records('joined')) {
+    const end = departures.find((each) => each.index > index && each.member === member)
+    lesson.member(index, end, member, GROUP)
+  }
+}
+
 export function describeLesson(lesson: Lesson): void {
   lesson.work((work) => describeWork(lesson, work))
   lesson.omit('variables', 'groups', 'timeouts', 'states')
@@ -326,7 +337,8 @@ export function describeLesson(lesson: Lesson): void {
     ...lesson.records('isolated').flatMap(({ machines }) => machinesIn(machines)),
   ])
   for (const { name } of lesson.setup.hosts) if (!used.has(name)) lesson.node(name, { card: false })
-  if (!workers.some(isByHand)) lesson.group('Process group of the job', [...masters, ...workers])
+  if (workers.some(isByHand)) outlineMembers(lesson)
+  else lesson.group(GROUP, [...masters, ...workers])
   for (const process of [...workers, ...masters]) lesson.role(process, 'host')
   for (const process of lesson.processes('job-operator')) lesson.role(process, 'operator')
   for (const record of lesson.records('jobEnded')) {

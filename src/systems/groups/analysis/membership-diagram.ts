@@ -7,6 +7,7 @@ import { describeWork } from './membership-work.ts'
 
 const NAMES: Readonly<Record<string, string>> = { 'GROUP-QUERY': 'PROBE', 'GROUP-HERE': 'EXISTS' }
 const MEMBERS: readonly unknown[] = ['founder', 'joiner']
+const SENDER = 'group-sender'
 
 /** Names a machine's side of each partition that is in force at a record. */
 function sideAt(lesson: Lesson, at: number, host: string): string {
@@ -56,7 +57,10 @@ export function nameMessages(lesson: Lesson): void {
   lesson.nameMessages(({ type, program, request, entity }) => {
     if (redrawn.has(entity)) return null
     if (request === '' && type === 'REPLY') return 'ACK'
-    if (!MEMBERS.includes(program) || (type !== 'SEND' && type !== 'REPLY')) return NAMES[type]
+    if (program === SENDER && request !== 'read' && (type === 'SEND' || type === 'REPLY'))
+      return type === 'SEND' ? { label: 'MESSAGE', tone: 'group' } : type
+    if (![...MEMBERS, SENDER].includes(program) || (type !== 'SEND' && type !== 'REPLY'))
+      return NAMES[type]
     if (request === 'read') return type === 'SEND' ? 'GET ID' : 'ID'
     if (type === 'REPLY') return null
     return request === 'add' ? 'JOINED' : 'LEFT'
@@ -104,6 +108,18 @@ function describeTables(lesson: Lesson): void {
     else if (record.reason !== 'crash') lesson.mark(record, host, 'leave', 'muted')
     if (record.type === 'joined' && table.length === 1) describeMembership(lesson, record)
   }
+}
+
+/** The members to which a kernel hands the sender's message. */
+function describeDeliveries(lesson: Lesson): void {
+  const messages = new Set(
+    lesson.packets
+      .filter(({ program, request }) => program === SENDER && request !== 'read')
+      .map(({ exchange }) => exchange),
+  )
+  for (const { index, entity, receiver } of lesson.records('received'))
+    if (messages.has(entity))
+      lesson.mark(index, receiver, `to ${lesson.trace.localName(receiver)}`, 'strong')
 }
 
 /** Each change of the founder's list, with the process whose request caused it. */
@@ -229,6 +245,7 @@ export function describeLesson(lesson: Lesson): void {
   }
   nameMessages(lesson)
   describeTables(lesson)
+  describeDeliveries(lesson)
   for (const record of lesson.records('controlled')) {
     const [name, { operation }] = [trace.localName(record.target), record]
     const text = `${name} ${operation.replace(/e?$/, 'ed')}`

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
+import { stage } from '../../../testing/staged.ts'
 
 test.each([
   ['nobody-holds-the-list', 'crash', 'worker: stale | worker2: stale | helper |'],
+  ['nobody-holds-the-list', 'message', 'to worker2'],
   ['first-reply', 'sent', 'S3 | x = 1 | has #1'],
   ['first-reply', 'answer to missed', 'S3 | x = 1 | missed #1'],
   ['k-of-n-replies', 'answer to twice', 'R2 | x = 2 | #1 twice'],
@@ -13,4 +15,12 @@ test.each([
   ['reply-implosion', 'taken', 'receive buffers | M6 | M5'],
 ])('%s, %s: the picture says “%s”', async (lesson, slide, texts) => {
   expect(await textsOfSlide(lesson, slide)).toContain(texts)
+})
+
+test('by hand, the job’s outline follows its members', async () => {
+  const { run } = await stage('job-as-a-group', 1000, 'O:create 2', { restart: 'on' })
+  const outlined = run.model.cards.filter(({ memberships }) =>
+    memberships?.some(({ group }) => group === 'Process group of the job'),
+  )
+  expect(outlined.map(({ name }) => name)).toEqual(['W1', 'W2'])
 })

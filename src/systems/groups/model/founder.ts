@@ -71,6 +71,14 @@ export function* joiner(founding: Pid, rate: number, times: number): Program {
   yield* standBy(NO_PROCESS)
 }
 
+/** Sends one message to the group, of which it knows only the identifier. */
+function* groupSender(founding: Pid): Program {
+  const told = yield* Send(founding, message(Request.read))
+  if (!told.message) return yield* Note('The founder does not answer.')
+  yield* Send(told.message.value as Pid, message(Request.areYouAlive))
+  yield* standBy(NO_PROCESS)
+}
+
 const FOUNDER_ARGS = {
   group: arg.oneOf(
     ['open', 'restricted'],
@@ -105,4 +113,10 @@ export const joinerProgram = defineProgram({
       members: args.running('joiner').filter((each) => logicalHostOf(each) === logicalHostOf(self)),
       keeper: args.founder,
     }),
+})
+
+export const groupSenderProgram = defineProgram({
+  name: 'group-sender',
+  args: { founder: arg.process('the process that provides the group identifier') },
+  create: (args) => groupSender(args.founder),
 })

@@ -1,5 +1,5 @@
 import type { ProgramDefinition } from '../../../kernel/api.ts'
-import { founderProgram, joinerProgram } from './founder.ts'
+import { founderProgram, groupSenderProgram, joinerProgram } from './founder.ts'
 import { askerProgram, memberProgram } from './group.ts'
 import { jobOperatorProgram } from './job-operator.ts'
 import { launcherProgram } from './launcher.ts'
@@ -16,6 +16,7 @@ export const programs: readonly ProgramDefinition[] = [
   questionerProgram,
   founderProgram,
   joinerProgram,
+  groupSenderProgram,
   launcherProgram,
   replicaProgram,
   echoProgram,

@@ -9,6 +9,8 @@ export const notes: Notes = {
   readFirst: ['multicast-or-unicast', 'lost-reply'],
   assumptions:
     'Each interface may lose a frame independently of the others, so one multicast can reach some members and not others. The lesson depends on this: it would look different if a frame always reached everyone or no one. The replicas take a random time to reply, and never talk to one another.',
+  history:
+    'The V kernel of 1983 had a Send to one process, which it retransmitted until the reply came. But many services, such as the file service, were provided by several servers. Cheriton and Zwaenepoel’s paper of 1985 extended V’s communication to groups of processes, so that a program could use the network’s multicast to reach them.',
   questions: [
     {
       question: 'What happens to the ACKs that arrive after the first?',

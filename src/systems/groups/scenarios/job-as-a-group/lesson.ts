@@ -49,7 +49,7 @@ export const lesson: Lesson = {
       run: 'small',
       from: { ms: 0 },
       at: { ms: 10.5 },
-      text: 'A master and three workers run a parallel search. The master gives TASK 1 to the worker beside it, and sends the next two to W2 and W3.\n\nHow can operator O stop such a job? All four processes join one **process group**, whose identifier names the whole job.',
+      text: 'A master and three workers run a parallel search. The master gives the first task to its local worker, and sends a TASK to each of the other two.\n\nHow can operator O stop such a job? All four processes join one **process group**, whose identifier names the whole job.',
       note: 'The job’s processes start on whichever machines are free, and more may be added while it runs. The group’s identifier stays the same throughout, so O can address the job without knowing where its parts are. The group consists of processes, not machines: a kernel acts only on the members, and leaves its other processes alone.',
       show: { messages: ['TASK*'], lanes: LANES },
       ties: [{ sentence: 'The master', at: { kind: 'replied' } }],

@@ -94,7 +94,7 @@ export const lesson: Lesson = {
           3,
           'That is one round trip, but A has only one CPU, which cannot handle four replies at the same time.',
         ),
-        answerBetween('About 3.8 ms', 3, 4.8),
+        answerBetween('About 4 ms', 3, 4.8),
         answerBetween(
           'About 5.8 ms',
           4.801,
@@ -109,7 +109,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The round trips overlap, as they would if A sent four unicasts without waiting. But A’s CPU handles the replies one by one, so three more add about 1.5 ms.',
+        'The round trips overlap, as they would if A sent four unicasts without waiting. But A’s CPU handles the replies one by one, so the other three add over 1.5 ms.',
       reveal: {
         to: ANSWERED,
         ties: [{ sentence: 'But A’s', at: FIRST_REPLY }],

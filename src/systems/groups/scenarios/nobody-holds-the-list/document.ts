@@ -76,7 +76,7 @@ export const nobodyHoldsTheList = scenarioDocument({
   byHand: {
     readyMs: CREATED_MS + 30,
     values: { processes: 'started', group: 'open' },
-    unused: ['place', 'list', 'joinRate', 'numbers'],
+    unused: ['place', 'list', 'joinRate', 'numbers', 'sender'],
     buttons: [
       { label: 'Send to the group', calls: ['D:multicast'] },
       { label: 'Add a member', calls: ['C:add', 'B:add', 'A:add', 'D:add'] },
@@ -104,6 +104,12 @@ export const nobodyHoldsTheList = scenarioDocument({
   ],
   processes: [
     ...LESSON_PROCESSES.map((each) => ({ ...each, when: [OF_LESSON] })),
+    process('D.sender', 'group-sender', {
+      user: 'ann',
+      args: { founder: { process: 'founder' } },
+      startMs: 850,
+      when: [OF_LESSON, is('sender', 'yes')],
+    }),
     launcher('A', 'ann', 'creator', 0),
     launcher('B', 'ann', 'member', CREATED_MS),
     launcher('C', 'ann', 'none', 0),

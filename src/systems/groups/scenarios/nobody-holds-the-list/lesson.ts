@@ -7,10 +7,11 @@ const JOINED = { ms: 850 }
 const END = { kind: 'runEnd' }
 const PROBING = ['PROBE', 'EXISTS', 'timeout', '* joins', 'creates *']
 const FIRST_GROUP = ['A', 'B', 'C']
-const MEMBERSHIP = { messages: ['* joins', 'creates *'] }
 const FOUNDED = { kind: 'joined', where: { member: 'A.*' } }
 const HELPER_PROBES = { kind: 'sendOpen', entity: 'C.helper/query1' }
 const HELPER_JOINS = { kind: 'joined', where: { member: 'C.*' } }
+const SENDS = { kind: 'sendOpen', entity: 'D.sender/send2' }
+const DELIVERED = { kind: 'received', entity: 'D.sender/send2', nth: -1 }
 const NO_LIST = { list: 'no' }
 const TABLES = { figures: ['tables'], show: { machines: FIRST_GROUP } }
 const crashOf = (host: string) => ({
@@ -23,6 +24,7 @@ const ONE_TABLE =
 export const lesson: Lesson = {
   runs: [
     run('usual', 'The members have joined', { overrides: NO_LIST }),
+    run('message', 'D sends a message to the group', { overrides: { ...NO_LIST, sender: 'yes' } }),
     run('listed', 'The founder keeps a list'),
     run('later', 'Host B has crashed, and no other table has changed', { overrides: NO_LIST }),
     run('partitioned', 'D is partitioned from the others', {
@@ -38,9 +40,8 @@ export const lesson: Lesson = {
       run: 'usual',
       from: { ms: 150 },
       at: JOINED,
-      show: MEMBERSHIP,
+      figures: ['tables'],
       text: 'Processes on several hosts form a group, without any membership server. Each kernel’s table lists only the members on **its own host**. The group has four members, and no host knows them all.',
-      note: 'A sender does not need to know the members. It multicasts one frame that carries the group’s identifier. Each kernel that receives it looks the identifier up in its own table, and delivers the message to the members that it finds there. B’s kernel would hand that one frame to both workers.\n\nThe membership is thus the union of all the tables, and no machine ever has to compute it.',
       ties: [
         { sentence: 'Each kernel', at: FOUNDED },
         { sentence: 'The group has', at: HELPER_JOINS },
@@ -83,6 +84,17 @@ export const lesson: Lesson = {
       note: 'The PROBE does not announce the new member, and the hosts that answer record nothing. C asks only to learn that the group exists, and which user it is restricted to, if any. A kernel that already has a member knows both, so it can admit another without any message.\n\nEach join changes one table, so joins on different hosts need no lock and no agreed order.',
       ties: [{ sentence: 'One answer', at: HELPER_JOINS, highlight: ['C: Table'] }],
       keywords: { PROBE: 'PROBE', EXISTS: 'EXISTS' },
+    }),
+    step('message', 'A message needs no list', {
+      run: 'message',
+      from: SENDS,
+      at: DELIVERED,
+      show: { messages: ['MESSAGE', 'to *'] },
+      text: 'Suppose that a process on D, which knows only the identifier, multicasts a MESSAGE to the group. Each kernel delivers it to the members in its own table. One frame thus reaches all four, including both workers on B.',
+      note: 'The membership is the union of all the tables, and no machine ever has to compute it. A host that has a member tells its interface to listen to the group’s address, so the network finds the hosts, and each kernel finds the processes. The sender need not be a member.',
+      ties: [{ sentence: 'Each kernel', at: DELIVERED, highlight: ['B: Table'] }],
+      keywords: { MESSAGE: 'MESSAGE' },
+      suggestions: [],
     }),
     step('predict', 'What if a host crashes?', {
       historyFrom: HELPER_PROBES,
