@@ -9,6 +9,7 @@ import { shadeWait } from './sequence/waits.ts'
 import { Shapes } from './shapes.tsx'
 import { centreOf, Sketch } from './sketch.ts'
 import { drawBolt } from './stage/bodies.ts'
+import { drawLink } from './stage/lines.ts'
 import { TONES } from './tones.ts'
 import './legend.css'
 
@@ -36,6 +37,11 @@ export const ENTRIES: Readonly<Record<string, Draw>> = {
   Multicast: (sketch) => {
     for (const y of [6, 22]) sketch.arrow([4, 14], [80, y], 'group')
   },
+  'Fixed link, which is not a message': (sketch) =>
+    drawLink(sketch, [
+      [4, 14],
+      [80, 14],
+    ]),
   Retransmission: arrow('request', { dashed: true }),
   'Lost message': failure('lost'),
   'Message refused by its receiver': failure('refused'),

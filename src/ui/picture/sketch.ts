@@ -87,6 +87,9 @@ export interface Target {
   }
 }
 
+/** How far the ring of a highlight reaches beyond its box. */
+export const RING = 4.25
+
 /** The highlight patterns that a thing matches. */
 type Matches = readonly string[]
 
@@ -244,7 +247,7 @@ export class Sketch {
   /** An outline in ink around the box, so that what is inside keeps its colours. The gap sets it off from a box of its own colour. */
   highlight(box: Box, matches: Matches, radius = 4): void {
     if (matches.length === 0) return
-    this.rect(grown(box, 3.25), { stroke: 'ink', weight: 2 }, radius + 3.25)
+    this.rect(grown(box, RING - 1), { stroke: 'ink', weight: 2 }, radius + RING - 1)
     this.highlights.push({ matches, box })
   }
 

@@ -1,5 +1,13 @@
 /** Places the label of a message that has arrived or failed, clear of the other messages. */
-import { type Box, boxAround, distanceTo, overlap, type Point, type Sketch } from '../sketch.ts'
+import {
+  type Box,
+  boxAround,
+  clamp,
+  distanceTo,
+  overlap,
+  type Point,
+  type Sketch,
+} from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import type { Flight } from './flights.ts'
 import { TYPE } from './kit.ts'
@@ -8,6 +16,9 @@ import { distance, lengthOf, travelled } from './routes.ts'
 const HEIGHT = 26
 /** The parts of an arrow's length at which its label may stand, from the best. */
 const PLACES = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2]
+/** How far a label stands beside its arrow, where 1 just clears it. A crowded arrow has more choices. */
+const SIDES = [0, 1]
+const WIDE_SIDES = [...SIDES, 0.5, -0.5, -1]
 const SAMPLE_GAP = 10
 /** The size of an arrowhead or a cross. */
 const TIP = 20
@@ -19,6 +30,9 @@ const SIGN_SHIFTS = [0, 0.5, -0.5, 1, -1]
 const drawnRoute = ({ route, part, fate }: Flight): Point[] => travelled(route, fate ? part : 1)
 const pointAt = (route: readonly Point[], part: number): Point =>
   travelled(route, part).at(-1) as Point
+
+export const tipsOf = (flights: readonly Flight[]): Box[] =>
+  flights.map((each) => boxAround(pointAt(drawnRoute(each), 1), TIP, TIP))
 
 function samplesOf(flight: Flight): Box[] {
   const route = drawnRoute(flight)
@@ -43,31 +57,36 @@ function placesBySign({ route, part, fate }: Flight, width: number): Box[] {
   )
 }
 
-/** The label lies on its arrow, or else on the side that faces away from the opposite direction. */
+/** The label lies on its arrow, or else on the side that faces away from the opposite direction. With `mayCross` it may cover a little of other arrows, but no tip. */
 export function clearLabel(
   sketch: Sketch,
   flight: Flight,
+  text: string,
   flights: readonly Flight[],
   obstacles: readonly Box[],
+  mayCross: boolean,
 ): Box | undefined {
   const route = drawnRoute(flight)
   const [start, end] = [pointAt(route, 0), pointAt(route, 1)]
   const length = distance(start, end) || 1
   const [dx, dy] = [(start[1] - end[1]) / length, (end[0] - start[0]) / length]
-  const width = textWidth(flight.item.label, TYPE) + 12
+  const width = textWidth(text, TYPE) + 12
   const [asideX, asideY] =
     Math.abs(dx) > 0.4 ? [Math.sign(dx) * (width / 2 + 6), 0] : [0, Math.sign(dy) * HEIGHT]
-  const taken = [
-    ...obstacles,
-    ...flights.map((each) => boxAround(pointAt(drawnRoute(each), 1), TIP, TIP)),
-    ...flights.filter((each) => each !== flight).flatMap(samplesOf),
-  ]
-  return [0, 1]
+  const taken = [...obstacles, ...tipsOf(flights)]
+  const shafts = flights.filter((each) => each !== flight).flatMap(samplesOf)
+  const covered = (box: Box): number => shafts.filter((each) => overlap(each, box)).length
+  const isFree = (box: Box): boolean =>
+    !taken.some((each) => overlap(each, box)) && !!sketch.firstFree([box])
+  const inside = (x: number): number => clamp(x, width / 2 + 1, sketch.width - width / 2 - 1)
+  const places = (mayCross ? WIDE_SIDES : SIDES)
     .flatMap((aside) =>
       PLACES.map((part) => pointAt(route, part)).map(([x, y]) =>
-        boxAround([x + aside * asideX, y + aside * asideY], width, HEIGHT),
+        boxAround([inside(x + aside * asideX), y + aside * asideY], width, HEIGHT),
       ),
     )
     .concat(placesBySign(flight, width))
-    .find((box) => !taken.some((each) => overlap(each, box)) && sketch.firstFree([box]))
+  return mayCross
+    ? places.filter(isFree).sort((a, b) => covered(a) - covered(b))[0]
+    : places.find((box) => covered(box) === 0 && isFree(box))
 }

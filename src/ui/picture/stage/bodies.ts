@@ -123,6 +123,14 @@ export function drawTimerRing(sketch: Sketch, box: Box, left: number): void {
   sketch.path(ring(left), { fill: 'timer' }, centreOf(box))
 }
 
+/** The room that the bolt takes on a crashed machine. */
+export const boltOn = ({ x, y, width }: Box): Box => ({
+  x: x + width - 23,
+  y,
+  width: 20,
+  height: 32,
+})
+
 /** The sign of a crash. */
 export function drawBolt(sketch: Sketch, at: Point): void {
   sketch.path(

@@ -14,6 +14,7 @@ import { reachOf } from '../failures.ts'
 import { gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
 import { boxAround, clamp, overlap, type Point } from '../sketch.ts'
+import { boltOn } from './bodies.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
 import { BEFORE_BREAK, partBeforeOutline } from './outlines.ts'
 import { forkOf, lengthOf, travelled } from './routes.ts'
@@ -44,7 +45,7 @@ const CROSS_ROOM = 56
 /** A failure begins to fade, and is gone, after this many times the duration of its message's flight. */
 const FADE = { from: 2, to: 8 }
 
-/** A cross on a machine that the message only passes would seem to be that machine's, so the message stops before it. */
+/** A cross on a machine that the message only passes would seem to be that machine's, so the message stops before it. It also stops before a crash's bolt. */
 function clearOfOthers(
   { slots }: StageLayout,
   route: readonly Point[],
@@ -53,7 +54,9 @@ function clearOfOthers(
 ): number {
   const others = slots.filter((slot) => !ends.some((end) => end.slot === slot))
   for (let part = reach; part > 0.1; part -= 0.02) {
-    const room = boxAround(travelled(route, part).at(-1) as Point, CROSS_ROOM, CROSS_ROOM)
+    const tip = travelled(route, part).at(-1) as Point
+    const room = boxAround(tip, CROSS_ROOM, CROSS_ROOM)
+    if (ends.some(({ box }) => overlap(boltOn(box), boxAround(tip, 18, 18)))) continue
     if (!others.some(({ body }) => overlap(body, room))) return part
   }
   return reach

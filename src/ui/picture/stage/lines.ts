@@ -4,7 +4,7 @@ import { partitionsAt } from '../../../analysis/lesson/cable.ts'
 import type { NetworkSetup } from '../../../trace/networks.ts'
 import { patternsOf, rateOf } from '../machines/topology.ts'
 import type { Moment } from '../moment.ts'
-import { along, boxAround, centreOf, type Sketch } from '../sketch.ts'
+import { along, boxAround, centreOf, type Point, pathThrough, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { LINE, TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
@@ -17,6 +17,24 @@ export const linesOf = ({ model }: Moment, { plan }: StageLayout): NetworkSetup[
   plan.layout === 'graph' && !plan.links
     ? (model.setup.networks ?? []).filter(({ attachments }) => attachments.length === 2)
     : []
+
+/** A fixed link is a pale band with a chevron, because a line with an arrowhead is a message. */
+export function drawLink(sketch: Sketch, route: readonly Point[]): void {
+  const [from, to] = route.slice(-2) as [Point, Point]
+  const length = distance(from, to)
+  if (length < 1) return
+  const [dx, dy] = [(to[0] - from[0]) / length, (to[1] - from[1]) / length]
+  const corner = (back: number, aside: number): Point => [
+    to[0] - dx * back - dy * aside,
+    to[1] - dy * back + dx * aside,
+  ]
+  sketch.path(pathThrough(...route), { stroke: 'line-strong', weight: 7, opacity: 0.6 })
+  sketch.path(pathThrough(corner(11, -7), corner(3, 0), corner(11, 7)), {
+    stroke: 'edge',
+    weight: 2,
+  })
+  sketch.signs.push(boxAround(corner(6, 0), 12, 12))
+}
 
 export function drawLines(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const cuts = partitionsAt(moment.model, moment.prefix).filter(({ isolated }) => !isolated)

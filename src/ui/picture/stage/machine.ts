@@ -6,7 +6,7 @@ import type { Moment } from '../moment.ts'
 import { boxAround, centreOf, grown, type Listed, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'
-import { cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from './bodies.ts'
+import { boltOn, cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from './bodies.ts'
 import { drawThing, LARGE_TYPE, TYPE } from './kit.ts'
 import type { PlacedMachine } from './layout.ts'
 import { nameOf, ringTimerOf } from './slots.ts'
@@ -79,7 +79,7 @@ function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view:
     sketch.text([x, y - 3], node.name, { ...style, size: TYPE })
   // The things beside a crowd are those of its first machine.
   if (node === slot.nodes[0]) drawState(sketch, moment, machine, view, tone === 'strong')
-  if (isDown) drawBolt(sketch, [box.x + box.width - 13, box.y + 16])
+  if (isDown) drawBolt(sketch, centreOf(boltOn(box)))
 }
 
 /** The state that only the stage draws, in words. */

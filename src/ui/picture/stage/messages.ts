@@ -16,17 +16,18 @@ import {
   overlap,
   type Point,
   pathThrough,
+  RING,
   type Shape,
   type Sketch,
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
-import { clearLabel } from './arrow-labels.ts'
-import { type Flight, flightsAt } from './flights.ts'
+import { clearLabel, tipsOf } from './arrow-labels.ts'
+import type { Flight } from './flights.ts'
 import { TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
+import { arrowTexts } from './order.ts'
 import { distance, lengthOf, travelled } from './routes.ts'
-import { sandboxFlightsAt } from './sandbox-flights.ts'
 
 const TOKEN = 26
 const DOT = 16
@@ -35,7 +36,7 @@ const SHIFTS = Array.from({ length: 41 }, (_, i) => Math.ceil(i / 2) * 0.025 * (
 
 const tipOf = ({ route, part }: Flight): Point => travelled(route, part).at(-1) as Point
 
-export function drawRoute(sketch: Sketch, route: readonly Point[], tone: Tone, weight = 2): void {
+function drawRoute(sketch: Sketch, route: readonly Point[], tone: Tone, weight: number): void {
   for (const [i, end] of route.slice(1).entries())
     sketch.arrow(route[i] as Point, end, tone, { weight })
 }
@@ -75,9 +76,17 @@ function drawTrail(
 }
 
 /** On a cable, a failure other than a partition is marked on the receiver's drop, so that the cable stays free. */
-function markFailure(sketch: Sketch, flight: Flight, fate: Fate, { bus }: StageLayout): Box {
+function signPoint(flight: Flight, { bus }: StageLayout): Point {
   const { port, tap } = flight.to
-  const at: Point = bus && fate !== 'cut off' ? [tap[0], (port[1] + tap[1]) / 2] : tipOf(flight)
+  return bus && flight.fate !== 'cut off' ? [tap[0], (port[1] + tap[1]) / 2] : tipOf(flight)
+}
+
+/** The room that the signs of failures will take. */
+export const signsOf = (flights: readonly Flight[], layout: StageLayout): Box[] =>
+  flights.filter(({ fate }) => fate).map((each) => boxAround(signPoint(each, layout), 22, 22))
+
+function markFailure(sketch: Sketch, flight: Flight, fate: Fate, layout: StageLayout): Box {
+  const at = signPoint(flight, layout)
   const from = travelled(flight.route, flight.part).at(-2)
   faded(sketch, flight, () => drawFailure(sketch, at, fate, from))
   return boxAround(at, 16, 16)
@@ -101,27 +110,59 @@ function labelled(sketch: Sketch, flight: Flight, text: string, obstacles: reado
   return flight
 }
 
+/** What the machines show beside themselves without text, and the rings of highlights. */
+function marksOf({ highlights }: Sketch, { slots }: StageLayout): Box[] {
+  const things = slots
+    .flatMap((slot) => slot.things)
+    .filter(({ thing: { as = 'value' }, isInside }) => !isInside && as !== 'value')
+  return [...things.map(({ box }) => box), ...highlights.map(({ box }) => grown(box, RING - 2))]
+}
+
 /** The copies of a multicast share one label, which goes on the longest way without oncoming traffic. */
 function tokensOf(
   sketch: Sketch,
   flights: readonly Flight[],
-  { slots, bus }: StageLayout,
-  { model, highlights }: Moment,
+  layout: StageLayout,
+  moment: Moment,
+  isNumbered = true,
 ): Token[] {
+  const { slots, bus } = layout
+  const { model, highlights } = moment
+  const ended = flights.filter(({ fate, hasArrived }) => fate || hasArrived)
+  const marks = [...marksOf(sketch, layout), ...tipsOf(ended)]
   const obstacles = slots.map(({ body }) => grown(body, bus ? 0 : -4))
   const named = new Set<Item>()
   const resting = new Map<Flight, Token>()
-  for (const flight of bus ? [] : flights) {
-    const { item, fate, hasArrived } = flight
-    const isLabelled = fate ? highlights.ofLabel(item).length > 0 : hasArrived
-    const isNamed = hasArrived && named.has(item)
-    const box = isLabelled && !isNamed && clearLabel(sketch, flight, flights, obstacles)
-    if (!box) continue
+  const arrows = (bus ? [] : flights).filter(({ item, fate, hasArrived }) =>
+    fate ? highlights.ofLabel(item).length > 0 : hasArrived,
+  )
+  const texts = isNumbered ? arrowTexts(moment, arrows) : undefined
+  const textOf = (flight: Flight): string => texts?.get(flight) ?? flight.item.label
+  const rest = (flight: Flight, mayCross: boolean): void => {
+    const { item, hasArrived } = flight
+    if (hasArrived && named.has(item)) return
+    const box = clearLabel(
+      sketch,
+      flight,
+      textOf(flight),
+      flights,
+      [...obstacles, ...marks],
+      mayCross,
+    )
+    if (!box) return
     obstacles.push(box)
     if (hasArrived && !model.setup.protocol) named.add(item)
-    resting.set(flight, { ...flight, label: { text: item.label, box } })
+    resting.set(flight, { ...flight, label: { text: textOf(flight), box } })
   }
-  const written = [...resting.keys()].map(({ item }) => item.label)
+  const isWritten = (flight: Flight): boolean =>
+    [...resting.keys()].some((each) => textOf(each) === textOf(flight))
+  for (const flight of arrows) rest(flight, false)
+  for (const flight of arrows) if (flight.hasArrived && !isWritten(flight)) rest(flight, true)
+  // The numbers are not worth a label's place.
+  if (
+    arrows.some((each) => each.hasArrived && textOf(each) !== each.item.label && !isWritten(each))
+  )
+    return tokensOf(sketch, flights, layout, moment, false)
   const roomOf = ({ route, item, to }: Flight): number =>
     flights.some((each) => each.item.node === to.node && each.to.node === item.node)
       ? 0
@@ -132,12 +173,13 @@ function tokensOf(
     .map((flight) => {
       const { item, to, fate, isWaiting } = flight
       // An arrow with no clear place for its label needs none if an equal message has one.
-      if (resting.has(flight) || (flight.hasArrived && written.includes(item.label)))
+      if (resting.has(flight) || (flight.hasArrived && isWritten(flight)))
         return resting.get(flight) ?? flight
       if (fate || isWaiting || named.has(item)) return flight
       const text =
-        bus && item.arrivals.length === 1 ? `${item.label} → ${to.node.name}` : item.label
-      const token = labelled(sketch, flight, text, obstacles)
+        bus && item.arrivals.length === 1 ? `${item.label} → ${to.node.name}` : textOf(flight)
+      const clear = labelled(sketch, flight, text, [...obstacles, ...(bus ? [] : marks)])
+      const token = clear.label ? clear : labelled(sketch, flight, text, obstacles)
       if (token.label) obstacles.push(token.label.box)
       if (token.label && !(token.hasArrived && model.setup.protocol)) named.add(item)
       return token
@@ -178,10 +220,10 @@ export function drawMessages(
   sketch: Sketch,
   moment: Moment,
   layout: StageLayout,
+  flights: readonly Flight[],
   machines: number,
 ): void {
   const { model, prefix, highlights } = moment
-  const flights = (moment.show.sandbox ? sandboxFlightsAt : flightsAt)(moment, layout)
   const tokens = tokensOf(sketch, flights, layout, moment)
   const above = sketch.shapes.splice(machines)
   sketch.layer('trails', () => {
@@ -196,7 +238,7 @@ export function drawMessages(
     if (fate) sketch.highlight(box, matches, box.height / 2)
     else if (matches.length > 0) sketch.highlights.push({ matches, box })
     if (fate && token.label) {
-      sketch.label(grown(token.label.box, -2), item.label, item.tone)
+      sketch.label(grown(token.label.box, -2), token.label.text, item.tone)
       sketch.highlights.push({ matches: highlights.ofLabel(item), box })
     }
     const isCopy =

@@ -79,12 +79,17 @@ export function drawHeadings(
   }
 }
 
-/** Writes a word above or below a box, or on its edge, and returns the word's place. */
-function drawCaption(sketch: Sketch, box: Box, text: string): Box {
+/** Writes a word above or below a box, or on its edge, if possible clear of the signs, and returns the word's place. */
+function drawCaption(sketch: Sketch, box: Box, text: string, signs: readonly Box[]): Box {
   const width = textWidth(text, TYPE) + 8
   const x = clamp(centreOf(box)[0], width / 2, sketch.width - width / 2)
   const ys = [box.y + box.height + 7, box.y - 7, box.y + box.height, box.y]
-  const place = sketch.firstFree(ys.map((y) => boxAround([x, y], width, LINE)))
+  const shifts = [0, -1, 1, -2, 2].map((i) => (i * width) / 2)
+  const places = shifts
+    .filter((shift) => Math.abs(shift) <= box.width / 2)
+    .flatMap((shift) => ys.map((y) => boxAround([x + shift, y], width, LINE)))
+  const clear = places.filter((each) => !signs.some((sign) => overlap(sign, each)))
+  const place = sketch.firstFree([...clear, ...places])
   if (place) sketch.label(place, text, 'loss')
   return place ?? boxAround([x, box.y], LINE, LINE)
 }
@@ -151,7 +156,12 @@ export function partBeforeCut(
 }
 
 /** A partition breaks the cable if that separates its sides. Otherwise it encloses the smaller side. */
-export function drawPartitions(sketch: Sketch, moment: Moment, layout: StageLayout): void {
+export function drawPartitions(
+  sketch: Sketch,
+  moment: Moment,
+  layout: StageLayout,
+  signs: readonly Box[],
+): void {
   const { model, prefix, highlights } = moment
   const { bus } = layout
   const all = [...layout.machines.values()]
@@ -166,12 +176,13 @@ export function drawPartitions(sketch: Sketch, moment: Moment, layout: StageLayo
             sketch,
             grown(drawBreak(sketch, bus, breakX(moment, { cards: all, bus }, cut, gap), ''), 5),
             'partition',
+            signs,
           ),
         ]
       : clusters(layout, smaller).map((cluster) => {
           const box = outlineOf(cluster)
           sketch.rect(box, { stroke: 'loss', weight: 3, dashed: true }, 16)
-          return drawCaption(sketch, box, isBreak ? 'cut off' : ONLY_FRAMES_BLOCKED)
+          return drawCaption(sketch, box, isBreak ? 'cut off' : ONLY_FRAMES_BLOCKED, signs)
         })
     const sides = [smaller, larger].map((side) => side.map(({ node }) => node.name).join(', '))
     for (const box of places.slice(0, 1)) {

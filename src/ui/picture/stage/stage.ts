@@ -21,16 +21,18 @@ import {
   type Sketch,
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
+import { flightsAt } from './flights.ts'
 import { drawGroups } from './groups.ts'
 import { namedMachines } from './highlighted-machines.ts'
 import { TYPE } from './kit.ts'
 import { layOutStage, type StageLayout } from './layout.ts'
-import { drawLines } from './lines.ts'
+import { drawLines, drawLink } from './lines.ts'
 import { drawMachine } from './machine.ts'
-import { drawMessages, drawRoute } from './messages.ts'
+import { drawMessages, signsOf } from './messages.ts'
 import { drawHeadings, drawPartitions } from './outlines.ts'
 import { drawProcesses } from './processes.ts'
 import { routeOf } from './routes.ts'
+import { sandboxFlightsAt } from './sandbox-flights.ts'
 import { drawSets } from './sets.ts'
 import { actorsOf, nameOf, union } from './slots.ts'
 import { stateOf } from './state.ts'
@@ -110,7 +112,7 @@ function drawLinks(sketch: Sketch, moment: Moment, layout: StageLayout): void {
     const isNetwork = from?.node !== to?.node
     if (!from || !to || (isNetwork && moment.show.network === false)) continue
     const route = routeOf({ ...layout, bus: undefined }, from, to)
-    drawRoute(sketch, route, 'muted')
+    drawLink(sketch, route)
     if (isNetwork) sketch.highlight(union(route.map((point) => boxAround(point, 0, 10))), matches)
   }
 }
@@ -164,8 +166,10 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
     drawMachine(sketch, moment, machine, layout.parts),
   )
   drawProcesses(sketch, moment, layout)
-  drawPartitions(sketch, moment, layout)
-  if (hasNetwork) drawMessages(sketch, moment, layout, background)
+  const flightsNow = moment.show.sandbox ? sandboxFlightsAt : flightsAt
+  const flights = hasNetwork ? flightsNow(moment, layout) : []
+  drawPartitions(sketch, moment, layout, signsOf(flights, layout))
+  if (hasNetwork) drawMessages(sketch, moment, layout, flights, background)
   drawStateMark(sketch, layout, [...states, ...messagesOffStage(moment, layout)])
   sketch.description = `${states.map(({ text }) => text).join('. ')}.${sketch.description}`
 }
