@@ -29,6 +29,8 @@ const OTHERS: Readonly<Record<string, number>> = {
 }
 
 const SMALLEST = 11
+/** Roles, durations, the ticks of an axis and the causes of failures have this size wherever they have room. */
+export const NOTE_TYPE = 14
 
 export function textWidth(text: string, size: number): number {
   let width = 0

@@ -9,7 +9,7 @@ import {
 } from '../../../analysis/lesson/figure.ts'
 import type { Highlights } from '../../../analysis/lesson/highlights.ts'
 import { along, type Box, boxAround, grown, overlap, type Point, type Sketch } from '../sketch.ts'
-import { textWidth, widest } from '../text.ts'
+import { NOTE_TYPE, textWidth, widest } from '../text.ts'
 import { TONES } from '../tones.ts'
 import type { LiveShapes } from './live-shapes.ts'
 
@@ -163,17 +163,18 @@ export function noteOmitted({ omitted }: Canvas, shown: number, all: number, wha
 }
 
 export function drawXAxis(
-  { sketch, box }: Pick<Canvas, 'sketch' | 'box'>,
+  { sketch, box, scale = 1 }: Pick<Canvas, 'sketch' | 'box'> & Partial<Canvas>,
   x: ScaleContinuousNumeric<number, number>,
   bottom: number,
   format: (value: number) => string,
   ticks: readonly number[] = x.ticks(Math.max(2, box.width / 130)),
 ): void {
+  const size = Math.max(12, NOTE_TYPE / Math.max(1, scale))
   for (const tick of ticks) {
     sketch.line([x(tick), box.y], [x(tick), bottom + 3], { stroke: 'line', weight: 1 })
     const text = format(tick)
-    if (sketch.firstFree([boxAround([x(tick), bottom + 13], textWidth(text, 12), 12)]))
-      sketch.text([x(tick), bottom + 13], text, { size: 12, ink: 'ink-2', anchor: 'middle' })
+    if (sketch.firstFree([boxAround([x(tick), bottom + 13], textWidth(text, size), size)]))
+      sketch.text([x(tick), bottom + 13], text, { size, ink: 'ink-2', anchor: 'middle' })
   }
 }
 

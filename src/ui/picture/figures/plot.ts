@@ -123,7 +123,7 @@ export function drawPlot(whole: PlotCanvas, plot: Plot): ((point: Point) => Poin
     sketch.line([left, y(tick)], [right, y(tick)], { stroke: 'line', weight: 1 })
     sketch.text([left - 6, y(tick)], figure(tick), { size: 12, ink: 'ink-2', anchor: 'end' })
   }
-  drawXAxis({ sketch, box }, x, bottom, (value) => plot.x.names?.[value] ?? figure(value), xTicks)
+  drawXAxis({ ...whole, box }, x, bottom, (value) => plot.x.names?.[value] ?? figure(value), xTicks)
   const place = (point: Point): Point => [x(point[0]), y(point[1])]
   const series = plot.series.map((each, i) => ({
     ...each,

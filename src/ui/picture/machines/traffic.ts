@@ -256,7 +256,7 @@ export function nameSignals(
     .map(({ tap }) => tap[0])
   const x = xs.reduce((sum, each) => sum + each, 0) / xs.length || centreOf(cable.bus)[0]
   const box = sketch.firstFree(
-    placesOn(cable.bus, x, text).map((place) => ({ ...place, y: cable.bus.y - 24, height: 20 })),
+    placesOn(cable.bus, x, text).map((place) => ({ ...place, y: cable.bus.y - 25, height: 22 })),
   )
   if (!box) return
   sketch.chip(box, text, collides ? 'loss' : 'plain', collides ? highlights.of('collision') : [], 9)

@@ -18,7 +18,7 @@ import {
   pathThrough,
   type Sketch,
 } from '../sketch.ts'
-import { textWidth } from '../text.ts'
+import { NOTE_TYPE, textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'
 import { crosses, type Grid, type Line, laneY, pointAt, type Slot } from './grid.ts'
 import { touches } from './labels.ts'
@@ -209,8 +209,10 @@ export function drawFailures(
   for (const { tip, fate, lost } of rays) {
     if (!fate || !lost) continue
     const [x, y] = tip
-    const width = textWidth(lost, 13) + 6
-    const places = [1, -1].map((side) => boxAround([x + side * (width / 2 + 11), y], width, 18))
+    const places = [NOTE_TYPE, NOTE_TYPE - 1].flatMap((size) => {
+      const width = textWidth(lost, size) + 6
+      return [1, -1].map((side) => boxAround([x + side * (width / 2 + 11), y], width, size + 5))
+    })
     // On a delivered message's arrow, the label would seem to be about that message.
     const clear = places.filter(
       (place) =>

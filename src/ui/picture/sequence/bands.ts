@@ -7,6 +7,7 @@ import type { Cycle } from '../../../analysis/lesson/model.ts'
 import { NONE } from '../../../trace/record.ts'
 import { boxAround, clamp } from '../sketch.ts'
 import { textWidth } from '../text.ts'
+import { afterSigns, ringOf } from './clearance.ts'
 import {
   type Bracket,
   type Break,
@@ -16,18 +17,12 @@ import {
   laneY,
   roundsWidth,
   type Slot,
+  type Style,
   type Tick,
   type WaitBand,
 } from './grid.ts'
 import type { Entry, Gap, Group } from './groups.ts'
 import { arrivalTime, type Wait } from './timing.ts'
-
-export interface Style {
-  readonly size: number
-  /** How far an arrow advances at least. */
-  readonly slant: number
-  readonly wraps?: boolean
-}
 
 interface Way {
   readonly own: number
@@ -124,7 +119,8 @@ export class Bands {
   /** A mark, the start of a span, or a message that stays within a shared lane. */
   private place(entry: Entry, band: number, least = 0): void {
     const [width, height] = labelSize(entry, this.grid, this.style.size, this.style.wraps)
-    const x = Math.max(least, this.earliest(entry.item), this.freeOfLabels(band))
+    const ring = ringOf(entry, this.style)
+    const x = Math.max(least, this.earliest(entry.item), this.freeOfLabels(band) + ring)
     if (this.lastOf.has(entry.group)) {
       this.add(entry, this.x)
       return
@@ -135,7 +131,7 @@ export class Bands {
     if (entry.item.type === 'mark')
       this.marks.set(band, { time: this.grid.timeOf(entry.item.at), middle: x + width / 2 })
     if (entry.item.type !== 'span')
-      for (const by of reach) this.take(Math.max(0, band + by), x + width)
+      for (const by of reach) this.take(Math.max(0, band + by), x + width + ring)
     else {
       for (const by of this.isStrict ? reach : [])
         if (by !== 0 && band + by >= 0) this.take(band + by, x + width)
@@ -222,15 +218,16 @@ export class Bands {
           ? slant / farthest / 2 + 2
           : 0
       const offset = before && width / 2 + before
+      const half = width / 2 + ringOf(entry, this.style)
       const xWith = (gap: number): number =>
-        Math.max(x, this.free(gap) + width / 2 + offset - advance(gap))
+        Math.max(x, this.free(gap) + half + offset - advance(gap))
       const [band = 0] = gaps.toSorted(
         (a, b) => Math.abs(a - own) - Math.abs(b - own) || xWith(a) - xWith(b),
       )
       x = xWith(band)
       if (this.grid.separatesArrivals) this.moveBar(own, this.grid.timeOf(item.at), x - HEAD)
       this.add(entry, x, boxAround([x + advance(band) - offset, this.grid.y(band)], width, height))
-      this.take(band, x + advance(band) + (offset ? 2 * HEAD : width / 2))
+      this.take(band, x + advance(band) + (offset ? 2 * HEAD : half))
     }
     this.leave(way, x)
     if (this.endsBar(own, item.at)) this.endedBySending.add(this.bars.get(own))
@@ -323,6 +320,7 @@ export class Bands {
       band === 2 * this.grid.laneOf(item.node) ? this.enclosed(band, at) : this.headOn(band),
       isBar ? this.overlapping(at) : this.afterLastArrival(at),
       this.afterEarlier(arrivalTime(item, at, this.grid.timeOf), isBar),
+      this.style.keepsClear ? afterSigns(this.slots.values(), item, arrival, this.grid) : 0,
     )
     if (!isBar && this.grid.separatesArrivals) this.lastArrival = { time: this.grid.timeOf(at), x }
     endXs[arrival] = x

@@ -8,7 +8,7 @@ import { countWhile } from '../../../trace/search.ts'
 import { drawFootnote, FOOTNOTE_WIDTH, PRINTED_SIZE } from '../footnote.ts'
 import { forLayout, type Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
-import { fits, textWidth } from '../text.ts'
+import { fits, NOTE_TYPE, textWidth } from '../text.ts'
 import { withFixedRows } from './fixed-rows.ts'
 import { openingOf } from './gaps.ts'
 import type { Grid } from './grid.ts'
@@ -57,10 +57,10 @@ export function drawLanes(
       .flatMap(({ name }) => highlights.ofName(name))
     sketch.highlight({ x: MARGIN - 4, y: y - 17, width: room + 7, height: 34 }, matches)
     const style = isThin
-      ? { size: 12, ink: 'ink-3' }
+      ? { size: 13, ink: 'ink-3' }
       : { size: 16, bold: true, ink: isTrack ? 'ink-2' : 'ink' }
-    sketch.text([MARGIN, hasRole ? y - 7 : y], laneName(lane), { ...style, room })
-    if (hasRole) sketch.text([MARGIN, y + 9], role, { size: 13, ink: 'ink-2', room })
+    sketch.text([MARGIN, hasRole ? y - 8 : y], laneName(lane), { ...style, room })
+    if (hasRole) sketch.text([MARGIN, y + 9], role, { size: NOTE_TYPE, ink: 'ink-2', room })
   })
 }
 

@@ -25,6 +25,15 @@ export interface Grid extends Lanes {
   endOf(item: Item, arrival: Item['arrivals'][number]): number
 }
 
+export interface Style {
+  readonly size: number
+  /** How far an arrow advances at least. */
+  readonly slant: number
+  readonly wraps?: boolean
+  /** The rings of highlights and the signs of failures have room of their own. */
+  readonly keepsClear?: boolean
+}
+
 export interface Slot extends Entry {
   readonly x: number
   /** For each of the item's arrivals, or for the end of a span. */

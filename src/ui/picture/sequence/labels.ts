@@ -8,6 +8,7 @@ import {
   grown,
   overlap,
   type Point,
+  RING,
 } from '../sketch.ts'
 import { crosses, type Grid, isStopped, type Line, linesOf, pointAt, type Slot } from './grid.ts'
 
@@ -27,6 +28,17 @@ export function isFree(box: Box, slot: Slot, slots: readonly Slot[], grid: Grid)
     box.y + box.height <= grid.bottom &&
     !grid.reserved?.some((each) => overlap(each, box)) &&
     !slots.some((other) => other !== slot && other.box && overlap(other.box, box))
+  )
+}
+
+/** Whether a label's ring would touch another label, or the label another ring. */
+function touchesRing(box: Box, slot: Slot, slots: readonly Slot[]): boolean {
+  // The ring of a message's label begins 2 px inside its box.
+  const reachOf = ({ group, item }: Slot): number =>
+    group.matches.length === 0 ? 0 : item.type === 'message' ? RING - 2 : RING
+  return slots.some(
+    (other) =>
+      other !== slot && other.box && overlap(grown(other.box, reachOf(other) + reachOf(slot)), box),
   )
 }
 
@@ -100,7 +112,7 @@ export function settleLabels(slots: readonly Slot[], grid: Grid): void {
     // A label that its neighbours hem in can still meet its arrow nearer the sender.
     const shifted = line ? placesOn(line, box).map(({ y }) => ({ ...box, y })) : []
     const beside = [...placesBeside(line ?? lines[0], box), ...shifted.filter(isOnOwn)]
-    const free = [
+    const unhidden = [
       ...(isBundle && !source.cycle ? outerPlaces(slot, slots, grid, [box.width, box.height]) : []),
       ...(line && !isStopped(item, grid)
         ? placesOn(line, box)
@@ -108,6 +120,8 @@ export function settleLabels(slots: readonly Slot[], grid: Grid): void {
       box,
       ...beside,
     ].filter((place) => isFree(place, slot, slots, grid))
+    const apart = unhidden.filter((place) => !touchesRing(place, slot, slots))
+    const free = apart.some(isOnOwn) ? apart : unhidden
     const isOffTips = (place: Box): boolean =>
       !arrows.some(({ line: [, tip] }) => overlap(boxAround(tip, TIP, TIP), grown(place, -3)))
     const isClear = (place: Box): boolean =>

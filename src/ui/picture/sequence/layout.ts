@@ -10,12 +10,13 @@ import { countWhile } from '../../../trace/search.ts'
 import type { Moment, Range } from '../moment.ts'
 import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
-import { widest } from '../text.ts'
+import { NOTE_TYPE, widest } from '../text.ts'
 import { endOf } from './arrows.ts'
 import {
   AMPLE,
   COMPRESSED,
   FLOOR,
+  filled,
   fitsIn,
   LARGE,
   NARROW_GRID,
@@ -80,8 +81,8 @@ function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeA
       ? []
       : lanes.all.flatMap(([node]) => node?.roles.slice(0, counted).map(({ text }) => text) ?? [])
   const names = Math.max(
-    widest(lanes.all.map(laneName), isNarrow && !isUpright ? 13 : 16),
-    widest(roles, 12),
+    widest(lanes.all.map(laneName), isNarrow && !isUpright ? NOTE_TYPE : 16),
+    widest(roles, NOTE_TYPE),
   )
   const left = MARGIN + 8 + Math.min(size.width / 4, names)
   const timeOf = (record: number): number => model.trace.time(record)
@@ -181,7 +182,7 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
     if (waits.length !== whole.waits?.length && whole.items.length <= MOST_ITEMS) {
       const density = WITH_EVERY_WAIT.find((each) => fitsIn(whole, grid, each))
       if (density)
-        return { selection: whole, grid, omitted: 0, density: stretched(whole, grid, density) }
+        return { selection: whole, grid, omitted: 0, density: filled(whole, grid, density) }
     }
     const keyOf = (item: Item): string => whole.matchesOf(item).join()
     const fitted = (items: readonly Item[]): Fit | undefined => {
@@ -193,7 +194,7 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
           if (selection.items.length > MOST_ITEMS) continue
           const density = densities.find((each) => fitsIn(selection, grid, each))
           if (density)
-            return { selection, grid, omitted, density: stretched(selection, grid, density) }
+            return { selection, grid, omitted, density: filled(selection, grid, density) }
         }
       return undefined
     }

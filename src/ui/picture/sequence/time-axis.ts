@@ -3,7 +3,7 @@ import { scaleLinear } from 'd3-scale'
 import { brief } from '../../../analysis/numbers.ts'
 import type { Trace } from '../../../trace/trace.ts'
 import { type Box, boxAround, clamp, type Point, type Sketch } from '../sketch.ts'
-import { textWidth } from '../text.ts'
+import { NOTE_TYPE, textWidth } from '../text.ts'
 import { type Grid, labelSize, laneY, linesOf, pointAt, type Slot, type Spacing } from './grid.ts'
 import { entriesOf, type Selection, type Sharing } from './groups.ts'
 import { isFree, outerPlaces } from './labels.ts'
@@ -19,10 +19,13 @@ const INSET = 8
 const BURST_GAP = 44
 const ATTEMPTS: readonly (readonly [number, Sharing])[] = [
   [15, 'neighbours'],
+  [14, 'neighbours'],
   [13, 'neighbours'],
   [15, 'labels'],
+  [13, 'labels'],
   [12, 'labels'],
   [15, 'trains'],
+  [13, 'trains'],
   [12, 'trains'],
 ]
 
@@ -146,7 +149,7 @@ export function drawTimeAxis(sketch: Sketch, axis: TimeAxis, grid: Grid): void {
     const x = xAtTime(axis, grid, axis.from + time)
     const text = timeText(axis, time)
     sketch.line([x, y], [x, y + 5], { stroke: 'edge' })
-    const middle = Math.min(x, sketch.width - textWidth(text, 13) / 2 - 2)
-    sketch.text([middle, y + 13], text, { size: 13, ink: 'ink-2', anchor: 'middle' })
+    const middle = Math.min(x, sketch.width - textWidth(text, NOTE_TYPE) / 2 - 2)
+    sketch.text([middle, y + 13], text, { size: NOTE_TYPE, ink: 'ink-2', anchor: 'middle' })
   }
 }

@@ -3,6 +3,7 @@ import { count } from '../../../analysis/numbers.ts'
 import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, boxAround, centreOf, type Sketch } from '../sketch.ts'
+import { NOTE_TYPE, textWidth } from '../text.ts'
 import { crosses, linesOf, type WaitBand } from './grid.ts'
 import { touches } from './labels.ts'
 import type { Layout } from './layout.ts'
@@ -67,12 +68,13 @@ export function drawWaits(sketch: Sketch, { model, prefix }: Moment, layout: Lay
       const rows = [...(isCut ? [] : middles), ...beside, top, bottom]
       const isClear = (box: Box): boolean =>
         !lines.some((line) => crosses(line, centreOf(box)[1]) && touches(box, line))
-      const places = rows.map((y) => boxAround([x + width / 2, y], width - 2, textSize))
+      const size = Math.max(textSize - 1, Math.min(NOTE_TYPE, (width - 2) / textWidth(text, 1)))
+      const places = rows.map((y) => boxAround([x + width / 2, y], width - 2, size + 1))
       const place = sketch.firstFree([...places.filter(isClear), ...places])
       if (!place) continue
       ofBand(band, () => {
         sketch.rect(place, { fill: 'sunken' })
-        sketch.text(centreOf(place), text, { size: textSize - 1, ink: 'ink-2', anchor: 'middle' })
+        sketch.text(centreOf(place), text, { size, ink: 'ink-2', anchor: 'middle' })
       })
     }
   }

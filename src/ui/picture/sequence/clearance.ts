@@ -1,0 +1,27 @@
+/** The room that a diagram gives to the rings of highlights and the signs of failures, if it has width to spare. */
+import type { Item } from '../../../analysis/lesson/model.ts'
+import { RING } from '../sketch.ts'
+import type { Grid, Slot, Style } from './grid.ts'
+import type { Entry } from './groups.ts'
+
+/** From the middle of one sign to that of the next. */
+const SIGN_PITCH = 22
+
+/** The room on either side of a label. A bar's ring goes around the bar, and not around its label. */
+export const ringOf = ({ item, group }: Entry, { keepsClear }: Style): number =>
+  keepsClear && item.type !== 'span' && group.matches.length > 0 ? RING : 0
+
+/** The first x at which the sign of a failed arrival is clear of the earlier signs at its height. */
+export function afterSigns(slots: Iterable<Slot>, item: Item, index: number, grid: Grid): number {
+  const arrival = item.arrivals[index]
+  if (!arrival?.lost) return 0
+  const y = grid.endOf(item, arrival)
+  // The copies of a multicast are one frame, and share a sign. A protocol's copies travel separately.
+  const others = [...slots].filter((slot) => slot.item !== item || !grid.sendingTakesTime)
+  const xs = others.flatMap(({ item: other, endXs }) =>
+    other.arrivals.flatMap((each, i) =>
+      each.lost && grid.endOf(other, each) === y ? (endXs[i] ?? []) : [],
+    ),
+  )
+  return Math.max(0, ...xs.map((x) => x + SIGN_PITCH))
+}
