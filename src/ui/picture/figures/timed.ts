@@ -6,18 +6,11 @@ import { moment } from '../../../analysis/numbers.ts'
 import { areaOf, between } from '../../../analysis/wire/polygons.ts'
 import { countWhile } from '../../../trace/search.ts'
 import { rangeName } from '../alike.ts'
-import {
-  type Box,
-  boxAround,
-  centreOf,
-  grown,
-  overlap,
-  type Point,
-  pathThrough,
-} from '../sketch.ts'
-import { fits, textWidth, widest } from '../text.ts'
+import { type Box, boxAround, type Point, pathThrough } from '../sketch.ts'
+import { textWidth, widest } from '../text.ts'
 import { proportionalScale } from '../time-scale.ts'
 import { TONES } from '../tones.ts'
+import { drawGanttBars } from './gantt-bars.ts'
 import { labelPoint, type Region } from './label-point.ts'
 import {
   AXIS_HEIGHT,
@@ -75,12 +68,11 @@ function labelNear(
   text: string,
   tone: Tone,
   matches: readonly string[],
-  sides = SIDES,
-  gap = 7,
+  sides: readonly Point[],
 ): void {
   const width = textWidth(text, 13) + 8
   const place = sketch.firstFree(
-    sides.map(([dx, dy]) => boxAround([x + dx * (width / 2 + gap), y + dy * 19], width, 18)),
+    sides.map(([dx, dy]) => boxAround([x + dx * (width / 2 + 7), y + dy * 19], width, 18)),
   )
   if (place && text) sketch.label(place, text, tone, matches)
 }
@@ -90,22 +82,6 @@ const THICKEST_BAR = 40
 const BAR_GAP = 3
 /** The share of a bar's thickness that a strip takes. */
 const STRIP = 0.25
-const CAPTION = 17
-/** A row repeats a caption only after this distance. */
-const REPEAT_GAP = 150
-
-/** Names a bar that is too short for its label. It goes below or above the bar, if there is room. */
-function caption({ sketch }: Canvas, bar: Box, text: string, tone: Tone): boolean {
-  const [x, y] = centreOf(bar)
-  const distance = (bar.height + CAPTION) / 2 + 2
-  const place = sketch.firstFree(
-    [y + distance, y - distance].map((middle) =>
-      boxAround([x, middle], textWidth(text, CAPTION - 5) + 6, CAPTION),
-    ),
-  )
-  if (place && text) sketch.label(place, text, tone)
-  return place !== undefined
-}
 
 const describeBars = (bars: readonly GanttBar[]): string =>
   bars
@@ -185,7 +161,6 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
     return visible.map(({ from, to, label, alias = '', tone = 'strong', part }) => ({
       label: part === 'strip' ? '' : label,
       tone,
-      isNew: from === to || from === now,
       matches: [label, alias].flatMap((each) => highlights.of(each, row.label)),
       place: {
         x: x(from),
@@ -194,7 +169,7 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
       },
     }))
   })
-  drawGanttBars(canvas, bars, pitch)
+  drawGanttBars(canvas, bars, pitch, { ...box, x: box.x + left, width: box.width - left })
   placeRows(canvas, { ...gantt, rows }, pitch, x)
   for (const marker of markers) {
     drawMarker(canvas, marker, [x(marker.at), box.y + height], [x(marker.at), box.y])
@@ -304,51 +279,5 @@ export function drawSpaceTime(
       [0, -1],
       ...SIDES,
     ])
-  }
-}
-
-interface PlacedBar {
-  readonly place: Box
-  readonly label: string
-  readonly tone: Tone
-  readonly matches: readonly string[]
-  readonly isNew: boolean
-}
-
-function drawGanttBars(canvas: Canvas, bars: PlacedBar[], pitch: number): void {
-  const { sketch } = canvas
-  const captioned = new Map<string, number>()
-  const hasCaptions = pitch - THICKEST_BAR >= 2 * CAPTION
-  for (const { place, tone, matches } of bars) sketch.chip(place, '', tone, matches, 3)
-  for (const { place, label, tone, matches, isNew } of bars.reverse()) {
-    if (label === '') continue
-    const room = place.width - (fits(label, place.width - 8) ? 8 : 3)
-    const x = place.x + (place.width - room) / 2
-    const needed = { ...grown(place, -3), width: Math.min(place.width - 6, textWidth(label, 14)) }
-    if (pitch >= 16 && fits(label, room) && sketch.firstFree([needed]))
-      sketch.text([x, centreOf(place)[1]], label, {
-        size: Math.min(14, place.height - 1),
-        bold: true,
-        room,
-        ink: TONES[tone].ink,
-      })
-    else if (hasCaptions) {
-      const key = `${place.y} ${label}`
-      const isRepeat = (captioned.get(key) ?? Number.POSITIVE_INFINITY) - place.x < REPEAT_GAP
-      if (!isRepeat && caption(canvas, place, label, tone)) captioned.set(key, place.x)
-    } else if (isNew || tone === 'loss' || matches.length > 0) {
-      // On a neighbouring bar, the label would seem to be that bar's.
-      const isClear = ([side = 0]: readonly number[]): boolean => {
-        const width = textWidth(label, 13) + 8
-        const beside = {
-          ...place,
-          x: side > 0 ? place.x + place.width + 4 : place.x - width - 4,
-          width,
-        }
-        return !bars.some((other) => other.place !== place && overlap(other.place, beside))
-      }
-      const sides = SIDES.slice(0, 2).filter((side) => matches.length > 0 || isClear(side))
-      labelNear(canvas, centreOf(place), label, tone, [], sides, place.width / 2 + 4)
-    }
   }
 }

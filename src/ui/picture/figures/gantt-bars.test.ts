@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { overlap, Sketch } from '../sketch.ts'
+import { drawGanttBars } from './gantt-bars.ts'
+
+const CHART = { x: 0, y: 0, width: 600, height: 200 }
+const bar = (label, x, width) => ({
+  label,
+  tone: 'request',
+  matches: [],
+  place: { x, y: 60, width, height: 30 },
+})
+
+function textsOf(bars, pitch) {
+  const sketch = new Sketch(CHART.width, CHART.height)
+  drawGanttBars({ sketch, scale: 1 }, bars, pitch, CHART)
+  return sketch.shapes.filter(({ type }) => type === 'text')
+}
+
+test.each([
+  ['right', 100],
+  ['left', 590],
+])('in a low row, a narrow bar has its label on the %s', (side, x) => {
+  const link = bar('link', x, 8)
+  const [{ text, box, size }] = textsOf([link], 42)
+  expect([text, size, overlap(box, link.place)]).toEqual(['link', 13, false])
+  expect(box.x > x ? 'right' : 'left').toBe(side)
+})
+
+test('a narrow bar between two others has its label below, and never on a neighbour', () => {
+  const bars = [bar('', 0, 97), bar('link', 100, 8), bar('', 111, 200)]
+  expect(textsOf(bars, 60).map(({ box }) => box.y > 90)).toEqual([true])
+  expect(textsOf(bars, 42)).toEqual([])
+})

@@ -1,0 +1,98 @@
+/** The bars of a Gantt chart. A bar that is too short for its label has it above, below or beside itself. */
+import type { Tone } from '../../../analysis/lesson/figure.ts'
+import {
+  type Box,
+  boxAround,
+  centreOf,
+  clamp,
+  grown,
+  overlap,
+  RING,
+  type Sketch,
+} from '../sketch.ts'
+import { fits, textWidth } from '../text.ts'
+import { TONES } from '../tones.ts'
+import type { Canvas } from './parts.ts'
+
+export interface PlacedBar {
+  readonly place: Box
+  readonly label: string
+  readonly tone: Tone
+  readonly matches: readonly string[]
+}
+
+const TYPE = 14
+/** A label that would have to shrink below this size goes outside its bar, if there is room. */
+const LEGIBLE = 12
+const OUTSIDE_TYPE = 13
+const OUTSIDE_HEIGHT = OUTSIDE_TYPE + 5
+/** A label is at least this far from every other bar, or it would seem to be that bar's. */
+const APART = 8
+/** A row repeats a label outside its bars only after this distance. */
+const REPEAT_GAP = 150
+
+const withRing = ({ place, matches }: PlacedBar): Box => grown(place, matches.length > 0 ? RING : 0)
+
+/** Below and above the bar, if the rows leave room for a line of text, and then to its right and left. */
+function placesAround(bar: PlacedBar, pitch: number, chart: Box): Box[] {
+  const [{ label }, place] = [bar, withRing(bar)]
+  const width = textWidth(label, OUTSIDE_TYPE) + 6
+  const [x, y] = centreOf(place)
+  const [across, down] = [(place.width + width) / 2 + 1, (place.height + OUTSIDE_HEIGHT) / 2]
+  const middle = clamp(x, chart.x + width / 2, chart.x + chart.width - width / 2)
+  const sides = pitch - bar.place.height >= OUTSIDE_HEIGHT + APART ? [1, -1] : []
+  return [
+    ...sides.map((side) => boxAround([middle, y + side * down], width, OUTSIDE_HEIGHT)),
+    ...[1, -1]
+      .map((side) => boxAround([x + side * across, y], width, OUTSIDE_HEIGHT))
+      .filter((box) => box.x >= chart.x && box.x + width <= chart.x + chart.width),
+  ]
+}
+
+function writeInside(sketch: Sketch, { place, label, tone }: PlacedBar): boolean {
+  const room = place.width - (textWidth(label, LEGIBLE) <= place.width - 8 ? 8 : 3)
+  const needed = { ...grown(place, -3), width: Math.min(place.width - 6, textWidth(label, TYPE)) }
+  if (!fits(label, room) || !sketch.firstFree([needed])) return false
+  sketch.text([place.x + (place.width - room) / 2, centreOf(place)[1]], label, {
+    size: Math.min(TYPE, place.height - 1),
+    bold: true,
+    room,
+    ink: TONES[tone].ink,
+  })
+  return true
+}
+
+/** `chart` is the area between the rows' names and the right edge. */
+export function drawGanttBars(
+  { sketch, scale }: Pick<Canvas, 'sketch' | 'scale'>,
+  bars: readonly PlacedBar[],
+  pitch: number,
+  chart: Box,
+): void {
+  for (const { place, tone, matches } of bars) sketch.chip(place, '', tone, matches, 3)
+  const named = new Map<string, number>()
+  const writeOutside = (bar: PlacedBar, mayCover: boolean): boolean => {
+    const { place, label, tone } = bar
+    const key = `${place.y} ${label}`
+    if ((named.get(key) ?? Number.POSITIVE_INFINITY) - place.x < REPEAT_GAP) return false
+    const places = placesAround(bar, pitch, chart)
+    const isApart = (box: Box): boolean =>
+      !bars.some((each) => {
+        const other = withRing(each)
+        const isInRow = Math.abs(centreOf(other)[1] - centreOf(box)[1]) < place.height / 2
+        const room = boxAround(centreOf(box), box.width + 2 * APART, box.height - 2)
+        return each !== bar && overlap(other, isInRow ? room : box)
+      })
+    const box = sketch.firstFree([...places.filter(isApart), ...(mayCover ? places : [])])
+    if (!box) return false
+    sketch.label(box, label, tone)
+    named.set(key, place.x)
+    return true
+  }
+  const isWide = ({ place, label }: PlacedBar): boolean =>
+    textWidth(label, LEGIBLE / Math.max(1, scale)) <= place.width - 3
+  const inside = (bar: PlacedBar): boolean => pitch >= 16 && writeInside(sketch, bar)
+  const labelled = bars.filter(({ label }) => label !== '').reverse()
+  for (const bar of labelled.filter((each) => !(isWide(each) && inside(each))))
+    if (!writeOutside(bar, false) && !inside(bar) && bar.matches.length > 0) writeOutside(bar, true)
+}
