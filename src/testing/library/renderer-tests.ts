@@ -6,6 +6,7 @@ import { distanceTo, Sketch } from '../../ui/picture/sketch.ts'
 import { travelled } from '../../ui/picture/stage/routes.ts'
 import { pointsOf } from '../audit/labels.ts'
 import { diagramsOf } from './drawn-diagram.ts'
+import { legibilityProblems } from './legibility-rules.ts'
 import { sampledRuns } from './sampled-runs.ts'
 import {
   causesGoLast,
@@ -19,6 +20,9 @@ import {
 } from './sequence-rules.ts'
 import { SLIDE_SIZES, slidesOf } from './slides.ts'
 import { TIMING_RULES } from './timing-rules.ts'
+
+/** Without the number that an arrow on a stage may have. */
+const labelOf = ({ full }) => full?.replace(/^\d+\. /, '')
 
 /** In px, from an arrow to the text of its label. */
 const LABEL_DISTANCE = 45
@@ -55,7 +59,7 @@ function multicastsFork({ sketch: { isStage, shapes, targets } }) {
   if (messages.length < 2 || messages.some(({ record }) => record !== first.record)) return []
   const trails = shapes.filter(({ layer, d }) => layer === 'trails' && !d?.endsWith('Z'))
   const origins = new Set(trails.map(({ d }) => d.split('L')[0]))
-  const labels = shapes.filter(({ full }) => full === first.label)
+  const labels = shapes.filter((shape) => labelOf(shape) === first.label)
   return [
     ...(origins.size > 1 ? [`${first.label} has ${origins.size} origins`] : []),
     ...(labels.length > 1 ? [`${first.label} has ${labels.length} labels`] : []),
@@ -73,7 +77,7 @@ function stoppedLabelsAreNear({ sketch: { isStage, shapes, targets } }) {
   })
   const labels = targets.filter(({ type }) => type === 'message').map(({ label }) => label)
   return shapes
-    .filter(({ full, layer }) => !layer && labels.includes(full))
+    .filter((shape) => !shape.layer && labels.includes(labelOf(shape)))
     .filter(({ box }) => points.every((point) => distanceTo(box, point) > LABEL_DISTANCE))
     .map(({ full }) => `${full} floats far from its arrow`)
 }
@@ -91,7 +95,7 @@ const RULES = {
 }
 
 export function testRenderer(document) {
-  test('no slide misstates who sent a message, or when', async () => {
+  test('no slide misstates who sent a message, or when, and none hides a label', async () => {
     const violations = (await slidesOf(document)).flatMap(({ name, runs }) =>
       SLIDE_SIZES.flatMap((size) => {
         const [width, height] = [size.width / scaleFor(size), size.height / scaleFor(size)]
@@ -99,7 +103,9 @@ export function testRenderer(document) {
         // A protocol's broadcast is a separate message to each node.
         const forks = runs[0].model.setup.protocol ? [] : panels.flatMap(multicastsFork)
         const floating = panels.flatMap(stoppedLabelsAreNear)
-        return [...diagramsOf(runs, panels).flatMap(untruthsOf), ...forks, ...floating].map(
+        const diagrams = diagramsOf(runs, panels)
+        const illegible = legibilityProblems(panels, diagrams)
+        return [...diagrams.flatMap(untruthsOf), ...forks, ...floating, ...illegible].map(
           (wrong) => `${wrong} (${name} at ${size.width} px)`,
         )
       }),

@@ -1,0 +1,57 @@
+/** On every slide, marks keep clear of one another, and a diagram's type is as large as its room allows. */
+import type { Panel } from '../../ui/picture/scene.ts'
+import { type Box, grown, RING } from '../../ui/picture/sketch.ts'
+import { overlap } from '../audit/labels.ts'
+import type { Diagram } from './drawn-diagram.ts'
+
+/** In px: less than this cannot be seen as a collision. */
+const SLACK = 2
+/** Type below this size is only for a diagram that has no room for more. */
+const LEGIBLE = 13
+
+const textsOf = ({ sketch }: Panel) => sketch.shapes.filter((shape) => shape.type === 'text')
+
+const isWithin = (inner: Box, outer: Box): boolean =>
+  inner.x >= outer.x &&
+  inner.y >= outer.y &&
+  inner.x + inner.width <= outer.x + outer.width &&
+  inner.y + inner.height <= outer.y + outer.height
+
+/** On a stage, no arrowhead or sign of a failure lies on a text. */
+function signsAreClear(panel: Panel): string[] {
+  const { isStage, signs } = panel.sketch
+  return (isStage ? textsOf(panel) : [])
+    .filter(({ box }) => signs.some((sign) => overlap(sign, box, SLACK)))
+    .map(({ text }) => `a sign lies on “${text}”`)
+}
+
+/** On a stage, the ring of a highlight does not run through the label of a message. */
+function ringsAreClear(panel: Panel): string[] {
+  const { isStage, highlights, targets } = panel.sketch
+  const labels = isStage ? targets.filter(({ type }) => type === 'message') : []
+  const rings = highlights
+    .filter(({ box }) => !labels.some((label) => label.box === box))
+    .map(({ box }) => grown(box, RING))
+  return textsOf(panel)
+    .filter(({ text, box }) =>
+      labels.some((each) => text.endsWith(each.label) && overlap(each.box, box)),
+    )
+    .filter(({ box }) => rings.some((ring) => overlap(ring, box, SLACK) && !isWithin(box, ring)))
+    .map(({ text }) => `a ring runs through “${text}”`)
+}
+
+/** Small type beside empty space: the labels of a diagram in small type cover less than a third of its width. */
+function typeUsesRoom({ range, layout: { axis, grid, slots, textSize } }: Diagram): string[] {
+  if (!range || axis || textSize >= LEGIBLE || grid.pitch < 36) return []
+  const used = slots.reduce((sum, { box }) => sum + (box?.width ?? 0), 0)
+  return used < grid.width / 3 ? [`type of ${textSize} px stands beside empty space`] : []
+}
+
+export const legibilityProblems = (
+  panels: readonly Panel[],
+  diagrams: readonly Diagram[],
+): string[] => [
+  ...panels.flatMap(signsAreClear),
+  ...panels.flatMap(ringsAreClear),
+  ...diagrams.flatMap(typeUsesRoom),
+]
