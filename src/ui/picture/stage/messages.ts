@@ -3,7 +3,6 @@
 import type { Fate } from '../../../analysis/lesson/cable.ts'
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { Tone } from '../../../analysis/lesson/figure.ts'
-import type { Item } from '../../../analysis/lesson/model.ts'
 import { NONE } from '../../../trace/record.ts'
 import { drawFailure } from '../failures.ts'
 import type { Moment } from '../moment.ts'
@@ -118,51 +117,66 @@ function marksOf({ highlights }: Sketch, { slots }: StageLayout): Box[] {
   return [...things.map(({ box }) => box), ...highlights.map(({ box }) => grown(box, RING - 2))]
 }
 
+/** The arrows that have arrived or failed, with their labels. An arrow is left out if its label has no place. */
+function restingOf(
+  sketch: Sketch,
+  flights: readonly Flight[],
+  texts: ReadonlyMap<Flight, string>,
+  obstacles: readonly Box[],
+  forks: boolean,
+): Map<Flight, Required<Token>['label']> {
+  const labels = new Map<Flight, Required<Token>['label']>()
+  const place = (flight: Flight, text: string, mayCross: boolean): void => {
+    const isCopy = [...labels.keys()].some((each) => each.hasArrived && each.item === flight.item)
+    if (forks && flight.hasArrived && isCopy) return
+    const taken = [...obstacles, ...[...labels.values()].map(({ box }) => box)]
+    const box = clearLabel(sketch, flight, text, flights, taken, mayCross)
+    if (box) labels.set(flight, { text, box })
+  }
+  const insist = (flight: Flight, text: string): void => {
+    if (flight.hasArrived && !isWritten(labels, text)) place(flight, text, true)
+  }
+  for (const [flight, text] of texts) {
+    place(flight, text, false)
+    if ([...texts.values()].filter((each) => each === text).length === 1) insist(flight, text)
+  }
+  for (const [flight, text] of texts) insist(flight, text)
+  return labels
+}
+
+const isWritten = (labels: ReadonlyMap<Flight, { text: string }>, text: string): boolean =>
+  [...labels.values()].some((each) => each.text === text)
+
 /** The copies of a multicast share one label, which goes on the longest way without oncoming traffic. */
 function tokensOf(
   sketch: Sketch,
   flights: readonly Flight[],
   layout: StageLayout,
   moment: Moment,
-  isNumbered = true,
 ): Token[] {
   const { slots, bus } = layout
   const { model, highlights } = moment
   const ended = flights.filter(({ fate, hasArrived }) => fate || hasArrived)
   const marks = [...marksOf(sketch, layout), ...tipsOf(ended)]
   const obstacles = slots.map(({ body }) => grown(body, bus ? 0 : -4))
-  const named = new Set<Item>()
-  const resting = new Map<Flight, Token>()
-  const arrows = (bus ? [] : flights).filter(({ item, fate, hasArrived }) =>
-    fate ? highlights.ofLabel(item).length > 0 : hasArrived,
+  const arrows = (bus ? [] : ended).filter(
+    ({ item, fate }) => !fate || highlights.ofLabel(item).length > 0,
   )
-  const texts = isNumbered ? arrowTexts(moment, arrows) : undefined
-  const textOf = (flight: Flight): string => texts?.get(flight) ?? flight.item.label
-  const rest = (flight: Flight, mayCross: boolean): void => {
-    const { item, hasArrived } = flight
-    if (hasArrived && named.has(item)) return
-    const box = clearLabel(
-      sketch,
-      flight,
-      textOf(flight),
-      flights,
-      [...obstacles, ...marks],
-      mayCross,
-    )
-    if (!box) return
-    obstacles.push(box)
-    if (hasArrived && !model.setup.protocol) named.add(item)
-    resting.set(flight, { ...flight, label: { text: textOf(flight), box } })
-  }
-  const isWritten = (flight: Flight): boolean =>
-    [...resting.keys()].some((each) => textOf(each) === textOf(flight))
-  for (const flight of arrows) rest(flight, false)
-  for (const flight of arrows) if (flight.hasArrived && !isWritten(flight)) rest(flight, true)
+  const forks = !model.setup.protocol
+  const rest = (texts: ReadonlyMap<Flight, string>): ReturnType<typeof restingOf> =>
+    restingOf(sketch, flights, texts, [...obstacles, ...marks], forks)
+  let texts = arrowTexts(moment, arrows)
+  let resting = rest(texts)
   // The numbers are not worth a label's place.
-  if (
-    arrows.some((each) => each.hasArrived && textOf(each) !== each.item.label && !isWritten(each))
+  if ([...texts].some(([each, text]) => each.hasArrived && !isWritten(resting, text))) {
+    texts = new Map(arrows.map((each) => [each, each.item.label]))
+    resting = rest(texts)
+  }
+  const textOf = (flight: Flight): string => texts.get(flight) ?? flight.item.label
+  obstacles.push(...[...resting.values()].map(({ box }) => box))
+  const named = new Set(
+    [...resting.keys()].filter(({ hasArrived }) => hasArrived && forks).map(({ item }) => item),
   )
-    return tokensOf(sketch, flights, layout, moment, false)
   const roomOf = ({ route, item, to }: Flight): number =>
     flights.some((each) => each.item.node === to.node && each.to.node === item.node)
       ? 0
@@ -172,9 +186,10 @@ function tokensOf(
     .sort((a, b) => a.item.at - b.item.at || roomOf(b) - roomOf(a))
     .map((flight) => {
       const { item, to, fate, isWaiting } = flight
+      const label = resting.get(flight)
+      if (label) return { ...flight, label }
       // An arrow with no clear place for its label needs none if an equal message has one.
-      if (resting.has(flight) || (flight.hasArrived && isWritten(flight)))
-        return resting.get(flight) ?? flight
+      if (flight.hasArrived && isWritten(resting, textOf(flight))) return flight
       if (fate || isWaiting || named.has(item)) return flight
       const text =
         bus && item.arrivals.length === 1 ? `${item.label} → ${to.node.name}` : textOf(flight)
