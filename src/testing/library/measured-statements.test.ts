@@ -152,6 +152,16 @@ describe('commit-bill', () => {
     expect(writes.map(({ index }) => phases.findLast(({ at }) => at <= index).text)).toEqual(rounds)
   })
 
+  test.each(['presumed-abort', 'presumed-commit', 'three-phase'])(
+    'the table of the run %s ends with the run’s own totals',
+    async (name) => {
+      const run = runOf(id, name)
+      const { messagesSent, forcedWrites } = run.summary.metrics
+      const { rows } = (await figureOf(run, 'round-costs'))()
+      expect(rows.at(-1).cells).toEqual([`${messagesSent}`, `${forcedWrites}`])
+    },
+  )
+
   test('an unforced write has a shorter label than a forced one', async () => {
     const labels = labelsOf(await answerTo(id, 'presume'))
     const unforced = labels.find((label) => label.startsWith('unforced'))

@@ -12,6 +12,7 @@ import type {
 import { capital, hostName } from '../../../analysis/api.ts'
 import { describeBranches, describeLogs, describeMessages, TONES } from './diagram.ts'
 import { PROTOCOL_LABELS } from './manager-descriptions.ts'
+import { describeNode } from './quicksilver-node.ts'
 import { describeSweepWork } from './quicksilver-work.ts'
 
 const RECORDS_SHOWN = 64
@@ -165,11 +166,12 @@ export function describeLesson(lesson: Lesson): void {
         return isTagged ? `${label} T${value}` : { label, train: `${label} T${value}` }
       }
       if (code === 'end transaction') return text === 'aborted' ? 'ABORT' : 'END'
-      if (type === 'REPLY' && request === 'end transaction') return 'ACK'
+      if (type === 'REPLY' && request === 'end transaction') return { label: 'ACK', tone: 'reply' }
       return code === 'decision request' ? 'PROBE' : undefined
     },
   )
   describeResources(lesson)
+  describeNode(lesson)
   describeHoldings(lesson, isTagged)
   describeLogs(lesson, false)
   describeBranches(lesson)

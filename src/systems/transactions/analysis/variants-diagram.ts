@@ -11,9 +11,19 @@ const ONE_WAY: Readonly<Record<string, MessageStyle>> = {
   'DECISION-ACK': { label: 'ACK', tone: 'reply' },
 }
 
-function describeLedger(lesson: Lesson, hosts: readonly string[]): void {
+interface Cost {
+  readonly index: number
+  readonly host: string
+}
+
+interface Round {
+  readonly index: number
+  readonly label: string
+}
+
+function protocolMessages(lesson: Lesson): Cost[] {
   const sent = new Map(lesson.records('packetOut').map((record) => [record.entity, record.index]))
-  const messages = lesson.packets
+  return lesson.packets
     .filter(
       ({ entity, program, type }) =>
         sent.has(entity) &&
@@ -21,8 +31,11 @@ function describeLedger(lesson: Lesson, hosts: readonly string[]): void {
         (type === 'SEND' || type === 'REPLY' || type in ONE_WAY),
     )
     .map(({ sent: index, from }) => ({ index, host: hostName(lesson.trace, from) }))
-  const columns: Record<string, readonly { index: number; host: string }[]> = {
-    Messages: messages,
+}
+
+function describeLedger(lesson: Lesson, hosts: readonly string[]): void {
+  const columns: Record<string, readonly Cost[]> = {
+    Messages: protocolMessages(lesson),
     'Forced records': lesson.records('logForced'),
     'Unforced records': lesson.records('logAppended'),
     'Log disk writes': lesson.records('logWritten'),
@@ -109,17 +122,18 @@ function describeLockTime(lesson: Lesson, host: string): void {
 }
 
 /** A round begins with the coordinator's forced write, if it has one, so that the write does not seem part of the round before. */
-function describeRounds(lesson: Lesson): void {
+function roundsOf(lesson: Lesson): Round[] {
+  const rounds: Round[] = []
   const forced = lesson.records('logForced')
   const precommit = lesson.packets.find(({ code }) => code === 'precommit')
   if (precommit) {
     const write = forced.find(({ contents }) => contents.endsWith(' precommit'))
-    lesson.phase(Math.min(write?.index ?? Infinity, precommit.sent), 'Precommit')
+    rounds.push({ index: Math.min(write?.index ?? Infinity, precommit.sent), label: 'Precommit' })
   }
   const takeover = lesson.packets.find(({ code }) => code === 'state?')
-  if (takeover) lesson.phase(takeover.sent, 'Termination protocol')
+  if (takeover) rounds.push({ index: takeover.sent, label: 'Termination protocol' })
   for (const record of lesson.records('commitBegun', 'decided')) {
-    if (record.type === 'commitBegun') lesson.phase(record, 'Voting')
+    if (record.type === 'commitBegun') rounds.push({ index: record.index, label: 'Voting' })
     else if (record.source === 'votes') {
       const write = forced.findLast(
         ({ index, host, contents }) =>
@@ -127,9 +141,33 @@ function describeRounds(lesson: Lesson): void {
           host === record.host &&
           contents === `${record.name} ${record.decision}`,
       )
-      lesson.phase(write ?? record, 'Decision')
+      rounds.push({ index: (write ?? record).index, label: 'Decision' })
     }
   }
+  return rounds.sort((a, b) => a.index - b.index)
+}
+
+/** The rounds as headings of the diagram, and as the rows of a table of what each has cost. */
+function describeRounds(lesson: Lesson): void {
+  const rounds = roundsOf(lesson)
+  for (const { index, label } of rounds) lesson.phase(index, label)
+  const costs = [protocolMessages(lesson), lesson.records('logForced')].map((all) =>
+    all.map(({ index }) => ({
+      index,
+      round: rounds.findLast((each) => each.index <= index)?.label,
+    })),
+  )
+  lesson.figure('round-costs', (now) => ({
+    type: 'table',
+    title: 'Cost of each round',
+    columns: ['Messages', 'Forced writes'],
+    rows: [...new Set(now.past(rounds).map(({ label }) => label)), 'Total'].map((label) => ({
+      label,
+      cells: costs.map((all) =>
+        String(now.past(all).filter(({ round }) => label === 'Total' || round === label).length),
+      ),
+    })),
+  }))
 }
 
 export function describeLesson(lesson: Lesson): void {
@@ -147,6 +185,8 @@ export function describeLesson(lesson: Lesson): void {
   describeMessages(lesson)
   lesson.nameMessages(({ type, code, request, isReply }) => {
     if (request === 'state?' && isReply && code === 'precommit') return 'PRECOMMITTED'
+    if (isReply && request === 'abort' && code !== '' && code !== 'refused')
+      return { label: 'ACK', tone: 'reply' }
     return isReply && code === 'preabort' ? 'PREABORTED' : ONE_WAY[type]
   })
   describeLogs(lesson, lesson.records('commitBegun').length > 1)

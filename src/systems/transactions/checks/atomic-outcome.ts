@@ -12,7 +12,7 @@ import { watchTransactionOutcomes } from './transaction-outcome.ts'
 
 export const atomicOutcome: Checker = {
   id: 'atomic-outcome',
-  label: 'All of the writes or none, and all once acknowledged',
+  label: 'The update is atomic, and durable once acknowledged',
   says: 'The recovered state is the one before or after the transfer, and agrees with what the client was told. Assumes that the storage itself survives.',
   start(context, verdict) {
     watchTransactionOutcomes(context, verdict)

@@ -8,6 +8,7 @@ const FORGOTTEN = { kind: 'forgotten' }
 const LAST_DECISION = { kind: 'decided', nth: -1 }
 const PROTOCOL = { from: BEGUN, show: { cards: false } }
 const BASELINE = { run: 'presumed-abort', from: BEGUN, at: FORGOTTEN, place: 'below' } as const
+const COSTS = { figures: ['round-costs'], show: { cards: false } }
 const THIRD = { label: 'Add a third participant', set: { participants: 3 } }
 const WITHOUT_C = [is('variant', 'three-phase'), { never: { kind: 'decided', entity: 'C/T*' } }]
 const TERMINATION = [
@@ -83,6 +84,21 @@ export const lesson: Lesson = {
       highlight: ['log COLLECTING'],
       ask: 'presumed-commit',
     }),
+    step.withoutButtons('savings', 'What presumed commit saves', {
+      run: 'presumed-commit',
+      from: LAST_DECISION,
+      at: LAST_DECISION,
+      ...COSTS,
+      compare: {
+        run: 'presumed-abort',
+        from: FORGOTTEN,
+        at: FORGOTTEN,
+        place: 'below',
+        highlight: ['Decision'],
+      },
+      text: 'The decision is cheaper: each participant saves an ACK and a forced write.\n\nThe voting costs more, because C forces the COLLECTING record. C pays for that only once, however many participants there are.',
+      highlight: ['Decision'],
+    }),
     step('delay', 'Delayed commit frees the locks sooner', {
       aliases: ['delayed', 'group', 'delayed-commit'],
       run: 'delayed',
@@ -106,8 +122,10 @@ export const lesson: Lesson = {
       at: FORGOTTEN,
       show: { cards: false, messages: ['PREPARE', 'PRECOMMIT', 'COMMIT', 'log PRECOMMIT'] },
       compare: BASELINE,
-      text: 'Before it commits, C sends PRECOMMIT, which tells the participants that every vote was YES. Each machine logs it; only these extra writes are drawn. The cost rises to {metric:messagesSent@three-phase} messages and {metric:forcedWrites@three-phase} forced writes.',
-      ties: [{ sentence: 'The cost', at: FORGOTTEN }],
+      text: 'Before it commits, C sends PRECOMMIT, which tells the participants that every vote was YES. Each machine forces a PRECOMMIT record. The other log writes are the same in both, and are not drawn.',
+      ties: [
+        { sentence: 'Each machine', at: { kind: 'recordOf', where: { recordType: 'precommit' } } },
+      ],
       keywords: { YES: 'YES' },
       highlight: ['PRECOMMIT'],
       suggestions: [
@@ -119,7 +137,16 @@ export const lesson: Lesson = {
         },
       ],
     }),
-    step('end', 'What does the extra round buy?', {
+    step.withoutButtons('round-cost', 'Every commit pays for the extra round', {
+      run: 'three-phase',
+      from: FORGOTTEN,
+      at: FORGOTTEN,
+      ...COSTS,
+      compare: { run: 'presumed-abort', from: FORGOTTEN, at: FORGOTTEN, place: 'below' },
+      text: 'The voting and the decision cost the same in both protocols. The extra round raises the total to {metric:messagesSent@three-phase} messages and {metric:forcedWrites@three-phase} forced writes, although nothing has failed.',
+      highlight: ['Precommit'],
+    }),
+    step('end', 'The coordinator crashes', {
       historyFrom: { ms: 794 },
       from: { ms: 850 },
       at: { ms: 861 },
@@ -246,7 +273,8 @@ export const lesson: Lesson = {
       compare: { run: 'disk', at: FORGOTTEN, figures: ['plot:forces'], place: 'below' },
     },
     text: 'The presumed outcome needs no acknowledgement, and a record that recovery can ask for again needs no force. Finishing without the coordinator costs an extra round.',
-    today: 'XA uses presumed abort and read-only votes. PostgreSQL and MySQL use group commit.',
+    today:
+      'XA transactions use presumed abort, and let a participant that has only read skip phase 2.',
     omits: 'The model has no piggybacked ACKs and no checkpoints.',
     sources:
       'Delayed commit and the machines’ speeds follow Camelot (Spector, Pausch and Bruell 1988; Duchamp 1989). Three-phase commit is the quorum variant; in the textbook’s version, the two sides of a partition can decide differently. The timings are from memory and were not checked against the papers.',

@@ -103,9 +103,9 @@ export const lesson: Lesson = {
     step('timeout', 'Why not just give up?', {
       historyFrom: VOTED,
       from: VOTED,
-      at: { ms: 225 },
+      at: CRASH,
       show: SITES,
-      text: 'Suppose that a participant in doubt aborts after a second, to free its lock. C logs COMMIT, tells only P1, and crashes. It restarts five seconds later.',
+      text: 'Suppose that a participant in doubt aborts after a second, to free its lock. C logs COMMIT, sends it only to P1, and crashes. It restarts five seconds later.',
       keywords: { crashes: 'crashed', 'in doubt': 'in doubt' },
       suggestions: [],
       ask: 'unilateral',
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
       from: VOTED,
       at: { ms: 181 },
       show: SITES,
-      text: 'In **cooperative termination**, a participant never guesses, but also asks its peers. C crashes after the votes and is down for five seconds.',
+      text: 'In **cooperative termination**, a participant never guesses, but also asks its peers. C crashes after the votes, and restarts much later.',
       note: 'The participants can even learn that all three voted YES, and still may not commit. In this very run, C restarts without a COMMIT record, and treats the transaction as aborted. Nor may they agree to abort, because in a run that looks the same to them, C has logged COMMIT, and will act on it.',
       keywords: { crashes: 'crashed' },
       suggestions: [],
@@ -150,7 +150,7 @@ export const lesson: Lesson = {
       run: 'unilateral',
       reveal: {
         historyFrom: { ms: 170 },
-        from: { ms: 225 },
+        from: CRASH,
         to: { ms: 1200 },
         show: { ...SITES, messages: ['COMMIT', 'log COMMIT', 'in doubt', 'unilateral abort'] },
         ties: [
@@ -160,7 +160,7 @@ export const lesson: Lesson = {
             highlight: ['unilateral abort'],
           },
         ],
-        keywords: { committed: 'committed', abort: 'unilateral abort' },
+        keywords: { commits: 'committed', abort: 'unilateral abort' },
       },
       metric: 'decisionsDiffering',
       choices: [
@@ -175,11 +175,11 @@ export const lesson: Lesson = {
           'It aborts at every participant',
           '=',
           3,
-          'P1 is no longer in doubt, so it does not time out, and a commit cannot be undone.',
+          'The COMMIT reaches P1 long before its timeout, and a commit cannot be undone.',
         ),
       ],
       because:
-        'P1 has committed. P2 and P3 time out and abort, and neither decision can be taken back. Deciding alone avoids blocking, but gives up **atomicity**.',
+        'P1 receives the decision and commits. P2 and P3 time out and abort, and neither decision can be taken back. Deciding alone avoids blocking, but gives up **atomicity**.',
     },
     {
       id: 'held',
@@ -201,10 +201,10 @@ export const lesson: Lesson = {
           'Unanimous YES votes allow C to commit, but C may still have crashed before it logged the decision.',
         ),
         answerBetween(
-          'Until a second round of asking',
+          'Until they have chosen a leader',
           2000,
           4999,
-          'Asking again brings nothing new, because none of the participants can learn anything while C is down.',
+          'A leader would know no more than its peers, because none of them can read C’s log.',
         ),
         answer('Until C is running again', '>=', 5000),
       ],

@@ -197,7 +197,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The journal write decides, not the reply. Recovery finds the transfer in the journal, and **redoes** its writes. The NACK says only that F has forgotten C’s call.',
+        'The journal write decides, not the reply. Recovery finds the transfer in the journal, and **redoes** its writes. C resends COMMIT, but gets a NACK, because F has forgotten the call.',
     },
   ],
   invariants: ['atomic-outcome', 'transaction-requests-finish'],

@@ -159,7 +159,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'Recovery finds that the flag was never set, so it ignores the list. No account was touched, so there is nothing to undo.',
+        'Recovery finds that the flag was never set, so it ignores the list. Its write to the flag only records the abort. No account was touched, so there is nothing to undo.',
     },
     {
       id: 'twice',

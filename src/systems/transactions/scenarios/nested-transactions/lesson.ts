@@ -6,6 +6,8 @@ import { notes } from './notes.ts'
 const PARALLEL = { fanOut: 'parallel' }
 const ABORTED = { kind: 'clientEnded', where: { outcome: 'aborted' } }
 const BOOKED = { kind: 'commitBegun' }
+/** The last vote has arrived, and W begins to write its COMMIT record. */
+const VOTED = { kind: 'logForced', entity: 'W*' }
 const FORGOTTEN = { kind: 'forgotten' }
 const TREE = { figures: ['trip'] }
 const SEAT = { kind: 'tentativeWrite', entity: 'A.server' }
@@ -104,16 +106,30 @@ export const lesson: Lesson = {
         },
       ],
     }),
-    step.withoutButtons('top-commits', 'Only the top level runs two-phase commit', {
-      aliases: ['result'],
+    step.withoutButtons('votes', 'Only the top level runs two-phase commit', {
       run: 'nested',
       from: BOOKED,
-      at: { ms: 925 },
-      ...TREE,
-      text: 'W starts to commit the trip. Hotel B, which only an aborted child used, takes no part. A, C and D prepare and vote. W logs COMMIT, and only now are the children committed for good. Then the servers log COMMIT too, and release their locks.',
+      at: VOTED,
+      show: { lanes: ['W', 'A', 'C', 'D'], messages: ['PREPARE', 'log PREPARED'] },
+      text: 'W starts to commit the trip. Hotel B, which only an aborted child used, takes no part. A, C and D each log PREPARED, and vote YES.',
       note: 'A child’s commit needs no vote, because it promises nothing to the outside world. It only changes who owns the locks and the tentative updates. The expensive protocol runs once for the whole tree, so each server prepares once, however many children have used it.',
       ties: [
-        { sentence: 'A, C', at: { kind: 'voted', nth: 3 } },
+        {
+          sentence: 'A, C',
+          at: { kind: 'voted', nth: 3 },
+          highlight: ['A: Log', 'C: Log', 'D: Log'],
+        },
+      ],
+      keywords: { YES: 'YES' },
+    }),
+    step.withoutButtons('top-commits', 'One record commits the whole tree', {
+      aliases: ['result'],
+      run: 'nested',
+      from: VOTED,
+      at: { ms: 925 },
+      ...TREE,
+      text: 'All three votes have arrived. W logs COMMIT, and only now are the provisional children committed for good. Then the servers log COMMIT too, and release their locks.',
+      ties: [
         { sentence: 'W logs', at: { kind: 'decided', entity: 'W/T*' }, highlight: ['W: Log'] },
         {
           sentence: 'Then the',

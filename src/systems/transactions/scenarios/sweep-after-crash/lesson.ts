@@ -78,9 +78,18 @@ export const lesson: Lesson = {
       at: { ms: 538.5 },
       show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
       text: 'A is next. Its window server and lock server have only **volatile** state, which needs no log.',
-      note: 'A window need not survive a crash, and is removed whether T1 commits or aborts. Its server needs only to hear that T1 has ended. QuickSilver calls this one-phase commit: one notice from the local manager to the server. Between machines, the managers still run both phases. The vote tells W that A has nothing to log, and END tells A that T1 is over.',
+      note: 'A window need not survive a crash, and is removed whether T1 commits or aborts. Its server needs only to hear that T1 has ended. Between machines, the managers still run both phases. The vote tells W that A has nothing to log, and END tells A that T1 is over.',
       highlight: ['A: Resources'],
       ask: 'links',
+    }),
+    step.withoutButtons('one-phase', 'A volatile server sees only one phase', {
+      run: 'commit',
+      from: VOTED,
+      at: ENDED,
+      figures: ['node'],
+      show: { cards: false },
+      text: 'Here is the same commit, with separate lanes for A’s manager and its servers. The two managers run both phases.\n\nBut the lock server and the window server get no PREPARE. Each is only told that T1 has ended. For them it is a **one-phase commit**.',
+      highlight: ['END'],
     }),
     step.withoutButtons('detect', 'The managers notice a crash', {
       aliases: ['crash', 'partition'],
@@ -88,10 +97,10 @@ export const lesson: Lesson = {
       from: { ms: 290 },
       at: A_IS_FREE,
       show: PROBES,
-      text: 'This time W crashes before it commits. Each manager sends a PROBE to its parent. B answers R1 that T1 is still UNDECIDED. A gets no answer in four tries, of which only the first is drawn. It has not voted, so it may **abort** T1, and free the window and the lock.',
+      text: 'This time W crashes before it commits. A, B and R1 each send a PROBE to their parent. B answers R1 that T1 is still UNDECIDED. A gets no answer in four tries, of which only the first is drawn. It has not voted, so it may **abort** T1, and free the window and the lock.',
       note: 'A probe asks whether the transaction still exists, not whether the program is busy. A user can leave a window untouched for hours, and W’s manager will keep answering for it. A timeout on idle resources could not tell that user from a crashed one, and each server would need its own. Here one probe covers all the servers of a machine.',
       ties: [
-        { sentence: 'Each manager', at: { ms: 2059 } },
+        { sentence: 'A, B and', at: { ms: 2059 } },
         {
           sentence: 'A gets',
           at: { kind: 'resourceReleased', nth: 2 },
@@ -232,7 +241,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Transactions as the unit of clean-up',
     picture: 'sweep',
-    text: 'If every request carries a transaction id, one mechanism cleans up after any client. Servers with only volatile state take part without voting or logging: for them it is a **one-phase commit**.',
+    text: 'If every request carries a transaction id, one mechanism cleans up after any client. Servers with only volatile state take part cheaply, without voting or logging.',
     today:
       'ZooKeeper sessions, etcd leases and Kubernetes owner references tie resources to an owner’s lifetime.',
     omits:

@@ -159,7 +159,7 @@ export const lesson: Lesson = {
       from: { ms: 77.5 },
       at: { ms: 81 },
       text: 'Again all vote YES. C crashes before it sends a decision, and stays down.',
-      note: 'Two runs look the same to a participant. In one, C logged COMMIT and crashed. In the other, C crashed a moment earlier, and will answer “aborted” after its restart. No timeout can tell them apart, so the participant must wait, and so must every transaction that needs its locks.\n\nThis is why some systems replicate the coordinator with a consensus protocol.',
+      note: 'Two runs look the same to a participant. In one, C logged COMMIT and crashed. In the other, C crashed a moment earlier, and will answer “aborted” after its restart. Neither a timeout nor a peer that is also in doubt can tell them apart. So the participant must wait, and so must every transaction that needs its locks.\n\nThis is why some systems replicate the coordinator with a consensus protocol.',
       keywords: { YES: 'YES', crashes: 'crashed' },
       suggestions: [{ label: 'Reboot the coordinator', action: 'reboot', target: 'C' }],
       ask: 'blocking',
@@ -210,22 +210,22 @@ export const lesson: Lesson = {
       metric: 'participantState',
       choices: [
         answer(
-          'They commit, since all voted YES',
+          'They commit after comparing votes',
           '=',
           'committed',
-          'A participant knows only its own vote, and even three YES votes commit nothing until C has logged COMMIT.',
+          'Even three YES votes commit nothing until C has logged COMMIT, and C may restart without that record.',
         ),
         answer(
-          'They abort after a timeout',
+          'They agree to abort together',
           '=',
           'aborted',
-          'A timeout is safe only before the vote, because afterwards C may already have committed.',
+          'They would agree with each other, but perhaps not with C, which for all they know has committed.',
         ),
         answer('They wait, and keep their locks', '=', 'in-doubt'),
       ],
       reveal: { to: { ms: 700 }, highlight: ['P*: Lock x'] },
       because:
-        'They cannot know whether C logged COMMIT, so either guess could be wrong. They can only keep asking: two-phase commit is a **blocking** protocol.',
+        'Even together, they cannot know whether C logged COMMIT. They can only keep asking C: two-phase commit is a **blocking** protocol.',
     },
   ],
   invariants: ['one-decision', 'commit-after-prepared'],
@@ -256,7 +256,7 @@ export const lesson: Lesson = {
       text: 'A participant that only read has nothing to commit or undo. It votes **read-only**, releases its lock and logs nothing.',
       lesson: 'commit-bill',
     }),
-    outcome('The loss only delays the commit', {
+    outcome('The loss causes only a delay', {
       when: [
         { occurs: C_COMMITS },
         metricIs('participantState', '=', 'committed'),

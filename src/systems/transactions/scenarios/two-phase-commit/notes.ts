@@ -13,9 +13,9 @@ export const notes: Notes = {
     'Two-phase commit comes from distributed databases. QuickSilver, which Haskin and his colleagues built at IBM’s Almaden Research Center and described in 1988, made it a service of the operating system, so that all servers could recover from failures in the same way. They chose presumed abort because it makes transactions that only read cheap, and lets a machine forget a transaction that has ended.',
   questions: [
     {
-      question: 'Could a participant in doubt not ask the other participants?',
+      question: 'Why must a participant keep its lock after it has voted?',
       answer:
-        'That helps only if one of them already knows the decision, or has not voted YES and so can still abort. This is called cooperative termination. If all are in doubt, none knows more than the others. The participants in this model ask only C.',
+        'It does not yet know whether the old or the new value of x is the right one. A transaction that read the new value might act on an update that is then aborted. One that read the old value might miss an update that has already committed elsewhere.',
     },
     {
       question: 'Everyone has voted YES. Can the transaction still abort?',
