@@ -1,5 +1,6 @@
 import type { ByCode } from '../../../analysis/api.ts'
 import { hostName, type Lesson } from '../../../analysis/api.ts'
+import { PAGES_MAX } from '../model/protocol.ts'
 import { describeWork } from './mapping-work.ts'
 import { describePaging } from './paging.ts'
 
@@ -20,6 +21,8 @@ export function describeLesson(lesson: Lesson): void {
     if (program !== 'object-mapper' || !code) return undefined
     if (request === 'unlock object') return isReply ? null : 'UNLOCK'
     if (code === 'page in') return `PAGE IN #${value}`
+    if (code === 'page out')
+      return { label: `PAGE OUT (v${Math.floor(value / PAGES_MAX)})`, alias: 'PAGE OUT' }
     if (code === 'try again') return { label: 'IN USE', tone: 'timer' }
     if (code === 'clash') return { label: 'CLASH', tone: 'loss' }
     if (code !== 'ok') return undefined

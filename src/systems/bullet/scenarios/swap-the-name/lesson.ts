@@ -35,7 +35,7 @@ export const lesson: Lesson = {
       from: { ms: 4040 },
       at: { ms: 4400 },
       ...SWAPS,
-      text: 'Files are immutable, and a **directory server** says which one a name refers to. E1 stores its edit of v1 as a new file, v2. Its SWAP then points the name at v2. The update is **atomic**: a reader gets all of v1 or all of v2.',
+      text: 'Files are immutable, and a **directory server** says which one a name refers to. E1 stores its edit of v1 as a new file, v2. Its SWAP then points the name at v2.',
       note: 'The order matters. E1 need not hurry to write v2, and may even crash halfway, because no reader can find a file that has no name. Only when v2 is complete and on disk does E1 make the one small change that publishes it. Programs on Unix do the same when they write a temporary file and rename it over the original.',
       ties: [
         { sentence: 'E1 stores', at: EDITED, highlight: ['v2'] },
@@ -46,6 +46,23 @@ export const lesson: Lesson = {
       suggestions: [
         { label: 'Crash E1 before its SWAP', action: 'crash', target: 'E1', at: EDITED },
       ],
+    }),
+    step.withoutButtons('reader', 'A reader gets one whole version', {
+      run: 'one-editor',
+      from: { ms: 3490 },
+      at: { kind: 'versionRead', entity: 'R1.reader', nth: 2 },
+      show: {
+        machines: ['D1', 'F1', 'E1', 'R*'],
+        messages: ['R1: LOOKUP', 'R1: READ *', 'SWAP *'],
+        cards: false,
+      },
+      text: 'We follow one reader. It asks D1 which version has the name, and reads that from the file server F1. Before the SWAP it gets all of v1. Afterwards it gets all of v2. The update is **atomic**: a reader never gets a mixture of the two.',
+      ties: [
+        { sentence: 'Before the', at: { kind: 'versionRead', entity: 'R1.reader' } },
+        { sentence: 'Afterwards', at: { kind: 'versionRead', entity: 'R1.reader', nth: 2 } },
+      ],
+      keywords: { SWAP: 'SWAP *' },
+      highlight: ['SWAP *'],
     }),
     step.withoutButtons('both-know', 'One disk write commits the swap', {
       aliases: ['partner-first', 'commit-point', 'rolled'],

@@ -5,6 +5,8 @@ import { notes } from './notes.ts'
 
 const SAVING = { kind: 'writeBegun', entity: 'S.saver' }
 const SAVED = { kind: 'writeDone', entity: 'S.saver' }
+/** A delayed write is drawn up to here, so that both kinds of write have the same time scale. */
+const WRITE_THROUGH_ENDS = { ms: 9030 }
 const READ_BACK = { kind: 'readDone', entity: 'S.saver', after: SAVED }
 /** C1’s reads from the `first` to the `last`. Its 2nd and 10th are of the same block. */
 const reads = (first: number, last = first) =>
@@ -53,7 +55,7 @@ export const lesson: Lesson = {
       run: 'twelve',
       ...reads(2),
       show: toScale('C1'),
-      text: 'The file server F keeps recently used disk blocks in a **cache** in its memory. The client C1 sends a READ for block 79, which is not there: a **miss**. F waits for its disk, keeps the block, and returns it as DATA.',
+      text: 'The file server F keeps recently used disk blocks in a **cache** in its memory, here with room for 12. The client C1 sends a READ for block 79, which is not there: a **miss**. F waits for its disk, keeps the block, and returns it as DATA.',
       ties: [
         {
           sentence: 'The client',
@@ -68,14 +70,17 @@ export const lesson: Lesson = {
       run: 'twelve',
       ...reads(10),
       show: toScale('C1'),
-      text: 'More misses have filled the cache, and C1 reads block 79 again. This is a **hit**: the disk stays idle, and the block moves to the most recently used end. The DATA arrives after 10 ms instead of 28 ms.',
-      note: 'If nine reads in ten are hits, a read takes 0.9 × 10 ms + 0.1 × 28 ms = 11.8 ms on average. In general, the mean is h × (time of a hit) + (1 − h) × (time of a miss), where h is the fraction of hits.\n\nEven a hit takes 10 ms, because the request and the block must still cross the network. Only a cache at the client could save that.',
+      text: 'More misses have filled the cache, and C1 reads block 79 again. This is a **hit**: the disk stays idle, and the block moves to the most recently used end.',
       highlight: ['F: 79'],
-      ties: [
-        { sentence: 'This is', at: { kind: 'cacheHit' }, highlight: ['hit'] },
-        { sentence: 'The DATA', at: reads(10).at, highlight: ['C1: Duration'] },
-      ],
-      keywords: { DATA: 'DATA' },
+      ties: [{ sentence: 'This is', at: { kind: 'cacheHit' }, highlight: ['hit'] }],
+    }),
+    step.withoutButtons('hit-and-miss', 'A hit saves the disk’s time', {
+      run: 'first-read',
+      ...reads(2),
+      show: { ...toScale('C1'), cards: false },
+      compare: { run: 'second-read', ...reads(10), place: 'below' },
+      text: 'Here are the two reads of block 79 on one time scale. The miss takes 28 ms, most of it at the disk. The hit takes 10 ms.',
+      note: 'If nine reads in ten are hits, a read takes 0.9 × 10 ms + 0.1 × 28 ms = 11.8 ms on average. In general, the mean is h × (time of a hit) + (1 − h) × (time of a miss), where h is the fraction of hits.\n\nEven a hit takes 10 ms, because the request and the block must still cross the network. Only a cache at the client could save that.',
     }),
     step.withoutButtons('evict', 'A full cache evicts a block', {
       run: 'twelve',
@@ -120,7 +125,7 @@ export const lesson: Lesson = {
       from: SAVING,
       at: SAVED,
       show: toScale('S'),
-      text: 'The cache has 128 blocks again, and only one reader is left. The client S sends a WRITE. With **write-through**, F puts the block on its disk at once. Only then does it send the ACK, so the cache does not make writes faster.',
+      text: 'The cache has 128 blocks again, and of the ten clients only C1 is left. Another client, S, sends a WRITE. With **write-through**, F puts the block on its disk at once. Only then does it send the ACK, so the cache does not make writes faster.',
       highlight: ['disk write'],
       ties: [
         { sentence: 'With', at: { kind: 'diskOpen', after: SAVING } },
@@ -131,7 +136,7 @@ export const lesson: Lesson = {
     step.withoutButtons('delayed-write', 'A delayed write does not wait', {
       run: 'delayed',
       from: SAVING,
-      at: SAVED,
+      at: WRITE_THROUGH_ENDS,
       show: toScale('S'),
       text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty** (starred): newer in memory than on disk. C1’s earlier writes have left other blocks dirty too. S gets its ACK after 10 ms instead of 30 ms.',
       note: 'Delayed write is also called **write-back**. Besides answering sooner, it can save disk work: a block that is written ten times while it is dirty goes to the disk once, and a temporary file may be deleted before it gets there at all. A reader still gets the newest data, because every read looks in the same cache first.',
@@ -247,7 +252,8 @@ export const lesson: Lesson = {
     title: 'Memory is fast, but only the disk is safe',
     text: 'A cache that holds the working set avoids most disk reads. Delaying writes takes the disk out of writes too, but a crash then loses acknowledged data.',
     picture: 'saved',
-    today: 'Every operating system has a page cache, and fsync forces its dirty blocks to disk.',
+    today:
+      'Linux keeps file blocks in its page cache, and fsync forces a file’s dirty blocks to disk.',
     omits: 'The model omits disk scheduling and battery-backed caches.',
     sources:
       'The server is modelled on V’s file server. The workload is our own. The costs of the third server setting are fitted to the measurements of Lazowska et al. (1986).',

@@ -109,7 +109,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: WORKED,
       show: WORK,
-      text: 'This time both clerks read p0 and p1, and each writes one of them. C1 commits first.',
+      text: 'Two flights share a limit on seats. So both clerks read p0 and p1, and each writes one of them. C1 commits first.',
       note: 'Suppose that the two flights together may sell only one more seat. Each clerk reads both pages, sees that the seat is free, and sells it on a different flight. Each transaction is correct alone, and they write different pages, yet together they break the limit. In either serial order, the second clerk would have seen the first sale. This is why reads must be validated.',
       keywords: { read: 'Read set', writes: 'Write set' },
       suggestions: [{ label: 'Validate only the writes', set: { validation: 'writes' } }],

@@ -109,8 +109,8 @@ export const whatIf: WhatIf = {
     {
       id: 'restarts-sooner',
       situation: 'S, while it is down',
-      label: 'old balance restored',
-      effect: 'succeeds',
+      label: 'old balance',
+      effect: 'fails',
       title: 'Cleanup restores the old balance, as before',
       text: '**Cleanup** decides only from what the disks hold, so it does not matter when S restarts. Disk 1 is torn, and Cleanup repairs it from disk 2.',
       domains: [restartOf('S', { after: begins('crashed'), before: begins('restart') })],
@@ -120,8 +120,8 @@ export const whatIf: WhatIf = {
     {
       id: 'cleanup-again',
       situation: 'S, during Cleanup, before disk 1 is repaired',
-      label: 'old balance restored',
-      effect: 'succeeds',
+      label: 'old balance',
+      effect: 'fails',
       title: 'Cleanup starts again',
       text: '**Cleanup** never writes to the only good copy, so it can be interrupted any number of times. Disk 2 still has 100, and the next Cleanup repairs disk 1 from it.',
       domains: [restartOf('S', { after: begins('restart'), before: writes('disk1') })],
@@ -132,8 +132,8 @@ export const whatIf: WhatIf = {
     {
       id: 'repaired',
       situation: 'S, once disk 1 is repaired',
-      label: 'old balance restored',
-      effect: 'succeeds',
+      label: 'old balance',
+      effect: 'fails',
       title: 'Nothing is left to repair',
       text: 'The first **Cleanup** has already restored disk 1. The second finds two good copies of 100, and leaves them as they are.',
       domains: [restartOf('S', { after: writes('disk1') })],

@@ -15,7 +15,7 @@ export const notes: Notes = {
     {
       question: 'What if S crashes again during the repair?',
       answer:
-        'Here cleanup writes only to the bad copy, so a second crash can at worst tear a block that was bad already. Disk 2 still holds 100, and the next Cleanup starts again from it.',
+        'Here Cleanup writes only to the bad copy, so a second crash can at worst tear a block that was bad already. Disk 2 still holds 100, and the next Cleanup starts again from it.',
       step: 'cleanup',
       suggestion: {
         label: 'Crash S during the repair',

@@ -3,7 +3,7 @@ import { changes, lowers, type TestSettings } from '../../../../testing/library/
 export const settings: TestSettings = {
   otherAnswers: [
     { prediction: 'concurrent', parameters: { copies: 'one-after-the-other' }, answer: /^100/ },
-    { prediction: 'between', parameters: { cutAfter: 1 }, answer: /^100/ },
+    { prediction: 'between', parameters: { cutAfter: 1 }, answer: /disk 2/ },
   ],
   outage: [
     {
