@@ -57,10 +57,7 @@ export const lesson: Lesson = {
         cards: false,
       },
       text: 'We follow one reader. It asks D1 which version has the name, and reads that from the file server F1. Before the SWAP it gets all of v1. Afterwards it gets all of v2. The update is **atomic**: a reader never gets a mixture of the two.',
-      ties: [
-        { sentence: 'Before the', at: { kind: 'versionRead', entity: 'R1.reader' } },
-        { sentence: 'Afterwards', at: { kind: 'versionRead', entity: 'R1.reader', nth: 2 } },
-      ],
+      ties: [{ sentence: 'Afterwards', at: { kind: 'versionRead', entity: 'R1.reader', nth: 2 } }],
       keywords: { SWAP: 'SWAP *' },
       highlight: ['SWAP *'],
     }),
