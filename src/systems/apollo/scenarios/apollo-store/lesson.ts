@@ -95,7 +95,7 @@ export const lesson: Lesson = {
       at: { ms: 685.3 },
       formerlyAt: [{ kind: 'homeUpdated' }],
       show: UPDATES,
-      text: 'A takes a write lock, to add 1 to a counter in the object. B wants to add 10, but the object is IN USE. A’s PAGE OUT returns its changed page of v1, and C raises the version to v2.',
+      text: 'The object has three pages again. A takes a write lock, to add 1 to a counter in the object. B wants to add 10, but the object is IN USE. A’s PAGE OUT returns its changed page of v1, and C raises the version to v2.',
       ties: [
         { sentence: 'B wants', at: { ms: 622.9 }, highlight: ['Locks'] },
         { sentence: 'A’s PAGE', at: { kind: 'homeUpdated' }, highlight: ['C: Object'] },
@@ -153,7 +153,7 @@ export const lesson: Lesson = {
       from: UPDATING,
       at: { ms: 660 },
       show: { messages: ['PAGE IN*', 'load *', 'store *', 'PAGE OUT', 'CLASH'] },
-      text: 'Without locks, A and B both load the counter 0. Each page that they write back is marked with the version that it came from.',
+      text: 'Without locks, A and B both load the counter 0. Each page that they send to C is marked with the version that it came from.',
       note: 'If C accepted B’s page, A’s addition would silently disappear: a **lost update**. The version check turns that into an error that B can see. B can then fetch the new page and add its 10 again. Checking afterwards and retrying is called **optimistic concurrency control**, and it pays when conflicts are rare.',
       highlight: ['load 0'],
       suggestions: [{ label: 'Turn locking on', set: { locking: 'on' } }],

@@ -128,7 +128,7 @@ export const lesson: Lesson = {
       from: VOTED,
       at: { ms: 925 },
       ...TREE,
-      text: 'All three votes have arrived. W logs COMMIT, and only now are the provisional children committed for good. Then the servers log COMMIT too, and release their locks.',
+      text: 'All three votes are YES. W logs COMMIT, and only now are the provisional children committed for good. Then the servers log COMMIT too, and release their locks.',
       ties: [
         { sentence: 'W logs', at: { kind: 'decided', entity: 'W/T*' }, highlight: ['W: Log'] },
         {
