@@ -88,11 +88,8 @@ const forwarderProgram = defineProgram({
 
 const roomProgram = defineProgram({
   name: 'room',
-  args: {
-    createMs: arg.number('CPU time to allocate memory, ms', 20),
-    returns: arg.flag('whether programs can migrate back, so that it reuses its memory', 'off'),
-  },
-  create: (args) => room(fromMs(args.createMs), args.returns),
+  args: { createMs: arg.number('CPU time to allocate memory, ms', 20) },
+  create: (args) => room(fromMs(args.createMs)),
 })
 
 const takerProgram = defineProgram({

@@ -249,8 +249,8 @@ function* handState(
 
 const STATE_ROOM = 64 * 1024
 
-/** Allocates memory at the destination and grants it to the mover. */
-export function* room(createNs: number, reusesMemory = false): Program {
+/** Grants the mover memory at the destination. Every attempt gets the same place, from which the taker restores the program. */
+export function* room(createNs: number): Program {
   const bootMs = Math.floor((yield* GetTime()) / NS_PER_MS)
   let isReserved = false
   let place: { readonly start: number; readonly length: number } | undefined
@@ -260,7 +260,7 @@ export function* room(createNs: number, reusesMemory = false): Program {
   for (;;) {
     const { from, message: request } = yield* Receive()
     yield* computeInTurns(createNs)
-    if (!place || !reusesMemory) place = yield* Allocate(request.value * 1024 + STATE_ROOM)
+    place ??= yield* Allocate(request.value * 1024 + STATE_ROOM)
     yield* Reply(message(Result.ok, bootMs), from)
     isReserved = true
     const grant = { rights: 'write', start: place.start, length: place.length } as const

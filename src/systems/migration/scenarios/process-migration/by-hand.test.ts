@@ -18,6 +18,12 @@ testStaged('process-migration', 100, [
     '] The program moves to New',
     'stays on Old',
   ],
+  [
+    'C:call, Old:migrate, +1000:isolate:New, +2000:heal:cable, C:call, Old:migrate, +7000:C:call',
+    {},
+    'The program answers 3 on New',
+    'stays on Old',
+  ],
   ['Old:migrate, +1000:crash:Old', {}, 'The program is lost with Old'],
   ['Old:migrate, +0:Old:migrate', {}, 'fails: a migration is under way'],
   ['Old:migrate, +7000:Old:migrate', {}, 'fails: the program has left this machine'],

@@ -104,7 +104,7 @@ const asks = is('inDoubt', 'asks')
 
 export const processMigration = scenarioDocument({
   id: 'process-migration',
-  revision: 7,
+  revision: 8,
   title: 'Process migration',
   subtitle: 'Move without a blink',
   section: 'Parallelism',
@@ -162,7 +162,7 @@ export const processMigration = scenarioDocument({
     process.restarting('New.taker', 'taker', {
       args: { rooms: { processes: 'room' }, kilobytes },
     }),
-    process.restarting('New.room', 'room', { args: bound('returns') }),
+    process.restarting('New.room', 'room'),
     process('C.client', 'steady-client', {
       args: {
         home: { process: 'Old.mover' },
@@ -176,7 +176,7 @@ export const processMigration = scenarioDocument({
       args: { rooms: { processes: 'room' }, kilobytes },
       when: RETURNS,
     }),
-    process.restarting('Old.room', 'room', { args: bound('returns'), when: RETURNS }),
+    process.restarting('Old.room', 'room', { when: RETURNS }),
     forwarder('Old', 'New'),
     forwarder('New', 'Old'),
   ],
