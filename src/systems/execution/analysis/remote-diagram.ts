@@ -40,7 +40,7 @@ function nameMessages(lesson: Lesson, ownerOf: (file: number) => string): void {
         ? null
         : labels[0]
     if (type !== 'REPLY') return type === 'DATA' ? 'CODE' : null
-    if (code === 'ok') return labels[1]
+    if (code === 'ok') return request === 'read a line' ? `${labels[1]}(${value})` : labels[1]
     return request === 'read a line' && code === 'refused'
       ? 'EOF'
       : code === 'killed'

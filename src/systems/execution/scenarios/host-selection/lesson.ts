@@ -86,7 +86,7 @@ export const lesson: Lesson = {
       from: ASKED,
       at: LAST_OFFER,
       show: { cards: false, axis: 'time', messages: ['QUERY', 'OFFER *', 'load *', 'idle'] },
-      text: 'Here is the same QUERY over time. The idle host replies at once. The busier a host is, the longer it tends to wait, so the offers sort themselves.',
+      text: 'Here is the same QUERY over time. The idle host replies at once. The busier hosts must wait for their CPUs, so their offers come later. H3 and H4 are still waiting, and will make no offer.',
       highlight: ['OFFER H6'],
       ties: [
         { sentence: 'The idle', at: CHOSEN },
@@ -183,6 +183,7 @@ export const lesson: Lesson = {
       run: 'naive',
       reveal: {
         to: { ...ACCEPTED, nth: 5 },
+        highlight: ['START'],
         ties: [
           { sentence: 'Every', at: CHOSEN },
           { sentence: 'H2 gets', at: { ...ACCEPTED, nth: 5 }, highlight: ['guest'] },

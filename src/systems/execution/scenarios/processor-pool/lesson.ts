@@ -56,7 +56,7 @@ export const lesson: Lesson = {
       show: { machines: ['W*', 'P*'] },
       text: 'Now the same processors form a **processor pool**, from which a server R lends them to any user. The same burst arrives from W4. Its four jobs run on four processors at once, and every queue is empty.',
       note: 'Users rarely have their bursts at the same moment. A private processor must be sized for its owner’s peak, or else its jobs wait, whereas a pool needs to cover only the peak of the total demand. That total varies less, in proportion, than any one user’s demand. This effect is called **statistical multiplexing**. It gains little if everyone is busy at once.',
-      highlight: ['P*: W4', 'W4'],
+      highlight: ['P*: W4', 'W4: RUN JOB'],
       ties: [
         { sentence: 'The same burst', at: job('jobStarted', 4, 2) },
         { sentence: 'Its four', at: job('jobStarted', 4, 4) },
@@ -82,10 +82,10 @@ export const lesson: Lesson = {
       from: { ms: 101_400 },
       at: job('jobQueued', 5, 5),
       ...STAGE,
-      text: 'R learns that a job has ended only when it polls the processors, every 5 s. P2, P4 and P9 fall idle, but the table still says 1: these entries (marked !) are **stale**. So R sends W5’s new job to wait at the busy P5.',
+      text: 'R learns that a job has ended only when it polls the processors, every 5 s. Between two polls, P2, P4 and P9 fall idle, but the table still says 1: these entries (marked !) are **stale**. So R sends W5’s new job to wait at the busy P5.',
       note: 'R could ask every processor before each placement, but that would cost a request and a reply per processor for every job, and delay the job. Polling has a fixed cost, and the price is a table that is up to one polling interval old. Counting its own placements corrects R’s table for the jobs that start, but not for those that end.',
       ties: [
-        { sentence: 'P2, P4', at: job('jobFinished', 8, 6), highlight: ['P2', 'P4', 'P9'] },
+        { sentence: 'Between two', at: job('jobFinished', 8, 6), highlight: ['P2', 'P4', 'P9'] },
         { sentence: 'So R', at: job('jobQueued', 5, 5), highlight: ['P5: Queue'] },
       ],
       keywords: { 'these entries': '1 !', wait: 'P5: Queue' },

@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: ended(5),
       ...COMMANDS,
-      text: 'In a **distributed operating system** the same five commands name no machine. The system finds the same servers by itself.',
+      text: 'We start again, with the files on F1. In a **distributed operating system**, the same five commands name no machine. The system finds the same servers by itself.',
       ties: [{ sentence: 'The system', at: ended(3) }],
       invariants: ['no-address-in-program'],
       suggestions: [RENAME, crashOf('Crash the printer', 'L')],
@@ -236,10 +236,17 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'Keep locations out of names',
-    picture: { run: 'distributed', at: ended(10), ...COMMANDS },
+    picture: {
+      run: 'network',
+      at: ended(10),
+      figures: ['commands'],
+      show: { cards: false },
+      invariants: [],
+      compare: { run: 'distributed', at: ended(10), place: 'below' },
+    },
     sources:
       'The distinction between network and distributed operating systems is that of Mullender’s 1988 survey. Locating a server by multicast, and caching it as a hint, follows the V system.',
-    text: 'The files have moved to F2, and all five commands still work. Names that contain no location give **location transparency**. It is the basis of **migration transparency**: files and services can move without breaking any command.',
+    text: 'After the move to F2, the commands that name F1 fail, and those that name no machine still work. Names that contain no location give **location transparency**. It is the basis of **migration transparency**: files can move without breaking commands.',
     today: 'DNS names, service discovery and object stores.',
     omits: 'All files move together, and hosts trust each other.',
     next: 'message-exchange',

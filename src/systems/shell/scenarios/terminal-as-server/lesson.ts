@@ -121,23 +121,23 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'crash',
-      question: 'The user finishes the line, and presses Enter. How many lines does W discard?',
+      question: 'The user finishes the line, and presses Enter. What happens to the line?',
       run: 'crash',
       metric: 'linesLost',
       choices: [
         answer(
-          'This line, which was meant for E',
+          'It is sent to E, and lost',
           '=',
           1,
           'No key of this line has left W, and W checks that a program is alive before it hands a line over.',
         ),
         answer(
-          'This line and all later ones',
+          'It is lost, like all later lines',
           '>',
           1,
           'The other programs get their input directly from W, so they do not depend on E.',
         ),
-        answer('None', '=', 0),
+        answer('It stays at W for now', '=', 0),
       ],
       because:
         'E does not answer W’s check (the cross), so W keeps the line. It goes to the mailer when the user moves the focus there. That is also a hazard: it was meant for the editor.',

@@ -2,7 +2,7 @@ import { lowers, raises, type TestSettings } from '../../../../testing/library/s
 
 export const settings: TestSettings = {
   otherAnswers: [
-    { prediction: 'crash', parameters: { style: 'circuit' }, answer: /^This line, which/ },
+    { prediction: 'crash', parameters: { style: 'circuit' }, answer: /^It is sent to E/ },
   ],
   scale: { lines: 30 },
   outage: [

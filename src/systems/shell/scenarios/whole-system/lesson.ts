@@ -30,6 +30,9 @@ const BUILD_COMMIT = { kind: 'burstClose', entity: 'F2/cpu', after: COMPILED }
 
 const FIRST_RESULT_SAVED = { kind: 'forgotten', after: CRASH }
 
+/** The commands would take at least this long if the build waited for F1’s reboot. */
+const WAITING_MS = 6500
+
 const COMPILERS = {
   lanes: ['Group', 'W1', 'P1', 'P2', 'P4', 'P6', 'RS'],
   messages: ['job *', 'make -j4', 'cc *', 'WHICH HOST*', 'HOST*', 'RUN*'],
@@ -100,7 +103,7 @@ export const lesson: Lesson = {
       from: PLACING,
       at: SECOND_COMPILER,
       when: [ON_TOUR],
-      text: 'On W1, make builds a program. It needs a compiler, cc, for each source file, and asks the run server RS where to run it. RUN starts each compiler as a member of make’s **process group**. One message to the group could stop the whole job.',
+      text: 'On W1, make builds a program. It runs four compilers (cc) at a time, and asks the run server RS for a host for each. RUN starts each compiler as a member of make’s **process group**. One message to the group could stop the whole job.',
       note: 'On one computer, the kernel has a table of all processes, so it can easily stop a job. Here the job’s processes are spread over several kernels, and come and go as the build proceeds. A group gives them one name. To stop the job, W1 multicasts to that name, and each kernel acts on the members that it has. W1 need not know where they are.',
       ties: [{ sentence: 'RUN starts', at: COMPILING }],
       keywords: { RUN: 'RUN*', 'process group': 'job *' },
@@ -124,7 +127,7 @@ export const lesson: Lesson = {
       at: CRASH,
       figures: ['sequence'],
       show: { ...FIRST_RESULT, messages: ['make -j4', 'cc *'] },
-      text: 'F1 crashes before any compiler has saved its result.',
+      text: 'All three servers took part in the last write. Now F1 crashes, before any compiler has saved its result.',
       note: 'Two-phase commit needs a YES from every participant, but not every server has to be a participant. A compiler that gets no answer from F1 goes on with the servers that do answer, provided that they are a majority. It need not know whether F1 has crashed or is merely cut off, because only one side of a partition can have a majority. The crash does cost time, since silence is noticed only by a timeout.',
       keywords: { 'F1 crashes': 'crashed' },
       ask: 'build',
@@ -155,20 +158,21 @@ export const lesson: Lesson = {
       id: 'build',
       run: 'build',
       question: 'What happens to the build?',
-      metric: 'commandsFailed',
+      metric: 'scriptMs',
+      unit: 'ms',
       choices: [
-        answer('It goes on without F1', '=', 0),
         answer(
-          'It fails, because the compilers cannot write',
-          '=',
-          1,
-          'A write does not need every copy: two of the three file servers are enough.',
+          'It waits until F1 is back',
+          '>=',
+          WAITING_MS,
+          'Two-phase commit needs a YES only from the servers that take part, and a write can leave F1 out.',
         ),
+        answer('It goes on without F1', '<', WAITING_MS),
         answer(
-          'It fails, and so does every later command',
-          '>',
-          1,
-          'F1 holds nothing that only it has, and later commands can use the other two servers as well.',
+          'It fails, and must be started again',
+          '=',
+          'none',
+          'F1 holds nothing that only it has, and two of the three file servers are enough for a write.',
         ),
       ],
       because:
