@@ -170,15 +170,25 @@ function describeSites(lesson: Lesson, name: 'P' | 'G'): void {
           : { text: usesGroup ? 'not in G' : 'no port', tone: 'plain' }
       lesson.row(at, host, 'Port', [port], { stageOnly: true })
     }
-    for (const [label, messages] of Object.entries({ Waiting: site.queue, Taken: site.received }))
-      lesson.row(
-        at,
-        host,
-        label,
-        messages.map((text) => ({ text, tone: 'request' })),
-        { stageOnly: true },
-      )
+    const waiting = site.queue.map((text): Chip => ({ text, tone: 'request' }))
+    lesson.row(at, host, 'Waiting', waiting, { stageOnly: true })
   }
+}
+
+/** An actor holds one message at a time, so the stage draws it as a sentence, and not as a second queue. */
+function describeActors(lesson: Lesson): void {
+  const show = (at: number, host: string, chip: Chip): void =>
+    lesson.row(at, host, 'Taken', [chip], { stageOnly: true })
+  for (const nucleus of lesson.processes('chorus-nucleus'))
+    show(0, hostName(lesson.trace, nucleus), 'idle')
+  for (const record of lesson.records('portReceived', 'portHandled'))
+    show(
+      record.index,
+      record.host,
+      record.type === 'portReceived'
+        ? { text: `busy with m${record.message}`, tone: 'request' }
+        : 'idle',
+    )
 }
 
 export function describeLesson(lesson: Lesson): void {
@@ -206,4 +216,5 @@ export function describeLesson(lesson: Lesson): void {
   if (usesGroup) addGroupFigure(lesson)
   addPortFigure(lesson)
   describeSites(lesson, name)
+  describeActors(lesson)
 }

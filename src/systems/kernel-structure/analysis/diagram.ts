@@ -1,4 +1,4 @@
-import { brief, type Lesson, type Tone } from '../../../analysis/api.ts'
+import { brief, type Lesson, type Now, type Tone } from '../../../analysis/api.ts'
 import { describeWork } from './read-work.ts'
 import { describeStructure } from './structure.ts'
 
@@ -10,6 +10,9 @@ const COST_TONES: Readonly<Record<string, Tone>> = {
   'local messages': 'timer',
   'slow daemon': 'timer',
 }
+
+const UNIX = 'work in Unix'
+const SUMMARY = [UNIX, 'local messages', 'network messages', 'file service', 'total']
 
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('states', 'repeats', 'duplicates')
@@ -34,25 +37,29 @@ export function describeLesson(lesson: Lesson): void {
   drawKernels(lesson)
   for (const record of lesson.records('kernelPanic'))
     lesson.mark(record, record.entity, 'kernel panic', 'loss')
-  const reads = lesson.records('lookupEnded')
-  for (const read of reads)
+  for (const read of lesson.records('lookupEnded'))
     if (read.word >= 0) lesson.mark(read, read.entity, `took ${brief(read.durationUs / 1000)} ms`)
+  describeCosts(lesson, hasDaemons)
+}
+
+function describeCosts(lesson: Lesson, hasDaemons: boolean): void {
+  const first = lesson.records('lookupEnded').slice(0, 1)
   const costs = lesson
     .records('layerCrossed')
-    .filter(({ index }) => index < (reads[0]?.index ?? Number.POSITIVE_INFINITY))
-  lesson.figure('costs', (now) => {
+    .filter(({ index }) => index < (first[0]?.index ?? Number.POSITIVE_INFINITY))
+  const microsAt = (now: Now): Map<string, number> => {
     const micros = new Map<string, number>()
     for (const { activity, durationUs } of now.past(costs))
       micros.set(activity, (micros.get(activity) ?? 0) + durationUs)
-    const [read] = now.past(reads.slice(0, 1))
-    if (read) {
-      const passing = [...micros.values()].reduce((rest, each) => rest - each, read.durationUs)
-      const remote = hasDaemons ? Math.min(passing, remoteMicros(lesson)) : passing
-      if (hasDaemons) micros.set('local messages', passing - remote)
-      micros.set('network messages', remote)
-    }
-    const parts = [...micros, ...(read ? [['total', read.durationUs] as const] : [])]
-    return {
+    const [read] = now.past(first)
+    if (!read) return micros
+    const passing = [...micros.values()].reduce((rest, each) => rest - each, read.durationUs)
+    const remote = hasDaemons ? Math.min(passing, remoteMicros(lesson)) : passing
+    if (hasDaemons) micros.set('local messages', passing - remote)
+    return micros.set('network messages', remote).set('total', read.durationUs)
+  }
+  const barsOf = (parts: readonly (readonly [string, number])[]) =>
+    ({
       type: 'bars',
       title: 'Where the time of the first read goes',
       unit: 'ms',
@@ -61,7 +68,16 @@ export function describeLesson(lesson: Lesson): void {
         label: label.replace('process switches', 'context switches'),
         parts: [{ value: Math.max(0, value) / 1000, tone: COST_TONES[label] ?? 'group' }],
       })),
+    }) as const
+  lesson.figure('costs', (now) => barsOf([...microsAt(now)]))
+  // Every kind of kernel has the same rows, so that two runs can be compared.
+  lesson.figure('cost-summary', (now) => {
+    const sums = new Map(SUMMARY.map((label) => [label, 0]))
+    for (const [activity, micros] of microsAt(now)) {
+      const label = activity in COST_TONES ? activity : UNIX
+      sums.set(label, (sums.get(label) ?? 0) + micros)
     }
+    return barsOf([...sums])
   })
 }
 

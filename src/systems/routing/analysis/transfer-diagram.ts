@@ -1,5 +1,5 @@
 import type { Chip, EntityId, Gantt, Lesson, Now } from '../../../analysis/api.ts'
-import { hostName, NONE, pushTo } from '../../../analysis/api.ts'
+import { hostName, NONE, nowAt, pushTo } from '../../../analysis/api.ts'
 import { networkOfFrame } from '../../../trace/networks.ts'
 import { addMaps } from './maps.ts'
 import { describeTransfers } from './packet-work.ts'
@@ -152,7 +152,8 @@ export function describeLesson(lesson: Lesson): void {
   const sender = Object.values(setup.programs ?? {}).find(({ program }) => program === 'pup-sender')
   const network = Number(sender?.args.toNetwork)
   lesson.work((work) => describeTransfers(lesson, work, network))
-  addMaps(lesson, network, describeRoutes(lesson, network, 'Next'))
+  const routeOf = describeRoutes(lesson, network, 'Next')
+  addMaps(lesson, network, routeOf)
   // Periodic updates would bury the data: show those that changed the featured route.
   const changes = new Set(
     lesson
@@ -161,10 +162,13 @@ export function describeLesson(lesson: Lesson): void {
       .map(({ cause }) => arrivalBefore(lesson, cause)),
   )
   const letterOf = lettersOf(lesson)
-  lesson.nameMessages(({ type, exchange, entity, program, field }) => {
+  lesson.nameMessages(({ type, exchange, entity, program, field, from, sent }) => {
     if (!program.startsWith('pup-')) return undefined
-    if (type === 'ROUTES')
-      return changes.has(entity) ? { label: type, tone: 'group', dashed: false } : null
+    if (type === 'ROUTES') {
+      if (!changes.has(entity)) return null
+      const offer = routeOf(hostName(trace, from), nowAt(sent, trace.time(sent)))?.distance ?? '∞'
+      return { label: `ROUTES(${offer})`, alias: type, tone: 'group', dashed: false }
+    }
     const tone = type === 'RESET' ? 'loss' : type === 'ACCEPT' ? 'reply' : 'request'
     const label = sender?.args.service === 'circuit' ? `, label ${letterOf(field('label'))}` : ''
     return {

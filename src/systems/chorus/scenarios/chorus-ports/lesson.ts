@@ -121,7 +121,7 @@ export const lesson: Lesson = {
       run: 'replaced',
       from: sent(4),
       at: { kind: 'portQueued', where: { message: 5 } },
-      text: 'The port on S1 has left again, but now C sends in functional mode. After NOT HERE its kernel locates another member, and m4 and m5 go there.\n\nC keeps using the name G, and no message is lost.',
+      text: 'The port on S1 has left again, but now C sends in functional mode. After NOT HERE its kernel locates another member, and m4 and m5 go there.\n\nC keeps using the name G. S1 still serves what it had queued, so no message is lost.',
       show: LANES,
       ties: [
         { sentence: 'After NOT', at: { ...LOCATED, nth: 2 }, highlight: ['C: Hint'] },

@@ -18,7 +18,7 @@ export const stage: StagePlan = {
       inside: [
         { state: 'Port', large: true },
         { state: 'Waiting', as: 'cells', room: 3, label: 'queue', large: true },
-        { state: 'Taken', as: 'cells', room: 3, label: 'actor', large: true },
+        { state: 'Taken', label: 'actor:' },
       ],
     },
   ],

@@ -44,9 +44,10 @@ export const lesson: Lesson = {
       run: 'filtered',
       from: { kind: 'siteCallBegan' },
       at: FIRST_CALL,
-      text: 'Now the filters are on. A broadcasts LOCATE to find service 1. G1 is a **proxy** for it: G1 answers HERE, takes the REQUEST and sends a CALL over the line.\n\nG2 calls service 1 on its server S, as a local client would. The line is the only way in, so every call from outside passes through G2.',
-      note: 'A uses the same protocol as for a local server, and need not know that the service is far away. Only the gateways know about the line. Because they handle whole calls, and not just packets, they can see which service is called. The first call waits before its CALL, because G1 must first open a connection to G2.',
-      show: { cards: false, machines: ['A', 'G1', 'G2', 'S'], messages: ['A: LOCATE', ...CALL] },
+      text: 'Now the filters are on. A broadcasts LOCATE to find service 1. G1 is a **proxy** for it: G1 answers HERE, takes the REQUEST and sends a CALL over the slow line.\n\nG2 calls service 1 on its server S, as a local client would. The line is the only way in, so every call from outside passes through G2.',
+      note: 'A uses the same protocol as for a local server, and need not know that the service is far away. Only the gateways know about the line. Because they handle whole calls, and not just packets, they can see which service is called. The first CALL waits while G1 opens a connection to G2.\n\nA’s retransmissions and probes end at G1, which answers them as a local server would. The gateways use their own timers on the line, so its delay does not make A give up.',
+      show: { machines: ['A', 'G1', 'G2', 'S'], messages: ['A: LOCATE', ...CALL] },
+      highlight: ['line'],
       ties: [
         { sentence: 'G1 is', at: { kind: 'received', entity: 'A.*' } },
         { sentence: 'G2 calls', at: EXECUTED },
@@ -128,10 +129,10 @@ export const lesson: Lesson = {
       metric: 'executions',
       choices: [
         answer(
-          'G1 stops it, since X is in site 1',
+          'G2 admits it, but S refuses X',
           '<',
           3,
-          'G1 does not judge calls; it passes each one on, and leaves the decision to the site that owns the service.',
+          'S gets the request from G2, like any local one, and this service does not check who is behind it.',
         ),
         answer(
           'G2 denies it, since X is not A',
@@ -139,7 +140,7 @@ export const lesson: Lesson = {
           3,
           'Site 2 published the service for A’s sake, but G2’s rules name only services, and no callers.',
         ),
-        answer('G2 admits it, and the service runs', '>', 3),
+        answer('G2 admits it, and S executes it', '>', 3),
       ],
       because:
         'The filter checks which service is called, not who calls it. A published service is open to everyone, and must **authenticate** its clients itself.',

@@ -53,7 +53,7 @@ export const lesson: Lesson = {
       run: 'bridge',
       from: EXECUTED,
       at: DONE,
-      text: 'A reads four packets from S by **stop-and-wait**: each DATA packet waits for the ACK of the one before. The **bridges** G1 and G2 copy frames unchanged, so every packet costs a round trip on the long line. A REPLY ends the call.',
+      text: 'A reads four packets from S by **stop-and-wait**: each DATA packet waits for the ACK of the one before. The **bridges** G1 and G2 only copy S’s DATA and A’s ACKs, so every packet costs a round trip on the long line. A REPLY ends the call.',
       note: 'On an Ethernet, a round trip takes a few milliseconds at most, so waiting for each ACK costs little and keeps the protocol simple. On this line it takes 50 ms. One packet of 1 KB per round trip is at most 20 KB per second, on a line that could carry about 250. The line is idle for the rest of the time.',
       show: { axis: 'time', lanes: LINE.machines, messages: TO_SCALE.messages },
       ties: [

@@ -57,6 +57,14 @@ export const lesson: Lesson = {
       note: 'A microkernel provides little more than processes, address spaces and messages. Files and other services are ordinary processes, as they were in the hosted system. The difference is that this kernel was designed for passing messages, so it sends a request straight to the other machine.\n\nThe two network messages take 0.7 ms each. With 1 ms in the file service, that makes 2.4 ms.',
       ask: 'bare',
     }),
+    step.withoutButtons('saved', 'What the microkernel saves', {
+      run: 'hosted',
+      at: DONE,
+      figure: 'cost-summary',
+      show,
+      compare: { run: 'micro', at: DONE, place: 'below' },
+      text: 'The two network messages and the file service take as long as before.\n\nThe whole saving comes from the work in Unix and from the twelve local messages, which are gone.',
+    }),
     step.withoutButtons('inside', 'A monolithic kernel', {
       ...STRUCTURE,
       run: 'mono',
@@ -130,21 +138,21 @@ export const lesson: Lesson = {
     {
       id: 'monolithic',
       run: 'mono-crash',
-      question: 'Mail and print are user processes that never use it. What happens to them?',
+      question: 'Mail and print never use it. Which of S’s services run afterwards?',
       metric: 'processesAlive',
       choices: [
-        answer('Both of them stop', '=', 0),
         answer(
-          'One of them stops',
-          '=',
-          1,
-          'Mail and print depend on exactly the same thing, the kernel, so they share the same fate.',
-        ),
-        answer(
-          'Both keep running',
+          'Only mail and print',
           '=',
           2,
           'Their own address spaces protect them from other processes, but not from a failure of the kernel that runs them.',
+        ),
+        answer('None of them', '=', 0),
+        answer(
+          'All: the kernel restarts the file service',
+          '=',
+          3,
+          'The bug may have damaged any of the kernel’s data, so no intact part is left that could restart the service.',
         ),
       ],
       reveal: {

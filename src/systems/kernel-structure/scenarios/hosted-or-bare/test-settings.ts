@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   scale: { requests: 10 },
   otherAnswers: [
     { prediction: 'bare', parameters: { build: 'hosted' }, answer: /^Almost/ },
-    { prediction: 'monolithic', parameters: { build: 'microkernel' }, answer: /running/ },
+    { prediction: 'monolithic', parameters: { build: 'microkernel' }, answer: /^Only mail/ },
   ],
   outage: [
     outage(['3.5ms:crash:S'], {

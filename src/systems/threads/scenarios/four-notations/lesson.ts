@@ -90,11 +90,11 @@ export const lesson: Lesson = {
       ],
       keywords: THREADS,
     }),
-    step.withoutButtons('semaphores', 'No loop around P', {
+    step.withoutButtons('semaphores', 'Do semaphores have the same race?', {
       aliases: ['counts'],
       ...MONITOR,
       at: { ms: 6 },
-      text: 'Prod calls V(items) for each item. Neither C1 nor C2 tests the buffer after its P.',
+      text: 'Prod adds an item, and calls V(items). As with IF, a woken consumer does not test the buffer.',
       note: 'A condition variable has no memory: a Signal with no waiter does nothing. A semaphore counts every V, and each P uses one up.\n\nThe order of the two P operations matters. A consumer that took mutex first, and then blocked in P(items), would keep Prod out for ever. Unlike Wait, P does not release any lock.',
       ask: 'semaphores',
       keywords: THREADS,
@@ -157,22 +157,22 @@ export const lesson: Lesson = {
     {
       id: 'semaphores',
       run: 'semaphores',
-      question: 'How often will a consumer find the buffer empty?',
+      question: 'Can C1 find the buffer empty?',
       metric: 'underflows',
       choices: [
-        answer('Never', '=', 0),
         answer(
-          'Once',
+          'Yes, if C2 gets mutex first',
           '=',
           1,
-          'C2 overtook C1 in the monitor, but here it cannot reach the buffer without first passing P(items).',
+          'C2 overtook C1 in the monitor, but here it cannot ask for mutex without first passing P(items).',
         ),
         answerBetween(
-          'Repeatedly',
+          'Yes, if V wakes both consumers',
           2,
           1000,
-          'P(items) is itself the test: it lets a consumer through only for an item that no other has claimed.',
+          'A V wakes at most one thread, so no more consumers pass P(items) than there are items.',
         ),
+        answer('No, in whatever order they run', '=', 0),
       ],
       reveal: {
         to: { ms: 8 },

@@ -7,7 +7,7 @@ export const settings: TestSettings = {
     {
       prediction: 'semaphores',
       parameters: { notation: 'modula', waitingTest: 'if' },
-      answer: /^(Once|Repeatedly)/,
+      answer: /^Yes/,
     },
   ],
   outage: [
