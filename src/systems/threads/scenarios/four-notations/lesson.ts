@@ -94,7 +94,7 @@ export const lesson: Lesson = {
       aliases: ['counts'],
       ...MONITOR,
       at: { ms: 6 },
-      text: 'Prod adds an item, and calls V(items). As with IF, a woken consumer does not test the buffer.',
+      text: 'Prod adds an item, and calls V(items). As with IF, C1 and C2 do not test the buffer when they wake.',
       note: 'A condition variable has no memory: a Signal with no waiter does nothing. A semaphore counts every V, and each P uses one up.\n\nThe order of the two P operations matters. A consumer that took mutex first, and then blocked in P(items), would keep Prod out for ever. Unlike Wait, P does not release any lock.',
       ask: 'semaphores',
       keywords: THREADS,
