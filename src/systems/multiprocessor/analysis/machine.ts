@@ -128,17 +128,14 @@ function busArrows(access: Access | undefined, cpus: readonly number[]): Edge[] 
   return edges
 }
 
-/**
- * A label is the event, and then what the cache puts on the bus. The two arrows between Invalid and Modified are bent
- * apart, so that each keeps its own label.
- */
+/** The two arrows between Invalid and Modified are bent apart, so that each keeps its own label. */
 const TRANSITIONS: readonly (readonly [State, State, label: string, bend?: number])[] = [
-  ['Invalid', 'Shared', 'read / BusRd'],
-  ['Shared', 'Invalid', 'BusUpgr or BusRdX'],
-  ['Shared', 'Modified', 'write / BusUpgr'],
-  ['Modified', 'Shared', 'BusRd / Flush'],
-  ['Invalid', 'Modified', 'write / BusRdX', 2],
-  ['Modified', 'Invalid', 'BusRdX / Flush', 0],
+  ['Invalid', 'Shared', 'read'],
+  ['Shared', 'Invalid', 'BusUpgr/RdX'],
+  ['Shared', 'Modified', 'write'],
+  ['Modified', 'Shared', 'BusRd'],
+  ['Invalid', 'Modified', 'write', 0.7],
+  ['Modified', 'Invalid', 'BusRdX', 0],
 ]
 const PLACES = { Modified: [0, 0], Shared: [1, 1], Invalid: [0, 2] } as const
 
@@ -147,7 +144,7 @@ function statesOf(access: Access | undefined, cpus: readonly number[]): Figure {
     cpus.some((cpu) => stateOf(access?.before, cpu) === from && stateOf(access?.copies, cpu) === to)
   return {
     type: 'graph',
-    title: 'MSI: the states of a line (event / action on the bus)',
+    title: 'MSI: the states of a line',
     nodes: Object.values(STATES).map((id) => ({
       id,
       at: PLACES[id],
