@@ -20,7 +20,7 @@ test.each([
 test('by hand, the job’s outline follows its members', async () => {
   const { run } = await stage('job-as-a-group', 1000, 'O:create 2', { restart: 'on' })
   const outlined = run.model.cards.filter(({ memberships }) =>
-    memberships?.some(({ group }) => group === 'Process group of the job'),
+    memberships?.all.some(({ group }) => group === 'Process group of the job'),
   )
   expect(outlined.map(({ name }) => name)).toEqual(['W1', 'W2'])
 })

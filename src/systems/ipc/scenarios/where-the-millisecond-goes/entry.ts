@@ -23,7 +23,7 @@ export const entry: LibraryEntry = {
     'cost breakdown',
   ],
   moment: {
-    step: 'answer',
+    step: 'scheduling',
     says: 'Transmission is a small part of the latency; the rest is interfaces and software.',
   },
   code: ['ipc/model/client.ts', 'ipc/model/server.ts'],
