@@ -242,7 +242,7 @@ export const lesson: Lesson = {
         { never: { kind: 'installed', where: { members: 2 } } },
       ],
       witness: { kind: 'logged', where: { message: 'C1' } },
-      text: 'C1 is delivered only when two other members have stored it, so it would survive two crashes. Each multicast takes one more frame.',
+      text: 'C1 is delivered only when two other members have stored it, so a copy would outlast two crashes. Each multicast takes one more frame.',
       figures: ['sequence'],
       show: { messages: ['TENTATIVE * C1', 'ACK #3', 'deliver C1'] },
       highlight: ['ACK #3'],

@@ -95,7 +95,11 @@ def bounds():
     half, drift = (first_delay() or 0) / 2, DRIFT * 60_000
     label = f"bound: {whole(half)} ms (half the delay) + {whole(drift)} ms (drift)"
     markers = [{"at": half + drift, "label": label}, {"at": -half - drift, "label": "bound"}]
-    return plot(1.25 * (half + drift), [{**each, "tone": "loss"} for each in markers])
+    markers = [{**each, "tone": "loss"} for each in markers]
+    bias = first_error()
+    if bias:
+        markers.append({"at": bias, "label": f"when set: {verdict(bias)}", "tone": "plain"})
+    return plot(1.25 * (half + drift), markers)
 
 
 def formulas(method, delay, offset, new):

@@ -69,7 +69,8 @@ export const lesson: Lesson = {
     step('prepare', 'Phase 1: collect promises', {
       run: 'clean',
       from: sent('P1/prepare.1'),
-      at: { ms: 6.3 },
+      at: { ms: 5.5 },
+      formerlyAt: [{ ms: 6.3 }],
       ...onStage('PREPARE', 'PROMISE'),
       highlight: ['PREPARE', 'PROMISE'],
       text: 'We start again, with no partition. No two attempts share a ballot: P1 uses 11, 21, 31, and P2 uses 12, 22, 32. P1 begins with PREPARE. Each acceptor promises to refuse all lower ballots. Its PROMISE also reports that it has accepted no value yet.',
@@ -197,13 +198,14 @@ export const lesson: Lesson = {
       ],
       reveal: {
         from: { ms: 50.7 },
-        to: { ms: 56.5 },
-        ...onStage('ACCEPT*'),
-        highlight: ['ACCEPT'],
+        to: { ms: 52.3 },
+        historyFrom: sent('P1/prepare.2'),
+        ...onStage('PROMISE', 'Accepted *', 'Promised *'),
+        highlight: ['PROMISE'],
         ties: [{ sentence: 'P1 adopts', at: sent('P1/accept.2'), highlight: ['P1'] }],
       },
       because:
-        'P1 adopts the value of the **highest** reported ballot. Had X been chosen in ballot 11, ballot 12 would have adopted it. But Y may have been chosen, and here it was.',
+        'P1 adopts the value of the **highest** reported ballot. Had X been chosen in ballot 11, ballot 12 would have adopted it. But Y may have been chosen, and here A2 and A3 did choose it.',
     },
   ],
   invariants: ['agreement', 'termination'],

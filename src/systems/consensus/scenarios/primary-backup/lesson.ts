@@ -61,7 +61,6 @@ export const lesson: Lesson = {
         { sentence: 'It answers', at: handled('S1', 'ack') },
       ],
       keywords: { forwards: 'FORWARD', WRITE: 'WRITE*', OK: 'OK', ACK: 'ACK' },
-      invariants: ['one_copy'],
     }),
     step('failover', 'Missing pings change the view', {
       run: 'crash',
@@ -108,7 +107,7 @@ export const lesson: Lesson = {
       at: { ms: 85 },
       ...onStage(...WRITE, 'STATE'),
       highlight: WRITE,
-      text: 'This time S1 is only cut off, but V cannot tell that from a crash. S2 takes over in view 2, and completes a WRITE of x = 2. S1 is still the primary of view 1, and C2 trusts it. If both served clients, that would be **split brain**.',
+      text: 'This time S1 is only cut off, together with C2. V cannot tell that from a crash. S2 takes over in view 2, and completes a WRITE of x = 2. S1 is still the primary of view 1, and C2 trusts it. If both served clients, that would be **split brain**.',
       ties: [
         { sentence: 'S2 takes', at: handled('S2', 'ack') },
         { sentence: 'S1 is still', at: ACKNOWLEDGED, highlight: ['S1: primary', 'S2: primary'] },
@@ -224,7 +223,6 @@ export const lesson: Lesson = {
         highlight: ['READ', 'FORWARD'],
         ties: [{ sentence: 'S1 may', at: { kind: 'lost', entity: 'S1/forward*' } }],
         keywords: { FORWARD: 'FORWARD' },
-        invariants: ['one_copy'],
       },
       because:
         'S1 may reply only after an ACK from its backup S2, but the partition stops its FORWARD. Two servers believe that they are the primary, but only one can complete an operation.',

@@ -7,7 +7,7 @@ COLUMN = [(0, 0.7), (1, 0), (1, 1.4), (1, 2.8), (0, 2.1)]
 
 def activity(s):
     if s.role == "follower" and s.voted_for not in (None, s.id):
-        return (f"voted for {s.voted_for}, term {s.current_term}", "reply")
+        return (f"voted for {s.voted_for}, term {s.current_term}", "plain")
     return (f"{s.role}, term {s.current_term}", TONES[s.role])
 
 

@@ -52,7 +52,7 @@ export const lesson: Lesson = {
       at: { ms: 180 },
       formerlyAt: [{ ms: 178 }],
       show: VOTING,
-      text: 'The timer of S2 runs out first. S2 becomes a **candidate**: it starts **term** 1, and votes for itself. The dots count its votes.\n\nIt sends RequestVote to the others. A server raises its term whenever it starts an election.',
+      text: 'A server whose timer runs out starts an election, and raises its **term** number. S2 becomes a **candidate** in term 1, and votes for itself. The dots count its votes.\n\nS2 sends RequestVote to the others.',
       ties: [{ sentence: 'S2 becomes', at: handled('S2', 'timeout') }],
       keywords: { timer: 'timeout', candidate: 'S2: standing', RequestVote: 'RequestVote*' },
       suggestions: [{ label: 'Crash the candidate', action: 'crash', target: 'S2' }],
@@ -125,7 +125,7 @@ export const lesson: Lesson = {
       from: { ms: 230 },
       at: { ms: 410 },
       show: TERMS,
-      text: 'Back at the split vote, every timer has a new random length. S2’s timer runs out well before the others, so it is the only candidate in term 2. The others vote for it, and S2 becomes the leader.',
+      text: 'We return to the split vote, with random timeouts. Each timer has been set to a new length. S2’s timer runs out well before the others, so it is the only candidate in term 2. The others vote for it, and S2 becomes the leader.',
       note: 'A candidate has no rival if its RequestVote reaches the others before their timers run out. That takes about 10 ms here, whereas the timeouts are spread over 150 ms, so a tie is unlikely. Each new term draws new timeouts, which makes a long series of ties very unlikely. Shorter timeouts would replace a crashed leader sooner, but cause more needless elections.',
       ties: [
         { sentence: 'S2’s timer', at: handled('S2', 'timeout', 2) },
@@ -149,7 +149,7 @@ export const lesson: Lesson = {
         highlight: ['S3', 'S3: YES', 'S3: NO'],
         place: 'right',
       },
-      text: 'S2 and S4 are candidates in term 1. S3 says YES to S2, and restarts. On the left it forgets that vote and votes again, so term 1 has two leaders.\n\nOn the right it has saved its term and its vote before replying, and says NO to S4.',
+      text: 'We start again with all five servers. S2 and S4 are candidates in term 1. S3 says YES to S2, and restarts. On the left it forgets that vote and votes again, so term 1 has two leaders.\n\nOn the right it has saved its term and its vote before replying, and says NO to S4.',
       note: 'The argument that two majorities share a voter works only if that voter remembers its vote. A server must write the term and the vote to its disk before it replies. If it replied first, a crash in between would leave a vote that a candidate has counted and the voter has forgotten.',
       ties: [
         { sentence: 'S3 says', at: { kind: 'reboot', entity: 'S3' } },
@@ -166,14 +166,14 @@ export const lesson: Lesson = {
       metric: 'finalLeaders',
       choices: [
         answer(
-          'S2, because it was elected first',
+          'Only S2',
           '=',
           'the leader of term 1',
           'An earlier election gives no priority, and the servers that have reached term 2 reject S2’s heartbeats.',
         ),
-        answer('S4, because its term is higher', '=', 'the leader of term 2'),
+        answer('Only S4', '=', 'the leader of term 2'),
         answer(
-          'Both, because each won a majority',
+          'Both S2 and S4',
           '=',
           'the leader of term 1 and the leader of term 2',
           'The majorities belong to different terms, and S2 leads only until it hears of the later one.',
@@ -192,7 +192,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'split',
-      question: 'S1 hears S2 first, and S4 hears S3 first. Who wins term 1?',
+      question: 'S1 hears S2 first, and S4 hears S3 first. Who wins term\u00a01?',
       run: 'split',
       metric: 'firstTermLeaders',
       choices: [

@@ -24,6 +24,12 @@ def commitment(s):
     return f"committed up to index {s.commit_index}" if s.commit_index else "knows of no commit"
 
 
+def commands(s):
+    """Each entry's index and command, which is dark once the server knows that it is committed"""
+    return [(f"{i}: {command(entry[1][2])}", "strong" if i <= s.commit_index else "plain")
+            for i, entry in enumerate(s.log) if i]
+
+
 def role_bar(s):
     if s.role == "leader":
         return (f"leader, term {s.term}", "strong")
@@ -37,7 +43,7 @@ def request(c):
 
 
 on_stage(Client, request=request)
-on_stage(Server, standing=standing, commitment=commitment,
+on_stage(Server, standing=standing, commitment=commitment, commands=commands,
          log=lambda s: [cell(entry) for entry in s.log[1:]])
 stage("graph", history="right", share=0.6, machines=[
     {"names": ["C*"], "shape": "workstation", "width": 56, "at": [[0, 0], [6, 0]],
@@ -46,6 +52,7 @@ stage("graph", history="right", share=0.6, machines=[
      "at": [[3, 0], [4.9, 1], [1.1, 1], [4.9, 2], [1.1, 2]],
      "inside": [{"state": "standing"}],
      "outside": [{"state": "log", "as": "cells", "room": 4, "width": 264},
+                 {"state": "commands", "as": "cells", "room": 4, "width": 264},
                  {"state": "commitment", "width": 264}]},
 ])
 show(Server, "term", "x", log=lambda s: [term for term, c in s.log[1:][-64:]],

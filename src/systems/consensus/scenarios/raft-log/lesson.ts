@@ -27,7 +27,7 @@ export const lesson: Lesson = {
       at: { ms: 54.8 },
       ...onStage('write*', 'AppendEntries*'),
       highlight: ['AppendEntries*'],
-      text: 'Every server keeps a **log** of requests, indexed from 1. The client C1 asks to write x=1. Only the leader appends an entry, marked with its term. It sends the entry to the followers in AppendEntries. The copy for S3 is slow.',
+      text: 'Every server keeps a **log** of requests, indexed from 1. The client C1 asks to write x=1. Only the leader appends an entry, which has a term, an index and a command. It sends the entry to the followers in AppendEntries. The copy for S3 is slow.',
       ties: [
         { sentence: 'Only the', at: handled('S1', 'request') },
         { sentence: 'It sends', at: { ms: 54.75 } },
@@ -41,7 +41,7 @@ export const lesson: Lesson = {
       formerlyAt: [{ ms: 61.5 }],
       ...onStage('write*', 'AppendEntries*', 'OK', 'Reply*'),
       highlight: ['OK', 'Reply*'],
-      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**. S1 applies it, and replies without waiting for S3. Its next message will tell the followers.\n\nReads use the log too, so they are **linearizable**: each sees the latest completed write.',
+      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**, and turns dark. S1 applies it, and replies without waiting for S3. Its next message will tell the followers.\n\nReads use the log too, so they are **linearizable**: each sees the latest completed write.',
       note: 'Any two majorities share a server. A later leader needs the votes of a majority, so at least one of its voters has stored this entry. Waiting for all the servers is therefore unnecessary, and would let one crash stop the service.\n\nA server applies only committed entries, because one that is not committed may still be replaced.',
       ties: [
         {
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       at: { ms: 169.4 },
       figures: ['topology'],
       show: { machines: ['S1', 'S3'], messages: ['RequestVote*', 'YES', 'NO'] },
-      text: 'S2 has crashed, and S1 is reconnected. S1 times out first, and asks S3 for its vote.',
+      text: 'S2 has crashed, and S1 is reconnected. S1 times out first, and asks S3 for its vote. A server refuses a candidate whose log is less up to date than its own.',
       note: 'A voter compares the terms of the two logs’ last entries, and their lengths only if those terms are equal. It refuses a candidate whose log is behind its own. A long log proves little, since a leader that is cut off can append any number of entries that never commit. Because of this restriction, a new leader need not fetch missing entries from its followers.',
       suggestions: [],
       ask: 'restriction',
@@ -146,7 +146,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'restriction',
-      question: 'No committed entry may be lost. Which server becomes the leader?',
+      question: 'Which server becomes the leader?',
       run: 'partition',
       metric: 'finalLeader',
       choices: [
@@ -154,7 +154,7 @@ export const lesson: Lesson = {
           'S1, which has the longer log',
           '=',
           'S1',
-          'S1’s extra entries were never committed, and it lacks the committed entries of term 2.',
+          'A longer log need not be more up to date: S1 lacks the committed entries of term 2, and would overwrite them.',
         ),
         answer('S3, which has the shorter log', '=', 'S3'),
         answer(

@@ -145,14 +145,14 @@ export const lesson: Lesson = {
     step('write-back', 'A reader completes the write', {
       run: 'write-back',
       from: A_BEGINS,
-      at: A_READS,
-      ...onStage('A: READ', 'WRITE-BACK *', 'A reads*'),
-      text: 'Again A finds v1 at S1 alone. With **read write-back**, it copies v1 to three replicas before it returns. A full write quorum now has v1, so every later read finds it.\n\nThe price is a second round of messages in such a read.',
+      at: B_READS_AFTER_A,
+      ...onStage('READ', 'WRITE-BACK *', '* reads*'),
+      text: 'Again A finds v1 at S1 alone. With **read write-back**, it copies v1 to three replicas before it returns. A full write quorum now has v1, so B’s next read finds it at S3.\n\nThe price is a second round of messages in A’s read.',
       note: 'Why does A not simply ignore a version that only one replica reports? Because a committed write can look just the same: after the write that committed, B also saw one v1 and two v0. A reader cannot tell the two cases apart, so it completes the write. A write that was reported as failed may therefore still take effect.',
       highlight: ['WRITE-BACK v1'],
       ties: [
         { sentence: 'With', at: { ms: 1149 } },
-        { sentence: 'A full', at: A_READS },
+        { sentence: 'A full', at: B_READS_AFTER_A, highlight: ['S3: v1'] },
       ],
       keywords: { copies: 'WRITE-BACK v1' },
       suggestions: [{ label: 'Turn write-back off', set: { writeBack: 'off' } }],

@@ -92,7 +92,7 @@ export const lesson: Lesson = {
     step('hops', 'Look up K54 again', {
       at: BEFORE_LOOKUP,
       ...figuresWithoutCards('fingers'),
-      text: 'Every server has such fingers, and the lookup again ends at N51.',
+      text: 'Every server has a finger table, but only the fingers of N8 are drawn. The lookup again ends at N51.',
       note: 'Suppose that the key’s predecessor lies 43 ahead, as N51 does from N8. The finger for 32 then covers at least 32 of that distance, without overshooting. Some power of two always covers more than half of the distance in this way. After log₂ n halvings, the remaining arc is 1/n of the ring, which holds about one of the n servers if they are spread at random.',
       highlight: ['K54'],
       suggestions: [],
@@ -137,18 +137,18 @@ export const lesson: Lesson = {
       run: 'chord',
       metric: 'lookup_hops',
       choices: [
-        answer('Two, by way of N42', '=', 2),
+        answer('Two', '=', 2),
         answer(
-          'Four, by way of N14, N21 and N32',
+          'Three',
           '=',
-          4,
-          'A lookup does not try the fingers in turn, but jumps straight to the farthest one before the key.',
+          3,
+          'That goes from N42 by way of N48, but N42 has fingers of its own, and one of them skips N48.',
         ),
         answer(
-          'Seven, as before',
-          '=',
-          7,
-          'Seven hops follow only the successors, whereas a finger skips the servers in between.',
+          'Four or more',
+          '>',
+          3,
+          'A lookup does not try the fingers in turn, but jumps straight to the farthest one before the key.',
         ),
       ],
       reveal: {

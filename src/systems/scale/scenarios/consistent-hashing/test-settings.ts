@@ -27,6 +27,6 @@ export const settings: TestSettings = {
   ],
   otherAnswers: [
     { prediction: 'join', parameters: { scheme: 'modulo' }, answer: /^Nine keys/ },
-    { prediction: 'hops', parameters: { fingers: 'off' }, answer: /^Seven/ },
+    { prediction: 'hops', parameters: { fingers: 'off' }, answer: /^Four/ },
   ],
 }

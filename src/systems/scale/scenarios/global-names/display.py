@@ -124,13 +124,12 @@ def lookups():
     return bars
 
 
-@figure
-def timeline():
-    """The address of www.uni.edu over time"""
+def address_chart(shows_expiry):
     end, stored, cached = true_time() // 100 * 100 + 100, www_answers("resolver"), []
     for m, later in zip(stored, [each["ended"] for each in stored[1:]] + [end]):
         address, expiry = m["fields"]["address"], m["ended"] + m["fields"]["ttl"] if EXPIRY else end
-        label = f"{address}, until {expiry:.0f} ms" if EXPIRY and address == OLD else None
+        when = f"until {expiry:.0f} ms" if shows_expiry else f"stored at {m['ended']:.0f} ms"
+        label = f"{address}, {when}" if EXPIRY and address == OLD else None
         if expiry > m["ended"]:
             cached.append(bar(m["ended"], min(later, expiry), address, label))
     rows = [
@@ -148,6 +147,18 @@ def timeline():
     ]
     markers = [{"at": MOVE_AT * 1e6, "label": "www moves"}] if true_time() >= MOVE_AT else []
     return {"type": "gantt", "from": 0, "to": end * 1e6, "rows": rows, "markers": markers}
+
+
+@figure
+def timeline():
+    """The address of www.uni.edu over time"""
+    return address_chart(shows_expiry=True)
+
+
+@figure
+def timeline_without_expiry():
+    """The address of www.uni.edu, and when it was cached"""
+    return address_chart(shows_expiry=False)
 
 
 @metric

@@ -27,6 +27,6 @@ export const settings: TestSettings = {
   ],
   otherAnswers: [
     { prediction: 'second', parameters: { resolution: 'recursive' }, answer: /^root/ },
-    { prediction: 'move', parameters: { ttl: '0' }, answer: /^The new/ },
+    { prediction: 'move', parameters: { ttl: '0' }, answer: /^Neither/ },
   ],
 }

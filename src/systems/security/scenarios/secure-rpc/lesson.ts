@@ -110,9 +110,8 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: RETURNED,
       at: { kind: 'rpcBegun', nth: 2 },
-      text: 'S remembers the key and the last sequence number.',
+      text: 'A now asks for a second payment. Eve is still listening, so S must be sure that this call is new too.',
       show: HONEST,
-      highlight: ['S: Last number'],
       ask: 'packets',
     }),
     step('replay', 'Sequence numbers stop a replay', {
@@ -143,9 +142,11 @@ export const lesson: Lesson = {
       run: 'challenged',
       from: ATTACK,
       at: END,
-      text: 'Again S has rebooted, and Eve replays CALL #1. This time S sends a CHALLENGE with a new nonce, addressed to A, which has no call in progress and does not answer. Eve answers, but she has no key to encrypt the nonce, so S rejects the call.',
+      text: 'Again S has rebooted, and Eve replays CALL #1. In the upper run, S sends A a CHALLENGE with a new nonce. A has no call in progress, and does not answer. Eve answers, but she has no key to encrypt the nonce, so S rejects the call.\n\nIn the lower run, without a challenge, S pays again.',
       note: 'A has the key, so why does it not answer? A response says that a particular call is in progress now, and A’s call ended long ago. If A answered every challenge regardless, Eve could use it to vouch for her recording.\n\nEve has also recorded A’s earlier RESPONSE, but that contains the old nonce, and S accepts only the new one.',
-      show: { ...PARTIES, messages: [...REPLAY, 'A: rejects*'] },
+      figures: ['sequence'],
+      show: { ...PARTIES, cards: false, messages: [...REPLAY, 'A: rejects*'] },
+      compare: { run: 'replayed', from: ATTACK, at: END, place: 'below' },
       ties: [{ sentence: 'Eve answers', at: { kind: 'secureRejected', entity: 'S.*' } }],
       keywords: { CHALLENGE: 'CHALLENGE*', rejects: 'S: rejects*' },
     }),
@@ -154,26 +155,26 @@ export const lesson: Lesson = {
     {
       id: 'packets',
       question:
-        'In the first call, A and S exchanged four packets. How many does the second call take?',
+        'The first call took four packets, after two with K. How many does the second take in all?',
       run: 'secure',
       metric: 'packetsPerCall',
       choices: [
-        answer('Two: the call and its result', '=', 2),
+        answer('Two', '=', 2),
         answer(
-          'Four: each call is challenged',
+          'Four',
           '=',
           4,
-          'The challenge gave S a current sequence number, and from then on S can recognize an old call by its number.',
+          'A second challenge is not needed: the first gave S a current sequence number, by which it can recognize an old call.',
         ),
         answer(
-          'Six: each call needs a new key',
+          'Six',
           '=',
           6,
-          'The key belongs to the whole conversation, and using it does not reveal it to Eve.',
+          'A need not ask K for a new key: the key belongs to the whole conversation, and using it does not reveal it to Eve.',
         ),
       ],
       because:
-        'Only a key holder can encrypt a higher sequence number, so the call itself proves that it is new. After the first call, security costs no extra packets.',
+        'S remembers the last sequence number. Only a key holder can encrypt a higher one, so the call itself proves that it is new. After the first call, security costs no extra packets.',
       reveal: {
         to: { ...RETURNED, nth: 2 },
         ties: [{ sentence: 'After the first', at: { ...RETURNED, nth: 2 } }],
