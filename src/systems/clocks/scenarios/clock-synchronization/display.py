@@ -95,11 +95,12 @@ def bounds():
     half, drift = (first_delay() or 0) / 2, DRIFT * 60_000
     label = f"bound: {whole(half)} ms (half the delay) + {whole(drift)} ms (drift)"
     markers = [{"at": half + drift, "label": label}, {"at": -half - drift, "label": "bound"}]
-    markers = [{**each, "tone": "loss"} for each in markers]
+    drawn = plot(1.25 * (half + drift), [{**each, "tone": "loss"} for each in markers])
     bias = first_error()
     if bias:
-        markers.append({"at": bias, "label": f"when set: {verdict(bias)}", "tone": "plain"})
-    return plot(1.25 * (half + drift), markers)
+        points = [(settings(C1)[0][2] / 1000, bias), (300, bias)]
+        drawn["series"].append({"label": verdict(bias), "points": points, "tone": "pending"})
+    return drawn
 
 
 def formulas(method, delay, offset, new):

@@ -52,7 +52,8 @@ stage("graph", history="right", share=0.6, machines=[
      "at": [[3, 0], [4.9, 1], [1.1, 1], [4.9, 2], [1.1, 2]],
      "inside": [{"state": "standing"}],
      "outside": [{"state": "log", "as": "cells", "room": 4, "width": 264},
-                 {"state": "commands", "as": "cells", "room": 4, "width": 264},
+                 {"state": "commands", "as": "cells", "room": 4, "width": 264,
+                  "while": "commitment"},
                  {"state": "commitment", "width": 264}]},
 ])
 show(Server, "term", "x", log=lambda s: [term for term, c in s.log[1:][-64:]],

@@ -27,7 +27,7 @@ export const lesson: Lesson = {
       at: { ms: 54.8 },
       ...onStage('write*', 'AppendEntries*'),
       highlight: ['AppendEntries*'],
-      text: 'Every server keeps a **log** of requests, indexed from 1. The client C1 asks to write x=1. Only the leader appends an entry, which has a term, an index and a command. It sends the entry to the followers in AppendEntries. The copy for S3 is slow.',
+      text: 'Every server keeps a **log** of requests, indexed from 1. The client C1 asks to write x=1. Only the leader appends an entry, which has an index, a command and the leader’s term. It sends the entry to the followers in AppendEntries. The copy for S3 is slow.',
       ties: [
         { sentence: 'Only the', at: handled('S1', 'request') },
         { sentence: 'It sends', at: { ms: 54.75 } },

@@ -23,6 +23,11 @@ def state_of(p):
     return (text, tone)
 
 
+def stamp_tone(stamp=None):
+    """Neighbours differ in colour, so that a request does not seem to cause one that it crosses."""
+    return "group" if stamp and stamp[1] in (2, 4, 6) else "request"
+
+
 CARD = {"status": "state", "bar": lambda p: None if p.state == "idle" else state_of(p)}
 lanes(nodes(Client)[:1], Server)
 show(Process, **CARD)
@@ -36,8 +41,7 @@ crash_words(Server, queue="its queue", holder="the name of the lock’s holder")
 message(
     "request",
     lambda stamp=None: f"REQUEST {written(stamp)}" if stamp else "REQUEST",
-    # Neighbours differ in colour, so a request that crosses a lane does not seem to cause another.
-    tone=lambda stamp=None: "group" if stamp and stamp[1] in (2, 4, 6) else "request",
+    tone=stamp_tone,
 )
 for name, tone in {
     "reply": "reply",
@@ -72,7 +76,7 @@ on_stage(Process, activity=activity)
 on_stage(Member, activity=activity,
          token=lambda p: ("token", "timer") if state_of(p)[0].endswith("token") else None)
 on_stage(Peer, activity=activity, replies=replies,
-         stamp=lambda p: None if p.state == "idle" else (written(p.stamp), "request"),
+         stamp=lambda p: None if p.state == "idle" else (written(p.stamp), stamp_tone(p.stamp)),
          defers=lambda p: [(q, "timer") for q in p.deferred])
 on_stage(Server, lock=lock)
 ROW = {"as": "cells", "room": N - 1, "width": 94 + 36 * (N - 1)}

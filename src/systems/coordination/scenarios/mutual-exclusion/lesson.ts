@@ -8,7 +8,8 @@ const GRAPH = { figures: ['permissions'], show: { cards: false } }
 const HISTORY = {
   show: { messages: ['REQUEST*', 'REPLY', 'GRANT', 'RELEASE', 'TOKEN', 'inside*'] },
 }
-const MESSAGES = { show: { messages: ['REQUEST*', 'REPLY'] } }
+/** In a sequence diagram, a request would cross P2's lane just where P2 asks, and seem to be the cause. */
+const MESSAGES = { figures: ['topology'], show: { messages: ['REQUEST*', 'REPLY'] } }
 const LAST_EXIT = handled('P*', 'leave', -1)
 const OVERLAP = { witness: { kind: 'violation', entity: 'exclusion' }, ...GRAPH }
 const UNSERVED = { occurs: { kind: 'violation', entity: 'served' } }
@@ -116,7 +117,7 @@ export const lesson: Lesson = {
       historyFrom: { ms: 0 },
       from: { ms: 2.5 },
       at: { ms: 6.5 },
-      show: { ...MESSAGES.show, axis: 'time' },
+      ...MESSAGES,
       text: 'A process sends its REPLY at once, unless it is inside or has priority. P1 has the lower stamp, so it **defers** its reply to P2. With two replies, P1 enters. P2 lacks one, and waits.',
       note: 'Suppose that two processes were inside together. Each would have had the other’s reply. If both asked before hearing from the other, they compared the same two stamps, and the one with the lower stamp deferred its reply. If one replied before it asked, its own stamp is the higher one, so the other defers. In both cases a reply is missing until one of them leaves.',
       highlight: ['REPLY'],
@@ -132,7 +133,7 @@ export const lesson: Lesson = {
       run: 'peers',
       from: { ms: 6.5 },
       at: { ms: 8 },
-      ...HISTORY,
+      ...MESSAGES,
       text: 'A new request takes the highest time that its process has received, plus one. So it ranks behind the requests that have already arrived. P3 has received time 1, so its REQUEST has the stamp 2.3.',
       ties: [{ sentence: 'P3 has', at: handled('P3', 'want'), highlight: ['P3: stamp'] }],
       keywords: { REQUEST: 'REQUEST*' },
@@ -142,7 +143,7 @@ export const lesson: Lesson = {
       historyFrom: { ms: 6.5 },
       from: { ms: 8 },
       at: { ms: 15 },
-      show: { ...HISTORY.show, axis: 'time' },
+      ...MESSAGES,
       text: 'Both P1 and P2 have lower stamps than P3. So each defers its reply to P3. When P1 leaves, it sends the replies that it owes. That lets P2 in, while P3 still waits for P2. They enter in the order of their stamps.',
       note: 'A process waits only for processes with lower stamps, so the waiting cannot form a cycle, and there is no deadlock. Nor can a process starve. Once the others have received its request, their new requests get higher stamps, so only a limited number can go ahead of it.',
       ties: [
@@ -206,6 +207,7 @@ export const lesson: Lesson = {
       reveal: {
         from: { ms: 2.5 },
         to: { ms: 24 },
+        figures: ['topology', 'sequence'],
         show: { messages: ['REPLY', 'inside*'], axis: 'time' },
         ties: [
           { sentence: 'P2 and P3', at: handled('P2', 'reply', 2) },

@@ -63,7 +63,7 @@ export const lesson: Lesson = {
     step('key', 'A gets a key and a ticket', {
       from: { kind: 'transmitOpen', nth: 2 },
       at: KEY_KNOWN,
-      text: 'A and S each share a secret key with the trusted key service K. A has sent K a **nonce**, a new random number. K returns a **conversation key**, and a **ticket** that only S can read. The reply repeats the nonce, so it is no recording.',
+      text: 'We start again, with encryption. A and S each share a secret key with the trusted key service K. A has sent K a **nonce**, a new random number. K returns a **conversation key**, and a **ticket** that only S can read. The reply repeats the nonce, so it is no recording.',
       note: 'Why use a key service? If every pair of machines shared a key in advance, 100 machines would need 4,950 keys. With K, each needs just one.\n\nK encrypts its reply with A’s key, so Eve cannot read it. The ticket holds A’s name and a second copy of the conversation key, encrypted with S’s key. A can pass it on but cannot alter it, so S never has to ask K.',
       figures: ['message'],
       ties: [{ sentence: 'K returns', at: KEY_KNOWN, highlight: ['A: Conversation'] }],
@@ -155,7 +155,7 @@ export const lesson: Lesson = {
     {
       id: 'packets',
       question:
-        'The first call took four packets, after two with K. How many does the second take in all?',
+        'The first call took two packets with K and four with S. How many does the second take?',
       run: 'secure',
       metric: 'packetsPerCall',
       choices: [
