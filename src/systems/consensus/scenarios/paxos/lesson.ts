@@ -69,14 +69,14 @@ export const lesson: Lesson = {
     step('prepare', 'Phase 1: collect promises', {
       run: 'clean',
       from: sent('P1/prepare.1'),
-      at: { ms: 5.5 },
-      formerlyAt: [{ ms: 6.3 }],
+      at: { ms: 6.3 },
       ...onStage('PREPARE', 'PROMISE'),
       highlight: ['PREPARE', 'PROMISE'],
-      text: 'We start again, with no partition. No two attempts share a ballot: P1 uses 11, 21, 31, and P2 uses 12, 22, 32. P1 begins with PREPARE. Each acceptor promises to refuse all lower ballots. Its PROMISE also reports that it has accepted no value yet.',
+      text: 'We start again, with no partition. No two attempts share a ballot: P1 uses 11, 21, 31, and P2 uses 12, 22, 32. P1 begins with PREPARE. Each acceptor promises to refuse all lower ballots. Its PROMISE also reports that it has accepted no value yet. Once a majority has promised, P1 goes on to propose X.',
       note: 'A proposer must allow for whatever a lower ballot has chosen, or may still choose with messages that are on their way. The report tells it what this acceptor has accepted so far. The promise keeps that report true, because the acceptor will accept nothing more from a lower ballot.\n\nAn acceptor writes its promise and its accepted value to disk before it answers, so that it keeps its word after a crash.',
       ties: [
         { sentence: 'Each acceptor', at: handled('A1', 'prepare'), highlight: ['A*: promised'] },
+        { sentence: 'Once a', at: handled('P1', 'promise', 2), highlight: ['A*: promised'] },
       ],
       keywords: { PREPARE: 'PREPARE', PROMISE: 'PROMISE' },
       suggestions: [{ label: 'Crash A3 now', action: 'crash', target: 'A3' }],
@@ -87,7 +87,7 @@ export const lesson: Lesson = {
       at: { ms: 11 },
       ...onStage('ACCEPT*', 'Accepted *'),
       highlight: ['ACCEPT', 'ACCEPTED(*'],
-      text: 'A majority has promised, and reports no value. So P1 sends its own X in ACCEPT. An acceptor accepts unless it has promised a higher ballot. X is **chosen** once a majority has accepted it in one ballot. P1 learns that from the ACCEPTED replies.',
+      text: 'No promise has reported a value, so P1 sends its own X in ACCEPT. An acceptor accepts unless it has promised a higher ballot. X is **chosen** once a majority has accepted it in one ballot. P1 learns that from the ACCEPTED replies.',
       ties: [
         { sentence: 'An acceptor', at: handled('A3', 'accept') },
         { sentence: 'P1 learns', at: DECIDES },
