@@ -49,6 +49,7 @@ export const lesson: Lesson = {
         },
       ],
       keywords: { 'before it was sent': 'f' },
+      invariants: [],
     }),
     step('cones', 'Happened-before needs no clock', {
       run: 'logical',
@@ -94,7 +95,7 @@ export const lesson: Lesson = {
       from: { ms: 19.2 },
       at: END,
       ...alone('stamped-cones'),
-      text: 'Every event in f’s past has a timestamp below 4, and every event in its future has one above 4.\n\nThis is the **clock condition**: if x happened before y, then C(x) < C(y).',
+      text: 'Every event in f’s past has a timestamp below 4, and every event in its future has one above 4.\n\nThis is the **clock condition**: if x happened before y, then C(x)\u00a0<\u00a0C(y).',
       note: 'A path has only two kinds of link. From one event of a process to its next, the clock rises, because the process adds 1. From a send to its receive, the clock rises too, because the receiver moves past the message’s timestamp. If the timestamp rises on every link, it is higher at the end of the path than at the start.',
       highlight: ['f'],
       invariants: ['clock_condition'],

@@ -147,7 +147,7 @@ export const lesson: Lesson = {
       from: A_BEGINS,
       at: B_READS_AFTER_A,
       ...onStage('READ', 'WRITE-BACK *', '* reads*'),
-      text: 'Again A finds v1 at S1 alone. With **read write-back**, it copies v1 to three replicas before it returns. A full write quorum now has v1, so B’s next read finds it at S3.\n\nThe price is a second round of messages in A’s read.',
+      text: 'Again A finds v1 at S1 alone. With **read write-back**, it copies v1 to three replicas before it returns. A full write quorum now has v1, so B’s next read finds it at S3. B writes it back too.\n\nThe price is a second round of messages in each of these reads.',
       note: 'Why does A not simply ignore a version that only one replica reports? Because a committed write can look just the same: after the write that committed, B also saw one v1 and two v0. A reader cannot tell the two cases apart, so it completes the write. A write that was reported as failed may therefore still take effect.',
       highlight: ['WRITE-BACK v1'],
       ties: [
