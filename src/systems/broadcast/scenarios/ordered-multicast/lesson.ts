@@ -220,7 +220,7 @@ export const lesson: Lesson = {
         answer('B2, and never C1', '=', 1),
       ],
       because:
-        'No survivor has C1, so R3 gives #3 to B2. The survivors agree, but they lack a message that R1 delivered before it crashed. So delivery is not **uniform**.',
+        'No survivor has C1, so R3 gives #3 to B2, a “double”. A2 then adds 100. The survivors agree, but they lack a message that R1 delivered before it crashed. So delivery is not **uniform**.',
       reveal: {
         historyFrom: OWN,
         from: { ms: 615 },
