@@ -207,7 +207,7 @@ export const lesson: Lesson = {
       reveal: {
         from: { ms: 2.5 },
         to: { ms: 24 },
-        figures: ['topology', 'sequence'],
+        figures: ['sequence'],
         show: { messages: ['REPLY', 'inside*'], axis: 'time' },
         ties: [
           { sentence: 'P2 and P3', at: handled('P2', 'reply', 2) },
