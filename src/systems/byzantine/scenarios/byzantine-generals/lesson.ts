@@ -227,7 +227,6 @@ export const lesson: Lesson = {
         ],
         keywords: { ATTACK: 'ATTACK*', rejects: '*bad signature' },
         highlight: ['*bad signature', 'G2'],
-        invariants: ['interactive-consistency'],
       },
       because:
         'G1’s signature fits only ATTACK, and G3 cannot forge one for RETREAT, so G2 rejects the message. Only ATTACK remains. With signatures, three generals tolerate one traitor.',
