@@ -162,6 +162,10 @@ export const RULES: Readonly<Record<string, Rule>> = {
     imports: [...page.imports, 'registry', 'runner/vocabulary'],
     packages: [...page.packages, '@codemirror/*', '@lezer/highlight'],
   },
+  'ui/share/deck': {
+    imports: [...page.imports, 'registry'],
+    packages: [...page.packages, 'pptxgenjs', 'fflate'],
+  },
   'ui/protocol': {
     imports: [...page.imports, 'protocol/load', 'python/errors', 'python/builtins'],
     packages: [...page.packages, '@codemirror/*', '@lezer/highlight'],

@@ -1,5 +1,5 @@
 /** The export buttons of Share. */
-import { type ReactElement, useEffect, useRef, useState } from 'react'
+import type { ReactElement } from 'react'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
 import { download } from '../controls/download.ts'
@@ -7,33 +7,9 @@ import { saveLecture } from '../lecture/lecture-file.ts'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
 import { canMap, showsMap } from '../store/changes/what-if.ts'
 import { useAppStore } from '../store/context.ts'
+import { DeckRow } from './deck/deck-row.tsx'
 import { FILES, failedToLoad, fileStem } from './files.ts'
-
-/** Resolves to the message to show. The signal fires when the dialog closes or another export starts. */
-type Task = (signal: AbortSignal) => Promise<string>
-
-function useTask(): [string, (task: Task) => void] {
-  const [status, setStatus] = useState('')
-  const current = useRef<AbortController>(null)
-  useEffect(() => () => current.current?.abort(), [])
-  const start = async (task: Task): Promise<void> => {
-    current.current?.abort()
-    current.current = new AbortController()
-    const { signal } = current.current
-    setStatus('Preparing…')
-    // A sandbox blocks downloads and printing without telling the page.
-    const hint =
-      parent === window
-        ? ''
-        : ' If nothing happened, the surrounding page forbids it: open the link in its own tab.'
-    const message = await task(signal).then(
-      (done) => done + hint,
-      (error: Error) => `Not exported. ${error.message}`,
-    )
-    if (!signal.aborted) setStatus(message)
-  }
-  return [status, start]
-}
+import { type Task, useTask } from './use-task.ts'
 
 const saveDissector: Task = async () => {
   const { DISSECTOR, DISSECTOR_FILE } = await import('../../export/dissector.ts').catch(
@@ -45,7 +21,8 @@ const saveDissector: Task = async () => {
 
 export function Exports({ page }: { readonly page: string }): ReactElement {
   const { getState } = useAppStore()
-  const [status, start] = useTask()
+  const tasks = useTask()
+  const { status, start } = tasks
   const isStored = useOffline((state) => state.ready)
   const [parts, setParts] = useState(() => ({ notes: true, map: showsMap(getState()) }))
   const tickbox = (label: string, part: keyof typeof parts): ReactElement => (
@@ -88,6 +65,7 @@ export function Exports({ page }: { readonly page: string }): ReactElement {
         {button('Save as SVG', save('svg'))}
         {button('Save as PNG', save('png'))}
       </div>
+      <DeckRow page={page} tasks={tasks} />
       <div className="row">
         <h3>Handout</h3>
         {button('Print without answers', print(false))}

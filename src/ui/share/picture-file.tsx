@@ -1,4 +1,5 @@
 /** The picture on screen as a file that needs no style sheet. */
+import type { ReactElement } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { instantsNote, lineText, RESULT_WORDS } from '../../what-if/results/window-list.ts'
@@ -16,20 +17,23 @@ import { copyOfScreen } from './screen-copy.ts'
 const SIZE = { width: 1000, height: 660 }
 const PNG_SCALE = 2
 
+/** Draws a picture outside the page. */
+export function rendered(picture: ReactElement): Element {
+  const holder = document.createElement('div')
+  const root = createRoot(holder)
+  flushSync(() => root.render(picture))
+  const svg = holder.firstElementChild?.cloneNode(true) as Element
+  root.unmount()
+  return svg
+}
+
 /** The Diagram is drawn again, so that its file has the same size on every screen. */
 async function diagramOf(state: AppState, run: RunView): Promise<Element> {
   for (const each of [run, secondRunOf(state)]) if (each) await loadLessonModel(each)
   if (state.document) await loadPlots(state.document, figuresHere(state))
   const runs = withCauses(state, pictureRuns(state))
   const size = { ...SIZE, height: SIZE.height * (state.other ? 2 : 1) }
-  const holder = document.createElement('div')
-  const root = createRoot(holder)
-  flushSync(() =>
-    root.render(<LessonSvg runs={runs} size={size} event={state.chosenEvent ?? undefined} />),
-  )
-  const svg = holder.firstElementChild?.cloneNode(true) as Element
-  root.unmount()
-  return svg
+  return rendered(<LessonSvg runs={runs} size={size} event={state.chosenEvent ?? undefined} />)
 }
 
 /** The list beside the map explains its numbers, so the file needs it too. */
@@ -54,8 +58,12 @@ async function pictureOf(state: AppState, run: RunView): Promise<Element> {
 }
 
 export async function pictureSvg(state: AppState, run: RunView): Promise<Blob> {
-  const svg = await pictureOf(state, run)
-  resolveColours(svg)
+  return svgFile(await pictureOf(state, run), document.documentElement)
+}
+
+/** The file has the colours that apply to the element `themed`. */
+export function svgFile(svg: Element, themed: Element): Blob {
+  resolveColours(svg, getComputedStyle(themed))
   // A user's label may hold characters that XML forbids.
   const text = new XMLSerializer()
     .serializeToString(svg)
@@ -64,8 +72,7 @@ export async function pictureSvg(state: AppState, run: RunView): Promise<Blob> {
 }
 
 /** Office programs and drawing tools do not know CSS variables. */
-function resolveColours(svg: Element): void {
-  const theme = getComputedStyle(document.documentElement)
+function resolveColours(svg: Element, theme: CSSStyleDeclaration): void {
   for (const name of ['fill', 'stroke'])
     for (const element of svg.querySelectorAll(`[${name}^="var("]`)) {
       const token = element.getAttribute(name)?.slice('var('.length, -1) ?? ''

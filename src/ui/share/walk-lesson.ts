@@ -1,7 +1,9 @@
 import { loadLessonModel } from '../picture/load-model.ts'
 import type { AppState, Opening, Store } from '../store/app-state.ts'
+import { explanationHere, isExplaining } from '../store/changes/experiment.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'
 import { secondRunOf } from '../store/pictures/step-focus.ts'
+import { showExperimentStep } from '../store/playback/experiment-playback.ts'
 import { endOf, finishApproach } from '../store/playback/lesson-playback.ts'
 import { isRunComplete, scaleOf } from '../store/runs/on-screen.ts'
 import { isReady } from '../store/runs/when-ready.ts'
@@ -81,4 +83,15 @@ export async function walkLesson(
     steps.push({ number: 1, state: { ...start, cursor: endOf(start) }, answer: null })
   showTakeaway(store)
   return { start, steps, end: await settle(signal) }
+}
+
+/** What an opening shows. An experiment is taken to its result. */
+export async function visitRun(opening: Opening, signal: AbortSignal): Promise<AppState> {
+  signal.throwIfAborted()
+  store.getState().openRun(opening)
+  await settle(signal)
+  await until((state) => !isExplaining(state), signal)
+  const explanation = explanationHere(store.getState())
+  if (explanation) showExperimentStep(store, explanation.steps.length - 1, 'jump')
+  return settle(signal)
 }

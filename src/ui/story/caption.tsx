@@ -8,6 +8,7 @@ import { passagesOf } from '../../document/ties.ts'
 import type { Inks } from '../glossary/keyword-pieces.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { inkOf } from '../picture/tones.ts'
+import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { answerHere } from '../store/modes/mode.ts'
 import { questionHere } from '../store/story/questions.ts'
@@ -17,18 +18,25 @@ import { Prose } from './prose.tsx'
 import './caption.css'
 
 /** A keyword is bold even before its colour is known, so that the lines keep their breaks. */
+export function inksHere(state: AppState): Inks | undefined {
+  const [keywords, model, end] = [
+    voiceHere(state)?.keywords,
+    lessonModelOf(state.run),
+    endHere(state),
+  ]
+  if (!keywords || !state.document) return undefined
+  const figures = figuresOf(state.document, pictureHere(state))
+  const tones = model && end ? keywordTones(model, Object.values(keywords), figures, end) : []
+  return new Map(Object.keys(keywords).map((word, i) => [word, inkOf(tones[i] ?? 'plain')]))
+}
+
 function useInks(): Inks | undefined {
   const store = useAppStore()
   const keywords = useApp((s) => voiceHere(s)?.keywords)
   const model = useApp((s) => lessonModelOf(s.run))
   const end = useApp(endHere)
-  return useMemo(() => {
-    const state = store.getState()
-    if (!keywords || !state.document) return undefined
-    const figures = figuresOf(state.document, pictureHere(state))
-    const tones = model && end ? keywordTones(model, Object.values(keywords), figures, end) : []
-    return new Map(Object.keys(keywords).map((word, i) => [word, inkOf(tones[i] ?? 'plain')]))
-  }, [store, keywords, model, end])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the colours change only with these parts of the state
+  return useMemo(() => inksHere(store.getState()), [store, keywords, model, end])
 }
 
 export function Caption({ text }: { readonly text: string }): ReactElement {

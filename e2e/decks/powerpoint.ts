@@ -1,0 +1,66 @@
+/** Exports a PowerPoint deck as a user does, and reads its slides. */
+import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
+import { strFromU8, unzipSync } from 'fflate'
+
+export interface ReadSlide {
+  readonly title: string
+  readonly caption: string[]
+  readonly notes: string[]
+  readonly link: string | undefined
+  readonly picture: { readonly description: string; readonly png: Buffer } | undefined
+}
+
+/** Presses a button of Share, which must be open, and returns the file. It fails with the page's message if there is none. */
+export async function exportDeck(
+  page: Page,
+  of: 'this lesson' | 'the whole lecture',
+): Promise<Buffer> {
+  const download = page.waitForEvent('download', { timeout: 0 })
+  // Closing the page after a failure ends this wait too.
+  download.catch(() => undefined)
+  await page.getByRole('button', { name: `Slides of ${of}` }).click()
+  const result = page.getByText(/\.pptx, with|^Not exported/)
+  await result.waitFor({ timeout: 0 })
+  const message = await result.innerText()
+  if (message.startsWith('Not exported')) throw new Error(message)
+  return readFileSync(await (await download).path())
+}
+
+/** The XML parts of a deck, by name. */
+export function partsOf(deck: Buffer): Record<string, string> {
+  const parts = unzipSync(deck, { filter: ({ name }) => !name.endsWith('.png') })
+  return Object.fromEntries(Object.entries(parts).map(([name, bytes]) => [name, strFromU8(bytes)]))
+}
+
+const ENTITIES = { lt: '<', gt: '>', quot: '"', apos: "'", amp: '&' }
+export const decoded = (xml: string): string => xml.replace(/&(\w+);/g, (_, name) => ENTITIES[name])
+
+/** The paragraphs of the placeholder of a type. */
+function paragraphsIn(xml: string, type: string): string[] {
+  const shape = xml.split('<p:sp>').find((each) => each.includes(`type="${type}"`)) ?? ''
+  return [...shape.matchAll(/<a:p>.*?<\/a:p>/gs)]
+    .map(([paragraph]) => decoded(paragraph.replace(/<[^>]*>/g, '')))
+    .filter(Boolean)
+}
+
+export function slidesOf(deck: Buffer): ReadSlide[] {
+  const [parts, files] = [partsOf(deck), unzipSync(deck)]
+  const { length } = parts['ppt/presentation.xml'].match(/<p:sldId /g)
+  return Array.from({ length }, (_, i) => {
+    const slide = parts[`ppt/slides/slide${i + 1}.xml`]
+    const relations = parts[`ppt/slides/_rels/slide${i + 1}.xml.rels`]
+    const link = /Target="([^"]*)" TargetMode="External"/.exec(relations)?.[1]
+    const image = /Target="\.\.\/(media\/[^"]*)"/.exec(relations)?.[1]
+    return {
+      title: paragraphsIn(slide, 'title').join(' '),
+      caption: paragraphsIn(slide, 'body'),
+      notes: paragraphsIn(parts[`ppt/notesSlides/notesSlide${i + 1}.xml`], 'body'),
+      link: link && decoded(link),
+      picture: image && {
+        description: decoded(/descr="([^"]*)"/.exec(slide)[1]),
+        png: Buffer.from(files[`ppt/${image}`]),
+      },
+    }
+  })
+}

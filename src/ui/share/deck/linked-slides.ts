@@ -1,0 +1,67 @@
+/** The slides of one link in a lecture, which may lead to a lesson, a challenge, an experiment or a Sandbox. */
+import { defaultInputs } from '../../../document/default-inputs.ts'
+import { isByHand } from '../../../trace/calls.ts'
+import { harmSentence } from '../../experiment/harms.tsx'
+import type { AppState, Opening } from '../../store/app-state.ts'
+import { explanationHere } from '../../store/changes/experiment.ts'
+import { isChangedHere } from '../../store/changes/faults.ts'
+import { openedRun } from '../../store/links/opening.ts'
+import { challengeHere } from '../../store/scenario.ts'
+import { visitRun } from '../walk-lesson.ts'
+import { captionOf, terminalOf } from './lesson-slides.ts'
+import { markedParagraph, plainParagraph, type Slide } from './slide.ts'
+import { drawDiagram } from './slide-picture.tsx'
+
+/** The parameters and the seed of the main run, whichever run the link shows. */
+export function mainInputsOf(opening: Opening): Opening['inputs'] {
+  const { document, inputs, main } = opening
+  return openedRun(opening) === null && !main ? inputs : { ...defaultInputs(document), ...main }
+}
+
+function experimentSlide(state: AppState, url: string): Slide {
+  const explanation = explanationHere(state)
+  const result = explanation?.steps.at(-1)
+  const title = result?.title ?? state.document?.title ?? ''
+  const harms = (explanation?.harms ?? []).map((harm) => harmSentence(harm, title))
+  const events = (result?.causes ?? []).map(({ number, sentence }) => ({
+    ...markedParagraph(sentence),
+    number,
+  }))
+  return {
+    title,
+    caption: [
+      ...captionOf(state, result?.text),
+      ...harms.map((sentence) => markedParagraph(sentence)),
+      ...events,
+      ...terminalOf(state),
+    ],
+    notes: [],
+    url,
+    draw: () => drawDiagram(state),
+  }
+}
+
+/** Null if the link leads to a lesson, which has a slide for each page. */
+export async function singleSlide(
+  opening: Opening,
+  url: string,
+  signal: AbortSignal,
+): Promise<Slide | null> {
+  const { document, inputs, challenge, entersSandbox } = opening
+  // A Sandbox keeps running, so no picture stands for it.
+  if (entersSandbox || (openedRun(opening) === null && isByHand(inputs.parameters))) {
+    const caption = [plainParagraph('The link on this slide opens the Sandbox.')]
+    return { title: document.title, isTitle: true, caption, notes: [], url }
+  }
+  if (!challenge && inputs.interventions.length === 0) return null
+  const state = await visitRun(opening, signal)
+  const task = challengeHere(state)
+  if (!task) return isChangedHere(state) ? experimentSlide(state, url) : null
+  return {
+    title: `Challenge: ${document.title}`,
+    caption: captionOf(state, task.goal),
+    notes: task.hint ? [`Hint. ${task.hint}`] : [],
+    url,
+    draw: () => drawDiagram(state),
+  }
+}

@@ -1,0 +1,71 @@
+/** Draws the picture of a slide. A deck is white, whatever the page's theme is. */
+import { LessonSvg } from '../../picture/lesson-svg.tsx'
+import type { AppState } from '../../store/app-state.ts'
+import { withCauses } from '../../store/pictures/experiment-focus.ts'
+import { figuresHere, pictureRuns } from '../../store/pictures/step-focus.ts'
+import { loadPlots } from '../../store/pictures/sweep-plots.ts'
+import { rendered, svgFile, toPng } from '../picture-file.tsx'
+import type { SlidePicture } from './slide.ts'
+
+/** The picture's size in Present on a screen of 1280 × 720 pixels, for which the lessons are laid out. */
+export const PICTURE_SIZE = { width: 840, height: 600 }
+
+/** Calls `read` with an element that has the colours of the light theme. */
+function inLightTheme<T>(read: (themed: HTMLElement) => T): T {
+  const themed = document.body.appendChild(document.createElement('div'))
+  themed.dataset.theme = 'light'
+  try {
+    return read(themed)
+  } finally {
+    themed.remove()
+  }
+}
+
+/** A colour of the light theme, as six hexadecimal digits. */
+export const colourOf = (token: string): string =>
+  inLightTheme((themed) => {
+    // The minifier may have shortened the token's value, but a computed colour always has three numbers.
+    themed.style.color = `var(--${token})`
+    const channels = getComputedStyle(themed).color.match(/\d+/g) ?? []
+    return channels.map((each) => Number(each).toString(16).padStart(2, '0')).join('')
+  })
+
+function dataAddress(file: Blob): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader()
+    reader.onload = () => resolve(String(reader.result))
+    reader.onerror = () => reject(reader.error)
+    reader.readAsDataURL(file)
+  })
+}
+
+/** A PNG looks the same in every presentation program, which an SVG does not. */
+export async function slidePicture(svg: Element, description: string): Promise<SlidePicture> {
+  const png = await toPng(inLightTheme((themed) => svgFile(svg, themed)))
+  const aspect = Number(svg.getAttribute('width')) / Number(svg.getAttribute('height'))
+  return { png: await dataAddress(png), aspect, description }
+}
+
+/**
+ * What a screen reader says of a part of the picture on the page. There it can also visit each message, so a slide adds
+ * the labels that a figure's description leaves out.
+ */
+function descriptionOf(part: Element): string {
+  const description = part.querySelector('desc')?.textContent ?? ''
+  const drawn = part.hasAttribute('data-stage') ? [] : [...part.querySelectorAll('text')]
+  const labels = [...new Set(drawn.map(({ textContent }) => textContent ?? ''))]
+    .filter((label) => /\p{L}/u.test(label) && !description.includes(label))
+    .join(', ')
+  return [part.getAttribute('aria-label'), description, labels && `Its labels are: ${labels}`]
+    .flatMap((words) => (words ? words.replace(/(?<![.?!])$/, '.') : []))
+    .join(' ')
+}
+
+export async function drawDiagram(state: AppState): Promise<SlidePicture | null> {
+  if (state.document) await loadPlots(state.document, figuresHere(state))
+  const runs = withCauses(state, pictureRuns(state))
+  if (runs.length === 0) return null
+  const svg = rendered(<LessonSvg runs={runs} size={PICTURE_SIZE} />)
+  const parts = [...svg.querySelectorAll('[role="graphics-object"]')]
+  return slidePicture(svg, parts.map(descriptionOf).join(' '))
+}
