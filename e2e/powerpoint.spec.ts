@@ -55,7 +55,10 @@ test('a deck has a slide for each page, whose link opens that page', async ({ ap
     expect(picture.png.readUInt32BE(16)).toBe(1680)
   }
   expect(new Set(slides.map(({ link }) => link)).size).toBe(slides.length)
-  expect(slides[0].notes.join(' ')).toContain(steps[0].note.replaceAll('**', '').slice(0, 30))
+  const noted = steps.find(({ note }) => note)
+  expect(slides.find(({ title }) => title === noted.title).notes.join(' ')).toContain(
+    noted.note.replaceAll('**', '').slice(0, 20),
+  )
 
   const asking = steps.findIndex(({ ask }) => ask)
   const { choices } = lesson.predictions.find(({ id }) => id === steps[asking].ask)
@@ -97,7 +100,7 @@ test('a teacher’s text stays text', async ({ app, page }) => {
   )
 })
 
-test('the export of a teacher’s lecture can be cancelled, and begun again', async ({
+test('a teacher’s lecture is exported with its cases, after a cancelled attempt', async ({
   app,
   page,
 }) => {
@@ -123,7 +126,8 @@ test('the export of a teacher’s lecture can be cancelled, and begun again', as
   await expect(page.getByText('The export was cancelled.')).toBeVisible()
   await expect(button).toBeFocused()
 
-  const [contents, experiment, challenge, next] = slidesOf(
+  await page.getByLabel('Written cases of the map').check()
+  const [contents, experiment, challenge, next, ...later] = slidesOf(
     await exportDeck(page, 'the whole lecture'),
   )
   page.off('download', countDownload)
@@ -133,4 +137,10 @@ test('the export of a teacher’s lecture can be cancelled, and begun again', as
   expect(experiment.caption.join(' ')).toContain('P2 crashes')
   expect(challenge.caption).toEqual([lesson.challenges[0].goal])
   expect(next.title).toBe(libraryDocument('lost-reply').title)
+
+  const written = later.findLast(({ title }) => /^\d+\. /.test(title))
+  expect(written.picture.description).toContain(written.title)
+  await page.keyboard.press('Escape')
+  await app.open(written.link.split('#')[1])
+  await expect(page.locator('.map-list [aria-current="true"]')).toContainText(written.caption[1])
 })

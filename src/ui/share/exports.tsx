@@ -1,5 +1,5 @@
 /** The export buttons of Share. */
-import type { ReactElement } from 'react'
+import { type ReactElement, useState } from 'react'
 import { isTyped } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'
 import { download } from '../controls/download.ts'

@@ -33,6 +33,9 @@ export interface MapCase {
 
 export interface LessonMap extends TriedMap {
   readonly heading: string
+  /** The mapped run, and its id if it is a named one. */
+  readonly inputs: RunInputs
+  readonly named: string | null
   /** The title of the mapped run, if it is a named one. */
   readonly runTitle: string | undefined
   readonly cases: readonly MapCase[]
@@ -129,7 +132,8 @@ export async function lessonMaps(
       const lines = linesOf(whatIf?.cases ?? [], progress)
       if (lines.length === 0) continue
       maps.push({
-        ...{ model, kind, lines, round, runTitle },
+        ...{ model, kind, lines, round, runTitle, inputs },
+        named: written.run ?? null,
         endNs: endOfPoints(progress.points ?? []),
         heading: KIND_QUESTIONS[kind],
         cases: casesOf(document, run, lines),

@@ -5,7 +5,6 @@ import { leaveAnswer } from '../store/modes/answer.ts'
 import { secondRunOf } from '../store/pictures/step-focus.ts'
 import { showExperimentStep } from '../store/playback/experiment-playback.ts'
 import { endOf, finishApproach } from '../store/playback/lesson-playback.ts'
-import { isRunComplete, scaleOf } from '../store/runs/on-screen.ts'
 import { isReady } from '../store/runs/when-ready.ts'
 import { createAppStore } from '../store/store.ts'
 import { questionHere } from '../store/story/questions.ts'
@@ -43,11 +42,7 @@ function until(holds: (state: Store) => boolean, signal: AbortSignal): Promise<v
 
 async function settle(signal: AbortSignal): Promise<AppState> {
   await until(
-    (state) =>
-      isRunComplete(state) &&
-      scaleOf(state) !== null &&
-      state.needed === null &&
-      !Object.values(state.backgroundResults).includes(null),
+    (state) => isReady(state) && !Object.values(state.backgroundResults).includes(null),
     signal,
   )
   finishApproach(store)

@@ -1,6 +1,7 @@
 /** The buttons of Share that export a PowerPoint deck, and the progress of that export. */
 import { type ReactElement, useRef, useState } from 'react'
 import { Button } from '../../controls/button.tsx'
+import { showsMap } from '../../store/changes/what-if.ts'
 import { useAppStore } from '../../store/context.ts'
 import { reachOf } from '../addresses.ts'
 import { failedToLoad } from '../files.ts'
@@ -15,6 +16,7 @@ interface Props {
 export function DeckRow({ page, tasks }: Props): ReactElement {
   const { getState } = useAppStore()
   const [progress, setProgress] = useState<{ message: string; share: number } | null>(null)
+  const [hasCases, setCases] = useState(() => showsMap(getState()))
   const pressed = useRef<HTMLElement>(null)
   const bar = useRef<HTMLDivElement>(null)
   const end = (): void => {
@@ -32,7 +34,7 @@ export function DeckRow({ page, tasks }: Props): ReactElement {
       report('Loading the exporter…', 0)
       try {
         const { exportLecture, exportLesson } = await import('./export-deck.ts').catch(failedToLoad)
-        const request = { page, signal, report }
+        const request = { page, hasCases, signal, report }
         return await (lecture ? exportLecture(lecture, request) : exportLesson(getState(), request))
       } finally {
         if (!signal.aborted) end()
@@ -54,6 +56,16 @@ export function DeckRow({ page, tasks }: Props): ReactElement {
           >
             Slides of the whole lecture
           </Button>
+        ) : null}
+        {lecture || getState().document?.whatIf ? (
+          <label className="tickbox">
+            <input
+              type="checkbox"
+              checked={hasCases}
+              onChange={({ target }) => setCases(target.checked)}
+            />
+            Written cases of the map
+          </label>
         ) : null}
         {reachOf(page) === 'computer' ? (
           <small>The slides’ links need a public address.</small>

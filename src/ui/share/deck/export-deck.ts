@@ -12,6 +12,7 @@ import { walkLesson } from '../walk-lesson.ts'
 import type { DeckLecture } from './deck-contents.ts'
 import { lessonSlides } from './lesson-slides.ts'
 import { mainInputsOf, singleSlide } from './linked-slides.ts'
+import { mapSlides } from './map-slides.tsx'
 import { Deck } from './powerpoint.ts'
 import { plainParagraph, type Slide } from './slide.ts'
 import { colourOf } from './slide-picture.tsx'
@@ -19,6 +20,8 @@ import { colourOf } from './slide-picture.tsx'
 export interface DeckRequest {
   /** The address of the site, to which the slides link. */
   readonly page: string
+  /** Whether the written cases of each lesson's “What if?” map follow its takeaway. */
+  readonly hasCases: boolean
   readonly signal: AbortSignal
   /** `share` is the part of the work that is done, from 0 to 1. */
   readonly report: (message: string, share: number) => void
@@ -27,13 +30,14 @@ export interface DeckRequest {
 async function slidesOfLesson(
   source: Opening | AppState,
   main: Opening['inputs'],
-  { page, signal }: DeckRequest,
+  { page, hasCases, signal }: DeckRequest,
 ): Promise<Slide[]> {
   const { document, authored, annotation = null, base = null } = source
   if (!document) return []
   // The story was written for the run without the user's faults.
   const opening = { document, authored, annotation, base, inputs: { ...main, interventions: [] } }
-  return lessonSlides(await walkLesson(opening, true, signal), page)
+  const lesson = await walkLesson(opening, true, signal)
+  return [...lessonSlides(lesson, page), ...(hasCases ? await mapSlides(lesson, page, signal) : [])]
 }
 
 async function slidesOfLink(link: string, request: DeckRequest): Promise<Slide[]> {

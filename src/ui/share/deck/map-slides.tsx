@@ -1,0 +1,92 @@
+/** The slides of a lesson's “What if?” maps: each map with its list, and then each written case. */
+import { withoutMarks } from '../../../analysis/marks.ts'
+import { BEGIN } from '../../../analysis/steps.ts'
+import { runOfStep } from '../../../document/pictures.ts'
+import { instantsNote, type MapLine, RESULT_WORDS } from '../../../what-if/results/window-list.ts'
+import type { AppState } from '../../store/app-state.ts'
+import { isSameRun } from '../../store/changes/values.ts'
+import { windowName } from '../../store/changes/what-if.ts'
+import { linkOf } from '../../store/links/link.ts'
+import { STORY } from '../../store/modes/mode.ts'
+import { questionHere } from '../../store/story/questions.ts'
+import { storyOf } from '../../store/story/steps.ts'
+import { describeWindow } from '../../what-if/case-words.ts'
+import { type MapPage, MapSvg, mapPages } from '../../what-if/map-pages.tsx'
+import { type LessonMap, lessonMaps } from '../lesson-maps.ts'
+import { rendered } from '../picture-file.tsx'
+import type { WalkedLesson } from '../walk-lesson.ts'
+import { markedParagraph, plainParagraph, type Slide, type SlidePicture } from './slide.ts'
+import { PICTURE_SIZE, slidePicture } from './slide-picture.tsx'
+
+/** The state from which a link opens the map. No map is offered at an open question, so it is at a step that asks nothing. */
+function originOf({ start, steps }: WalkedLesson, { inputs, named }: LessonMap): AppState {
+  const { document } = start
+  if (!document) return start
+  const walked = steps.find(
+    ({ state }) =>
+      state.inputs && isSameRun(document, state.inputs, inputs) && !questionHere(state),
+  )
+  if (walked) return walked.state
+  const state = { ...start, inputs, named, main: null, run: null, cursor: BEGIN, storySteps: [] }
+  const index = storyOf(state).findIndex((step) => !step.ask && runOfStep(document, step) === named)
+  return { ...state, pinned: index }
+}
+
+function drawMap(page: MapPage, chosen?: MapLine): Promise<SlidePicture> {
+  const svg = rendered(<MapSvg page={page} chosen={chosen} />)
+  return slidePicture(svg, svg.getAttribute('aria-label') ?? '')
+}
+
+const shows = ({ windows }: MapPage, line: MapLine): boolean =>
+  windows.some((window) => window.line === line)
+
+const summaryOf = ({ heading, result }: MapLine): string => `${heading} (${RESULT_WORDS[result]})`
+
+function slidesOfMap(map: LessonMap, origin: AppState, site: string): Slide[] {
+  const { kind, heading, runTitle, lines, cases } = map
+  const urlOf = (line?: MapLine): string => {
+    const window = line?.windows[0] ? windowName(line.windows[0]) : null
+    return site + linkOf({ ...origin, mode: { kind: 'map', of: STORY }, whatIf: { kind, window } })
+  }
+  const run = `The map shows ${runTitle ? `the run “${runTitle}”` : 'the lesson’s default run'}.`
+  const pages = mapPages(map, PICTURE_SIZE)
+  const overviews = pages.map((page, i) => {
+    const shown = lines.filter((line) => shows(page, line))
+    return {
+      title: i === 0 ? heading : `${heading} (later in the run)`,
+      caption: [
+        plainParagraph(run),
+        ...shown.map((line) => ({ ...plainParagraph(summaryOf(line)), number: line.number })),
+      ],
+      notes: [instantsNote(lines) || []].flat(),
+      url: urlOf(),
+      draw: () => drawMap(page),
+    }
+  })
+  const written = cases.filter(({ line }) => line.windows[0]?.outcome.case !== null)
+  return [
+    ...overviews,
+    ...written.map(({ line, paragraphs }): Slide => {
+      const page = pages.find((each) => shows(each, line))
+      return {
+        title: `${line.number}. ${withoutMarks(summaryOf(line))}`,
+        caption: [plainParagraph(heading), ...paragraphs.map((text) => markedParagraph(text))],
+        notes: [run, `The case covers: ${line.windows.map(describeWindow).join('; ')}.`],
+        url: urlOf(line),
+        draw: async () => (page ? drawMap(page, line) : null),
+      }
+    }),
+  ]
+}
+
+/** None for a lesson without written cases. */
+export async function mapSlides(
+  lesson: WalkedLesson,
+  site: string,
+  signal: AbortSignal,
+): Promise<Slide[]> {
+  const { document, whatIf } = lesson.start
+  if (!document?.whatIf) return []
+  const maps = await lessonMaps(document, whatIf.kind, signal)
+  return maps.flatMap((map) => slidesOfMap(map, originOf(lesson, map), site))
+}
