@@ -31,6 +31,8 @@ test('the map shows where two-phase commit blocks, and that fault can be watched
   const blocks = caseOf('two-phase-commit', 'harms')
   await openMap(app, 'two-phase-commit')
   await expect(bands(page, 'C')).toContainText(['aborts', 'blocks', 'commits'])
+  const number = lines(page).filter({ hasText: '(OK)' }).first().locator('text')
+  await expect(number).toHaveCSS('fill', 'rgb(255, 255, 255)')
   await bands(page, 'C').getByText('blocks').click()
   await expect(chosen(page)).toContainText(blocks.situation)
   await button(page, 'Watch it').click()

@@ -77,7 +77,7 @@ export const triedAt = (window: MapWindow): string =>
 export function LineNumber({ line }: { readonly line: MapLine }): ReactElement {
   return (
     <svg
-      className="map-number"
+      className="map-number self-styled"
       viewBox="-13 -12 26 24"
       fontFamily={FONT}
       fontSize={TYPE_SIZE}
