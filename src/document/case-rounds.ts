@@ -3,10 +3,17 @@ import type { RunInputs } from '../trace/run-inputs.ts'
 import type { CaseRound } from './case-schema.ts'
 import { defaultInputs } from './default-inputs.ts'
 import type { ScenarioDocument } from './document.ts'
-import { namedInputs, runKey } from './pictures.ts'
+import { namedInputs, runKey, runOfStep } from './pictures.ts'
 
 export const inputsOfRound = (document: ScenarioDocument, { run }: CaseRound): RunInputs =>
   run === undefined ? defaultInputs(document) : namedInputs(document, run)
+
+/** The rounds whose run a step shows come first, because the class knows that run. */
+export function roundsInOrder(document: ScenarioDocument): CaseRound[] {
+  const isShown = ({ run }: CaseRound): boolean =>
+    document.story.some((step) => !step.ask && runOfStep(document, step) === (run ?? null))
+  return (document.whatIf?.rounds ?? []).toSorted((a, b) => Number(isShown(b)) - Number(isShown(a)))
+}
 
 /** The round of a run for which the lesson has cases. */
 export function roundOf(document: ScenarioDocument, inputs: RunInputs): CaseRound | undefined {

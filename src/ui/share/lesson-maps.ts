@@ -1,7 +1,7 @@
 /** Makes a lesson's “What if?” maps away from the screen, for an export. `mapPages` draws them. */
 
 import { filled } from '../../analysis/placeholders.ts'
-import { inputsOfRound } from '../../document/case-rounds.ts'
+import { inputsOfRound, roundsInOrder } from '../../document/case-rounds.ts'
 import { type CaseRound, FAULT_KINDS, type FaultKind } from '../../document/case-schema.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { runOfStep } from '../../document/pictures.ts'
@@ -96,12 +96,15 @@ function casesOf(document: ScenarioDocument, run: RunView, lines: readonly MapLi
   }))
 }
 
-function kindsWithCases({ whatIf }: ScenarioDocument): FaultKind[] {
-  const named = (whatIf?.cases ?? [])
-    .flatMap(({ domains }) => domains)
-    .flatMap((domain): readonly FaultKind[] => ('lose' in domain ? ['lose'] : domain.faults))
-  return FAULT_KINDS.filter((kind) => named.includes(kind))
-}
+/** The ids of the written cases that describe a kind of fault. */
+const casesOfKind = ({ whatIf }: ScenarioDocument, kind: FaultKind): string[] =>
+  (whatIf?.cases ?? [])
+    .filter(({ domains }) =>
+      domains.some((domain) =>
+        'lose' in domain ? kind === 'lose' : domain.faults.some((each) => each === kind),
+      ),
+    )
+    .map(({ id }) => id)
 
 function firstRound(document: ScenarioDocument): CaseRound {
   const run = document.story[0] && runOfStep(document, document.story[0])
@@ -109,7 +112,7 @@ function firstRound(document: ScenarioDocument): CaseRound {
 }
 
 /**
- * The maps that show the lesson's written cases, in the runs for which they were written.
+ * The maps that show the lesson's written cases, in the runs for which they were written. A later run's map must add a case.
  * A lesson without cases gets one map, of `otherwise` in the run of its first step.
  */
 export async function lessonMaps(
@@ -119,18 +122,24 @@ export async function lessonMaps(
 ): Promise<LessonMap[]> {
   const { whatIf } = document
   const maps: LessonMap[] = []
-  for (const written of whatIf?.rounds ?? [firstRound(document)]) {
+  const unseen = new Map(FAULT_KINDS.map((kind) => [kind, new Set(casesOfKind(document, kind))]))
+  for (const written of whatIf ? roundsInOrder(document) : [firstRound(document)]) {
+    const kinds = whatIf ? FAULT_KINDS.filter((kind) => unseen.get(kind)?.size) : [otherwise]
+    if (kinds.length === 0) break
     signal.throwIfAborted()
     const inputs = inputsOfRound(document, written)
     const run = await simulate(document, inputs, signal)
     const model = await loadLessonModel(run)
     const round = whatIf && stretchOf(model, written)
     const runTitle = document.runs?.find(({ id }) => id === written.run)?.title
-    for (const kind of whatIf ? kindsWithCases(document) : [otherwise]) {
+    for (const kind of kinds) {
       const job = { document, inputs, kind, baseline: inputs, showsCode: false }
       const progress = await tryFaults(job, round ? null : 0, signal)
       const lines = linesOf(whatIf?.cases ?? [], progress)
-      if (lines.length === 0) continue
+      const added = lines.filter(({ windows }) =>
+        unseen.get(kind)?.delete(windows[0]?.outcome.case ?? ''),
+      )
+      if ((whatIf ? added : lines).length === 0) continue
       maps.push({
         ...{ model, kind, lines, round, runTitle, inputs },
         named: written.run ?? null,

@@ -1,6 +1,7 @@
 /** The map's panel: the numbered list of cases, of which the chosen one is open. */
 
-import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
+import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { withoutMarks } from '../../analysis/marks.ts'
 import {
   instantsNote,
@@ -52,6 +53,29 @@ function Windows({
   )
 }
 
+/** Whether the browser's own Print is laying out the page. */
+function usePrinting(): boolean {
+  const [isPrinting, setPrinting] = useState(false)
+  useEffect(() => {
+    const listening = new AbortController()
+    const { signal } = listening
+    addEventListener('beforeprint', () => flushSync(() => setPrinting(true)), { signal })
+    addEventListener('afterprint', () => setPrinting(false), { signal })
+    return () => listening.abort()
+  }, [])
+  return isPrinting
+}
+
+/** On paper no line can be opened, so each has its text. */
+function PrintedCase({ line }: { readonly line: MapLine }): ReactElement | null {
+  const text = usePrinting() && textOf(line.windows[0] as MapWindow)
+  return text ? (
+    <div className="map-case">
+      <Prose text={text} />
+    </div>
+  ) : null
+}
+
 function Line({
   line,
   chosen,
@@ -97,7 +121,9 @@ function Line({
             Watch it
           </Button>
         </div>
-      ) : null}
+      ) : (
+        <PrintedCase line={line} />
+      )}
     </li>
   )
 }

@@ -1,8 +1,7 @@
 /** The “What if?” map in the store: when it is offered, which run it is of, and its list. src/ui/what-if fills and draws it. */
 
-import { roundOf } from '../../../document/case-rounds.ts'
+import { roundOf, roundsInOrder } from '../../../document/case-rounds.ts'
 import type { CaseRound } from '../../../document/case-schema.ts'
-import { runOfStep } from '../../../document/pictures.ts'
 import type { FaultPoint } from '../../../experiment/fault-points.ts'
 import { formatIntervention, parseIntervention } from '../../../share/interventions.ts'
 import { linesOf, type MapLine, type MapProgress } from '../../../what-if/results/window-list.ts'
@@ -54,10 +53,7 @@ export function roundToOpen(state: AppState): CaseRound | undefined {
   if (!job || state.annotation || !isLessonRun(state)) return undefined
   const { document, inputs } = job
   if (isOwnBaseline(job) && roundOf(document, inputs)) return undefined
-  const rounds = document.whatIf?.rounds ?? []
-  const isShown = ({ run }: CaseRound): boolean =>
-    document.story.some((step) => !step.ask && runOfStep(document, step) === (run ?? null))
-  return rounds.find(isShown) ?? rounds[0]
+  return roundsInOrder(document)[0]
 }
 
 /** Says which run the map shows, if it has left that of the step. Empty otherwise. */
