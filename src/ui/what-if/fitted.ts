@@ -9,6 +9,26 @@ const PRESENTED = { width: 928, height: 590, typeSize: 18, sizes: [16, 14, 13] }
 /** A class cannot scroll, so the picture shrinks to show all lanes, but only while a band's type keeps 13 px. */
 const LEAST_SCALE = 13 / 16
 
+/** The scales that are tried before a round is split, as shares of the preferred one. */
+const REDUCTIONS = [0.9, 0.8, 0.7]
+const LEAST_TYPE = 14
+
+/** A class understands a round on one page better than one in larger type, as on a 4:3 projector. */
+function unsplit(
+  preferred: [MapDiagram, number],
+  at: (scale: number) => [MapDiagram, number],
+  { start, end }: PagePlace,
+): [MapDiagram, number] {
+  const isWhole = ({ layout: { scroll } }: MapDiagram): boolean =>
+    scroll.end >= (end ?? scroll.items.length)
+  if (start === undefined || isWhole(preferred[0])) return preferred
+  for (const share of REDUCTIONS) {
+    const [diagram, scale] = at(preferred[1] * share)
+    if (isWhole(diagram) && diagram.layout.textSize * scale >= LEAST_TYPE) return [diagram, scale]
+  }
+  return preferred
+}
+
 export function fitted(
   moment: Moment,
   box: Size,
@@ -29,7 +49,7 @@ export function fitted(
     best = [diagram, scale]
     if (diagram.layout.textSize >= size) break
   }
-  const [diagram, scale] = best as [MapDiagram, number]
+  const [diagram, scale] = unsplit(best as [MapDiagram, number], at, place)
   const whole = (box.height + 1) / diagram.sketch.height
   return whole < scale && whole >= LEAST_SCALE
     ? at(box.height / diagram.sketch.height)
