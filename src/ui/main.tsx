@@ -15,6 +15,7 @@ import { listenToClassFiles } from './marking/drop.ts'
 import { labQueryIn, scenarioIn } from './store/links/plain-links.ts'
 import { loadFailure } from './store/load-failure.ts'
 import { wasPresenting } from './store/memory.ts'
+import { browserZoom, watchBrowserZoom } from './store/pictures/browser-zoom.ts'
 
 const isLink = location.hash.length > 1
 const embed = new URLSearchParams(location.search).get('embed') === '1'
@@ -32,6 +33,9 @@ withRuntime(store, () => {
     )
 })
 listenToClassFiles(store)
+// The user may zoom before any picture is drawn.
+browserZoom()
+watchBrowserZoom(browserZoom)
 preloadWorker()
 // What a link needs is requested now, and not after the runtime has read it.
 if (isLink) {

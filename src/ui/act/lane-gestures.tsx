@@ -50,11 +50,12 @@ export function LaneGestures({ svg, run, panels = [], lanes }: Props): ReactElem
   }
   const draw = ([x, y]: Point, text = '', start?: Point): ReactElement => {
     const half = textWidth(text, 15) / 2 + 8
+    const { x: left = 0, width = x } = svg.current?.viewBox.baseVal ?? {}
     return (
       <g className="place-preview">
         {start ? <path d={pathThrough(start, [x, y])} /> : null}
         <circle cx={x} cy={y} r={7} />
-        <text x={clamp(x, half, (svg.current?.viewBox.baseVal.width ?? x) - half)} y={y - 20}>
+        <text x={clamp(x, left + half, left + width - half)} y={y - 20}>
           {text}
         </text>
       </g>

@@ -8,6 +8,7 @@ import type { Theme } from '../store/first-theme.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
 import { RATES } from '../store/playback/lesson-playback.ts'
 import { hasWire, runOf } from '../store/runs/on-screen.ts'
+import { pressToEnlarge, toggleEnlargement } from './enlarging-keys.ts'
 import { characterOf } from './key-character.ts'
 import { pressInMap } from './map-keys.ts'
 
@@ -59,6 +60,7 @@ function selectIn(state: Store, comparedRun: 1 | 2): boolean {
 
 /** Escape closes one thing. In Present it first ends a comparison, which would otherwise outlast the presentation. */
 function closeOne(state: Store): void {
+  if (state.enlargement) return state.enlarge(null)
   const { presenting, other, notice, pane, mode, listsSuggestions, selection } = state
   if (presenting) return other ? state.compare(false) : state.present(false)
   if (notice) state.notify(null)
@@ -161,8 +163,14 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['-', '=', '+'],
     shown: ['-', '='],
-    does: 'zoom the timeline out, in; when it has the focus, Shift ← → pan it',
+    does: 'zoom the timeline out, in; when it has the focus, Shift ← → pan it; in Present, they also enlarge the diagram and the map',
     act: (s, key) => s.zoomTimeline(key === '-' ? 1 / 2 : 2),
+  },
+  {
+    keys: ['z'],
+    shown: ['Z'],
+    does: 'enlarge the picture, or restore it; while it is enlarged, Shift with an arrow moves it, - and = change its size, and Next restores it',
+    act: toggleEnlargement,
   },
   {
     keys: ['e'],
@@ -254,6 +262,8 @@ function isTaken(target: EventTarget | null, key: string): boolean {
   if (field) return true
   if (/^Arrow(Up|Down)$/.test(key) && target.matches('.lesson-drawing, .step-text'))
     return target.scrollHeight > target.clientHeight
+  if (/^Arrow(Left|Right)$/.test(key) && target.matches('.lesson-drawing'))
+    return target.scrollWidth > target.clientWidth
   const pressed = key === ' ' || key === 'Enter'
   return pressed && target.closest(PRESSED) !== null
 }
@@ -287,6 +297,7 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
   if (!entry.always && !state.singleKeys) return
   const isPage = ['t', '?'].includes(key)
   if (state.screen !== 'scenario' && !isPage) return
+  if (pressToEnlarge(state, meant)) return event.preventDefault()
   if (showsMap(state) && pressInMap(store, meant)) return event.preventDefault()
   // A held key stops at a question and at the takeaway.
   if (event.repeat && (state.openQuestion !== null || isAtTakeaway(state)) && GO_ON.includes(meant))

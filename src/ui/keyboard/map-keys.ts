@@ -7,7 +7,7 @@ import { mapChoice, mapLines } from '../store/changes/what-if.ts'
 import { chooseKind, chooseWindow } from '../store/modes/map.ts'
 
 /** These do what they do everywhere. */
-const USUAL = ['PageUp', 'PageDown', 'Escape', '.', ...'kpbts?xiew']
+const USUAL = ['PageUp', 'PageDown', 'Escape', '.', ...'kpbts?xiewz']
 
 /** False for a key that keeps its usual meaning. */
 export function pressInMap(store: StoreApi<Store>, key: string): boolean {

@@ -5,6 +5,7 @@ import { keepLast } from './last-scene.ts'
 import { atStepEnd, legibleSize } from './legible-height.ts'
 import { LessonSvg, type PictureProps } from './lesson-svg.tsx'
 import { AT_REST, type Size, scaleFor, type View } from './scene.ts'
+import { type Enlarging, useEnlarging } from './use-enlarging.ts'
 import { useGestures } from './use-view.ts'
 import './lesson-picture.css'
 
@@ -17,6 +18,8 @@ export function LessonPicture({
   isStrip = false,
   view = AT_REST,
   onView,
+  enlarging,
+  pageZoom = 1,
   ...props
 }: PictureProps & {
   readonly size?: Size | undefined
@@ -27,13 +30,21 @@ export function LessonPicture({
   readonly view?: View | undefined
   /** Without it the picture cannot be zoomed. */
   readonly onView?: (view: View | null) => void
+  /** Without it the picture cannot be enlarged. */
+  readonly enlarging?: Enlarging
+  /** The picture is this much larger than its box, and scrolls, so that the browser's zoom enlarges its labels. */
+  readonly pageZoom?: number
 }): ReactElement {
   const ref = useRef<HTMLDivElement>(null)
   const measured = useSize(ref)
-  useGestures(ref, view, onView)
+  const inner = useRef<HTMLDivElement>(null)
+  useGestures(ref, view, onView, enlarging)
+  useEnlarging(inner, enlarging)
+  const enlargement = enlarging?.enlargement
   const box = fixed ?? measured
+  const zoomed = { width: box.width * pageZoom, height: box.height * pageZoom }
   const [sizeOf] = useState(() => keepLast(legibleSize))
-  const size = scrolls ? sizeOf(atStepEnd(props.runs), box) : box
+  const size = scrolls ? sizeOf(atStepEnd(props.runs), zoomed) : zoomed
   const scale = isStrip ? scaleFor({ ...size, height: size.height * STRIPS }) : props.scale
   const overflows = size.height > box.height
   const figures = props.runs.map(({ step }) => step?.figures).join()
@@ -45,15 +56,20 @@ export function LessonPicture({
       className="lesson-drawing"
       style={fixed}
       data-overflows={overflows}
+      data-zoomed={pageZoom > 1}
+      data-enlarged={!!enlargement}
       tabIndex={overflows ? 0 : undefined}
     >
-      <div style={overflows ? { height: size.height } : undefined}>
+      <div ref={inner} style={overflows ? { width: size.width, height: size.height } : undefined}>
         {size.width > 0 && size.height > 0 && (
-          <LessonSvg {...props} size={size} view={view} scale={scale} />
+          <LessonSvg {...props} size={size} view={view} enlargement={enlargement} scale={scale} />
         )}
       </div>
-      {view !== AT_REST && (
-        <button type="button" onClick={() => onView?.(null)}>
+      {(view !== AT_REST || enlargement) && (
+        <button
+          type="button"
+          onClick={() => (enlargement ? enlarging.onChange(null) : onView?.(null))}
+        >
           Reset view
         </button>
       )}

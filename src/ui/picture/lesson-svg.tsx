@@ -2,6 +2,7 @@
 
 import { memo, type ReactElement, type ReactNode, type RefObject, useState } from 'react'
 import { CauseMarks } from './cause-marks.tsx'
+import { type Enlargement, viewBoxOf } from './enlargement.ts'
 import { withoutSigns } from './footnote.ts'
 import { keepLast } from './last-scene.ts'
 import { unzoomed } from './legible-height.ts'
@@ -36,8 +37,13 @@ export function LessonSvg({
   overlay,
   size,
   view,
+  enlargement,
   scale = scaleFor(size),
-}: PictureProps & { readonly size: PictureSize; readonly view?: View }): ReactElement {
+}: PictureProps & {
+  readonly size: PictureSize
+  readonly view?: View
+  readonly enlargement?: Enlargement | null | undefined
+}): ReactElement {
   const [layOut] = useState(() => keepLast(sceneOf))
   const inner = unzoomed(size, scale)
   const { width, height } = inner
@@ -82,7 +88,7 @@ export function LessonSvg({
       className="self-styled"
       width={size.width}
       height={size.height}
-      viewBox={`0 0 ${width} ${height}`}
+      viewBox={viewBoxOf(inner, enlargement)}
       data-highlights={JSON.stringify(runs.flatMap((run) => (run.step ?? step)?.highlight ?? []))}
       data-unknown-figure={unknown}
     >

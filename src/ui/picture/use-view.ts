@@ -3,6 +3,7 @@ import { select } from 'd3-selection'
 import { type D3ZoomEvent, zoom, zoomIdentity, zoomTransform } from 'd3-zoom'
 import { type RefObject, useEffect, useRef } from 'react'
 import type { View } from './scene.ts'
+import type { Enlarging } from './use-enlarging.ts'
 
 const PAN_KEYS: Readonly<Record<string, number>> = { ArrowLeft: 200, ArrowRight: -200 }
 const ZOOM_KEYS: Readonly<Record<string, number>> = { '+': 1.25, '=': 1.25, '-': 0.8 }
@@ -19,8 +20,9 @@ export function useGestures(
   ref: RefObject<HTMLDivElement | null>,
   view: View,
   onChange: ((view: View | null) => void) | undefined,
+  enlarging: Enlarging | undefined,
 ): void {
-  const latest = useRef({ view, onChange })
+  const latest = useRef({ view, onChange, enlarging })
   const show = useRef((_view: View) => {})
   const isEnabled = onChange !== undefined
   useEffect(() => {
@@ -33,7 +35,7 @@ export function useGestures(
       .scaleExtent([0.6, 16])
       // A touch screen may be connected after the page has loaded.
       .touchable(true)
-      .filter(isGesture)
+      .filter((event) => !latest.current.enlarging?.enlargement && isGesture(event))
       // Zooming keeps the right edge in place, and there is no panning into the future.
       .constrain(({ k, x }) =>
         zoomIdentity
@@ -50,6 +52,9 @@ export function useGestures(
     area.on('keydown.zoom', (event: KeyboardEvent) => {
       const pan = event.shiftKey && PAN_KEYS[event.key]
       const factor = !event.ctrlKey && !event.metaKey && ZOOM_KEYS[event.key]
+      const { enlargement, isDirect } = latest.current.enlarging ?? {}
+      // The page's keys then enlarge the whole picture.
+      if (enlargement || (isDirect && factor)) return
       if (pan) behaviour.translateBy(area, pan, 0)
       else if (factor) behaviour.scaleBy(area, factor)
       else return
@@ -60,6 +65,7 @@ export function useGestures(
       'wheel.zoom-pan',
       (event: WheelEvent) => {
         if (event.ctrlKey || Math.abs(event.deltaX) <= Math.abs(event.deltaY)) return
+        if (element.scrollWidth > element.clientWidth) return
         event.preventDefault()
         behaviour.translateBy(area, -event.deltaX, 0)
       },
@@ -72,7 +78,7 @@ export function useGestures(
     return () => void area.on('.zoom .zoom-pan', null)
   }, [ref, isEnabled])
   useEffect(() => {
-    latest.current = { view, onChange }
+    latest.current = { view, onChange, enlarging }
     show.current(view)
   })
 }

@@ -51,7 +51,7 @@ function mapOf(state: AppState): Element {
 async function pictureOf(state: AppState, run: RunView): Promise<Element> {
   if (showsMap(state)) return mapOf(state)
   const showsDetails = state.pane === 'run' && state.figure === null
-  const isZoomed = !!state.diagramZoom
+  const isZoomed = !!(state.diagramZoom ?? state.enlargement)
   return tabHere(state) !== 'diagram' || showsDetails || isZoomed
     ? copyOfScreen()
     : diagramOf(state, run)

@@ -4,6 +4,7 @@ import type { Cursor } from '../../trace/cursor.ts'
 import type { Layer } from '../../trace/record.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
 import type { TypedFault } from '../../trace/typed-faults.ts'
+import type { Enlargement } from '../picture/enlargement.ts'
 import type { AppState, Mark, Notice, Opening, Pane, Tab } from './app-state.ts'
 import type { Theme } from './first-theme.ts'
 import type { Place } from './modes/mode.ts'
@@ -39,6 +40,8 @@ export interface AppActions {
   toEnd(): void
   play(on?: boolean): void
   setLayer(layer: Layer): void
+  /** Null shows the whole picture again. */
+  enlarge(enlargement: Enlargement | null): void
   /** A factor above 1 zooms in. */
   zoomTimeline(factor: number): void
   /** Shows the whole run. */

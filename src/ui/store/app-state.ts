@@ -14,6 +14,7 @@ import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { MapProgress } from '../../what-if/results/window-list.ts'
+import type { Enlargement } from '../picture/enlargement.ts'
 import type { ActionMenu } from './action-menu.ts'
 import type { AppActions } from './app-actions.ts'
 import type { Theme } from './first-theme.ts'
@@ -165,6 +166,8 @@ export interface AppState {
   readonly tab: Tab
   /** How the user has zoomed and moved the diagram; null if not at all. */
   readonly diagramZoom: { readonly zoom: number; readonly pan: number } | null
+  /** The part of the picture that the user has enlarged. A link does not hold it. */
+  readonly enlargement: Enlargement | null
   /** Whether a protocol's code was asked for, in place of its story. */
   readonly code: boolean
   /** Counts the edits of code that were run, so that the history can tell them from other documents. */

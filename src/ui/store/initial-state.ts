@@ -85,6 +85,7 @@ export function initialState(): AppState {
     theme: firstTheme(),
     presenting: false,
     blank: false,
+    enlargement: null,
     singleKeys: readPreference('single-keys') !== 'off',
     makefile: null,
     embed: false,

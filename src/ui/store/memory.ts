@@ -41,6 +41,34 @@ export function takeUnwritten(entry: number | undefined): string | null {
   }
 }
 
+/** The browser's zoom, with the pixel ratio and the window's width at which it was noted. */
+export interface Zoomed {
+  readonly zoom: number
+  readonly ratio: number
+  /** The window's width in CSS px. */
+  readonly width: number
+}
+
+const ZOOM = 'one-machine.zoom'
+
+/** Kept per tab, because the browser's zoom outlasts a reload. */
+export function rememberZoom({ zoom, ratio, width }: Zoomed): void {
+  try {
+    sessionStorage.setItem(ZOOM, [zoom, ratio, width].join())
+  } catch {
+    // After a reload, the picture fits its box again.
+  }
+}
+
+export function recallZoom(): Zoomed | null {
+  try {
+    const [zoom, ratio, width] = sessionStorage.getItem(ZOOM)?.split(',').map(Number) ?? []
+    return zoom && ratio && width ? { zoom, ratio, width } : null
+  } catch {
+    return null
+  }
+}
+
 export function readPreference(key: string): string | null {
   try {
     return localStorage.getItem(`one-machine.${key}`)

@@ -14,6 +14,7 @@ import { updateExperiment } from './modes/go.ts'
 import { closeMap } from './modes/map.ts'
 import { modeActions } from './modes/mode-actions.ts'
 import { returnToCursor } from './pictures/diagram-view.ts'
+import { restoreOtherPictures } from './pictures/enlarging.ts'
 import { fitTimeline, zoomTimeline } from './pictures/timeline-zoom.ts'
 import { invalidate } from './playback/frame.ts'
 import { navigationActions } from './playback/navigation.ts'
@@ -36,6 +37,7 @@ type ViewActions = Pick<
   | 'setTab'
   | 'setRate'
   | 'setLayer'
+  | 'enlarge'
   | 'zoomTimeline'
   | 'fitTimeline'
   | 'setTheme'
@@ -55,6 +57,8 @@ function viewActions(store: StoreApi<Store>): ViewActions {
     setTab: (tab) => store.setState({ tab }),
     setRate: (rate) => store.setState({ rate }),
     setLayer: (layer) => store.setState({ layer }),
+    // A menu stands beside its subject, which moves.
+    enlarge: (enlargement) => store.setState({ enlargement, menu: null }),
     zoomTimeline: (factor) => zoomTimeline(store, factor),
     fitTimeline: () => fitTimeline(store),
     setTheme: (theme) => {
@@ -135,6 +139,7 @@ export function addActions(
     const hasMoved = compareCursors(state.cursor, before.cursor) !== 0 && state.run === before.run
     if (hasMoved && state.diagramZoom === before.diagramZoom) returnToCursor(store)
   })
+  restoreOtherPictures(store)
   keepClockRunning(store)
   extendHorizon(store)
   trailCursor(store)

@@ -20,6 +20,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { viewDiagram } from '../store/pictures/diagram-view.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { useMagnifying } from '../store/pictures/use-magnifying.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
 import { tabHere } from '../store/runs/on-screen.ts'
 import { replacesCards } from '../store/scenario.ts'
@@ -79,6 +80,7 @@ export function Picture(): ReactElement {
   const { selection } = state
   const model = lessonModelOf(state.run)
   usePlots()
+  const magnifying = useMagnifying()
   const share = useSideTerminals()
     ? Math.min(SHARE_BESIDE_TERMINALS, model?.stage?.share ?? 1)
     : undefined
@@ -88,10 +90,18 @@ export function Picture(): ReactElement {
   const runs = withCauses(state, pictureRuns(state, model)).map((run) => withStageShare(run, share))
   const tab = tabHere(state)
   if (tab === 'diagram' && state.pane === 'run' && state.figure === null)
-    return <LessonPicture runs={runs.map(detailed)} selection={selection} onPick={onPick} />
+    return (
+      <LessonPicture
+        {...magnifying}
+        runs={runs.map(detailed)}
+        selection={selection}
+        onPick={onPick}
+      />
+    )
   if (tab === 'diagram')
     return (
       <LessonPicture
+        {...magnifying}
         scrolls
         overlay={(svg, panels) =>
           runs[0] && !runs[0].isReadOnly ? (
@@ -129,6 +139,7 @@ export function Picture(): ReactElement {
           style={stage && { flexBasis: `${100 * (share ?? shareOf(stage))}%` }}
         >
           <LessonPicture
+            {...magnifying}
             runs={timed.map((each) => above(each, figure, isLarge))}
             isStrip={isLarge && !figure && timed.length === 1}
             selection={selection}

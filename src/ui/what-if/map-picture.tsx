@@ -1,14 +1,6 @@
 /** The map's picture: the choice of fault, the Diagram with its windows, and how far the runs have got. */
 
-import {
-  memo,
-  type ReactElement,
-  useEffect,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react'
+import { type ReactElement, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { roundOf } from '../../document/case-rounds.ts'
 import { FAULT_KINDS } from '../../document/case-schema.ts'
@@ -18,22 +10,21 @@ import type { MapJob } from '../../what-if/results/windows.ts'
 import { Button } from '../controls/button.tsx'
 import { useSize } from '../controls/use-size.ts'
 import type { Moment } from '../picture/moment.ts'
-import { Shapes } from '../picture/shapes.tsx'
 import { useLessonModel } from '../picture/use-lesson-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { isOwnBaseline, mapChoice, mapJobOf, mapLines } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { chooseKind, chooseWindow } from '../store/modes/map.ts'
 import { stepFocus } from '../store/pictures/step-focus.ts'
+import { useMagnifying } from '../store/pictures/use-magnifying.ts'
 import { fitted } from './fitted.ts'
 import { KIND_WORDS } from './kinds.ts'
 import { momentOfMap, openingPlace, type PagePlace, placeOfTimes } from './map-diagram.ts'
+import { MapDrawing, scrollToChoice } from './map-drawing.tsx'
 import { type MapRuns, mapRunsOf } from './map-runs.ts'
 import { MapStatus } from './map-status.tsx'
 import { WindowMarks } from './window-marks.tsx'
 import { endOfPoints, placeWindows } from './window-places.ts'
-
-const KeptShapes = memo(Shapes)
 
 /** The round that the lesson's cases cover, or else the beginning of the step in view. */
 function openingOf(
@@ -114,7 +105,9 @@ function MapOfRun({
   const [turned, turn] = useState<{ moment: Moment; place: PagePlace }>()
   const place = turned?.moment === moment ? turned.place : first
   const ref = useRef<HTMLDivElement>(null)
-  const { width, height } = useSize(ref)
+  const { enlarging, pageZoom } = useMagnifying()
+  const box = useSize(ref)
+  const [width, height] = [box.width * pageZoom, box.height * pageZoom]
   const [diagram, scale = 1] = useMemo(
     () => (width > 0 && height > 0 ? fitted(moment, { width, height }, place, isPresented) : []),
     [moment, width, height, place, isPresented],
@@ -124,6 +117,8 @@ function MapOfRun({
     () => (diagram ? placeWindows(diagram, lines, endNs) : []),
     [diagram, lines, endNs],
   )
+  const drawnHeight = (diagram?.sketch.height ?? 0) * scale
+  const overflows = drawnHeight > box.height + 1
   const name = useApp((s) => (chosen ? s.whatIf.window : null))
   const isMissed = chosen && diagram && !windows.some(({ window }) => window === chosen)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the picture follows a new choice, and can then be turned away from it
@@ -134,12 +129,8 @@ function MapOfRun({
   }, [name, diagram === undefined])
   // biome-ignore lint/correctness/useExhaustiveDependencies: as above, for a picture that is taller than its box
   useLayoutEffect(() => {
-    const box = windows.find(({ window }) => window === chosen)?.box
-    const top = (box?.y ?? 0) * scale - (ref.current?.scrollTop ?? 0)
-    if (box && (top < 0 || top + box.height * scale > height))
-      ref.current?.scrollBy({ top: top - height / 2 })
+    if (overflows) scrollToChoice(ref.current)
   }, [name, isMissed])
-  const overflows = !!diagram && diagram.sketch.height * scale > height + 1
   const turnButton = (label: string, to: PagePlace | null | undefined): ReactElement | null =>
     diagram?.earlier || diagram?.later ? (
       <Button look="line" aria-disabled={!to} onClick={() => to && turn({ moment, place: to })}>
@@ -148,30 +139,13 @@ function MapOfRun({
     ) : null
   return (
     <>
-      <div
-        ref={ref}
-        className="lesson-drawing map-drawing"
-        data-overflows={overflows}
-        tabIndex={overflows ? 0 : undefined}
+      <MapDrawing
+        {...{ ref, diagram, enlarging, overflows }}
+        size={{ width, height: overflows ? drawnHeight : height }}
+        isZoomed={pageZoom > 1}
       >
-        {diagram ? (
-          <svg
-            role="img"
-            aria-label="The run’s history. The list beside it has the numbered windows."
-            className="self-styled"
-            width={width}
-            height={overflows ? diagram.sketch.height * scale : height}
-            viewBox={`0 0 ${diagram.sketch.width} ${diagram.sketch.height}`}
-          >
-            <KeptShapes sketch={diagram.sketch} />
-            <WindowMarks
-              windows={windows}
-              chosen={chosen}
-              onChoose={(to) => chooseWindow(store, to)}
-            />
-          </svg>
-        ) : null}
-      </div>
+        <WindowMarks windows={windows} chosen={chosen} onChoose={(to) => chooseWindow(store, to)} />
+      </MapDrawing>
       <div className="map-footer">
         {turnButton('‹ Earlier', diagram?.earlier)}
         <MapStatus runs={runs} fromNs={diagram?.fromNs ?? 0} />

@@ -73,7 +73,8 @@ function pause(store: StoreApi<Store>): void {
 }
 
 function turnPage(store: StoreApi<Store>, turn: Turn): void {
-  const { run, notice, notify } = store.getState()
+  const { run, notice, notify, enlargement, enlarge } = store.getState()
+  if (enlargement) enlarge(null)
   // A slide remote cannot reach Dismiss. A notice stays if it alone offers an action.
   if (run && notice && (!notice.action || notice.sentence === LEFT_EXPERIMENT)) notify(null)
   if (turn.direction > 0 && !turn.isDirect && skipMotion(store)) return
