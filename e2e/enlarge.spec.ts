@@ -1,4 +1,5 @@
 // Making the picture readable from the back row, and under the browser's zoom.
+import { menuIn } from './menu.ts'
 import { expect, test } from './page.ts'
 
 test.use({ reducedMotion: 'reduce' })
@@ -81,9 +82,9 @@ test('in Present the wheel enlarges at the pointer, a drag moves, and a machine 
   await page.mouse.move(x - 100, y, { steps: 3 })
   await page.mouse.up()
   await expect.poll(async () => Math.abs((await middle()) - (x - 100))).toBeLessThan(3)
-  await expect(page.getByRole('menu')).toHaveCount(0)
+  await expect(menuIn(page)).toHaveCount(0)
   await page.mouse.click(x - 100, y)
-  await expect(page.getByRole('menu')).toBeVisible()
+  await expect(menuIn(page)).toBeVisible()
   await press(page, 'Escape')
   await page.getByRole('button', { name: 'Reset view' }).click()
   await expect.poll(async () => (await machine.boundingBox()).width).toBeCloseTo(before.width, 0)

@@ -89,7 +89,7 @@ test('the handout of the map has every case, and prints on white in the dark the
   await click(page, 'Print with answers')
   const handout = page.locator('.handout')
   await expect(handout.locator('.handout-map .map-band').first()).toBeAttached()
-  for (const { title } of lesson.whatIf.cases) await expect(handout).toContainText(title)
+  for (const { situation } of lesson.whatIf.cases) await expect(handout).toContainText(situation)
   await expect(handout).not.toContainText(lesson.notes.assumptions)
   await expect(page.locator('html')).toHaveCSS('color-scheme', /dark/)
   await page.emulateMedia({ media: 'print' })
