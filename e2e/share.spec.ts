@@ -79,8 +79,11 @@ test('the handout of the map has every case, and prints on white in the dark the
   await page.evaluate(() => {
     window.print = () => {}
   })
-  await page.keyboard.press('Escape')
-  for (const key of 'tks') await page.keyboard.press(key)
+  await click(page, 'Close')
+  await expect(page.getByRole('dialog')).toHaveCount(0)
+  for (const key of 'tk') await page.keyboard.press(key)
+  await expect(page.locator('.map-drawing')).toBeVisible()
+  await page.keyboard.press('s')
   await expect(page.getByLabel('“What if?” cases')).toBeChecked()
   await page.getByLabel('Notes', { exact: true }).uncheck()
   await click(page, 'Print without answers')
