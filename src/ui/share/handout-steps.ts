@@ -12,7 +12,7 @@ import type { WalkedLesson } from './walk-lesson.ts'
 type WalkedStep = WalkedLesson['steps'][number]
 
 export interface HandoutStep extends WalkedStep {
-  /** The number of an earlier step whose answer this one would show. */
+  /** The number of an earlier step whose answer this one could give away. */
   readonly answersStep: number | null
   /** A question's own note stands with its answer. */
   readonly showsNote: boolean
@@ -61,15 +61,15 @@ export function handoutSteps({ steps }: WalkedLesson, hasAnswers: boolean): Hand
       showsNote: !asks(step),
       endsPage: false,
     }))
-  const answered = steps.map(
-    (step, i) =>
-      steps.slice(0, i).find(({ state }) => tellsAnswer(step.state, state))?.number ?? null,
-  )
-  const last = steps.findLastIndex((step, i) => asks(step) || answered[i] === null)
+  // No question needs the steps after the last one, which usually draw the conclusion from its answer.
+  const last = steps.findLastIndex(asks)
+  const answeredBy = ({ state }: WalkedStep, i: number): WalkedStep | undefined =>
+    steps.slice(0, i).find((earlier) => tellsAnswer(state, earlier.state)) ??
+    (i > last ? steps[last] : undefined)
   return steps.map((step, i) => ({
     ...step,
     answer: null,
-    answersStep: answered[i] ?? null,
+    answersStep: answeredBy(step, i)?.number ?? null,
     showsNote: !steps.slice(0, i + 1).some(asks),
     endsPage: asks(step) && i < last,
   }))

@@ -85,6 +85,7 @@ test.each(sweepCases(library).map((document) => [document.id, document]))(
     const lesson = await walked(document)
     const [whole, without] = [printed(lesson, true), printed(lesson, false)]
     const first = lesson.steps.findIndex(({ answer }) => answer)
+    const last = lesson.steps.findLastIndex(({ answer }) => answer)
     const notesOf = (steps) => steps.flatMap(({ state }) => stepHere(state).note ?? [])
     for (const { state } of lesson.steps) expect(whole).toContain(wordsOf(stepHere(state).text))
     if (first < 0) return expect(without).toBe(whole)
@@ -96,6 +97,7 @@ test.each(sweepCases(library).map((document) => [document.id, document]))(
       ...[problem, assumptions, history, document.takeaway.text],
       ...questions.map(({ answer }) => answer),
       ...notesOf(lesson.steps.slice(first)),
+      ...lesson.steps.slice(last + 1).map(({ state }) => stepHere(state).text),
       ...asked.flatMap(({ because, choices }) => [
         because,
         ...choices.map((each) => each.feedback),

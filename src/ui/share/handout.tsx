@@ -157,7 +157,7 @@ function Step({
   if (answersStep !== null && !questionHere(state))
     return (
       <p className="handout-gap">
-        Step {number} is left out, because it shows the answer to step {answersStep}.
+        Step {number} is left out, because it could give away the answer to step {answersStep}.
       </p>
     )
   return (
@@ -172,7 +172,7 @@ function Step({
         <Picture state={state} />
       ) : (
         <p className="handout-gap">
-          The picture is left out, because it shows the answer to step {answersStep}.
+          The picture is left out, because it could give away the answer to step {answersStep}.
         </p>
       )}
       {hasNotes && showsNote ? <StepNote state={state} /> : null}
