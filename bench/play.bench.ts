@@ -7,6 +7,7 @@ import { baseSite } from './released-site.ts'
 import { detail, limitedRatio, median } from './statistics.ts'
 
 const LIMIT = 1
+const PRESENTER_LIMIT = 1.2
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const FRAMES = 240
 const CROWD = '100 workstations'
@@ -26,7 +27,19 @@ export default async function bench(): Promise<void> {
       detail(`  at ${other.name}`, `${before.toFixed(1)} ms`)
       limitedRatio(`A frame of ${id}, against ${other.name}`, now / before, LIMIT)
     }
+    await comparePresenter(browser, sites[0])
   })
+}
+
+/** Both windows share one main thread, so its time includes the work of the presenter's. */
+async function comparePresenter(browser: Browser, site: string): Promise<void> {
+  const times = [[], []]
+  for (let round = 0; round < ROUNDS; round++)
+    for (const [i, keys] of ['pn', 'p'].entries())
+      times[i].push(await frameMs(browser, site, 'hundred-workstations', keys))
+  const [open, closed] = times.map(median)
+  detail('A frame in Present', `${closed.toFixed(1)} ms`)
+  limitedRatio('A frame with the presenter’s window, against none', open / closed, PRESENTER_LIMIT)
 }
 
 /** Runs in the page. Every frame is a 60th of a second, so that a slow computer plays the same frames. */
@@ -58,8 +71,8 @@ function play(most: number): Promise<number> {
   })
 }
 
-/** The whole system plays a build, and any other lesson its run from the start. */
-async function frameMs(browser: Browser, site: string, id: string): Promise<number> {
+/** The whole system plays a build, and any other lesson its run from the start. `keys` are pressed first. */
+async function frameMs(browser: Browser, site: string, id: string, keys = ''): Promise<number> {
   // At this size both releases draw the machines above the Timeline.
   const page = await browser.newPage({
     viewport: { width: 1440, height: 900 },
@@ -70,6 +83,7 @@ async function frameMs(browser: Browser, site: string, id: string): Promise<numb
   if (id !== CROWD)
     await page.locator(`a[href*=".${id}@"]:not([href*="path="])`).first().press('Enter')
   await page.locator('[data-settled="true"]').waitFor()
+  for (const key of keys) await page.keyboard.press(key)
   await page.getByRole('button', { name: 'Timeline' }).click()
   await page.locator('.timeline > svg').waitFor()
   const session = await page.context().newCDPSession(page)

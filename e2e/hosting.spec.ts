@@ -74,6 +74,17 @@ async function openLesson(page, id = 'lost-reply') {
   await expect(page.getByRole('alert')).toHaveCount(0)
 }
 
+/** The grid shows that the window has its style sheet. */
+async function expectPresenterWindow(page) {
+  await page.keyboard.press('p')
+  const opened = page.waitForEvent('popup')
+  await page.keyboard.press('n')
+  const presenter = await opened
+  await expect(presenter.getByRole('main')).toHaveCSS('display', 'grid')
+  await presenter.close()
+  await page.keyboard.press('p')
+}
+
 test('the gallery’s first load stays within its budget', () => {
   expect(firstLoadBytes('dist')).toBeLessThan(FIRST_LOAD_LIMIT)
 })
@@ -122,6 +133,7 @@ test('the downloaded single file runs scenarios from a disk', async ({ page }, i
   await page.getByRole('heading', { level: 1, name: 'RPC failure semantics' }).waitFor()
   await page.getByRole('button', { name: 'What if?' }).click()
   await expect(page.locator('.map-status')).toHaveText(/^\d+ faults tried/)
+  await expectPresenterWindow(page)
   expect(problems).toEqual([])
   await page.reload()
   await finished(page)
@@ -187,6 +199,7 @@ test.describe('with the service worker', () => {
     await site.stop()
     await page.locator('.scn .thumb svg').first().waitFor()
     await openLesson(page, 'two-phase-commit')
+    await expectPresenterWindow(page)
     await page.goto(`${site.url}?path=rpc`)
     await page.getByRole('searchbox').fill('quorum')
     await openLesson(page, 'price-of-consistency')

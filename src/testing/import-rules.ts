@@ -39,7 +39,17 @@ const STORE = inPage('store')
 const FEATURES = inPage(
   ...['act', 'annotate', 'challenge', 'chrome', 'dialogs', 'disks', 'editor', 'embed'],
   ...['experiment', 'gallery', 'glossary', 'inspector', 'keyboard', 'lab', 'lecture', 'loading'],
-  ...['marking', 'more', 'protocol', 'sandbox', 'share', 'story', 'syllabus', 'thumbs'],
+  ...[
+    'marking',
+    'more',
+    'presenter',
+    'protocol',
+    'sandbox',
+    'share',
+    'story',
+    'syllabus',
+    'thumbs',
+  ],
   ...['timeline', 'transport', 'viewer', 'what-if'],
 )
 const workerClients = [

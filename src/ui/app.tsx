@@ -34,6 +34,7 @@ const Syllabus = part(
 )
 const Spoken = part(() => loadRuntime().then((its) => its.Spoken), null, null)
 const Dialogs = part(() => loadDialogs().then((its) => its.Dialogs), null, <DialogFailure />)
+const Presenter = part(() => import('./presenter/presenter.tsx').then((its) => its.Presenter))
 
 /** A failure is reported when the screen is shown. */
 export function preloadScenarioScreen(): void {
@@ -51,6 +52,7 @@ export function App({ store }: { readonly store: StoreApi<Store> }): ReactElemen
 function Page(): ReactElement {
   const dialog = useApp((s) => s.dialog)
   const blank = useApp((s) => s.blank && s.presenting)
+  const presenterWindow = useApp((s) => s.presenterWindow)
   useTheme()
   useTitle()
   return (
@@ -59,6 +61,7 @@ function Page(): ReactElement {
       <NoticeBar />
       <Spoken />
       {dialog === null ? null : <Dialogs />}
+      {presenterWindow ? <Presenter target={presenterWindow} /> : null}
       {blank ? <div className="blank" /> : null}
     </>
   )

@@ -15,6 +15,7 @@ import { SuggestionsButton } from '../story/suggestions.tsx'
 import { Glyph } from '../theme/glyphs.tsx'
 import { Tabs } from '../viewer/tabs.tsx'
 import { Home } from './home.tsx'
+import { PresenterButton } from './presenter-button.tsx'
 
 export function TopBar({ children }: PropsWithChildren): ReactElement {
   const document = useApp((s) => s.document)
@@ -49,6 +50,7 @@ function Actions(): ReactElement {
       <>
         {isLesson ? <SuggestionsButton look="line" /> : null}
         <PlaceSwitch />
+        <PresenterButton />
         <More />
         <Button look="line" onClick={() => present(false)}>
           Exit

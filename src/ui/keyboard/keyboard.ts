@@ -193,8 +193,9 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['n'],
     shown: ['N'],
-    does: 'open or close the notes, except while presenting',
-    act: (s) => !s.presenting && s.setPane(s.pane === 'about' ? 'story' : 'about'),
+    does: 'open or close the notes; while presenting, open the presenter’s window',
+    act: (s) =>
+      s.presenting ? s.openPresenterWindow() : s.setPane(s.pane === 'about' ? 'story' : 'about'),
   },
   {
     keys: ['k'],
@@ -251,8 +252,9 @@ export function keyOf(event: KeyboardEvent): string {
 const PRESSED = 'button:not([aria-disabled="true"]), a, summary, [role="button"], [role="tab"]'
 
 /** Controls keep the keys that they have a use for. */
-function isTaken(target: EventTarget | null, key: string): boolean {
-  if (!(target instanceof Element)) return false
+function isTaken(target: Element | null, key: string): boolean {
+  // An element of the presenter's window is no instance of this window's `Element`.
+  if (!target?.closest) return false
   // The editor's text is in a shadow root, whose events seem to come from its host.
   if (target.closest('dialog') || target.shadowRoot?.activeElement) return true
   const field = target.closest('input, select, textarea, [contenteditable]')
@@ -279,13 +281,22 @@ const REMOTE_ARROWS: Readonly<Record<string, string>> = {
   ArrowDown: 'PageDown',
 }
 
+/** After the class has scanned the QR code, the remote closes Share. Its next press turns the page. */
+function closeByRemote(state: Store, event: KeyboardEvent, meant: string): void {
+  const isTyping = (event.target as Element | null)?.closest?.('input, select, textarea')
+  if (!state.presenting || state.dialog !== 'share' || !meant.startsWith('Page')) return
+  if (isTyping && event.key !== meant) return
+  event.preventDefault()
+  state.show(null)
+}
+
 export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
   if (isBrowserShortcut(event) || event.defaultPrevented) return
   const state = store.getState()
-  // Behind a dialog nothing listens, wherever the focus is.
-  if (state.dialog !== null) return
   const key = keyOf(event)
   const meant = (state.presenting && REMOTE_ARROWS[key]) || key
+  // Behind a dialog nothing listens, wherever the focus is.
+  if (state.dialog !== null) return closeByRemote(state, event, meant)
   const entry = table.get(meant)
   if (!entry) return
   // Of a dark screen any key only brings back what was there: nothing goes on unseen, a focused button neither.
@@ -293,7 +304,7 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
     state.setBlank(false)
     return event.preventDefault()
   }
-  if (isTaken(event.target, key)) return
+  if (isTaken(event.target as Element | null, key)) return
   if (!entry.always && !state.singleKeys) return
   const isPage = ['t', '?'].includes(key)
   if (state.screen !== 'scenario' && !isPage) return
@@ -316,17 +327,25 @@ export function pressInPreview(store: StoreApi<Store>, event: KeyboardEvent): vo
   if (store.getState().document && !NOT_IN_PREVIEW.includes(keyOf(event))) press(store, event)
 }
 
-export function listenToKeys(store: StoreApi<Store>): void {
-  // A remote's start button sends Esc and F5 in turn. For someone who never presented, F5 reloads.
-  let hasPresented = false
-  store.subscribe(({ presenting }) => {
-    hasPresented ||= presenting
-  })
-  addEventListener('keydown', (event) => {
+/** A remote's start button sends Esc and F5 in turn. For someone who never presented, F5 reloads. */
+let hasPresented = false
+
+/** The remote works in the page's window and in the presenter's. Returns the function that stops listening. */
+export function listenToWindow(store: StoreApi<Store>, target: Window): () => void {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const { screen, present } = store.getState()
     if (event.key === 'F5' && hasPresented && screen === 'scenario' && !isBrowserShortcut(event)) {
       event.preventDefault()
       present(true)
     } else press(store, event)
+  }
+  target.addEventListener('keydown', onKeyDown)
+  return () => target.removeEventListener('keydown', onKeyDown)
+}
+
+export function listenToKeys(store: StoreApi<Store>): void {
+  store.subscribe(({ presenting }) => {
+    hasPresented ||= presenting
   })
+  listenToWindow(store, window)
 }

@@ -36,7 +36,8 @@ function runItems(state: Store): Item[] {
 
 function teachingItems(store: StoreApi<Store>): Item[] {
   const state = store.getState()
-  if (state.embed || state.presenting) return []
+  if (state.embed) return []
+  if (state.presenting) return [['Share, with a QR code', () => state.show('share')]]
   const link = (): string => linkOf({ ...state, lecture: null })
   const addToLecture = async (): Promise<void> => {
     await addLinks([link()])

@@ -1,16 +1,17 @@
 /** Full screen and a wake lock while presenting. A browser may refuse either; the presentation works without. */
 import { useEffect, useState } from 'react'
-import { useApp } from '../store/context.ts'
+import { useApp, useAppStore } from '../store/context.ts'
 
 const refused = (): undefined => undefined
 
 export function usePresentation(): void {
   const presenting = useApp((s) => s.presenting)
-  const present = useApp((s) => s.present)
-  useEffect(
-    () => (presenting ? enterFullScreen(() => present(false)) : undefined),
-    [presenting, present],
-  )
+  const { getState } = useAppStore()
+  useEffect(() => {
+    // The browser leaves full screen when the presenter's window opens, and so does a lecturer who moves a window.
+    const onLeave = (): unknown => getState().presenterWindow ?? getState().present(false)
+    return presenting ? enterFullScreen(onLeave) : undefined
+  }, [presenting, getState])
   useEffect(() => (presenting ? holdWakeLock() : undefined), [presenting])
 }
 

@@ -56,6 +56,7 @@ export interface AppActions {
   setBlank(on: boolean): void
   setTheme(theme: Theme): void
   present(on: boolean): void
+  openPresenterWindow(): void
   show(dialog: AppState['dialog']): void
   openMenu(menu: Partial<NonNullable<AppState['menu']>>): void
   notify(notice: Notice | null): void

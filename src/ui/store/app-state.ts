@@ -211,6 +211,8 @@ export interface AppState {
   readonly backgroundResults: Readonly<Record<string, Metrics | 'broken-off' | null>>
   readonly theme: Theme
   readonly presenting: boolean
+  /** The second window with the lecturer's notes, while it is open. */
+  readonly presenterWindow: Window | null
   readonly blank: boolean
   readonly singleKeys: boolean
   /** A message for the user, with an optional action. */

@@ -84,6 +84,7 @@ export function initialState(): AppState {
     selectedBar: null,
     theme: firstTheme(),
     presenting: false,
+    presenterWindow: null,
     blank: false,
     enlargement: null,
     singleKeys: readPreference('single-keys') !== 'off',

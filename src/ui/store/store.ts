@@ -19,6 +19,7 @@ import { fitTimeline, zoomTimeline } from './pictures/timeline-zoom.ts'
 import { invalidate } from './playback/frame.ts'
 import { navigationActions } from './playback/navigation.ts'
 import { keepClockRunning } from './playback/sandbox-clock.ts'
+import { openPresenterWindow } from './presenter-window.ts'
 import { compare } from './runs/comparison.ts'
 import { expectLesson } from './runs/expect-lesson.ts'
 import { extendHorizon } from './runs/horizon.ts'
@@ -42,6 +43,7 @@ type ViewActions = Pick<
   | 'fitTimeline'
   | 'setTheme'
   | 'present'
+  | 'openPresenterWindow'
   | 'show'
   | 'openMenu'
   | 'notify'
@@ -77,6 +79,7 @@ function viewActions(store: StoreApi<Store>): ViewActions {
         dialog: null,
       })
     },
+    openPresenterWindow: () => openPresenterWindow(store),
     show: (dialog) => {
       if (dialog === 'share' && !finishDraft(store)) return
       // A dialog refers to the instant at which it was opened, so playback stops.

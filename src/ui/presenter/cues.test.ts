@@ -1,0 +1,41 @@
+// What the presenter's window foretells must be what the class then sees.
+import { expect, test } from 'vitest'
+import { filled } from '../../analysis/placeholders.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { testPage } from '../../testing/page.ts'
+import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
+import { questionHere, runAnswer } from '../store/story/questions.ts'
+import { figuresOfRun } from '../story/prose.tsx'
+import { cuesOf } from './cues.ts'
+
+test.each(['two-phase-commit', 'lost-reply', 'ethernet-collision'])(
+  'each page of %s is the one that was announced',
+  async (id) => {
+    const { state, act, open } = testPage()
+    await open(libraryDocument(id))
+    let answers = 0
+    while (!isAtTakeaway(state())) {
+      const before = cuesOf(state())
+      await act((s) => s.storyStep(1))
+      const now = cuesOf(state())
+      if (answerHere(state())) {
+        const question = questionHere(state())
+        answers++
+        expect(before.nextTitle).toBe('The answer')
+        expect(before.answer).toContain(question.choices[runAnswer(state(), question).choice].text)
+        expect(before.reason).toBe(filled(question.because, figuresOfRun(state())))
+        expect(before.note).toBe(now.note)
+      } else {
+        expect(now.title).toBe(before.nextTitle)
+        if (!isAtTakeaway(state())) expect(now.caption).toBe(before.nextCaption)
+      }
+    }
+    expect(answers).toBe(state().document.story.filter(({ ask }) => ask).length)
+  },
+)
+
+test('in the Sandbox it shows no step’s note', async () => {
+  const { state, open } = testPage()
+  await open(libraryDocument('two-phase-commit'), { entersSandbox: true })
+  expect(cuesOf(state())).toMatchObject({ title: 'The class sees the Sandbox', note: '' })
+})

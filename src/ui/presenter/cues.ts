@@ -1,0 +1,126 @@
+/** What the presenter's window says about the page on screen. The class sees none of it. */
+
+import { valueWords } from '../../analysis/numbers.ts'
+import { type Figures, filled } from '../../analysis/placeholders.ts'
+import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
+import { runOfStep } from '../../document/pictures.ts'
+import { gallery } from '../loading/library.ts'
+import type { AppState } from '../store/app-state.ts'
+import { answerHere, isAtTakeaway, isOnPage, type Place, placeOf } from '../store/modes/mode.ts'
+import { missingAnswerReason, questionHere, runAnswer } from '../store/story/questions.ts'
+import { preparedRun } from '../store/story/step-runs.ts'
+import { adjacentStep, pageHere, storyOf } from '../store/story/steps.ts'
+import { figuresOfRun } from '../story/prose.tsx'
+
+/** Each field is text, so that the window is redrawn only when its words change. A part that is empty is not shown. */
+export interface Cues {
+  readonly title: string
+  readonly caption: string
+  readonly note: string
+  readonly question: string
+  readonly answer: string
+  readonly reason: string
+  /** One paragraph for each wrong choice. */
+  readonly feedback: string
+  readonly nextTitle: string
+  readonly nextCaption: string
+}
+
+const NO_CUES: Cues = {
+  title: '',
+  caption: '',
+  note: '',
+  question: '',
+  answer: '',
+  reason: '',
+  feedback: '',
+  nextTitle: '',
+  nextCaption: '',
+}
+
+const ELSEWHERE: Readonly<Record<Place, string>> = {
+  lesson: 'The class sees an experiment',
+  sandbox: 'The class sees the Sandbox',
+  map: 'The class sees the “What if?” map',
+}
+
+type OpenLesson = AppState & { readonly document: ScenarioDocument }
+
+const fill = (text = '', figures: Figures): string =>
+  text
+    .split(/\n\s*\n/)
+    .map((paragraph) => filled(paragraph, figures))
+    .join('\n\n')
+
+/** A step's numbers come from its own run, which may not be the one on screen. */
+function figuresOfStep(state: OpenLesson, step: StoryStep): Figures {
+  const named = runOfStep(state.document, step)
+  if (named === state.named) return figuresOfRun(state)
+  return figuresOfRun({ ...state, run: named === null ? null : preparedRun(state, named) })
+}
+
+/** An explanation quotes the run that answers its question. */
+function figuresOfAnswer(state: OpenLesson, question: Prediction | null): Figures {
+  const figures = figuresOfRun(state)
+  const metrics = state.backgroundResults[question?.id ?? '']
+  return metrics && metrics !== 'broken-off'
+    ? { ...figures, metrics, turned: { ...figures.turned, ...question?.overrides } }
+    : figures
+}
+
+function answerCues(state: OpenLesson, question: Prediction): Partial<Cues> {
+  const found = runAnswer(state, question)
+  if (!found) return { question: question.question, answer: missingAnswerReason(state, question) }
+  const right = question.choices[found.choice ?? -1]
+  return {
+    question: question.question,
+    answer: right
+      ? `${(found.choice ?? 0) + 1}. ${right.text}`
+      : `None of the choices. The result is ${valueWords(found.value, question.unit ?? '')}.`,
+    reason: fill(question.because, figuresOfAnswer(state, question)),
+    feedback: question.choices
+      .flatMap((choice, i) =>
+        choice !== right && choice.feedback ? `**Why not ${i + 1}?** ${choice.feedback}` : [],
+      )
+      .join('\n\n'),
+  }
+}
+
+function nextLessonCues({ lecture, successor }: AppState): Partial<Cues> {
+  const lesson = lecture?.lessons[lecture.index + 1] ?? gallery.find(({ id }) => id === successor)
+  return { nextTitle: lesson ? `The lesson “${lesson.title}”` : 'The lecture ends here.' }
+}
+
+function nextCues(state: OpenLesson, question: Prediction | null): Partial<Cues> {
+  if (question && !answerHere(state)) return { nextTitle: 'The answer' }
+  const step = storyOf(state)[adjacentStep(state, 1) ?? -1]
+  if (step)
+    return { nextTitle: step.title, nextCaption: fill(step.text, figuresOfStep(state, step)) }
+  const { takeaway } = state.document
+  return { nextTitle: takeaway ? (takeaway.title ?? 'Takeaway') : 'Results' }
+}
+
+export function cuesOf(appState: AppState): Cues {
+  const { document, screen } = appState
+  if (!document || screen !== 'scenario') return { ...NO_CUES, title: 'No lesson is open' }
+  const state = { ...appState, document }
+  if (!isOnPage(state)) return { ...NO_CUES, title: ELSEWHERE[placeOf(state)] }
+  if (isAtTakeaway(state))
+    return {
+      ...NO_CUES,
+      title: document.takeaway ? (document.takeaway.title ?? 'Takeaway') : 'Results',
+      caption: fill(document.takeaway?.text, figuresOfRun(state)),
+      ...nextLessonCues(state),
+    }
+  const step = storyOf(state).find(({ id }) => id === pageHere(state))
+  if (!step) return { ...NO_CUES, title: document.title }
+  const question = questionHere(state)
+  return {
+    ...NO_CUES,
+    title: step.title,
+    caption: fill(step.text, figuresOfRun(state)),
+    note: fill(step.note, figuresOfAnswer(state, question)),
+    ...(question && answerCues(state, question)),
+    ...nextCues(state, question),
+  }
+}

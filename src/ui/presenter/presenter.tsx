@@ -1,0 +1,192 @@
+/** The presenter's window. It is a portal of the page, so both windows show one store and one simulation. */
+
+import { type ReactElement, useEffect, useLayoutEffect, useState } from 'react'
+import { createPortal } from 'react-dom'
+import { useShallow } from 'zustand/react/shallow'
+import { Bold } from '../controls/bold.tsx'
+import { Button } from '../controls/button.tsx'
+import { listenToWindow } from '../keyboard/keyboard.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { isOnPage } from '../store/modes/mode.ts'
+import { PlaceSwitch } from '../story/place-switch.tsx'
+import { progressLabel } from '../story/step.tsx'
+import { allSuggestions, SuggestionButtons } from '../story/suggestions.tsx'
+import { type Cues, cuesOf } from './cues.ts'
+import './presenter.css'
+
+/** The rules are copied and not requested again, so the window also works offline and in the single file. */
+function copyStyles(target: Window): void {
+  // A style sheet can be adopted only in the window that made it.
+  const sheet = new (target as typeof window).CSSStyleSheet()
+  // A browser extension may have added a sheet of another origin, which cannot be read.
+  const own = [...document.styleSheets].filter(({ href }) => !href || href.startsWith(origin))
+  sheet.replaceSync(
+    own.flatMap(({ cssRules }) => [...cssRules].map(({ cssText }) => cssText)).join('\n'),
+  )
+  target.document.adoptedStyleSheets = [sheet]
+}
+
+export function Presenter({ target }: { readonly target: Window }): ReactElement {
+  const store = useAppStore()
+  const theme = useApp((s) => s.theme)
+  useLayoutEffect(() => {
+    copyStyles(target)
+    target.document.title = 'Presenter’s window · One Machine'
+    target.document.documentElement.lang = document.documentElement.lang
+    return listenToWindow(store, target)
+  }, [store, target])
+  useLayoutEffect(() => {
+    target.document.documentElement.dataset.theme = theme
+  }, [target, theme])
+  return createPortal(<Page target={target} />, target.document.body)
+}
+
+function Page({ target }: { readonly target: Window }): ReactElement {
+  const cues = useApp(useShallow(cuesOf))
+  const isOpen = useApp((s) => s.screen === 'scenario' && s.document !== null)
+  return (
+    <main className="presenter">
+      <header>
+        {isOpen ? <Position /> : <h1>One Machine</h1>}
+        <ElapsedTime target={target} />
+      </header>
+      <ClassScreen />
+      {/* The key starts each page at its top. */}
+      <div className="presenter-columns" key={cues.title}>
+        <section aria-label="This step">
+          <h2>{cues.title}</h2>
+          <Paragraphs text={cues.caption} />
+          {cues.note ? (
+            <div className="presenter-note">
+              <h3>Note</h3>
+              <Paragraphs text={cues.note} />
+            </div>
+          ) : null}
+        </section>
+        <div>
+          <Answer cues={cues} />
+          <Next cues={cues} />
+          {isOpen ? <Suggestions /> : null}
+        </div>
+      </div>
+      {isOpen ? <Controls /> : null}
+    </main>
+  )
+}
+
+function Paragraphs({ text }: { readonly text: string }): ReactElement[] {
+  return [...new Set(text.split('\n\n'))].filter(Boolean).map((paragraph) => (
+    <p key={paragraph}>
+      <Bold text={paragraph} />
+    </p>
+  ))
+}
+
+function Position(): ReactElement {
+  const title = useApp((s) => s.document?.title)
+  const step = useApp((s) => (isOnPage(s) ? progressLabel(s) : ''))
+  return (
+    <>
+      <h1>{title}</h1>
+      <span className="quiet">{step}</span>
+    </>
+  )
+}
+
+/** Says what covers the projected page, because the lecturer may stand with their back to it. */
+function ClassScreen(): ReactElement {
+  const words = useApp((s) => {
+    if (s.blank) return 'The projected screen is blank. Any key brings it back.'
+    if (s.dialog !== null) return 'A dialog covers the projected page.'
+    return s.notice?.sentence ?? ''
+  })
+  return (
+    <p className="presenter-status" role="status">
+      {words}
+    </p>
+  )
+}
+
+function Answer({ cues }: { readonly cues: Cues }): ReactElement | null {
+  return cues.question ? (
+    <section aria-label="The answer">
+      <h3>Question</h3>
+      <Paragraphs text={cues.question} />
+      <p className="presenter-answer">
+        Answer: <Bold text={cues.answer} />
+      </p>
+      <Paragraphs text={cues.reason} />
+      <Paragraphs text={cues.feedback} />
+    </section>
+  ) : null
+}
+
+function Next({ cues }: { readonly cues: Cues }): ReactElement | null {
+  return cues.nextTitle ? (
+    <section aria-label="Next">
+      <h3>Next</h3>
+      <p>
+        <b>{cues.nextTitle}</b>
+      </p>
+      <Paragraphs text={cues.nextCaption} />
+    </section>
+  ) : null
+}
+
+function Suggestions(): ReactElement | null {
+  return useApp((s) => isOnPage(s) && allSuggestions(s).length > 0) ? (
+    <section aria-label="Things to try">
+      <h3>Things to try</h3>
+      <div className="presenter-buttons">
+        <SuggestionButtons select={allSuggestions} />
+      </div>
+    </section>
+  ) : null
+}
+
+function Controls(): ReactElement {
+  const store = useAppStore()
+  const isSharing = useApp((s) => s.dialog === 'share')
+  const isExperiment = useApp((s) => s.mode.kind === 'experiment')
+  const { storyStep, show, resume } = store.getState()
+  return (
+    <footer className="presenter-buttons">
+      <Button look="line" onClick={() => storyStep(-1)}>
+        Back
+      </Button>
+      <Button look="solid" onClick={() => storyStep(1)}>
+        Next
+      </Button>
+      <PlaceSwitch />
+      {isExperiment ? (
+        <Button look="line" onClick={() => resume()}>
+          Resume the story
+        </Button>
+      ) : null}
+      <Button look="line" onClick={() => show(isSharing ? null : 'share')}>
+        {isSharing ? 'Close Share' : 'Share'}
+      </Button>
+    </footer>
+  )
+}
+
+function ElapsedTime({ target }: { readonly target: Window }): ReactElement {
+  const [start, setStart] = useState(Date.now)
+  const [now, setNow] = useState(start)
+  // The page's own timers slow down while another window covers it.
+  useEffect(() => {
+    const timer = target.setInterval(() => setNow(Date.now()), 500)
+    return () => target.clearInterval(timer)
+  }, [target])
+  const seconds = Math.max(0, Math.floor((now - start) / 1000))
+  return (
+    <>
+      <span className="mono presenter-time" role="timer" aria-label="Elapsed time">
+        {Math.floor(seconds / 60)}:{String(seconds % 60).padStart(2, '0')}
+      </span>
+      <Button look="line" onClick={() => setStart(Date.now())}>
+        Reset the timer
+      </Button>
+    </>
+  )
+}
