@@ -21,6 +21,7 @@ const CHIPS_MAX = 64
 const LABEL_MAX = 48
 /** For each run. */
 const FIGURE_CHARACTERS_MAX = 16_000_000
+const FIGURE_STEPS_PER_OPERATION = 500_000
 const SAMPLES_MAX = 2000
 
 type Chip = string | { readonly text: string; readonly tone: string }
@@ -83,7 +84,7 @@ export class Drawing {
   private readonly everyNs: number
   private nextSampleNs: number
   private characters = 0
-  private readonly lastStep: number
+  private lastStep: number
 
   constructor(cluster: Cluster, run: EntityId) {
     const { display, runNs } = cluster.protocol
@@ -166,6 +167,11 @@ export class Drawing {
     if (this.display.figures.length > 0) this.styles.set(messageId(message), inFigure)
     const itsTone = sim.string(style.tone)
     sim.report(Kind.messageDrawn, message.entity, sim.string(style.label), NONE, itsTone)
+  }
+
+  /** An operation by hand adds work to the run, and so it adds to the steps that the figures may take. */
+  allowForOperation(): void {
+    this.lastStep += FIGURE_STEPS_PER_OPERATION
   }
 
   /** Evaluates every figure. */

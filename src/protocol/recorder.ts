@@ -151,6 +151,7 @@ export class Recorder implements Listener {
     this.event = asked
       ? `${id.name} is asked for “${asked.text}”`
       : eventWords(id, handler, delivery, this.cluster.protocol.display)
+    if (asked) this.drawing?.allowForOperation()
     const isBoot = handler === 'start' && !asked
     this.isBooting = isBoot
     const trigger = arrival ?? (isBoot && host.power !== NONE ? host.power : this.handler)

@@ -42,7 +42,7 @@ export class RunLimits {
       )
     if (this.handlers > handlers || this.interpreter.steps - this.firstStep > steps)
       throw new LimitError(
-        `A run takes at most ${grouped(handlers)} handler calls and ${grouped(steps)} steps. Shorten it with run_for(), or lengthen a timer.`,
+        `A run takes at most ${grouped(handlers)} handler calls and ${grouped(steps)} steps. Give it less work, or in the code shorten run_for() or lengthen a timer.`,
       )
   }
 

@@ -92,23 +92,28 @@ class Process(Node):
 @always
 def causal_order():
     """No message is delivered before its causes"""
+    posts = {}  # A process that has restarted may post the same text again.
     for text, causes in history("causes"):
-        for p in states(Process):
-            if text in p.delivered:
-                earlier = set(p.delivered[: p.delivered.index(text)])
-                for cause in causes:
-                    if cause not in earlier:
-                        return violation(f"{p.id} delivers “{text}” before “{cause}”")
+        posts.setdefault(text, []).append(causes)
+    for p in states(Process):
+        missing = set(posts)
+        for text in p.delivered:
+            for causes in posts.get(text, []):
+                if not missing.isdisjoint(causes):
+                    cause = next(each for each in causes if each in missing)
+                    return violation(f"{p.id} delivers “{text}” before “{cause}”")
+            missing.discard(text)
     return True
 
 
 @eventually
 def all_delivered():
     """Every process delivers every message"""
+    delivered = {p.id: set(p.delivered) for p in states(Process)}
     for text, _ in history("causes"):
-        for p in states(Process):
-            if text not in p.delivered:
-                return violation(f"{p.id} has not delivered “{text}”")
+        for process, texts in delivered.items():
+            if text not in texts:
+                return violation(f"{process} has not delivered “{text}”")
     return True
 
 

@@ -135,8 +135,10 @@ def named(value):  # In a sentence, a word needs quotation marks.
 
 def chosen():
     """The values that a quorum has accepted in one ballot"""
-    proposals = [proposal for proposal, _ in set(history("votes"))]
-    return sorted({each[1] for each in proposals if proposals.count(each) >= QUORUM})
+    votes = {}
+    for proposal, acceptor in history("votes"):
+        votes.setdefault(proposal, set()).add(acceptor)
+    return sorted({value for (_, value), voters in votes.items() if len(voters) >= QUORUM})
 
 
 @always

@@ -34,6 +34,7 @@ message("coordinator", tone="group")
 message("heartbeat", tone="muted")
 
 IS_RING = ALGORITHM == "ring"
+MOST_DRAWN = 80  # messages; in a Sandbox, elections may follow one another without a pause
 TIMERS = [{"state": "silence", "as": "timer"}, {"state": "no_answer", "as": "timer", "width": 60}]
 stage("graph", history="right", share=0.56, machines=[{
     "names": [f"P{i}" for i in (RING if IS_RING else sorted(RING))],
@@ -42,9 +43,9 @@ stage("graph", history="right", share=0.56, machines=[{
 }], links=[[f"P{i}", f"P{NEXT[i]}"] for i in RING if IS_RING])
 
 
-def last_election():
+def last_election(most=1_000_000):
     """Its messages. A process starts a new election only after 20 ms of silence."""
-    log = messages(without=["heartbeat"])
+    log = messages(last=most, without=["heartbeat"])
     starts = [i for i in range(1, len(log)) if log[i]["sent"] - log[i - 1]["sent"] >= 20]
     return log[max([0] + starts):]
 
@@ -58,8 +59,11 @@ def graph(title, log, links=()):
         for p, at in zip(placed, PLACES)
     ]
     edges = {(link["from"], link["to"]): link for link in links}
+    fans = {}
     for m in log:
-        fan = [each for each in log if each["id"] == m["id"]]
+        fans.setdefault(m["id"], []).append(m)
+    for m in {(m["sender"], m["receiver"]): m for m in log}.values():
+        fan = fans[m["id"]]
         is_crowded = m["name"] == "coordinator" or not all(
             connected(m["sender"], each["receiver"]) for each in fan
         )
@@ -96,7 +100,7 @@ def processes():
             {"from": p.id, "to": p.next, "tone": "muted"} for p in states(Member, crashed=True)
         ]
         return graph("Ring election", messages(last=30), links)
-    log = last_election()
+    log = last_election(MOST_DRAWN)
     if log and log[-1]["name"] == "coordinator":
         if true_time() < log[-1]["sent"] + 10:
             winner = log[-1]["sender"]
@@ -129,7 +133,7 @@ def processes():
 
 @figure
 def first_call():
-    log = last_election()
+    log = last_election(MOST_DRAWN)
     if ALGORITHM == "ring" or not log or not any(p.electing for p in running()):
         return processes()
     return graph("Bully election", calls_at(log, log[0]["sent"]))

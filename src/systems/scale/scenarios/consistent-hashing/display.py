@@ -82,7 +82,8 @@ def key_ring(members, title):
         name = f"{node} at {identifier(node)}" if SCHEME == "ring" else node
         load = counted(list(held.values()).count(node), "key")
         notes.append((f"{name}: {load}", colour(node)) if node in joined else absence(node))
-    notes += [absence(node) for node in members if SCHEME == "chord" and node in departed()]
+    gone = departed() if SCHEME == "chord" else []
+    notes += [absence(node) for node in members if node in gone]
     if lost_keys():
         notes.append((counted(len(lost_keys()), "key") + f" {GONE}", "loss"))
     keys = [
@@ -139,19 +140,19 @@ def question():
 def answer():
     asker, key, since = question()
     if history("asked"):
-        return next(
-            (
-                each[2:4]
-                for each in history("found")
-                if each[:2] == (asker, key) and each[4] >= since
-            ),
-            None,
-        )
+        found = None
+        for each in reversed(history("found")):
+            if each[4] < since:
+                break
+            if each[:2] == (asker, key):
+                found = each[2:4]
+        return found
     return next((s.found for s in askers()), None)
 
 
 def askers():
-    return [s for s in states(Server, crashed=True) if s.id == question()[0]]
+    asker = question()[0]
+    return [s for s in states(Server, crashed=True) if s.id == asker]
 
 
 def chord(title, edges):
@@ -161,13 +162,9 @@ def chord(title, edges):
         for each in sorted(lost_keys() - {key})
     ]
     tones = {s.id: "request" for s in askers()}
-    tones.update(
-        {
-            node: "pending"
-            for node in members()
-            if (BY_HAND or history("changes")) and node not in joined_members()
-        }
-    )
+    if BY_HAND or history("changes"):
+        joined = joined_members()
+        tones.update({node: "pending" for node in members() if node not in joined})
     tones.update({answer()[0]: "strong"} if answer() else {})
     return circle(
         title if askers() else "Only Chord has lookups",
@@ -380,11 +377,10 @@ def awaited(s):
 
 def handed_over(s):
     """The keys that other servers have taken from it since its latest departure began"""
-    log, taken = messages(), {}
-    since = min(m["sent"] for m in log if (m["name"], m["sender"]) == ("leave", s.id)
-                and m["fields"]["version"] == s.versions[s.id])
-    for m in log:
-        if (m["name"], m["receiver"]) == ("stored", s.id) and m["sent"] >= since:
+    since = [at for (node, _), at in zip(history("changes"), history("changed at")) if node == s.id]
+    taken = {}
+    for m in recent("stored"):
+        if m["receiver"] == s.id and m["sent"] >= since[-1]:
             taken.setdefault(m["sender"], set()).add(m["fields"]["key"])
     return "; ".join(f"{key_list(keys)} to {node}" for node, keys in taken.items())
 

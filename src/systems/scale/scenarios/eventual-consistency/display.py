@@ -5,6 +5,7 @@ RULE = {
 }[MERGE]
 SIGNS = {"add": "+", "remove": "−"}
 NOUNS = {"add": "addition", "remove": "removal"}
+MOST_WRITES_DRAWN = 12
 OVERWRITTEN = {"label": "overwritten", "tone": "loss", "lost": True}
 COLOURS = {"milk": "request", "tea": "group", "milk, tea": "group", "milk, eggs": "timer",
            "tea, eggs": "reply", "milk, tea, eggs": "strong", "empty": "muted"}
@@ -103,9 +104,19 @@ def damage():
     )
 
 
+def current_carts():
+    """The versions of a long run would be too many to draw."""
+    boxes = [{"id": r.id, "label": chip(r.cart)[0], "tone": chip(r.cart)[1], "note": f"at {r.id}",
+              "at": (r.index, 0)} for r in states(Replica, crashed=True)]
+    title = f"After more than {MOST_WRITES_DRAWN} writes, only the current carts are drawn"
+    return {"type": "graph", "title": title, "nodes": boxes, "edges": []}
+
+
 @figure
 def versions():
     writes = history("writes")
+    if len(writes) > MOST_WRITES_DRAWN:
+        return current_carts()
     boxes, edges = {}, []
     for node, (op, item), state, seen in writes:
         column = 2 if node.index == 1 and not boxes else node.index
@@ -140,6 +151,8 @@ def versions():
 @figure
 def result():
     """The concurrent writes, and the merged cart"""
+    if len(history("writes")) > MOST_WRITES_DRAWN:
+        return current_carts()
     drawn, writes = (
         versions(),
         [f"{node} {op}s {item}" for node, (op, item), _, _ in history("writes")],

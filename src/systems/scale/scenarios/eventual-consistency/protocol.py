@@ -128,12 +128,13 @@ def adds_survive():
 def is_removed(item, state, seen):  # An addition that no removal has observed wins.
     if ("remove", item) not in seen:
         return False
-    writes = [(*write, past) for _, write, _, past in history("writes")]
+    writes = history("writes")  # The latest are tested first, because they usually decide.
     if MERGE == "crdt":
-        removals = zip([past for op, _, past in writes if op == "remove"], history("observed"))
-        observed = [e for past, entries in removals if past <= seen for e in entries]
-        return all(e in observed for e in state if e[:2] == ("add", item))
-    known = [(op, past) for op, written, past in writes if written == item and past <= seen]
+        pasts = [past for _, write, _, past in writes if write[0] == "remove"]
+        removals = list(zip(pasts, history("observed")))[::-1]
+        added = [e for e in state if e[0] == "add" and e[1] == item][::-1]
+        return all(any(e in its and past <= seen for past, its in removals) for e in added)
+    known = [(w[0], past) for _, w, _, past in writes[::-1] if w[1] == item and past <= seen]
     return all(any(op == "remove" and past <= later for op, later in known) for _, past in known)
 
 @always
