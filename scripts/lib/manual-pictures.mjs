@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { root } from './project.mjs'
 
 /** @typedef {import('@playwright/test').Page} Page */
-/** @typedef {(page: Page) => Promise<void>} Scene */
+/** @typedef {(page: Page) => Promise<Page | void>} Scene It may return another window to photograph. */
 
 const TIMEOUT_MS = 120_000
 
@@ -43,6 +43,21 @@ async function whatIf(page) {
   await page.locator('[data-mode="presentation"] .map-drawing svg').waitFor()
   await page.locator('.map-window[data-target="C"] .map-label').getByText('blocks').click()
   await page.getByRole('button', { name: 'Watch it' }).waitFor()
+}
+
+/** @type {Scene} */
+async function presenter(page) {
+  await openCommit(page)
+  await press(page, 'Present')
+  const opened = page.waitForEvent('popup')
+  await press(page, 'Presenter')
+  const window = await opened
+  await window.setViewportSize({ width: 960, height: 600 })
+  while (!(await window.getByText(/^Answer: /).isVisible())) {
+    await press(window, 'Next')
+    await settled(page)
+  }
+  return window
 }
 
 /** @type {Scene} */
@@ -146,14 +161,14 @@ async function editor(page) {
 
 /** @type {(browser: import('@playwright/test').Browser, options: object) => Promise<void>} */
 export async function shootManual(browser, options) {
-  const scenes = { 'what-if': whatIf, question, lesson, annotate, marking, protocol, editor }
+  const scenes = { 'what-if': whatIf, question, lesson, presenter, annotate, marking, protocol, editor }
   for (const [name, scene] of Object.entries(scenes)) {
     const page = await browser.newPage({ ...options, reducedMotion: 'reduce' })
     page.setDefaultTimeout(TIMEOUT_MS)
     await page.goto('./')
-    await scene(page)
-    await page.mouse.move(0, 0)
-    const input = await page.screenshot({ animations: 'disabled' })
+    const shown = (await scene(page)) ?? page
+    await shown.mouse.move(0, 0)
+    const input = await shown.screenshot({ animations: 'disabled' })
     const file = `docs/${name}.png`
     // A palette makes the file a third as large.
     const palette = ['+dither', '-colors', '255', '-strip']
