@@ -42,8 +42,11 @@ test('the remote works in either window, and goes on into the next lesson', asyn
 }) => {
   const presenter = await present(app)
   const step = presenter.getByRole('region', { name: 'This step' })
-  for (const [i, focused] of [presenter, page].entries()) {
-    const { title } = lesson.story[i + 1]
+  for (const [focused, id] of [
+    [presenter, 'yes'],
+    [page, 'instant'],
+  ]) {
+    const { title } = stepOf(id)
     await expect(presenter.getByRole('region', { name: 'Next' })).toContainText(title)
     await focused.keyboard.press('ArrowRight')
     await expect(app.story.getByRole('heading', { name: title })).toBeVisible()

@@ -281,22 +281,13 @@ const REMOTE_ARROWS: Readonly<Record<string, string>> = {
   ArrowDown: 'PageDown',
 }
 
-/** After the class has scanned the QR code, the remote closes Share. Its next press turns the page. */
-function closeByRemote(state: Store, event: KeyboardEvent, meant: string): void {
-  const isTyping = (event.target as Element | null)?.closest?.('input, select, textarea')
-  if (!state.presenting || state.dialog !== 'share' || !meant.startsWith('Page')) return
-  if (isTyping && event.key !== meant) return
-  event.preventDefault()
-  state.show(null)
-}
-
 export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
   if (isBrowserShortcut(event) || event.defaultPrevented) return
   const state = store.getState()
+  // Behind a dialog nothing listens, wherever the focus is.
+  if (state.dialog !== null) return
   const key = keyOf(event)
   const meant = (state.presenting && REMOTE_ARROWS[key]) || key
-  // Behind a dialog nothing listens, wherever the focus is.
-  if (state.dialog !== null) return closeByRemote(state, event, meant)
   const entry = table.get(meant)
   if (!entry) return
   // Of a dark screen any key only brings back what was there: nothing goes on unseen, a focused button neither.
@@ -327,6 +318,16 @@ export function pressInPreview(store: StoreApi<Store>, event: KeyboardEvent): vo
   if (store.getState().document && !NOT_IN_PREVIEW.includes(keyOf(event))) press(store, event)
 }
 
+/** After the class has scanned the QR code, the remote closes Share. Its next press turns the page. */
+function closeByRemote({ presenting, dialog, show }: Store, event: KeyboardEvent): void {
+  if (!presenting || dialog !== 'share') return
+  const key = keyOf(event)
+  const isTyping = (event.target as Element | null)?.closest?.('input, select, textarea')
+  if (!key.startsWith('Page') && (isTyping || !REMOTE_ARROWS[key])) return
+  event.preventDefault()
+  show(null)
+}
+
 /** A remote's start button sends Esc and F5 in turn. For someone who never presented, F5 reloads. */
 let hasPresented = false
 
@@ -339,8 +340,15 @@ export function listenToWindow(store: StoreApi<Store>, target: Window): () => vo
       present(true)
     } else press(store, event)
   }
-  target.addEventListener('keydown', onKeyDown)
-  return () => target.removeEventListener('keydown', onKeyDown)
+  const stop = new AbortController()
+  const { signal } = stop
+  target.addEventListener('keydown', onKeyDown, { signal })
+  // A dialog keeps its keys from bubbling, so this listener captures them.
+  target.addEventListener('keydown', (event) => closeByRemote(store.getState(), event), {
+    capture: true,
+    signal,
+  })
+  return () => stop.abort()
 }
 
 export function listenToKeys(store: StoreApi<Store>): void {

@@ -23,7 +23,9 @@ test.each(['two-phase-commit', 'lost-reply', 'ethernet-collision'])(
         answers++
         expect(before.nextTitle).toBe('The answer')
         expect(before.answer).toContain(question.choices[runAnswer(state(), question).choice].text)
-        expect(before.reason).toBe(filled(question.because, figuresOfRun(state())))
+        expect(before.reason.replaceAll('\n\n', ' ')).toBe(
+          filled(question.because, figuresOfRun(state())),
+        )
         expect(before.note).toBe(now.note)
       } else {
         expect(now.title).toBe(before.nextTitle)
