@@ -161,7 +161,16 @@ async function editor(page) {
 
 /** @type {(browser: import('@playwright/test').Browser, options: object) => Promise<void>} */
 export async function shootManual(browser, options) {
-  const scenes = { 'what-if': whatIf, question, lesson, presenter, annotate, marking, protocol, editor }
+  const scenes = {
+    'what-if': whatIf,
+    question,
+    lesson,
+    presenter,
+    annotate,
+    marking,
+    protocol,
+    editor,
+  }
   for (const [name, scene] of Object.entries(scenes)) {
     const page = await browser.newPage({ ...options, reducedMotion: 'reduce' })
     page.setDefaultTimeout(TIMEOUT_MS)

@@ -1,5 +1,8 @@
 import { entity, number, point, stored, text } from '../../trace/declaration.ts'
 
+/** A page-out's value is `version * PAGES_MAX + page`. */
+export const PAGES_MAX = 4096
+
 export const records = {
   mappingOpened: point(3450, 'transaction', 'client', { home: entity(), purpose: text() }),
   mappingClosed: point(3451, 'transaction', 'client', { outcome: stored(text(), 'b') }),

@@ -1,6 +1,6 @@
 import type { ByCode } from '../../../analysis/api.ts'
 import { hostName, type Lesson } from '../../../analysis/api.ts'
-import { PAGES_MAX } from '../model/protocol.ts'
+import { PAGES_MAX } from '../records.ts'
 import { describeWork } from './mapping-work.ts'
 import { describePaging } from './paging.ts'
 

@@ -10,8 +10,8 @@ import {
   Random,
   sleepUntil,
 } from '../../../kernel/api.ts'
+import { PAGES_MAX } from '../records.ts'
 import { MAPPER_ARGS, Mapping, MappingError } from './mapping.ts'
-import { PAGES_MAX } from './protocol.ts'
 
 function* run(args: Arguments<typeof MAPPER_ARGS>, self: Pid): Program {
   const mapping = new Mapping(args, self, yield* Allocate(PAGE_BYTES))

@@ -19,7 +19,8 @@ import {
   ReplyWithSegment,
   Result,
 } from '../../../kernel/api.ts'
-import { Code, PAGES_MAX } from './protocol.ts'
+import { PAGES_MAX } from '../records.ts'
+import { Code } from './protocol.ts'
 
 class Home {
   version = 1

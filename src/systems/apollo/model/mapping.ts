@@ -16,7 +16,8 @@ import {
   whyNoReply,
 } from '../../../kernel/api.ts'
 import { LruCache } from '../../../trace/lru-cache.ts'
-import { Code, PAGES_MAX } from './protocol.ts'
+import { PAGES_MAX } from '../records.ts'
+import { Code } from './protocol.ts'
 
 export const MAPPER_ARGS = {
   home: arg.process('the object’s home'),

@@ -10,6 +10,3 @@ export const protocol = {
   versionClash: [3456, 'clash'],
 } as const satisfies Protocol
 export const Code = codesOf(protocol)
-
-/** A page-out's value is `version * PAGES_MAX + page`. */
-export const PAGES_MAX = 4096
