@@ -219,6 +219,8 @@ function describeAnswers(lesson: Lesson, members: readonly Member[]): void {
 /** The operator's list shows which processes to repeat an operation for, one by one. */
 function describeList(lesson: Lesson, members: readonly Member[]): void {
   const asked = operationsOf(lesson)
+  // By hand, the list holds only the workers that the user has put into the job.
+  const ofAll = lesson.records('groupCallBegun').length > 0 ? '' : ` of ${members.length}`
   for (const [i, { index, host, target }] of asked.entries()) {
     if (!lesson.setup.groups.some(({ entity }) => entity === target)) continue
     const later = asked.slice(i + 1)
@@ -232,7 +234,7 @@ function describeList(lesson: Lesson, members: readonly Member[]): void {
       .find((each) => each.index > index && each.index < first.index && each.replier < 0)
     // After a retransmission the deadline has passed, and the operator reads no further ACK.
     if (!timeout) lesson.mark(first, host, 'deadline passed', 'timer')
-    else lesson.mark(timeout, host, `${missing.length} of ${members.length} missing`, 'loss')
+    else lesson.mark(timeout, host, `${missing.length}${ofAll} missing`, 'loss')
   }
 }
 

@@ -100,6 +100,11 @@ function exitedBefore(...[lesson, start, end, effects]: Parameters<typeof missed
     .flatMap(({ entity }) => (members.includes(entity) ? entity : []))
 }
 
+/** A process that has restarted is no member, but a retry by unicast may reach it under its old identifier. */
+function hasNotJoined(lesson: Lesson, { target, index }: LessonRecord<'controlled'>): boolean {
+  return !lesson.records('joined').some((each) => each.member === target && each.index < index)
+}
+
 function addControl(
   lesson: Lesson,
   work: WorkDraft,
@@ -135,10 +140,11 @@ function addControl(
     .records('controlled')
     .filter((each) => each.operation === operation && each.index > start.index && each.index < next)
   const missed = missedBy(lesson, start, end, effects)
-  const [who, exited, reached] = [
+  const [who, exited, reached, outsiders] = [
     missed.map(({ member }) => member),
     exitedBefore(lesson, start, end, effects),
-    effects.map(({ target }) => target),
+    effects.filter((each) => !hasNotJoined(lesson, each)).map(({ target }) => target),
+    effects.filter((each) => hasNotJoined(lesson, each)).map(({ target }) => target),
   ].map((processes) => {
     const hosts = [...new Set(processes.map((each) => hostName(trace, each)))].sort()
     return fewOrCounted(hosts, 'machines')
@@ -148,6 +154,11 @@ function addControl(
     `${host} ${VERBS[operation]} every live process of the ${noun}`,
   )
   if (who) fate = wrong(`misses ${who}`, `${label} misses the ${noun}’s processes on ${who}`)
+  else if (call && outsiders)
+    fate = done(
+      `also reaches a non-member on ${outsiders}`,
+      `${host} ${VERBS[operation]} every process on its list, even the one on ${outsiders}, which is not in the ${noun}`,
+    )
   else if (call && reached)
     fate = done(
       `reaches ${reached}`,

@@ -70,6 +70,11 @@ testStaged('job-as-a-group', 100, [
     'O suspends the job’s processes on W1, W2 and W3',
   ],
   ['O:create, reboot:W2, O:suspend', RESTART, 'O suspends the job’s processes on W1 and W3'],
+  [
+    'O:create, crash:W2, O:suspend, +10:reboot:W2',
+    RESTART,
+    'even the one on W2, which is not in the job',
+  ],
   ['O:create, reboot:W2, W2:join', RESTART, 'W2’s worker joins the job'],
   ['O:create, O:create', {}, 'fails: the job exists already'],
   ['O:create, O:destroy, O:create 2', {}, 'O creates a job on W4 and W5'],
