@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import { arrowTexts } from './order.ts'
 
-const ALONE = { step: {}, show: {}, figures: ['topology'] }
-const arrow = (label, from, to, at, arrival) => ({
-  item: { label, node: from, at },
+const model = { trace: { time: (record) => record } }
+const ALONE = { model, step: {}, show: {}, figures: ['topology'] }
+const arrow = (label, from, to, at, arrival, more = {}) => ({
+  item: { label, node: from, at, ...more },
   to: { node: to },
   arrival,
 })
@@ -27,4 +28,21 @@ test('a message that is passed on has a new number', () => {
 test('one round needs no number, and neither does a stage beside a history', () => {
   expect(textsOf(VOTE.slice(1))).toEqual(['ASK', 'ASK'])
   expect(textsOf(VOTE, { ...ALONE, figures: ['sequence'] })).toEqual(['YES', 'ASK', 'ASK'])
+})
+
+test('the replies to parallel requests are one round, whatever they say', () => {
+  const replies = (request) => [
+    arrow('v0', 'S1', 'B', 3, 4, { isReply: true, request: 1 }),
+    arrow('v1', 'S2', 'B', 6, 7, { isReply: true, request }),
+  ]
+  expect(textsOf(replies(2))).toEqual(['v0', 'v1'])
+  expect(textsOf(replies(5))).toEqual(['1. v0', '2. v1'])
+})
+
+test('a fan-out is one round, but replies that one machine sends in turn are not', () => {
+  const writes = [arrow('WRITE', 'D', 'A', 1, 2), arrow('WRITE', 'D', 'B', 3, 4)]
+  expect(textsOf(writes)).toEqual(['WRITE', 'WRITE'])
+  const reply = { isReply: true }
+  const arrows = [arrow('OK', 'D', 'A', 1, 2, reply), arrow('OK', 'D', 'B', 3, 4, reply)]
+  expect(textsOf(arrows)).toEqual(['1. OK', '2. OK'])
 })

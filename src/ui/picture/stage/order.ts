@@ -2,22 +2,33 @@
 import type { Moment } from '../moment.ts'
 import type { Flight } from './flights.ts'
 
-/** Equal messages share a number, unless one was sent after its sender had received another. */
-const joins = (round: readonly Flight[], { item }: Flight): boolean =>
-  round.every(
-    ({ item: { label }, to, arrival }) =>
-      label === item.label && !(to.node === item.node && arrival <= item.at),
-  )
+const isAnswer = ({ item }: Flight): boolean => !!item.isReply || item.tone === 'reply'
+
+/** Whether a message belongs to the same round as one that was sent before it. */
+function isParallel({ trace }: Moment['model'], earlier: Flight, later: Flight): boolean {
+  const [first, second] = [earlier.item, later.item]
+  const isEqual = first.label === second.label
+  const hasEnded = earlier.arrival <= second.at
+  if (first.node === second.node) {
+    // A machine's equal requests are one fan-out, but it may answer its clients one after the other.
+    const isTogether = !hasEnded || trace.time(first.at) === trace.time(second.at)
+    return isEqual && (isTogether || !isAnswer(later))
+  }
+  if (hasEnded && earlier.to.node === second.node) return false
+  if (earlier.to.node !== later.to.node || !isAnswer(earlier) || !isAnswer(later)) return isEqual
+  // Replies to one machine are a round whatever they say, unless it waited for one before it asked for the next.
+  return second.request === undefined || second.request < earlier.arrival
+}
 
 /** The text of each arrow that has arrived or failed, such as `2. FORWARD`. */
 export function arrowTexts(
-  { step, show, figures }: Pick<Moment, 'step' | 'show' | 'figures'>,
+  { model, step, show, figures }: Pick<Moment, 'model' | 'step' | 'show' | 'figures'>,
   arrows: readonly Flight[],
 ): Map<Flight, string> {
   const rounds: Flight[][] = []
   for (const arrow of arrows.toSorted((a, b) => a.item.at - b.item.at)) {
     const last = rounds.at(-1)
-    if (last && joins(last, arrow)) last.push(arrow)
+    if (last?.every((each) => isParallel(model, each, arrow))) last.push(arrow)
     else rounds.push([arrow])
   }
   // An experiment and an explanation have numbers of their own.
