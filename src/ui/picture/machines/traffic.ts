@@ -191,6 +191,15 @@ export function metreScale({ cards, bus }: TappedCable, metres: number): (metre:
   }
 }
 
+/** The part of the bus that signals can reach. It ends at a station that stands at the cable's end. */
+export function reachOfSignals(cable: TappedCable, metres: number): Box {
+  const { cards, bus } = cable
+  const xs = [...[0, metres].map(metreScale(cable, metres)), ...cards.map(({ tap }) => tap[0])]
+  const left = Math.max(bus.x, Math.min(...xs) - bus.height / 2)
+  const right = Math.min(bus.x + bus.width, Math.max(...xs) + bus.height / 2)
+  return { ...bus, x: left, width: right - left }
+}
+
 /** Each signal has a stripe of the cable, so that two that overlap are both seen. A jam is red and dashed. */
 export function drawSignals(
   sketch: Sketch,

@@ -8,7 +8,7 @@ import type { StagePlan } from '../../../trace/stage-plan.ts'
 import { drawInformationSign } from '../footnote.ts'
 import { cardView } from '../machines/card-view.ts'
 import { networkTitle, patternsOf } from '../machines/topology.ts'
-import { drawSignals, nameSignals } from '../machines/traffic.ts'
+import { drawSignals, nameSignals, reachOfSignals } from '../machines/traffic.ts'
 import type { Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
 import {
@@ -59,17 +59,17 @@ export function stageLayout(
   return layout
 }
 
-function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, bus: Box): void {
+function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, room: Box): void {
   const drops = [...machines.values()].filter(({ node, slot }) => node === slot.nodes[0])
   for (const { port, tap } of drops) sketch.line(port, tap, { stroke: 'wire', weight: 2 })
-  sketch.rect(bus, { fill: 'coax', stroke: 'wire' }, bus.height / 2)
   const { model, prefix, time } = moment
+  const cable = { cards: [...machines.values()], bus: room }
   // Stations send frames that are not messages.
-  if (model.setup.hosts.some(({ station }) => station)) {
-    const [cable, signals] = [
-      { cards: [...machines.values()], bus },
-      signalsAt(model, prefix, time),
-    ]
+  const hasSignals = model.setup.hosts.some(({ station }) => station)
+  const bus = hasSignals ? reachOfSignals(cable, model.setup.cable.metres) : room
+  sketch.rect(bus, { fill: 'coax', stroke: 'wire' }, bus.height / 2)
+  if (hasSignals) {
+    const signals = signalsAt(model, prefix, time)
     drawSignals(sketch, moment, cable, signals)
     nameSignals(sketch, moment, cable, signals)
   }
