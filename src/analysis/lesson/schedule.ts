@@ -11,23 +11,25 @@ interface Bar extends GanttBar {
   to: number
 }
 
-/** A shorter gap, as a share of the chart's width, has no room for a label. */
-const IDLE_SHARE = 1 / 12
+/** A shorter gap, as a share of the chart's width, has no room for a label, and is mostly spent on messages. */
+const IDLE_SHARE = 1 / 24
 
-/** Labels the long gaps that follow a row's bars, except the gap after a failure. */
+/** Labels the long gaps before, between and after a row's bars, except the gap after a failure. */
 export function withIdleTime(source: FigureSource): FigureSource {
   return (now) => {
     const chart = source(now)
     if (chart.type !== 'gantt') return chart
     const shortest = (Math.max(chart.to, now.time) - chart.from) * IDLE_SHARE
+    const idle = (from: number, to = now.time): GanttBar[] =>
+      to - from > shortest ? [{ from, to, label: 'idle', tone: 'plain' }] : []
     const rows = chart.rows.map((row) => ({
       ...row,
-      bars: row.bars.flatMap((bar, i, bars): GanttBar[] => {
-        const to = bars[i + 1]?.from ?? now.time
-        return to - bar.to > shortest && bar.tone !== 'loss'
-          ? [bar, { from: bar.to, to, label: 'idle', tone: 'plain' }]
-          : [bar]
-      }),
+      bars: [
+        ...idle(chart.from, row.bars[0]?.from),
+        ...row.bars.flatMap((bar, i, bars) =>
+          bar.tone === 'loss' ? [bar] : [bar, ...idle(bar.to, bars[i + 1]?.from)],
+        ),
+      ],
     }))
     return { ...chart, rows }
   }

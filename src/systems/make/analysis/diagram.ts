@@ -13,8 +13,8 @@ const LEGEND = '(dark: critical path; grey: reading files)'
 const OTHER_ROWS = 3
 /** More workers than this do not shorten the time axis, so that their gain can be seen. */
 const AXIS_WORKERS = 4
-/** The axis leaves this much room for file I/O. */
-const AXIS_MARGIN = 1.04
+/** The axis leaves this much room for file I/O, and for the label of the last job. */
+const AXIS_MARGIN = 1.12
 const WORKER_RECORDS = [
   'jobOpen',
   'inputRead',
@@ -49,7 +49,7 @@ const workSecondsOf = ({ trace }: Lesson): number =>
 /** The build time counts from the first job, so the chart does too. */
 function describeSchedule(lesson: Lesson, schedule: Schedule, workers: readonly string[]): void {
   const origin = lesson.records('jobOpen')[0]?.time ?? 0
-  const source = withIdleTime(schedule.figure(`Jobs ${LEGEND}`, 300))
+  const source = schedule.figure(`Jobs ${LEGEND}`, 300)
   const ends = lesson.records('makeEnded')
   // A worker's crash has a bar in its row instead.
   const faults = lesson
@@ -68,7 +68,7 @@ function describeSchedule(lesson: Lesson, schedule: Schedule, workers: readonly 
   const processors = Math.max(1, workers.length)
   // No order of the jobs takes longer than this sum (Graham's bound), so all orders share one axis.
   const span = (work / Math.min(processors, AXIS_WORKERS) + path) * AXIS_MARGIN * 1e9
-  const whole: FigureSource = (now) => {
+  const jobs: FigureSource = (now) => {
     const chart = source(now)
     if (chart.type !== 'gantt' || now.time < origin) return chart
     const markers = now.past(ends, 1).map(({ time }) => ({
@@ -84,6 +84,7 @@ function describeSchedule(lesson: Lesson, schedule: Schedule, workers: readonly 
       markers: [...now.past(faults, 1), ...markers],
     }
   }
+  const whole = withIdleTime(jobs)
   lesson.figure('schedule', whole)
   const bounds = Object.entries({
     'critical path': path,
@@ -96,7 +97,7 @@ function describeSchedule(lesson: Lesson, schedule: Schedule, workers: readonly 
       : chart
   })
   // The rows are chosen at the end of the run, so that they stay in place.
-  const last = whole(nowAt(lesson.trace.length, lesson.trace.time(lesson.trace.length - 1)))
+  const last = jobs(nowAt(lesson.trace.length, lesson.trace.time(lesson.trace.length - 1)))
   const { title, rows } = excerptOf(last.type === 'gantt' ? last.rows : [])
   lesson.figure('schedule-excerpt', (now) => {
     const chart = whole(now)
