@@ -6,7 +6,6 @@ import { lastAttemptsOf } from './losses.ts'
 const SAMPLES = 80
 const ROWS_MAX = 6
 const STATIONS_DRAWN = 4
-const LONG_WAIT_BITS = 512
 
 const countUntil = (records: readonly LessonRecord[], ns: number): number =>
   countWhile(records, ({ time }) => time <= ns)
@@ -108,10 +107,10 @@ function attemptsOf(lesson: Lesson, rows: number): Schedule {
   const lost = new Set([...losses.keys()].map((frame) => lastAttempts.get(frame)?.entity))
   const schedule = new Schedule(stations)
   const { trace, setup } = lesson
-  // Waiting out the gap between frames is too short to draw.
+  // A station that waits for longer than the gap between frames has sensed a carrier.
   const isLong = ({ index, time }: LessonRecord): boolean =>
     trace.closeOf(index) === NONE ||
-    trace.time(trace.closeOf(index)) - time > LONG_WAIT_BITS * setup.cable.bitNs
+    trace.time(trace.closeOf(index)) - time > Math.round(setup.cable.gapBits * setup.cable.bitNs)
   for (const record of lesson.records(
     'transmitOpen',
     'transmitClose',
