@@ -26,7 +26,7 @@ import type { Flight } from './flights.ts'
 import { TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
 import { arrowTexts } from './order.ts'
-import { distance, lengthOf, travelled } from './routes.ts'
+import { distance, lengthOf, stretchesIn, travelled } from './routes.ts'
 
 const TOKEN = 26
 const DOT = 16
@@ -72,6 +72,20 @@ function drawTrail(
     dashed: item.dashed || !!fate,
   }
   sketch.path(pathThrough(...travelled(route, part)), paint)
+}
+
+/** A trail that vanished behind another machine would seem to begin or end there, so it goes on faintly across it. */
+function drawCrossings(sketch: Sketch, flight: Flight, { slots }: StageLayout): void {
+  const { item, to, route, part, fate, hasArrived } = flight
+  const drawn = hasArrived ? route : travelled(route, part)
+  const others = slots.filter(({ nodes }) => !nodes.includes(item.node) && !nodes.includes(to.node))
+  for (const stretch of others.flatMap(({ body }) => stretchesIn(drawn, body)))
+    sketch.path(pathThrough(...stretch), {
+      stroke: TONES[item.tone].stroke,
+      weight: fate ? 1.5 : 2.5,
+      dashed: !!fate,
+      opacity: 0.45,
+    })
 }
 
 /** On a cable, a failure other than a partition is marked on the receiver's drop, so that the cable stays free. */
@@ -245,6 +259,8 @@ export function drawMessages(
     for (const token of tokens) faded(sketch, token, () => drawTrail(sketch, token, layout))
   })
   sketch.shapes.push(...above)
+  if (!layout.bus)
+    for (const token of tokens) faded(sketch, token, () => drawCrossings(sketch, token, layout))
   for (const token of tokens.toSorted((a, b) => Number(!!a.label) - Number(!!b.label))) {
     const { item, fate, arrival } = token
     const box = fate ? markFailure(sketch, token, fate, layout) : drawToken(sketch, token)

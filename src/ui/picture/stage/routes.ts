@@ -1,5 +1,5 @@
 /** The ways between the machines of a stage. */
-import { along, centreOf, clamp, type Point } from '../sketch.ts'
+import { along, type Box, centreOf, clamp, type Point } from '../sketch.ts'
 import { cornerOf } from './bodies.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
 import type { Slot } from './slots.ts'
@@ -27,6 +27,19 @@ export function travelled(route: readonly Point[], part: number): Point[] {
     rest -= leg
   }
   return [...route]
+}
+
+/** The stretches of a route that lie inside a box. */
+export function stretchesIn(route: readonly Point[], box: Box): Point[][] {
+  return route.slice(1).flatMap((end, i) => {
+    const start = route[i] as Point
+    const partsAt = (axis: 0 | 1, edges: readonly number[]): number[] =>
+      edges.map((edge) => (edge - start[axis]) / (end[axis] - start[axis]))
+    const slabs = [partsAt(0, [box.x, box.x + box.width]), partsAt(1, [box.y, box.y + box.height])]
+    const enters = Math.max(0, ...slabs.map((parts) => Math.min(...parts)))
+    const leaves = Math.min(1, ...slabs.map((parts) => Math.max(...parts)))
+    return enters < leaves ? [[along(start, end, enters), along(start, end, leaves)]] : []
+  })
 }
 
 /** Where a lane that starts at `start`, beside the centre of a machine, leaves its shape. */
