@@ -53,7 +53,7 @@ function addFigures(lesson: Lesson): void {
   const [reader] = lesson.processes('link-reader')
   const writes = lesson.records('linkWritten').filter(({ entity }) => entity === writer)
   const add = (name: string, title: string, rows: readonly Row[]): void =>
-    lesson.figure(name, (now) => ({ type: 'bars', title, unit: 'B', rows: now.past(rows) }))
+    lesson.figure(name, (now) => ({ type: 'bars', title, unit: 'bytes', rows: now.past(rows) }))
   add('writes', 'The writes, in bytes', rowsOf(writes, writes, 'write '))
   const packets = lesson.records('packetFilled').filter(({ entity }) => entity === writer)
   const reads = lesson.records('linkRead').filter(({ entity }) => entity === reader)
@@ -68,7 +68,7 @@ function addFigures(lesson: Lesson): void {
   lesson.figure('stream', (now) => ({
     type: 'bars',
     title: 'Which writes (a, b, …) each packet and each read contains',
-    unit: 'B',
+    unit: 'bytes',
     max: writes.slice(0, PIECES_MAX).reduce((sum, { bytes }) => sum + bytes, 0),
     rows: cuts.map(([label, pieces, tone]) => ({
       label,
@@ -79,7 +79,8 @@ function addFigures(lesson: Lesson): void {
       })),
     })),
   }))
-  for (const read of reads) lesson.mark(read, read.host, `reads ${read.bytes} B`)
+  for (const read of reads)
+    lesson.mark(read, read.host, `reads ${read.bytes} bytes`, undefined, `reads ${read.bytes} B`)
   addWindowFigure(lesson, 'link-writer')
 }
 
@@ -138,7 +139,7 @@ export function describeLesson(lesson: Lesson): void {
     const key = `${record.entity} ${record.type}`
     totals.set(key, (totals.get(key) ?? 0) + record.bytes)
     lesson.row(record, record.host, record.type === 'linkRead' ? 'Read' : 'Written', [
-      `${totals.get(key)} B`,
+      `${totals.get(key)} bytes`,
     ])
   }
   addFigures(lesson)

@@ -6,6 +6,8 @@ import { machinesIn } from '../../../trace/run-inputs.ts'
 import { describeWork, multicastsOf } from './job-work.ts'
 
 const GROUP = 'Process group of the job'
+/** The stage's outline encloses whole machines, whereas the group consists of processes. */
+const HOSTS = 'Hosts of the job’s process group'
 
 const TONES = {
   running: 'reply',
@@ -322,7 +324,7 @@ function outlineMembers(lesson: Lesson): void {
   const departures = lesson.records('left')
   for (const { index, member } of lesson.records('joined')) {
     const end = departures.find((each) => each.index > index && each.member === member)
-    lesson.member(index, end, member, GROUP)
+    lesson.member(index, end, member, HOSTS)
   }
 }
 
@@ -340,7 +342,10 @@ export function describeLesson(lesson: Lesson): void {
   ])
   for (const { name } of lesson.setup.hosts) if (!used.has(name)) lesson.node(name, { card: false })
   if (workers.some(isByHand)) outlineMembers(lesson)
-  else lesson.group(GROUP, [...masters, ...workers])
+  else {
+    lesson.group(GROUP, [...masters, ...workers])
+    for (const process of [...masters, ...workers]) lesson.member(0, undefined, process, HOSTS)
+  }
   for (const process of [...workers, ...masters]) lesson.role(process, 'host')
   for (const process of lesson.processes('job-operator')) lesson.role(process, 'operator')
   for (const record of lesson.records('jobEnded')) {

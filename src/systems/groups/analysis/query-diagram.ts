@@ -16,11 +16,14 @@ function describeMembers(
   for (const member of members) lesson.status(0, member, 'idle', 'muted')
   for (const { index, entity, receiver } of lesson.records('received'))
     if (!warmUps.has(entity)) lesson.status(index, receiver, 'queried', 'request')
-  for (const { type, exchange, from, sent, arrivals } of lesson.packets) {
+  // A reply that waits in a receive buffer has been sent, although its arrow has not ended.
+  const buffered = new Map(lesson.records('accepted').map(({ entity, index }) => [entity, index]))
+  for (const { type, entity, exchange, from, sent, arrivals } of lesson.packets) {
     if (type !== 'REPLY' || warmUps.has(exchange)) continue
     lesson.status(sent, from, 'replying', 'pending')
     for (const { at, lost } of arrivals)
-      lesson.status(at, from, lost ? 'reply lost' : 'replied', lost ? 'loss' : 'reply')
+      if (lost) lesson.status(at, from, 'reply lost', 'loss')
+      else lesson.status(Math.min(at, buffered.get(entity) ?? at), from, 'replied', 'reply')
   }
 }
 

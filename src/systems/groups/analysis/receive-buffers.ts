@@ -47,6 +47,10 @@ function addOccupancyChart(
   const arrivals = lesson
     .records('accepted', 'overrun')
     .filter(({ receiver }) => receiver === host.entity)
+  // An overrun's bar is its frame's transmission, so that it does not reach into a time when a buffer is free.
+  const starts = new Map(
+    lesson.records('transmitOpen').map(({ entity, time }) => [lesson.trace.parentOf(entity), time]),
+  )
   const buffers: Bar[][] = []
   const overruns: Bar[] = []
   let accepted = 0
@@ -54,7 +58,7 @@ function addOccupancyChart(
     const bar = { index, from: time, to: time, label: senders.get(entity) ?? '' }
     if (type === 'overrun') {
       // The members’ tiles say whose replies were lost; names here would cover the marks.
-      overruns.push({ ...bar, label: '', tone: 'loss' })
+      overruns.push({ ...bar, from: starts.get(entity) ?? time, label: '', tone: 'loss' })
       continue
     }
     const free = buffers.find((bars) => (bars.at(-1)?.to ?? 0) <= time) ?? []

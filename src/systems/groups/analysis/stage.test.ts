@@ -12,6 +12,7 @@ test.each([
   ['job-as-a-group', 'end', 'W1 master: ACK | W1 worker: ACK'],
   ['multicast-or-unicast', 'answer to bystander', '0.348 ms'],
   ['multicast-or-unicast', 'answer to time', '+8 ms'],
+  ['reply-implosion', 'taken', 'M5 | replied'],
   ['reply-implosion', 'taken', 'receive buffers | M6 | M5'],
 ])('%s, %s: the picture says “%s”', async (lesson, slide, texts) => {
   expect(await textsOfSlide(lesson, slide)).toContain(texts)
@@ -20,7 +21,7 @@ test.each([
 test('by hand, the job’s outline follows its members', async () => {
   const { run } = await stage('job-as-a-group', 1000, 'O:create 2', { restart: 'on' })
   const outlined = run.model.cards.filter(({ memberships }) =>
-    memberships?.all.some(({ group }) => group === 'Process group of the job'),
+    memberships?.all.some(({ group }) => group === 'Hosts of the job’s process group'),
   )
   expect(outlined.map(({ name }) => name)).toEqual(['W1', 'W2'])
 })

@@ -73,14 +73,14 @@ export const lesson: Lesson = {
     step('whole', 'Messages keep their boundaries', {
       aliases: ['fragments', 'boundaries'],
       ...BOTH_STREAMS,
-      text: 'A **message transport**, below, starts a new packet for each write. It splits only c, which is too long for one.\n\nIt needs more data packets, but each read returns exactly one write.',
+      text: 'A **message transport**, below, starts a new packet for each write. It splits only c, which is too long for one.\n\nIt needs more data packets, but each read returns exactly one write, whatever its length.',
     }),
     step('full', 'A slow reader stops the writer', {
       run: 'slow-reader',
       from: WRITTEN,
       at: FULL,
       show: FLOW,
-      text: 'Now the packets are smaller, and B’s reads are larger but rare. B has three buffers, so A may send a **window** of three packets.\n\nThey fill B’s buffers.\n\nB acknowledges them, but has not read them yet. The window is closed, and A must wait.',
+      text: 'Now the packets are smaller, and B waits 8 ms before it starts to read. It has only three buffers, so A may send a **window** of three packets.\n\nThey fill B’s buffers.\n\nB acknowledges them, but has not read them yet. The window is closed, and A must wait.',
       note: 'An ACK says that a packet has arrived, so A need not send it again. It does not say that B has room for more, which depends on when B’s program reads. B therefore reports the two separately. If A sent more packets now, B would have to discard them, and A would have to send them again.',
       ties: [
         {
@@ -96,7 +96,8 @@ export const lesson: Lesson = {
     step('window', 'A window controls the flow', {
       run: 'slow-reader',
       from: FULL,
-      at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.6' },
+      at: { kind: 'packetIn', entity: 'A.writer/link1/DATA.4' },
+      formerlyAt: [{ kind: 'packetIn', entity: 'A.writer/link1/DATA.6' }],
       text: 'When B reads the three packets, its buffers are free again.\n\nIts WINDOW UPDATE moves the **sliding window** to 4–6, and A sends those. This **flow control** protects a slow reader.',
       note: 'Why allow three packets, and not just one? With a window of one, A would be idle for a round trip after every packet. To keep the network busy, the window must hold what can be sent in one round trip: the **bandwidth-delay product**. At 10 Mb/s and with a round trip of 2 ms, that is 2,500 bytes.',
       figures: ['sequence'],
@@ -124,7 +125,7 @@ export const lesson: Lesson = {
       run: 'call-on-circuit',
       from: START,
       at: END,
-      text: 'OPEN and ACCEPT make both ends reserve their buffers.\n\nOne short request and its REPLY follow.\n\nThree more frames close the circuit and free the buffers. Only two of the seven frames carried data.',
+      text: 'OPEN and ACCEPT set up the circuit, and B reserves its buffers.\n\nOne short request (DATA) and its REPLY follow, each in one frame.\n\nThree more frames close the circuit and free the buffers. Only two of the seven frames carried data.',
       show: { messages: PACKETS },
       suggestions: [{ label: 'Make three requests on the circuit', set: { rounds: 3 } }],
       ties: [
@@ -144,7 +145,7 @@ export const lesson: Lesson = {
     step.withoutButtons('crash', 'A circuit is state on two machines', {
       from: START,
       at: BEFORE_REBOOT,
-      text: 'In a remote login, B echoes a keystroke and waits silently for the next.',
+      text: 'In a remote login, B echoes a keystroke. It waits for the next, with no timeout.',
       note: 'A circuit is only a record in the memory of its two ends, and an idle one sends nothing. So a peer that has crashed and a user who is thinking look the same to B. B cannot simply discard every quiet circuit, because that would log out the thinking user. It can find out only by sending something, and seeing whether an answer comes.',
       show: { messages: [...PACKETS, 'restart'] },
       highlight: ['B: Reservation'],
@@ -155,6 +156,7 @@ export const lesson: Lesson = {
       from: BEFORE_REBOOT,
       at: END,
       text: 'With **keepalive**, B sends a PROBE after two seconds of silence.\n\nNothing on A is listening now, so no PROBE is answered.\n\nB aborts the circuit and frees its buffers.',
+      note: 'In TCP, the rebooted machine would answer the first probe with a reset, and B would abort at once. A machine that stays down sends nothing, so B must also be able to give up after several probes, as it does here.',
       show: { messages: [...PACKETS, 'PROBE', 'restart', 'aborts'] },
       suggestions: [{ label: 'Turn keepalive off', set: { keepalive: 'off' } }],
       ties: [
@@ -198,7 +200,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'half-open',
-      question: 'If A reboots, what happens to B’s eight buffers?',
+      question: 'If A reboots, what happens to the eight buffers that B has reserved?',
       run: 'half-open',
       metric: 'buffersHeld',
       choices: [

@@ -50,7 +50,7 @@ export const lesson: Lesson = {
     step('news', 'S1 detects the collision too', {
       run: 'standard',
       at: collision('S1'),
-      text: 'S2 stops, and will try again after a wait, its backoff. Its signal is still on its way to S1.\n\nS1 detects the collision after a whole **round trip**, and only because it is still sending.',
+      text: 'S2 stops, and will try again after a random wait, its backoff, which here is zero. Its signal is still on its way to S1.\n\nS1 detects the collision after a whole **round trip**, and only because it is still sending.',
       suggestions: [
         { label: 'Send frames of only 8 bytes', set: { padding: 'off', frameBytes: 8 } },
       ],
@@ -59,11 +59,11 @@ export const lesson: Lesson = {
       ],
       keywords: { collision: 'collision detected' },
     }),
-    step('unnoticed', 'A longer cable', {
+    step.withoutButtons('unnoticed', 'A longer cable', {
       aliases: ['too-short'],
       at: { ms: 0.03 },
       text: 'A signal takes 35 µs to cross 8 km, and S1’s frame lasts 58 µs. S2 again starts just before the signal arrives.',
-      note: 'The round trip on this cable takes 69 µs, which is longer than the frame’s 58 µs. In general, a frame of L bits at R bits per second lasts L / R seconds. That must be at least twice the time that a signal needs to cross the cable.\n\nSo a longer cable needs longer frames, and so does a higher bit rate. Ethernet limits the length of the cable, and pads short frames to 64 bytes.',
+      note: 'The round trip on this cable takes 69 µs, which is longer than the 58 µs of a 64-byte frame with its 8-byte preamble. In general, a frame of L bits at R bits per second lasts L / R seconds. That must be at least twice the time that a signal needs to cross the cable.\n\nSo a longer cable needs longer frames, and so does a higher bit rate. Ethernet limits the length of the cable, and pads short frames to 64 bytes.',
       ask: 'silent',
       from: START,
     }),
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       aliases: ['draw', 'draw-on-3', 'through-by-chance'],
       run: 'standard',
       at: accepted('S1'),
-      text: 'The third rule is **exponential backoff**: wait 0 or 1 slots of 51 µs, and double that range after each further collision, up to 1,024 slots.\n\nBack on the short cable, S2 draws 0 and sends first.\n\nS1 draws 1, then hears S2 and defers. Both frames are received.',
+      text: 'The third rule is **exponential backoff**: wait 0 or 1 slots of 51 µs, at random. Each further collision doubles that range, up to 0–1,023.\n\nBack on the short cable, S2 draws 0 and sends once the cable is quiet.\n\nS1 draws 1, then hears S2 and defers. Both frames are received.',
       note: 'A **slot** is the time for 512 bits, and covers a round trip on the largest network that the standard allows. On such a network, a station that draws a later slot hears the earlier one in time, and defers.\n\nWhy double the range? No station knows how many others are competing. A small range wastes little time when there are few, and each further collision suggests that there are more.',
       suggestions: [{ label: 'Add a third station', set: { stations: 3 } }, CRASH_S2],
       historyFrom: START,
@@ -90,7 +90,7 @@ export const lesson: Lesson = {
         'S1 draws 1': 'frame from S1',
       },
     }),
-    step('same-wait', 'Must the wait be random?', {
+    step('same-wait', 'What if the wait is fixed?', {
       aliases: ['given-up'],
       at: { ms: 0.05 },
       text: 'Suppose that both stations always wait exactly one slot after a collision.',

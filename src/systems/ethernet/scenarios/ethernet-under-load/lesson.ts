@@ -29,7 +29,7 @@ export const lesson: Lesson = {
       aliases: ['all-ask', 'by-chance', 'first-collision'],
       run: 'short',
       at: { ms: 0.41 },
-      text: 'Four stations send as fast as they can: the network is **saturated**.\n\nThey collide, and each waits a random number of slots: its **backoff**.\n\nThis contention ends when one starts alone. The others defer to its frame. The sender then pauses for {switch:turnaroundMicros} while it prepares the next.',
+      text: 'Four stations send as fast as they can: the network is **saturated**.\n\nThey collide, and each waits a random number of slots, possibly none: its **backoff**.\n\nThis contention ends when one starts alone. The others defer to its frame. The sender then pauses for {switch:turnaroundMicros} while it prepares the next.',
       ...CONTENTION,
       suggestions: [SHORTEST, { label: 'Crash S1 now', action: 'crash', target: 'S1' }],
       ties: [
@@ -115,7 +115,7 @@ export const lesson: Lesson = {
         answer('More than 7 Mb/s', '>', 7),
       ],
       because:
-        'Frames fill nearly all of the cable’s time, because a collision wastes only the start of one.\n\nIn the long run, backoff leaves only about three stations to contend for each frame. The useful data rate, or **goodput**, is {metric:goodputMbps}.',
+        'Frames fill nearly all of the cable’s time, because a collision wastes only the start of a frame.\n\nIn the long run, backoff leaves only about three stations to contend for each frame. The useful data rate, or **goodput**, is {metric:goodputMbps}.',
     },
     {
       id: 'capture',

@@ -92,7 +92,7 @@ export const lesson: Lesson = {
       historyFrom: DESTROY,
       from: DESTROYING,
       at: END,
-      text: 'To end the job, O multicasts DESTROY, this time without using its list. Each kernel terminates its members and acknowledges. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
+      text: 'To end the job, O multicasts DESTROY. Suppose that it had no list. Each kernel terminates its members and acknowledges. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
       show: ENDING,
       invariants: ['job-gone'],
       ties: [

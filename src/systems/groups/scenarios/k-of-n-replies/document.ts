@@ -113,6 +113,11 @@ export const kOfNReplies = scenarioDocument({
       when: { ...noLoss, about: 'time' },
     }),
   ],
-  view: { stage: replicaStage([{ state: 'Needs' }, { state: 'Counted', as: 'cells', room: 3 }]) },
+  view: {
+    stage: replicaStage([
+      { state: 'Needs' },
+      { state: 'Counted', as: 'cells', room: 3, vacant: false },
+    ]),
+  },
   ...lesson,
 })

@@ -70,7 +70,7 @@ export const lesson: Lesson = {
       run: 'one',
       from: START,
       at: SETTLED,
-      text: 'Client A multicasts an UPDATE that adds 1 to x on five replicas. With the first ACK, A reports OK, although R5 has missed the update. The kernel guarantees only one receiver: its multicast is **1-reliable**.',
+      text: 'Client A multicasts an UPDATE that adds 1 to x on five replicas. With the first ACK, A reports OK, although R5 has missed the update. The kernel guarantees only that at least one member receives it: its multicast is **1-reliable**.',
       ties: [{ sentence: 'With the', at: RESULT, highlight: ['A: Counted'] }],
       keywords: { UPDATE: 'UPDATE *', ACK: 'ACK', missed: 'missed *' },
       suggestions: [{ label: 'Wait for no reply', set: { class: '0' } }],
@@ -99,12 +99,12 @@ export const lesson: Lesson = {
       run: 'lossy',
       from: START,
       at: END,
-      text: 'A sends four updates. Each time, the first three replicas that reply are counted. A knows nothing about the other two. They may have applied the update (+1), or it may be lost.',
+      text: 'A sends four updates. Each time, the first three replicas that reply are counted. A ignores later replies, so it knows nothing about the other two. They may have applied the update (+1), or it may be lost.',
       note: 'Each update has at least three copies, but that does not mean that any one replica has all the updates. A reader must therefore ask several replicas and combine what they know. Any three of the five include at least one of the three that acknowledged a given update, because 3 + 3 is more than 5. Quorum replication builds on this overlap.',
       figures: ['updates'],
       ties: [
         { sentence: 'Each time', at: RESULT },
-        { sentence: 'A knows', at: { ...result('enough'), nth: 2 } },
+        { sentence: 'A ignores', at: { ...result('enough'), nth: 2 } },
       ],
       keywords: { counted: '+1 counted', lost: 'lost' },
       suggestions: [CRASH_R2, { label: 'Wait for all replicas', set: { class: 'all' } }],
@@ -112,7 +112,7 @@ export const lesson: Lesson = {
     step('resend', 'Is it safe to send again?', {
       from: START,
       at: TIMEOUT,
-      text: 'Now there are three replicas, which apply every request that their kernel delivers. R1 misses the update, so A gets only two of its three ACKs. After a timeout, A’s program multicasts the same update in a new Send.',
+      text: 'Now there are three replicas, which apply every request that their kernel delivers. R1 misses the update, so A gets two of the three ACKs that it needs. After a timeout, A’s program multicasts the same update in a new Send.',
       note: 'An operation is idempotent if doing it twice has the same effect as doing it once. “Set x to 1” is idempotent, and “add 1” is not.\n\nWhoever repeats a request must also make the repeat recognisable. The kernel numbers its own retransmissions, but only the application knows that two Sends mean the same update. A replica that skips a repeat must still acknowledge it, since its first ACK may have been lost.',
       keywords: { ACKs: 'ACK', timeout: 'timeout' },
       ask: 'twice',
@@ -254,7 +254,7 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'The application chooses how sure to be',
-    text: 'The kernel provides one reply. An application that needs more counts replies, resends and filters its own duplicates. This is the **end-to-end argument**.',
+    text: 'The kernel provides one reply. If an application needs more, it must count replies, resend, and filter duplicates itself. This is the **end-to-end argument**.',
     picture: 'enough',
     today:
       'Cassandra has the consistency levels ONE, QUORUM and ALL, and Kafka has its acks setting.',

@@ -42,8 +42,8 @@ export const lesson: Lesson = {
       run: 'multicast',
       from: QUERY,
       at: ANSWERED,
-      text: 'With **multicast**, A sends one QUERY to the group’s address. The members accept it, and the other machines, the **bystanders**, filter it out. With a REPLY from each member, that is {metric:framesPerQuery@multicast} frames instead of {metric:framesPerQuery@unicast}.',
-      note: 'On a shared Ethernet, every frame passes every interface anyway. A unicast frame is accepted by one interface, and a multicast frame by each interface that has been told to listen to the group’s address. Reaching more members therefore takes no more time on the cable.\n\nThe replies cannot be shared in this way, because each comes from a different machine.',
+      text: 'With **multicast**, A sends one QUERY to the group’s address: the four arrows are one frame. The members accept it, and the other machines, the **bystanders**, filter it out. With a REPLY from each member, that is {metric:framesPerQuery@multicast} frames instead of {metric:framesPerQuery@unicast}.',
+      note: 'On a shared Ethernet, every frame passes every interface anyway. A unicast frame is accepted by one interface, and a multicast frame by each interface that has been told to listen to the group’s address. Reaching more members therefore takes no more time on the cable.\n\nThe replies cannot be shared in this way, because each comes from a different machine. They are also ready at the same moment, so some collide on the cable and must be sent again.',
       show: MEMBERS,
       keywords: { QUERY: 'QUERY', REPLY: 'REPLY' },
       ties: [
@@ -109,7 +109,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The round trips overlap, as they would if A sent four unicasts without waiting. But A’s CPU handles the replies one by one, so the other three add over 1.5 ms.',
+        'The round trips overlap, as they would if A sent four unicasts without waiting. But A’s one CPU must handle all four replies, which delays even the first.',
       reveal: {
         to: ANSWERED,
         ties: [{ sentence: 'But A’s', at: FIRST_REPLY }],
@@ -174,7 +174,7 @@ export const lesson: Lesson = {
     sources:
       'Send to a group and GetReply follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory.',
     omits:
-      'The model has no switches and no multicast routing. An initial query, from which A learns the members’ addresses, is shown only in the list of events.',
+      'The model has no switches and no multicast routing. An initial query, from which A learns the members’ addresses, is shown only in the list of events. Bystander H1 differs from the others only if the interfaces filter by a hash: its own group has the same hash as the queried one.',
     next: 'first-reply',
   },
 }

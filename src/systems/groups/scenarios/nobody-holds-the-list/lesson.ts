@@ -112,7 +112,7 @@ export const lesson: Lesson = {
       from: { ms: 1300 },
       at: END,
       show: { messages: ['JOINED', 'LEFT'] },
-      text: 'Suppose that every member had reported to the founder, which keeps a full list. B crashes, and nothing reports that. The list still names both workers.\n\nTo keep such a list correct, the founder would need a **failure detector**.',
+      text: 'Suppose that the founder on A keeps a list of the other three members, who report when they join. B crashes, and nothing reports that. The list still names both workers.\n\nTo keep such a list correct, the founder would need a **failure detector**.',
       note: 'A **failure detector** checks on other machines, usually with regular messages, and suspects those that stay silent. It costs traffic even when nothing fails, and it can mistake a slow host for a crashed one.\n\nThe kernels’ tables need none, because each entry is kept on the same machine as the process that it describes. The two are lost together, which is called **fate sharing**.',
       ties: [{ sentence: 'B crashes', at: { kind: 'crash' } }],
       keywords: { crashes: 'crashed', 'both workers': 'A: worker*stale' },
@@ -239,7 +239,7 @@ export const lesson: Lesson = {
     sources:
       'The tables and the probing follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. The number of probes and their timeout are our own.',
     omits:
-      'The model has no agreed membership views, as Isis has. In every run, a guest on C also tries to join, D creates a second group, and B crashes in the end.',
+      'The model has no agreed membership views, as Isis has. In every run, a guest on C also tries to join, D creates a second group, and B crashes in the end. Each new member also reports to the founder in every run. The kernels make no use of these reports, so only the step about the founder’s list draws them.',
     next: 'name-lookup',
   },
 }

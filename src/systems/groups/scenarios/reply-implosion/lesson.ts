@@ -16,7 +16,7 @@ export const lesson: Lesson = {
     run('jitter', 'Each waits up to 30 ms', { overrides: { jitter: 'on', replyJitterMs: 30 } }),
   ],
   story: [
-    step('problem', 'A multicast synchronises the members', {
+    step('problem', 'All members reply at once', {
       aliases: ['asked', 'together', 'sent'],
       run: 'burst',
       from: { kind: 'sendOpen' },
@@ -48,7 +48,7 @@ export const lesson: Lesson = {
       keywords: { replies: 'REPLY' },
       ask: 'lost',
     }),
-    step('implosion', 'The replies implode', {
+    step('implosion', 'The receiver is the bottleneck', {
       aliases: ['bounced', 'result'],
       run: 'burst',
       from: { ms: 3.95 },
@@ -67,12 +67,12 @@ export const lesson: Lesson = {
       figure: 'buffers',
       ask: 'short-jitter',
     }),
-    step('end', 'A longer delay has a price', {
+    step('end', 'What about a longer delay?', {
       aliases: ['spread'],
       from: { kind: 'sendOpen' },
       at: QUERIED,
       text: 'Now each member waits a random time of up to 30 ms before it replies.',
-      note: 'A needs 16 × 0.5 = 8 ms to copy out sixteen replies, so the jitter must spread them over at least that time. In general, that is the number of members times the time for one reply.\n\nRandom times are not evenly spaced, so the range should be several times as long. Even then, three replies may happen to arrive together, and one of them is lost.',
+      note: 'A needs 16 × 0.5 = 8 ms to copy out sixteen replies, and its two buffers can hold only two of them meanwhile. So the jitter must spread them over nearly that time. In general, each member beyond the number of buffers adds the time for one reply.\n\nRandom times are not evenly spaced, so the range should be several times as long. Even then, three replies may happen to arrive together, and one of them is lost.',
       // The time axis of the buffers' figure would give the answer away.
       figures: ['replies'],
       show: { cards: false },
@@ -125,7 +125,7 @@ export const lesson: Lesson = {
           20,
           'Different sending times are not enough: the gaps must also be as long as A needs for a reply.',
         ),
-        answer('About half, as before', '>', 40),
+        answer('About half of them', '>', 40),
         answerBetween(
           'About a quarter of them',
           20.001,
@@ -215,7 +215,7 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'Spread the replies, or lose them',
-    text: 'One multicast can trigger more replies than its sender can absorb. Buffers hold a burst and jitter spreads it, but both must grow with the group.',
+    text: 'One multicast can trigger more replies than its sender can absorb. Buffers hold a burst and jitter spreads it, but whichever is used must grow with the group.',
     picture: {
       run: 'burst',
       at: END,

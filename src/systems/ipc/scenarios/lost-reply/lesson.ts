@@ -130,7 +130,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: SENT_AGAIN,
       at: RETURNED,
-      text: 'Above, each request carries the **boot number** that S had when A looked it up: A’s **binding**.\n\nS is now in boot 2, so it refuses the retransmission with a NACK.\n\nThe call fails. Unlike below, nothing ran twice, but A cannot tell whether it ran once.',
+      text: 'Above, each request carries the **boot number** that S had when A first found it: A’s **binding**.\n\nS is now in boot 2, so it refuses the retransmission with a NACK.\n\nThe call fails. The request has not run twice, but A cannot tell whether it ran at all.',
       show: { cards: false },
       compare: {
         run: 'rebooted',
@@ -211,7 +211,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The crash erased the filter, so S executes #1 again.\n\nThe balance is 105 only because the crash reset it. On a disk, it would be 110.',
+        'The crash erased the filter, so S executes #1 again.\n\nThe balance is 105 only because the crash reset it. A balance on disk would be 110.',
     },
   ],
   invariants: ['executed-at-most-once', 'requests-finish'],

@@ -12,6 +12,7 @@ const REPLY_ON_WIRE = { ms: 2.15 }
 const RETURNED = { kind: 'sendClose', entity: 'A.client/send1' }
 const SENT = { kind: 'packetOut', entity: 'A.client/send1/SEND.1' }
 const ANSWERED = { kind: 'replied', entity: 'A.client/send1' }
+const BOTH_WAIT = { kind: 'change:state', entity: 'S.server', where: { after: 'receiving' } }
 const LOST = { kind: 'lost' }
 
 const ADDED_UP = { from: CALLED, figures: ['processors'], place: 'below' as const }
@@ -28,7 +29,9 @@ export const lesson: Lesson = {
   story: [
     step('send', 'The client calls Send', {
       aliases: ['problem'],
-      at: CALLED,
+      run: 'remote',
+      at: BOTH_WAIT,
+      formerlyAt: [CALLED],
       ...KERNELS,
       text: 'A client and a server share no memory, so they communicate by **message passing**, through their kernels.\n\nThe client passes its request to **Send**. It names the server’s process, not its machine.',
       keywords: { Send: 'Send()' },
@@ -37,7 +40,8 @@ export const lesson: Lesson = {
     step('blocked', 'Send blocks the client', {
       aliases: ['blocked-here'],
       run: 'remote',
-      from: CALLED,
+      historyFrom: CALLED,
+      from: BOTH_WAIT,
       at: RECEIVED,
       ...KERNELS,
       text: 'Send is **synchronous**: the client is blocked until the reply comes.\n\nA’s kernel sends the REQUEST over the Ethernet.\n\nThe server has been waiting in **Receive**, which now returns the request.',
@@ -54,7 +58,7 @@ export const lesson: Lesson = {
       from: RECEIVED,
       at: ANSWERED,
       ...KERNELS,
-      text: 'The server passes its answer to **Reply**, and waits in Receive again. Frames can be lost, so A’s kernel would repeat a request that stayed unanswered.',
+      text: 'The server passes its answer to **Reply**, and waits in Receive again. Each packet crosses the Ethernet as one frame, which may be lost.',
       note: 'A general transport protocol acknowledges each message, because it cannot know whether an answer will follow. This kernel knows that every request gets a reply.\n\nThe REPLY needs no acknowledgement either. If it is lost, A’s kernel sends the REQUEST again, and S’s kernel answers with a copy of the reply that it has saved.',
       highlight: ['Reply()'],
       keywords: { Reply: 'Reply()' },
@@ -74,6 +78,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: REPLIED,
       text: 'Below, both processes run on A. The programs are the same, but the kernel copies REQUEST and REPLY in memory.\n\nSend blocks for **{metric:exchangeMs@remote}** between two machines, and for only **{metric:exchangeMs@local}** on one.',
+      note: 'A remote arrow ends when the receiving kernel has taken the packet. It therefore includes that kernel’s work, and is longer than the packet’s time on the cable.',
       ties: [{ sentence: 'Send blocks', at: REPLIED }],
       keywords: { REQUEST: 'REQUEST', REPLY: 'REPLY' },
       show: { cards: false, axis: 'time', messages: ['Send()', 'REQUEST', 'REPLY'] },
@@ -192,7 +197,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'A’s kernel has a timer, and sends the REQUEST again every 100 ms.\n\nAfter five retries, Send fails. The kernel can hide where a server is, but not that it has failed.',
+        'A’s kernel has a timer, and sends the REQUEST again every 100 ms.\n\nAfter five retries, Send fails. The kernel can hide a server’s location, but not its silence.',
     },
   ],
   invariants: ['received-once', 'requests-finish'],

@@ -80,7 +80,7 @@ export const lesson: Lesson = {
     step('acknowledged', 'A packet of the blast is lost', {
       from: MOVING,
       at: { kind: 'packetIn', entity: 'W.loader/send1/DATA.8' },
-      text: 'Packet 5 is lost, and W accepts packets only in order. Its one ACK is **cumulative**: it names the packet that W needs next.',
+      text: 'Packet 5 is lost, and W accepts packets only in order. Its ACK is **cumulative**: it names the packet that W needs next.',
       show: { messages: DATA_AND_ACKS },
       highlight: ['lost'],
       ask: 'resent',
@@ -105,10 +105,10 @@ export const lesson: Lesson = {
       run: 'overrun',
       at: DROPPED,
       ...WINDOW,
-      text: 'Now W is slow. A packet waits in one of two receive buffers until W has copied it into memory.\n\nPacket 1 is in memory, but 2 and 3 still fill both buffers when 4 arrives. W must drop it.',
+      text: 'Now W is slow. A packet waits in one of two receive buffers until W has copied it into memory.\n\nPacket 1 has left its buffer, but 2 and 3 still fill both buffers when 4 arrives. W must drop it.',
       suggestions: [{ label: 'Give W eight buffers', set: { nicBuffers: 8 } }],
       from: MOVING,
-      ties: [{ sentence: 'Packet 1 is', at: DROPPED, highlight: ['dropped'] }],
+      ties: [{ sentence: 'Packet 1 has', at: DROPPED, highlight: ['dropped'] }],
       keywords: { drop: 'dropped' },
     }),
     step('window', 'A slow receiver needs a window', {
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
       from: MOVING,
       at: FOURTH_ARRIVED,
       ...WINDOW,
-      text: 'With a **sliding window** of two, F may have only two packets unacknowledged.\n\nEach ACK moves the window on. This is **flow control**.\n\nPacket 4 now finds a free buffer.',
+      text: 'With a **sliding window** of two, F may have only two packets unacknowledged.\n\nW sends an ACK when it has freed a buffer. Each ACK moves the window on. This is **flow control**.\n\nPacket 4 now finds a free buffer.',
       note: 'W acknowledges a packet only after it has copied it out of its buffer. So each ACK also says that a buffer is free, and F is slowed to W’s pace without knowing W’s speed.\n\nThe window should be large enough to keep the stages busy, and no larger than the receiver’s buffers. Stop-and-wait is a window of one packet, and a blast is a window as large as the transfer.',
       ties: [
         { sentence: 'Each ACK', at: FIRST_ACK },

@@ -75,7 +75,7 @@ export const whatIf: WhatIf = {
       label: 'orphan killed',
       effect: 'succeeds',
       title: 'S kills the orphan in time',
-      text: 'After the restart, A’s packets carry a higher **boot number**. S sees it and kills the old job, which has had no effect yet. This is **reincarnation**. Only the new RUN takes effect.',
+      text: 'After the restart, A’s packets carry a higher **boot number**. S sees it and kills the old job, which has had no effect yet. This is **reincarnation**. Only the new RUN takes effect, even if A gives up.',
       domains: [restartOf('A', { after: sends('RUN') })],
       when: [KILLED, { never: EXECUTED_AGAIN }],
       highlight: ['S: Jobs executed'],

@@ -24,7 +24,8 @@ const WITH_ORPHAN = {
   ...TO_SCALE,
   messages: [...CALL, 'takes effect', 'discarded', 'has an orphan'],
 }
-const HEARTBEATS = { ...TO_SCALE, messages: CALL }
+// To scale, a packet and the one that follows it at once would share a line.
+const HEARTBEATS = { messages: CALL }
 const ORPHANS = {
   ...TO_SCALE,
   messages: ['RUN', 'new RUN', 'REPLY', 'job', '*orphan', 'takes effect', 'discarded'],
@@ -55,7 +56,7 @@ export const lesson: Lesson = {
       run: 'slow',
       from: CALLED,
       at: { ms: 150 },
-      text: 'Client A asks server S to RUN a long job. A should not wait forever if S crashes, so it starts a timer.\n\nAfter a **timeout** of 100 ms, A sends RUN again. Its only **failure detector** is to count such unanswered retries.',
+      text: 'Client A asks server S to RUN a long job. A should not wait forever if S crashes, so it starts a timer.\n\nAfter a **timeout** of 100 ms, A sends RUN again. As a **failure detector**, it only counts such unanswered retries.',
       show: TO_SCALE,
       ties: [{ sentence: 'After a', at: RETRANSMITTED, highlight: ['timeout', 'A: Retries'] }],
       keywords: { RUN: 'RUN', timer: 'Timer', timeout: 'timeout' },
@@ -131,7 +132,7 @@ export const lesson: Lesson = {
       run: 'orphan',
       from: CALLED,
       at: NEARLY_DONE,
-      text: 'Now the job takes 600 ms, and A’s timeout is longer than that. A client’s crash also leaves an orphan.\n\nA restarts and sends a new RUN, which waits (dashed) until the orphan has finished.\n\nS then runs the job again, so it takes effect twice.',
+      text: 'Now the job takes 600 ms, and A waits without retries or heartbeats. It crashes, which also leaves an orphan.\n\nA restarts and sends a new RUN, which waits (dashed) until the orphan has finished.\n\nS then runs the job again, so it takes effect twice.',
       show: ORPHANS,
       suggestions: [{ label: 'Let S kill orphans', set: { orphanExtermination: 'on' } }],
       invariants: [],
@@ -150,8 +151,8 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: A_REBOOTS,
       at: NEARLY_DONE,
-      show: { ...ORPHANS, messages: [...ORPHANS.messages, 'LOOKUP, boot *'] },
-      text: 'Every packet carries its sender’s **boot number**. A’s first packet after its restart, a LOOKUP, carries 2.\n\nS sees the higher number and kills the orphan. This is called **reincarnation**.\n\nThe new job starts at once, but what the orphan did is not undone.',
+      show: { messages: [...ORPHANS.messages, 'LOOKUP, boot *'] },
+      text: 'Every packet carries its sender’s **boot number**. A’s first packet after its restart, a LOOKUP, carries 2, not 1.\n\nS sees the higher number and kills the orphan. This is called **reincarnation**.\n\nThe new job starts at once, but what the orphan did is not undone.',
       note: 'S need not guess from silence here. A higher boot number proves that A has restarted, so the process that asked for the old job no longer exists. If A never restarts, however, S never gets this proof.\n\nKilling an orphan saves processor time, but it is not a rollback. This orphan had already taken effect, so the job still takes effect twice. To undo its work, S would have to run it as a transaction.',
       ties: [
         { sentence: 'S sees', at: { kind: 'orphanEnded' }, highlight: ['kills the orphan'] },
@@ -236,7 +237,7 @@ export const lesson: Lesson = {
     picture: 'given-up',
     sources:
       'REPLY-PENDING follows the V kernel (Cheriton and Zwaenepoel 1983, section 3.2). That paper gives no timer values and has no boot numbers; those here are our own. ENQUIRE and ALIVE follow Amoeba’s source code.',
-    text: 'A timeout gives a **suspicion**, never proof: the server may be slow, crashed or unreachable, and the request may or may not have taken effect.',
+    text: 'Without known limits on delay, a timeout gives only a **suspicion**: the server may be slow, crashed or unreachable, and the request may or may not have taken effect.',
     today: 'Keepalives and deadlines in gRPC, and health checks in Kubernetes.',
     omits:
       'The model has no adaptive timeouts, and its orphans hold no locks and make no further calls.',

@@ -62,7 +62,7 @@ export const lesson: Lesson = {
       aliases: ['deadlock'],
       at: { ms: 0 },
       ...STAGE,
-      text: 'Now nobody computes, and all four run their two statements in sequence, a **SEQ**: first output to the next Transputer, and then input from the previous one.',
+      text: 'Now each Transputer first outputs to the next one, and only then inputs from the previous one. Occam calls such a sequence of statements a **SEQ**.',
       ask: 'all-output',
       suggestions: [BUFFER],
     }),
@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       ],
       keywords: { ...BLOCKED, DATA: 'DATA', ACK: 'ACK' },
     }),
-    step('ack', 'All four transfers overlap', {
+    step('ack', 'With PAR, all four finish together', {
       run: 'reversed',
       from: waits(1),
       at: END,
@@ -121,18 +121,18 @@ export const lesson: Lesson = {
     {
       id: 'all-output',
       run: 'seq',
-      question: 'How many of them stay blocked forever?',
+      question: 'How many of the four finish?',
       metric: 'processesDeadlocked',
       choices: [
-        answer('All four', '=', 4),
+        answer('None of them', '=', 4),
         answer(
-          'Only the last',
+          'All but the last',
           '=',
           1,
           'A ring has no last member: each Transputer’s receiver is itself blocked in an output.',
         ),
         answer(
-          'None of them',
+          'All four',
           '=',
           0,
           'That would need a buffer somewhere in the ring, but here an output ends only when the neighbour inputs.',

@@ -3,7 +3,7 @@ import { lowers, outage, raises, type TestSettings } from '../../../../testing/l
 export const settings: TestSettings = {
   scale: { rounds: 10 },
   otherAnswers: [
-    { prediction: 'all-output', parameters: { buffers: 'one' }, answer: /^None/ },
+    { prediction: 'all-output', parameters: { buffers: 'one' }, answer: /^All four/ },
     { prediction: 'reversed', parameters: { order: 'output-first' }, answer: /^None/ },
   ],
   outage: [

@@ -79,7 +79,7 @@ export const lesson: Lesson = {
       aliases: ['probe'],
       from: { kind: 'rpcBegun' },
       at: { ms: 40 },
-      text: 'First, A **binds**: it learns S’s **exporter id**, which every call carries. Then S reboots, and takes a new id.',
+      text: 'First, A **binds**: it learns S’s **exporter id**, which every call carries. Then S reboots, forgets which calls it has executed, and takes a new id.',
       note: 'This call is new, so executing it would have done no harm. But S has lost its record of earlier calls, so it cannot tell a new call from a retransmission of one that it executed just before the crash. Refusing every call with the old id keeps **at-most-once** semantics. The caller can bind again, and it has learned that any state which S kept in memory for it is gone.',
       highlight: ['* stub'],
       suggestions: [{ label: 'Turn the binding check off', set: { bindingCheck: 'off' } }],

@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       run: 'busy',
       from: CALLED,
       at: SECOND_CALL,
-      text: 'In Birrell and Nelson’s RPC, unlike in V, the server insists that every RESULT is acknowledged.\n\nThe second CALL proves that the first RESULT arrived, and frees the saved copy.\n\nSo a busy client needs only two packets per call, as in V.',
+      text: 'In Birrell and Nelson’s RPC, unlike in V, the server will ask for an acknowledgement if none comes.\n\nThe second CALL proves that the first RESULT arrived, and frees the saved copy.\n\nSo a busy client needs only two packets per call, as in V.',
       show: PAIR,
       suggestions: CEDAR,
       formerlyAt: [RELEASED],
@@ -126,7 +126,7 @@ export const lesson: Lesson = {
     }),
     step('compare', 'Packets against server memory', {
       at: END,
-      text: 'An explicit acknowledgement costs a packet. Doing without one costs memory, because the reply is saved for longer.\n\nThe last call shows the difference. V keeps its reply for a whole second, Amoeba hardly at all, and Birrell–Nelson pays two more packets.',
+      text: 'An explicit acknowledgement costs a packet. Doing without one costs memory, because the reply is saved for longer.\n\nThe last call shows the difference. V keeps its reply for a whole second, and Amoeba hardly at all. Birrell–Nelson pays two more packets than V.',
       figures: ['calls'],
       show: { cards: false },
     }),
@@ -136,7 +136,7 @@ export const lesson: Lesson = {
       text: 'The Amoeba server executes a request, but its reply is lost. Then it reboots.',
       note: 'An acknowledgement tells a machine what the other one has received, but the server keeps that knowledge in memory. After the reboot, it cannot distinguish a request that it executed from one that never arrived. Acknowledgements alone cannot guarantee exactly one execution. All three protocols give **at-most-once** semantics here: a call that returns was executed once, and one that fails was executed once or not at all.',
       show: {
-        messages: [...CALLS, 'execute', 'restart', 'ENQUIRE', 'STALE', 'timeout'],
+        messages: ['REQUEST', 'REPLY', 'execute', 'restart', 'ENQUIRE', 'STALE', 'timeout'],
       },
       highlight: ['lost'],
       suggestions: [],
@@ -177,7 +177,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'crash',
-      question: 'The client times out, and asks about its request. How does the call end?',
+      question: 'After a second, the client asks about its request. How does the call end?',
       run: 'reboot',
       metric: 'clientOutcomeState',
       choices: [
@@ -196,7 +196,7 @@ export const lesson: Lesson = {
         answer('It fails, and its effect is unknown', '=', 'maybe-executed'),
       ],
       because:
-        'The saved reply is gone, so the server refuses any call from before its reboot as STALE.\n\nA crash just before execution would look the same.',
+        'The saved reply is gone. The call names the server’s previous boot, so it is refused as STALE.\n\nA crash just before execution would look the same.',
       reveal: {
         to: RETURNED,
         ties: [{ sentence: 'The saved', at: RETURNED, highlight: ['STALE'] }],
@@ -247,7 +247,7 @@ export const lesson: Lesson = {
     picture: { run: 'all', at: END, figures: ['packets'], show: { cards: false } },
     sources:
       'The protocols follow Cheriton and Zwaenepoel (1983), Birrell and Nelson (1984) and the Amoeba 5.3 source code. Each runs on processors fitted to its own published timings, so their call times are not comparable. Here all three refuse a call that is addressed to a server from before a reboot; V’s paper does not discuss reboots.',
-    text: 'The reply acknowledges the request. What acknowledges the reply is a trade-off: an extra packet, the next call, or nothing, if the server saves it until a timeout.',
+    text: 'The reply acknowledges the request. The server can discard its saved reply after an extra packet, after the next call, or after a timeout. Fewer packets cost more memory.',
     today:
       'NFS servers keep a reply cache. In NFSv4.1 the next request on a session slot frees the previous reply.',
     omits:

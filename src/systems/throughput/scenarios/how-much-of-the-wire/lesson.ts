@@ -52,7 +52,7 @@ export const lesson: Lesson = {
       run: 'serial',
       at: { kind: 'bulkEnded' },
       text: 'The protocol code takes 0.8 ms per packet, whatever its size. With 1 KB packets it is by far the slowest stage, and overlap gains little.\n\nOnly large packets and overlap together come near the bandwidth of 100 Mb/s.',
-      note: 'Some work is done once for each packet, such as building its header and handling an interrupt. Other work, such as copying, grows with its size. Larger packets reduce only the first kind.\n\nAt 0.8 ms each, the processor can prepare 1,250 packets a second. With 1 KB in each, that is 10 Mb/s, however well the stages overlap. With 10 KB in each, it is 100 Mb/s.',
+      note: 'Some work is done once for each packet, such as building its header and handling an interrupt. Other work, such as copying, grows with its size. Larger packets reduce only the first kind.\n\nAt 0.8 ms each, the processor can prepare 1,250 packets a second. With 1 KB in each, that is 10 Mb/s, however well the stages overlap. With 10 KB in each, it is 100 Mb/s. The plot stays below that, because the file then has only ten packets, and the pipeline must fill first.',
       figures: ['plot:packet-size'],
       show: { cards: false },
       suggestions: [SMALL_PACKETS],
@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       aliases: ['ask-loss', 'layered', 'loss'],
       run: 'lean',
       at: delivered(4),
-      text: 'Now the network is a 10 Mb/s Ethernet, with 1 KB packets and no overlap. Above is the lean protocol that we have used so far.\n\nA layered one, below, also computes a checksum, and waits for an ACK after each packet. That extra work costs over a third of the throughput.',
+      text: 'Now the network is a 10 Mb/s Ethernet, with 1 KB packets and no overlap. Above is our protocol so far, a lean one that rarely waits for an ACK.\n\nA layered one, below, also computes a checksum, and waits for an ACK after each packet. That extra work costs over a third of the throughput.',
       note: 'Waiting for an ACK after every packet is called **stop-and-wait**. Each ACK is itself a packet that the protocol code must handle, and no data moves meanwhile. The lean protocol sends up to 64 packets before it waits for one ACK, which is called a **blast**. That suits a local network, on which losses are rare.',
       ...STAGES,
       compare: {
@@ -76,7 +76,7 @@ export const lesson: Lesson = {
     }),
     step('ask-upgrade', 'Does a faster network help?', {
       at: { kind: 'bulkStageEnded' },
-      text: 'Below, a slower host on that Ethernet needs 3 ms of protocol code per packet. Above, it gets a wire that is ten times as fast.',
+      text: 'Below, a slower host on that Ethernet needs 3 ms per packet for the lean protocol. Above, it gets a wire that is ten times as fast.',
       note: 'On the Ethernet, a packet takes about 3.9 ms, of which only 0.8 ms are spent on the wire. The faster wire cuts that part to 0.08 ms, so a packet takes about 3.2 ms. Even a wire that took no time would leave 3.1 ms. This is **Amdahl’s law**: speeding up one part cannot save more time than that part took.',
       ...STAGES,
       compare: { run: 'slow-wire', at: delivered(4), place: 'below' },
@@ -87,7 +87,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'upgrade',
-      question: 'How much faster is the transfer?',
+      question: 'How much faster is the upper transfer?',
       run: 'fast-wire',
       metric: 'throughputMbps',
       choices: [
@@ -187,7 +187,12 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'The hosts set the pace',
-    picture: { run: 'overlap', at: delivered(10), ...STAGES, compare: SERIAL },
+    picture: {
+      run: 'fast-wire',
+      at: delivered(4),
+      ...STAGES,
+      compare: { run: 'slow-wire', at: delivered(4), place: 'below' },
+    },
     sources:
       'The example with 10 KB packets at 100 Mb/s is from Mullender (1988). The costs of the lean and the layered protocol are fitted to the 5 and 3 Mb/s that he reports for a 10 Mb/s Ethernet.',
     text: 'On a fast network, the work per packet in the hosts limits a transfer. Larger packets, leaner protocols and overlap help more than bandwidth.',
