@@ -99,7 +99,9 @@ function convert(name: string, deck: Buffer): string[] {
   writeFileSync(`${file}.pptx`, deck)
   rmSync(`${file}.pdf`, { force: true })
   const options = [`-env:UserInstallation=${pathToFileURL(profile)}`, '--headless']
-  execFileSync('soffice', [...options, '--convert-to', 'pdf', '--outdir', FOLDER, `${file}.pptx`])
+  execFileSync('soffice', [...options, '--convert-to', 'pdf', '--outdir', FOLDER, `${file}.pptx`], {
+    stdio: 'pipe',
+  })
   rmSync(profile, { recursive: true })
   const [parts, pages, slides] = [partsOf(deck), wordsOf(`${file}.pdf`), slidesOf(deck)]
   console.log(`${file}.pdf: ${slides.length} slides, ${(deck.length / 1e6).toFixed(1)} MB`)
