@@ -74,12 +74,34 @@ function hiddenMessage(packet: Packet, drawn: readonly Drawn[]): DraftItem {
   return messageOf(sent, from, arrivals, { ...arrowStyle(packet, style), dashed })
 }
 
+/** The data of a request follows it, and the data of a reply precedes it. `data` holds the exchange's hidden frames. */
+function outerFrameOf(packet: Packet, data: readonly Packet[]): Pick<MessageStyle, 'outerFrame'> {
+  const { type, from, sent, arrivals, isRetransmission } = packet
+  const [arrival, ...others] = arrivals
+  if (isRetransmission || !arrival || arrival.lost || others.length > 0) return {}
+  const frames = data.flatMap((frame) => {
+    const at = frame.arrivals.find(({ to, lost }) => to === arrival.to && !lost)?.at
+    return frame.from === from && at !== undefined ? { sent: frame.sent, at } : []
+  })
+  const outerFrame =
+    type === 'SEND'
+      ? frames.findLast((frame) => frame.sent > sent)
+      : type === 'REPLY' && frames.find((frame) => frame.sent < sent)
+  return outerFrame ? { outerFrame } : {}
+}
+
 /** Returns the frames and exchanges that are shown. */
 function addMessages(lesson: Lesson, draft: Draft): Set<EntityId> {
   const shown = new Set<EntityId>()
   const drawn = new Map<EntityId, Drawn[]>()
-  for (const packet of lesson.packets) {
-    const ruled = draft.rules.map((rule) => rule(packet)).find((style) => style !== undefined)
+  const styles = lesson.packets.map((packet) =>
+    draft.rules.map((rule) => rule(packet)).find((style) => style !== undefined),
+  )
+  const hiddenData = new Map<EntityId, Packet[]>()
+  for (const [i, packet] of lesson.packets.entries())
+    if (styles[i] === null && packet.type === 'DATA') pushTo(hiddenData, packet.exchange, packet)
+  for (const [i, packet] of lesson.packets.entries()) {
+    const ruled = styles[i]
     const named =
       ruled === null
         ? (repairStyle(lesson, packet, drawn.get(packet.exchange) ?? []) ?? null)
@@ -90,7 +112,10 @@ function addMessages(lesson: Lesson, draft: Draft): Set<EntityId> {
     shown.add(packet.entity).add(packet.exchange)
     const style = styleOf(named ?? defaultStyle(packet))
     if (packet.exchange !== NONE) pushTo(drawn, packet.exchange, [packet, style])
-    lesson.message(packet.sent, packet.from, packet.arrivals, arrowStyle(packet, style))
+    lesson.message(packet.sent, packet.from, packet.arrivals, {
+      ...arrowStyle(packet, style),
+      ...outerFrameOf(packet, hiddenData.get(packet.exchange) ?? []),
+    })
   }
   for (const packet of lesson.packets) {
     const others = shown.has(packet.entity) ? undefined : drawn.get(packet.exchange)

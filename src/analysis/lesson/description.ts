@@ -83,6 +83,8 @@ export interface MessageStyle {
   readonly underWayTo?: readonly Where[]
   /** The losses of a multicast that the trace lacks, because the interface of a crashed machine listens to no group. */
   readonly missed?: readonly Arrival<Where>[]
+  /** If hidden frames carry its data: the last of them for a request, and the first for a reply. */
+  readonly outerFrame?: { readonly sent: RecordIndex; readonly at: RecordIndex }
 }
 
 /** From its record on, a stage replaces the label and the tone of a span or a summary. */

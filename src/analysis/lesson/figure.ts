@@ -66,6 +66,8 @@ export interface Gantt {
   readonly origin?: number
   /** The least height of a row, 52 by default. Lower rows give a flat chart larger type, but fewer labels fit its bars. */
   readonly rowHeight?: number
+  /** The row labels of a compared chart. Both charts leave room for all labels, so their axes begin at one x. */
+  readonly comparedLabels?: readonly string[]
   readonly from: number
   readonly to: number
   readonly rows: readonly (OfMachine & {

@@ -3,7 +3,7 @@
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { StagePlan } from '../../trace/stage-plan.ts'
 import type { Work } from '../../trace/work.ts'
-import type { Arrival, GroupOptions, LessonRun, Stage } from './description.ts'
+import type { Arrival, GroupOptions, LessonRun, MessageStyle, Stage } from './description.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
 import type { Intervals, Timed } from './sorted.ts'
 
@@ -109,6 +109,7 @@ export interface Item extends Timed, OfPower {
   readonly via?: readonly LessonNode[]
   /** The receivers that a message has not reached when the run ends. */
   readonly underWayTo?: readonly LessonNode[] | undefined
+  readonly outerFrame?: MessageStyle['outerFrame']
 }
 
 export interface Cycle {

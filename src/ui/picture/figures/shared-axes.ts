@@ -25,7 +25,9 @@ export function onSharedAxes(
     }
     return { ...figure, x: shared('x'), y: shared('y') }
   }
-  if ('from' in figure && 'from' in other)
-    return { ...figure, to: Math.max(figure.to, figure.from + other.to - other.from) }
-  return figure
+  if (!('from' in figure && 'from' in other)) return figure
+  const to = Math.max(figure.to, figure.from + other.to - other.from)
+  return figure.type === 'gantt' && other.type === 'gantt'
+    ? { ...figure, to, comparedLabels: other.rows.map(({ label }) => label) }
+    : { ...figure, to }
 }

@@ -118,11 +118,8 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
   const markers = (gantt.markers ?? []).filter(({ at }) => at >= gantt.from && at <= gantt.to)
   const canvas = belowMarkers(whole, markers)
   const { sketch, box, highlights } = canvas
-  const labels =
-    widest(
-      gantt.rows.map(({ label }) => label),
-      14,
-    ) + 16
+  const { comparedLabels: compared = [] } = gantt
+  const labels = widest([...gantt.rows.map(({ label }) => label), ...compared], 14) + 16
   if (
     canvas.lacks(
       Math.max(540, labels / 0.25),
@@ -141,7 +138,7 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
   )
   const left = labelColumn(
     canvas,
-    rows.map(({ label }) => canvas.live.longest(label)),
+    [...rows.map(({ label }) => label), ...compared].map((label) => canvas.live.longest(label)),
   )
   const pitch = Math.min(WIDEST_PITCH, height / rows.length)
   const thickness = Math.min(THICKEST_BAR, pitch * 0.72)

@@ -7,6 +7,7 @@ import type { Cycle } from '../../../analysis/lesson/model.ts'
 import { NONE } from '../../../trace/record.ts'
 import { boxAround, clamp } from '../sketch.ts'
 import { textWidth } from '../text.ts'
+import { BRACKET, BREAK, CLEARANCE, HEAD, OVERLAP, SIGN, WIDEST_WAIT } from './band-sizes.ts'
 import { afterSigns, ringOf } from './clearance.ts'
 import {
   type Bracket,
@@ -31,18 +32,6 @@ interface Way {
   readonly earliest: number
   advance(gap: number): number
 }
-
-const CLEARANCE = 3
-/** Half the width of an arrowhead. */
-const HEAD = 4
-/** Half the width of the sign of a failure. */
-const SIGN = 10
-const BRACKET = 9
-/** The room for the sign that events are left out. */
-const BREAK = 20
-const WIDEST_WAIT = 120
-/** Bars that overlap in time do so by at least this much. */
-const OVERLAP = 12
 
 export class Bands {
   readonly slots = new Map<Entry, Slot>()
@@ -140,6 +129,13 @@ export class Bands {
       this.barStarts.push({ time: this.grid.timeOf(entry.item.at), x })
     }
     this.tick(entry.item.at, x, x + width)
+  }
+
+  /** A crash that ends the range follows all else, or the machine would seem to have been down during it. */
+  closeWith(entry: Entry): void {
+    const isFirst = !this.ticks.at(-1)?.isClosing
+    this.place(entry, 2 * this.grid.laneOf(entry.item.node), isFirst ? this.right + CLEARANCE : 0)
+    this.ticks.push(...this.ticks.splice(-1).map((tick) => ({ ...tick, isClosing: true })))
   }
 
   /** The gaps that a message crosses, how far it has advanced in each, and the first x at which it can leave. */

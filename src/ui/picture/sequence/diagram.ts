@@ -21,7 +21,9 @@ import { drawPhases, xAmong, xBetween } from './phases.ts'
 import { playheadOf } from './playhead.ts'
 import { drawTimeAxis, timeText, xAtTime } from './time-axis.ts'
 import { timeScaleOfDiagram } from './time-scale.ts'
+import { drawRibbons, ribbonsOf } from './transfers.ts'
 import { drawWaits } from './waits.ts'
+import { writeBoxOf } from './writes.ts'
 
 interface Frame extends Layout {
   readonly playhead: number
@@ -119,6 +121,14 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
     frame.waits?.some(({ at, repeats }) => at < moment.prefix && !repeats)
       ? 'A shaded band gives the time between two events that are shown, and the machines may be busy during it'
       : '',
+    ribbonsOf(frame, moment.prefix).length > 0
+      ? 'A ribbon beside an arrow is a message of several frames, from its first frame to its last'
+      : '',
+    slots.some(
+      (slot) => slot.item.at < moment.prefix && writeBoxOf(moment.model.trace, frame, slot),
+    )
+      ? 'Writes that take equally long may have bars of different lengths'
+      : '',
   ]
     .filter(Boolean)
     .map((note) => `${note}.`)
@@ -166,6 +176,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   sketch.scrolls = !!moment.show.sandbox
   if (problem) sketch.problems.push(problem)
   const nameWaits = drawWaits(sketch, moment, layout)
+  drawRibbons(sketch, layout, moment.prefix, playhead)
   drawLanes(sketch, moment, grid)
   const begun = moment.model.phases.filter(
     ({ at }) => at < Math.min(Math.max(1, moment.prefix), frame.until),

@@ -40,7 +40,7 @@ export interface Slot extends Entry {
   readonly endXs: number[]
   /** For each arrival that waits: where it is taken. */
   readonly takenXs: number[]
-  /** It begins together with replies from other lanes. */
+  /** It begins together with messages from other lanes. */
   readonly isAligned?: boolean
   /** Of the label. */
   box?: Box | undefined
@@ -51,7 +51,12 @@ export interface Tick {
   readonly x: number
   /** The right edge of what has been drawn by then. */
   readonly reach: number
+  /** It is a crash with which the range ends, so the cursor stays at the start of its bar. */
+  readonly isClosing?: boolean
 }
+
+/** The length of a bar that has only just begun. */
+export const SHORTEST_BAR = 6
 
 export interface Bracket {
   readonly cycle: Cycle

@@ -32,6 +32,8 @@ export interface Gap {
 }
 
 export interface Selection {
+  /** The time at which a step's range ends. */
+  readonly endTime?: number | undefined
   readonly items: readonly Item[]
   /** Nothing that begins at this record or later is in view. */
   readonly until: number

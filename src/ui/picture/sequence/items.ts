@@ -23,6 +23,7 @@ import {
   crosses,
   laneY,
   roundsWidth,
+  SHORTEST_BAR,
   type Slot,
   textOf,
   wrapped,
@@ -43,6 +44,8 @@ interface Placed extends Slot {
   readonly isContext: boolean
   /** The whole box of a forced write. */
   readonly write: Box | undefined
+  /** The place of a bar's label while the bar is too short for it. */
+  readonly ahead: Box | undefined
 }
 
 function staged(item: Item, { model, prefix }: Moment): Item {
@@ -87,13 +90,27 @@ function drawLeader(sketch: Sketch, { box, rays, x }: Placed): void {
     sketch.line(beside[0].line[0], centreOf(box), { stroke: 'ink-3', weight: 1 })
 }
 
+/** A bar that has only just begun ends at the cursor, and its label stands to the right if there is room. */
+function placeAhead(
+  sketch: Sketch,
+  { item, box }: Slot,
+  prefix: number,
+  playhead: number,
+): Box | undefined {
+  if (item.type !== 'span' || item.end < prefix || !box || sketch.scrolls) return undefined
+  const x = Math.max(playhead, box.x + SHORTEST_BAR) + 2
+  const isShort = playhead < centreOf(box)[0]
+  return isShort && x + box.width <= sketch.width ? { ...box, x } : undefined
+}
+
 function drawLabel(sketch: Sketch, layout: Layout, placed: Placed, prefix: number): void {
-  const { box, item, lit, rays, isContext } = placed
+  const { ahead, item, lit, rays, isContext } = placed
+  const box = ahead ?? placed.box
   if (!box) return
   const text = textOf(placed, layout.grid, prefix)
   const [x, y] = centreOf(box)
   const isOnLane = Math.abs(y - laneY(layout.grid, item.node)) < 1
-  const isChip = rays.length === 0 && (item.type !== 'span' || isOnLane)
+  const isChip = rays.length === 0 && !ahead && (item.type !== 'span' || isOnLane)
   const size = layout.textSize - (item.type === 'span' ? 1 : 0)
   const room = box.width - 8
   const changes = isChip && item.stages !== undefined
@@ -101,7 +118,7 @@ function drawLabel(sketch: Sketch, layout: Layout, placed: Placed, prefix: numbe
   if (!isChip) {
     const width = Math.min(box.width, textWidth(text, size) + 8)
     const inner = boxAround([x, y], width, lines.length * size + 5)
-    sketch.label(inner, '', item.tone, item.type === 'span' ? [] : lit)
+    sketch.label(inner, '', item.tone, item.type === 'span' && !ahead ? [] : lit)
   } else if (item.type === 'span' || placed.write)
     sketch.rect(grown(box, -4), { fill: TONES[item.tone].fill })
   else sketch.chip(box, '', item.tone, lit)
@@ -115,9 +132,9 @@ function drawLabel(sketch: Sketch, layout: Layout, placed: Placed, prefix: numbe
     })
 }
 
-function barOf({ grid, textSize, axis }: Layout, slot: Slot, right: number): Box {
+function barOf({ grid, textSize, axis }: Layout, slot: Placed, right: number): Box {
   const height = barHeight(grid, textSize) - 4
-  const least = axis ? 3 : (slot.box?.width ?? 0)
+  const least = axis ? 3 : slot.ahead ? SHORTEST_BAR : (slot.box?.width ?? 0)
   const y = laneY(grid, slot.item.node) - height / 2
   return { x: slot.x, y, width: Math.max(least, right - slot.x), height }
 }
@@ -171,6 +188,9 @@ function labelPlace(
   return rays.flatMap((ray) => placesAtTip(ray, box)).find(isClear) ?? box
 }
 
+const breakBoxesOf = ({ breaks = [], grid }: Layout): Box[] =>
+  breaks.flatMap(({ x, nodes }) => nodes.map((node) => boxAround([x, laneY(grid, node)], 12, 14)))
+
 export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhead: number): void {
   const { prefix, step, range } = moment
   const { slots, brackets, textSize, grid } = layout
@@ -187,6 +207,7 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
       lit: slot.group.matches.filter((pattern) => moment.highlights.patterns.includes(pattern)),
       item: staged(slot.item, moment),
       write: writeBoxOf(moment.model.trace, layout, slot, playhead),
+      ahead: layout.axis ? undefined : placeAhead(sketch, slot, prefix, playhead),
       rays: isQueued(slot) ? [] : raysOf(moment, layout, slot, playhead),
       isContext:
         slot.group.matches.length === 0 && (slot.source.repeats?.at(-1) ?? slot.item).end < focus,
@@ -204,7 +225,8 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
     const { item, lit, endXs, x, box } = slot
     const right = (item.end < prefix ? endXs[0] : undefined) ?? playhead
     const y = laneY(grid, item.node)
-    if (item.type === 'span') sketch.chip(barOf(layout, slot, right), '', item.tone, lit, 8)
+    if (item.type === 'span')
+      sketch.chip(barOf(layout, slot, right), '', item.tone, slot.ahead ? [] : lit, 8)
     else if (slot.write) sketch.chip(slot.write, '', item.tone, lit)
     else if (item.type === 'mark' && layout.axis)
       sketch.path(`M${x} ${y - 7}v14M${x} ${y}V${box ? centreOf(box)[1] : y}`, { stroke: 'ink-2' })
@@ -235,9 +257,6 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
       for (const { at, end } of source.cycle === cycle ? (source.repeats ?? []) : [])
         if (at >= (cycle.rounds[1] ?? 0)) sketch.laterRounds.set(at, count).set(end, count)
   }
-  const breaks = (layout.breaks ?? []).flatMap(({ x, nodes }) =>
-    nodes.map((node) => boxAround([x, laneY(grid, node)], 12, 14)),
-  )
   const rays = shown.flatMap((each) => each.rays)
-  drawFailures(sketch, moment, rays, breaks)
+  drawFailures(sketch, moment, rays, breakBoxesOf(layout))
 }

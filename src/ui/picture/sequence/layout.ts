@@ -164,6 +164,7 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
     waits: show.rounds ? [] : longWaits(model.trace, items, range),
     skips: between.some((item) => !before.includes(item)),
     until: range.prefix,
+    endTime: show.rounds ? undefined : range.to,
     matchesOf: (item) => {
       if (!matches.has(item)) matches.set(item, highlights.ofItem(item, range.prefix))
       return matches.get(item) ?? []
@@ -244,10 +245,24 @@ function rangeByTime(moment: Moment, size: Size, range: Range): Layout | undefin
     from: range.from,
     duration: Math.max(1, moment.duration ?? range.to - range.from),
   }
-  return remembered(moment, size, [range, axis], () => {
+  const { peer } = moment
+  const other = peer?.range
+  // Compared runs begin their axes at one x, whichever has the longer names.
+  const least =
+    peer && other && peer.show.axis === 'time'
+      ? remembered(
+          peer,
+          size,
+          ['left', other],
+          () => gridOf(peer, size, selectionOf(peer, other).items, axis).left,
+        )
+      : 0
+  return remembered(moment, size, [range, axis, least], () => {
     const selection = selectionOf(moment, range)
     if (selection.items.length > MOST_TO_SCALE) return undefined
-    const grid = gridOf(moment, size, selection.items, axis)
+    const own = gridOf(moment, size, selection.items, axis)
+    const left = Math.max(own.left, least)
+    const grid = { ...own, left, width: own.left + own.width - left }
     const { unlabelled, ...spacing } = spaceByTime(moment.model.trace, selection, grid, axis)
     const labels = [...new Set(unlabelled.map(({ item }) => `"${item.label}"`))].slice(0, 4)
     const problem = labels[0] && `the time axis has no room for ${labels.join(', ')}`

@@ -2,7 +2,7 @@
 import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
 import { clamp } from '../sketch.ts'
-import type { Tick } from './grid.ts'
+import { SHORTEST_BAR, type Tick } from './grid.ts'
 import type { Layout } from './layout.ts'
 import { xAtTime } from './time-axis.ts'
 
@@ -23,6 +23,7 @@ export function playheadOf({ prefix, time }: Moment, layout: Layout): number {
   if (axis) return Math.min(xAtTime(axis, grid, time), grid.left + grid.width)
   const passed = countWhile(ticks, ({ at }) => at < prefix)
   const [last, next] = [ticks[passed - 1], ticks[passed]]
+  if (last?.isClosing && !next) return last.x + SHORTEST_BAR
   if (!last || !next) return grid.left + (last ? width : 0) + CLEARANCE
   const [from, to] = [grid.timeOf(last.at), grid.timeOf(next.at)]
   const share = to > from ? clamp((time - from) / (to - from), 0, 1) : 0

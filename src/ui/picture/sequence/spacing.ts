@@ -3,10 +3,10 @@ import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { groupBy } from '../../../trace/group-by.ts'
 import { countWhile } from '../../../trace/search.ts'
 import { Bands } from './bands.ts'
-import type { Grid, Spacing, Style } from './grid.ts'
+import type { Grid, Slot, Spacing, Style } from './grid.ts'
 import type { Entry, Gap, Selection } from './groups.ts'
 import { reachOfPhases } from './phases.ts'
-import { simultaneousReplies } from './timing.ts'
+import { simultaneousSends } from './timing.ts'
 
 interface Happening {
   readonly at: number
@@ -64,7 +64,7 @@ function skipsOf(
   })
 }
 
-/** Replies of one instant begin together, where the last of them would. */
+/** Messages of one instant begin together, where the last of them would. */
 function aligned(happenings: Happening[], sets: readonly Entry[][]): Happening[] {
   if (sets.length === 0) return happenings
   return happenings.flatMap((happening) => {
@@ -75,15 +75,30 @@ function aligned(happenings: Happening[], sets: readonly Entry[][]): Happening[]
   })
 }
 
+/** A bar that a crash or a restart ends runs up to it. A gap would say that the bar had ended by itself. */
+function joinToPower(slots: readonly Slot[], { laneOf }: Grid): void {
+  for (const { item: cause, x } of slots.filter(({ item }) => item.power))
+    for (const { item, endXs } of slots) {
+      const isEnded = item.type === 'span' && item.end === cause.at && endXs.length > 0
+      if (isEnded && laneOf(item.node) === laneOf(cause.node)) endXs[0] = Math.max(x, ...endXs)
+    }
+}
+
 export function spaceByOrder(
   entries: readonly Entry[],
-  { until, gaps, waits = [] }: Pick<Selection, 'until' | 'gaps' | 'waits'>,
+  { until, gaps, waits = [], endTime }: Pick<Selection, 'until' | 'gaps' | 'waits' | 'endTime'>,
   grid: Grid,
   style: Style,
 ): Spacing {
-  const own = entries.flatMap((entry) => happeningsOf(entry, until))
+  const own = entries.flatMap((entry): Happening[] => {
+    const { power, at, end } = entry.item
+    const isClosing = power === 'crash' && end >= until && grid.timeOf(at) === endTime
+    return isClosing
+      ? [{ at, place: (bands) => bands.closeWith(entry) }]
+      : happeningsOf(entry, until)
+  })
   // An explanation numbers its events in order, so none of them begin together.
-  const happenings = aligned(own, gaps ? [] : simultaneousReplies(entries, grid))
+  const happenings = aligned(own, gaps ? [] : simultaneousSends(entries, grid))
   for (const cycle of new Set(entries.map(({ source }) => source.cycle))) {
     const rounds = countWhile(cycle?.rounds ?? [], (at) => at < until)
     if (!cycle || rounds < 2) continue
@@ -102,9 +117,11 @@ export function spaceByOrder(
   const rank = ({ isArrival }: Happening): number => (isArrival ? 0 : 1)
   happenings.sort((a, b) => byRecord(a, b) || rank(a) - rank(b))
   for (const { place } of happenings) place(bands)
-  const { slots, ticks, brackets, breaks, right } = bands
+  const { ticks, brackets, breaks, right } = bands
+  const slots = [...bands.slots.values()]
+  joinToPower(slots, grid)
   return {
-    slots: [...slots.values()],
+    slots,
     ticks,
     brackets,
     breaks,

@@ -65,7 +65,9 @@ function placesOf(slot: Slot, slots: readonly Slot[], grid: Grid, textSize: numb
     [(x + end) / 2, x + width / 2, end - width / 2].map((x) => at(x, y + side * (height + 2))),
   )
   const hidesHead = slots.some((other) => linesOf(other, grid).some(([, tip]) => isCovered(tip)))
-  return !isInside ? beside : hidesHead ? [...beside, inside] : [inside, ...beside]
+  // A mark's left edge gives its instant, so one that the right margin displaces needs a pointer.
+  const isDisplaced = item.type === 'mark' && inside.x < x - 1
+  return !isInside ? beside : hidesHead || isDisplaced ? [...beside, inside] : [inside, ...beside]
 }
 
 /** Equal arrows that are closer than a label is wide need only one label. */

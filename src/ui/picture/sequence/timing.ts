@@ -1,4 +1,4 @@
-/** The facts about time that a diagram must not hide: long waits, simultaneous replies, and when a frame leaves. */
+/** The facts about time that a diagram must not hide: long waits, simultaneous messages, and when a frame leaves. */
 import { isReply } from '../../../analysis/lesson/exchanges.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
 import { shortTime } from '../../../analysis/numbers.ts'
@@ -109,15 +109,27 @@ export function waitsOnPage(
   )
 }
 
-/** Sets of replies that different lanes send to one receiver at practically the same instant. */
-export function simultaneousReplies(entries: readonly Entry[], grid: Grid): Entry[][] {
+/**
+ * Sets of messages that different lanes send together: replies to one receiver at practically the same instant, and
+ * other messages at exactly the same instant.
+ */
+export function simultaneousSends(entries: readonly Entry[], grid: Grid): Entry[][] {
   const { timeOf, laneOf, phases } = grid
   const receiverOf = ({ item }: Entry): number => laneOf(item.arrivals[0]?.to ?? item.node)
-  const isReplyAlone = (entry: Entry): boolean =>
-    isReply(entry.item) &&
-    entry.group.type === 'single' &&
-    entry.item.arrivals.length === 1 &&
-    receiverOf(entry) !== laneOf(entry.item.node)
+  const isAlone = ({ item, group }: Entry): boolean =>
+    group.type === 'single' &&
+    (!isReply(item) || item.arrivals.length === 1) &&
+    item.arrivals.some(({ to }) => laneOf(to) !== laneOf(item.node))
+  /** A label stands in the gap above its lane if an arrow passes there, and each needs a gap of its own. */
+  const gapOf = ({ item: { node, arrivals } }: Entry): number =>
+    laneOf(node) - Number(arrivals.some(({ to }) => laneOf(to) < laneOf(node)))
+  const isSimultaneous = (earlier: Entry, later: Entry): boolean => {
+    const pause = timeOf(later.item.at) - timeOf(earlier.item.at)
+    return isReply(earlier.item)
+      ? pause <= SIMULTANEOUS * transitOf(earlier.item, timeOf) &&
+          receiverOf(earlier) === receiverOf(later)
+      : pause === 0 && gapOf(earlier) !== gapOf(later)
+  }
   /** Whether `earlier` can be drawn as late as `later` without passing anything on its lane. */
   const canJoin = (earlier: Entry, later: Entry): boolean => {
     const { at, end, node } = earlier.item
@@ -126,8 +138,7 @@ export function simultaneousReplies(entries: readonly Entry[], grid: Grid): Entr
       item !== earlier.item &&
       momentsOf(item).some(([record, lane]) => isPassed(record) && laneOf(lane) === laneOf(node))
     return (
-      timeOf(later.item.at) - timeOf(at) <= SIMULTANEOUS * transitOf(earlier.item, timeOf) &&
-      receiverOf(earlier) === receiverOf(later) &&
+      isSimultaneous(earlier, later) &&
       earlier.source.cycle === later.source.cycle &&
       !isPassed(end) &&
       !phases.some((phase) => isPassed(phase.at)) &&
@@ -135,10 +146,17 @@ export function simultaneousReplies(entries: readonly Entry[], grid: Grid): Entr
     )
   }
   const sets: Entry[][] = []
-  for (const entry of entries.filter(isReplyAlone)) {
-    const last = sets.at(-1)
-    if (last?.every((each) => canJoin(each, entry))) last.push(entry)
-    else sets.push([entry])
+  for (const areReplies of [true, false]) {
+    let last: Entry[] | undefined
+    for (const entry of entries.filter(
+      (each) => isAlone(each) && isReply(each.item) === areReplies,
+    )) {
+      if (!last?.every((each) => canJoin(each, entry))) {
+        last = []
+        sets.push(last)
+      }
+      last.push(entry)
+    }
   }
   return sets.filter((set) => set.length > 1)
 }

@@ -1,0 +1,13 @@
+/** The room that the parts of a diagram take in its bands, in px. */
+
+export const CLEARANCE = 3
+/** Half the width of an arrowhead. */
+export const HEAD = 4
+/** Half the width of the sign of a failure. */
+export const SIGN = 10
+export const BRACKET = 9
+/** The room for the sign that events are left out. */
+export const BREAK = 20
+export const WIDEST_WAIT = 120
+/** Bars that overlap in time do so by at least this much. */
+export const OVERLAP = 12

@@ -1,0 +1,99 @@
+// Bars, marks and arrows begin and end where their events do.
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { footnotesOf } from '../../../testing/audit/evidence.ts'
+import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
+import { slidesOf } from '../../../testing/library/slides.ts'
+import { sceneOf } from '../scene.ts'
+import { xAtTime } from './time-axis.ts'
+import { ribbonsOf } from './transfers.ts'
+
+async function slideOf(id: string, name: string) {
+  const { runs } = (await slidesOf(libraryDocument(id))).find((slide) => slide.name === name)
+  const panels = sceneOf(runs, undefined, { width: 870, height: 591 })
+  const diagrams = diagramsOf(runs, panels)
+  const named = (label: string) => diagrams[0].drawn.findLast(({ item }) => item.label === label)
+  return { ...diagrams[0], panels, diagrams, named }
+}
+
+test.each([
+  ['whole-system', 'crash', 'crashed'],
+  ['mutual-exclusion', 'problem', 'inside too'],
+])(
+  'in %s, a bar that has just begun ends at the cursor, and its label follows',
+  async (id, name, label) => {
+    const { sketch, named } = await slideOf(id, name)
+    const { x, item } = named(label)
+    const own = sketch.shapes.filter((shape) => sketch.events.get(shape)?.record === item.at)
+    const bar = own.find(({ box }) => box?.x === x).box
+    expect(bar.x + bar.width).toBeCloseTo(sketch.playhead)
+    expect(bar.width).toBeLessThan(40)
+    expect(own.find(({ text }) => text === label).box.x).toBeGreaterThan(sketch.playhead)
+  },
+)
+
+test('a bar runs into the crash or the restart that ends it', async () => {
+  const { named } = await slideOf('three-dialects', 'crash')
+  expect(named('saved').endXs).toEqual([named('crashed').x])
+  expect(named('crashed').endXs).toEqual([named('restart').x])
+})
+
+test.each([
+  // FILE's frames fill most of the wait. STORE's take 23 ms of 141, and the server then writes to its disk.
+  ['answer to part', 'FILE', 0.8],
+  ['store', 'STORE', 0.15],
+])(
+  'in “%s”, the ribbon covers the part of the wait in which its frames travel',
+  async (name, label, share) => {
+    const { layout, prefix, named } = await slideOf('whole-file-or-pages', name)
+    const { corners } = ribbonsOf(layout, prefix).find(({ slot }) => slot.item.label === label)
+    const xs = corners.map(([x]) => x)
+    const wait = layout.waits.at(-1)
+    const covered =
+      Math.min(wait.x + wait.width, Math.max(...xs)) - Math.max(wait.x, Math.min(...xs))
+    expect(covered / wait.width).toBeGreaterThan(share)
+    expect(covered / wait.width).toBeLessThan(share + 0.2)
+    const { at, outerFrame } = named(label).item
+    const first = Math.min(at, outerFrame.sent)
+    const labelsAt = (end: number) => ribbonsOf(layout, end).map(({ slot }) => slot.item.label)
+    expect(labelsAt(first)).not.toContain(label)
+  },
+)
+
+test('compared diagrams have the same x for the same time', async () => {
+  const { diagrams } = await slideOf('message-exchange', 'returned')
+  const [upper, lower] = diagrams.map(({ layout: { axis, grid } }) =>
+    [0, 1e6].map((ns) => xAtTime(axis, grid, axis.from + ns).toFixed(1)),
+  )
+  expect(lower).toEqual(upper)
+})
+
+test('compared Gantt charts begin their axes at one x', async () => {
+  const { panels } = await slideOf('how-much-of-the-wire', 'ask-layered')
+  const [upper, lower] = panels.flatMap(({ sketch, scale }) =>
+    sketch.shapes.filter(({ text }) => text === '0 ms').map(({ at }) => at[0] * scale),
+  )
+  expect(lower).toBeCloseTo(upper)
+})
+
+test.each([
+  ['problem', 'DATA'],
+  ['request', 'REQUEST'],
+])('in “%s”, messages of one instant leave at one x', async (name, type) => {
+  const { named } = await slideOf('ordered-multicast', name)
+  expect(named(`${type} A1`).x).toBe(named(`${type} B1`).x)
+})
+
+test('a mark that does not fit to the right of its instant leaves the lane, and has a pointer', async () => {
+  const { named, layout } = await slideOf('slow-or-dead', 'end')
+  const { box, item } = named('takes effect')
+  const y = layout.grid.y(2 * layout.grid.laneOf(item.node))
+  expect(Math.abs(box.y + box.height / 2 - y)).toBeGreaterThan(box.height)
+})
+
+test('the notes say that the bars of forced writes are not to scale', async () => {
+  const { sketch } = await slideOf('two-phase-commit', 'yes')
+  expect(footnotesOf(sketch)).toContain(
+    'Writes that take equally long may have bars of different lengths.',
+  )
+})
