@@ -1,4 +1,4 @@
-/** The pool's stage: users above, the run server between, and below each processor with its queue. */
+/** The pool's stage: the run server, the users, and below them each processor with its queue. */
 import type { Chip, Lesson, StagePlan } from '../../../analysis/api.ts'
 import { hostsOf, runServerSet } from './load-table.ts'
 import { queuesOf } from './queues-figure.ts'
@@ -29,21 +29,24 @@ function planOf(lesson: Lesson, users: string[], workers: string[], policy: stri
       ],
     }
   const isShared = policy === 'one-queue'
+  // Jobs pass through a shared queue. A run server only names a processor, so it stands out of their way.
+  const tiers =
+    policy === 'pooled' ? { server: 0, users: 3, workers: 7 } : { users: 0, server: 1, workers: 2 }
   const sources = isShared ? workers.map(() => server.names[0] ?? '') : users
   const hasLinks = policy !== 'pooled' && sources.length === workers.length
   return {
     ...plan,
     links: hasLinks ? workers.map((worker, i) => [sources[i] ?? '', worker]) : [],
     machines: [
-      { ...desks, inside: [{ state: 'status' }] },
+      { ...desks, tier: tiers.users, inside: [{ state: 'status' }] },
       isShared
         ? { ...server, inside: [{ state: 'role' }, { state: 'Queue', as: 'queue', room: 6 }] }
-        : { ...server, optional: policy === 'private' },
+        : { ...server, tier: tiers.server, optional: policy === 'private' },
       {
         names: workers,
         shape: 'processor',
         label: policy === 'private' ? 'Private processors' : 'Processor pool',
-        tier: 2,
+        tier: tiers.workers,
         colour: 'Job',
         width: widthOf(workers),
         inside: [JOB],

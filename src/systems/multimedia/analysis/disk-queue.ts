@@ -73,6 +73,18 @@ const deadline = ({ owner, due }: Read): Chip =>
     ? { text: '–', tone: 'muted' }
     : { text: `${Math.round(due / 1e6)}`, tone: 'timer' }
 
+const VIEWER_WIDTH = 112
+
+/** Half of the viewers stand on each side of the server, in columns of two. */
+function placesBeside(serverWidth: number, viewers: number): number[][] {
+  const onLeft = Math.ceil(viewers / 2)
+  return Array.from({ length: viewers }, (_, i) => {
+    const [side, place] = i < onLeft ? [-1, i] : [1, i - onLeft]
+    const x = serverWidth / 2 + (VIEWER_WIDTH + 12) * (1 + Math.floor(place / 2))
+    return [side * x, onLeft > 1 ? (place % 2) - 0.5 : 0]
+  })
+}
+
 /** The server with its queue, and each viewer with its screen and the block in its second buffer. */
 function describeStage(lesson: Lesson, states: readonly State[]): void {
   const hostsOf = (program: string): string[] =>
@@ -83,14 +95,17 @@ function describeStage(lesson: Lesson, states: readonly State[]): void {
     viewers.length < 3 || states.some(({ reading }) => reading === BULK)
       ? BULK_DEPTH + viewers.length
       : viewers.length
+  const width = 90 + 46 * room
+  // The network is a ring, so the stage has no cable.
   lesson.stage({
-    layout: 'cable',
+    layout: 'graph',
     share: 0.36,
     machines: [
       {
         names: [server],
         shape: 'server',
-        width: 90 + 46 * room,
+        width,
+        at: [[0, 0]],
         inside: [
           { state: 'reading', label: 'disk:' },
           { state: 'queue', as: 'cells', label: 'queue', room },
@@ -100,7 +115,8 @@ function describeStage(lesson: Lesson, states: readonly State[]): void {
       {
         names: viewers,
         shape: 'workstation',
-        width: 112,
+        width: VIEWER_WIDTH,
+        at: placesBeside(width, viewers.length),
         colour: 'screen',
         inside: [{ state: 'screen' }, { state: 'next', as: 'cells', label: 'next' }],
       },

@@ -27,7 +27,13 @@ interface Frame {
   readonly records: LessonRecord<Stage>[]
 }
 
-const STAGES = ['videoResent', 'videoDelivered', 'videoDecoding', 'videoDue'] as const
+const STAGES = [
+  'videoResent',
+  'videoDelivered',
+  'videoDecoding',
+  'videoDecoded',
+  'videoDue',
+] as const
 type Stage = (typeof STAGES)[number]
 
 function framesOf(lesson: Lesson): Frame[] {
@@ -92,8 +98,8 @@ function barsOf({ trace }: Lesson, frame: Frame, now: Now, stopped: number): Gan
     SHORT_NS,
     occurs('videoDecoding'),
   )
-  if (due?.outcome === 'missed') until(Infinity, 'decoding', 'pending')
-  else until(Infinity, 'buffered', 'reply')
+  until(timeOf('videoDecoded'), 'decoding', 'plain')
+  until(Infinity, 'buffered', 'reply')
   if (due) {
     const tone = due.outcome === 'played' ? 'strong' : 'loss'
     const to = Math.min(due.time + VIDEO_FRAME_NS, stopped)

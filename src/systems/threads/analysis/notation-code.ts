@@ -36,7 +36,7 @@ export function listingOf(
   if (notation === 'ada') return { title: 'The buffer task (Ada)', lines: RENDEZVOUS }
   const then = test === 'IF' ? 'THEN' : 'DO'
   return {
-    title: 'Its code (Modula-2+)',
+    title: 'Monitor (Modula-2+)',
     lines: [
       ['put: LOCK', 'producer needs lock'],
       [`  ${test} full ${then}`],

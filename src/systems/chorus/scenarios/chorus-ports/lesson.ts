@@ -73,11 +73,11 @@ export const lesson: Lesson = {
       run: 'taken',
       from: sent(4),
       at: REDIRECTED,
-      text: 'C’s hint sends m4 to S1, which answers NOT HERE. C’s kernel locates P again. It resends m4 to S2, and the application notices nothing.',
+      text: 'Following its hint, C’s kernel sends m4 to S1, which answers NOT HERE. The kernel locates P again. It resends m4 to S2, and the application notices nothing.',
       note: 'A hint is cached information that may be wrong, and that is checked when it is used. Here the check is free, because the old site knows that it no longer has the port. So a port can move without anyone keeping a list of its clients. Each client pays for one wasted message and one search, and only if it sends again.',
       show: LANES,
       ties: [
-        { sentence: 'C’s kernel', at: { ...LOCATED, nth: 2 }, highlight: ['C: Hint'] },
+        { sentence: 'The kernel', at: { ...LOCATED, nth: 2 }, highlight: ['C: Hint'] },
         { sentence: 'It resends', at: REDIRECTED },
       ],
       keywords: { 'NOT HERE': 'NOT HERE', m4: 'm4' },
@@ -121,7 +121,7 @@ export const lesson: Lesson = {
       run: 'replaced',
       from: sent(4),
       at: { kind: 'portQueued', where: { message: 5 } },
-      text: 'The port on S1 has left again, but now C sends in functional mode. After NOT HERE its kernel locates another member, and m4 and m5 go there.\n\nC keeps using the name G. S1 still serves what it had queued, so no message is lost.',
+      text: 'Now C sends in functional mode. This time its kernel had picked S1, whose port has left. After NOT HERE it locates another member, and m4 and m5 go there.\n\nC keeps using the name G. S1 still serves what it had queued, so no message is lost.',
       show: LANES,
       ties: [
         { sentence: 'After NOT', at: { ...LOCATED, nth: 2 }, highlight: ['C: Hint'] },

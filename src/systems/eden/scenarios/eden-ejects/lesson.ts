@@ -6,7 +6,7 @@ const REACTIVATED = { kind: 'ejectActivated', nth: 2 }
 const BEFORE_CRASH = { ms: 2999 }
 const DELIVERY = { lanes: ['A', 'H1', 'H2', 'K'] }
 /** A node takes over only because a client invokes the mailbox there. */
-const REACTIVATION = ['A: READ *', 'timeout', 'TAKE OVER', 'activate']
+const REACTIVATION = ['A: READ *', 'timeout', 'PROBE', 'TAKE OVER', 'activate']
 const INVOKED = { kind: 'ejectInvoked' }
 const READ = { kind: 'ejectReturned', entity: 'A*', nth: -1 }
 
@@ -24,7 +24,7 @@ export const lesson: Lesson = {
       from: { ms: 250 },
       at: { ms: 250.9 },
       show: DELIVERY,
-      text: 'In Eden a mailbox is an object that can run on any node. So far it is **passive**: it lies empty on the disk of K, its **checksite**.\n\nA holds a **capability**, a name without a location. So it may hand the message m1 to any node, here H1.',
+      text: 'In Eden a mailbox is an object that can run on any node. So far it is **passive**: it lies empty on the disk of K, its **checksite**.\n\nA holds a **capability**, a name without a location. So A may hand the message m1 to any node, here H1.',
       highlight: ['A: Capability', 'DELIVER m1'],
       suggestions: [
         {
@@ -41,10 +41,10 @@ export const lesson: Lesson = {
       from: { ms: 250.9 },
       at: { kind: 'ejectReturned' },
       show: DELIVERY,
-      text: 'H1 does not have the mailbox, so it claims it. K notes where it will run, and sends its STATE. The mailbox is now **active** on H1, and keeps m1 in memory.',
+      text: 'H1 does not have the mailbox, so it claims it from K, which all nodes here know. K records that H1 holds the mailbox, and sends the saved STATE. The mailbox is now **active** on H1, and keeps m1 in memory.',
       note: 'An object that nobody is using needs no memory and no process, only its state on a disk. A system can therefore hold far more objects than it could run at once. The client does nothing special to start one. Every claim goes through K, so two nodes that are invoked at the same moment do not both activate it.',
       ties: [
-        { sentence: 'K notes', at: { ms: 352.4 }, highlight: ['Holder'] },
+        { sentence: 'K records', at: { ms: 352.4 }, highlight: ['Holder'] },
         { sentence: 'The mailbox is', at: { kind: 'ejectChanged' }, highlight: ['H1: Memory'] },
       ],
       keywords: { claims: 'CLAIM', STATE: 'STATE' },
@@ -92,7 +92,7 @@ export const lesson: Lesson = {
       run: 'every',
       from: BEFORE_CRASH,
       at: READ,
-      show: { ...DELIVERY, messages: [...REACTIVATION, 'CLAIM', 'PROBE'] },
+      show: { ...DELIVERY, messages: [...REACTIVATION, 'CLAIM'] },
       text: 'A tries H1 six times, and only the first try is drawn. Then it tries H2. K says that the mailbox is AT H1, but H2’s PROBE, also sent six times, goes unanswered too. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
       note: 'Recovery reuses activation: once H1 is presumed dead, the object is loaded from K’s disk, as it was the first time. Nothing happens until a client asks. Most of the delay is spent on timeouts, because a slow node and a dead one look alike. Shorter timeouts would recover sooner, but would more often replace a node that is alive.',
       ties: [
@@ -195,7 +195,7 @@ export const lesson: Lesson = {
       show: { ...DELIVERY, messages: ['DELIVER *', 'CHECKPOINT', ...REACTIVATION] },
       highlight: ['A: Capability'],
     },
-    text: 'An object’s name outlives any machine, but its state survives only as far as its last **checkpoint**. To make an update durable, checkpoint before replying.',
+    text: 'An object’s name outlives any node that runs it, but its state survives only as far as its last **checkpoint**. To make an update durable, checkpoint before replying.',
     today: 'Virtual actors in Orleans, and Cloudflare’s Durable Objects.',
     omits: 'The model omits access rights, replicated checksites and threads within an object.',
     sources:

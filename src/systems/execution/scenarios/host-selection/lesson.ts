@@ -81,12 +81,12 @@ export const lesson: Lesson = {
       ],
       keywords: { START: 'START', guest: 'guest' },
     }),
-    step.withoutButtons('race', 'The delay measures the load', {
+    step.withoutButtons('race', 'The delay reflects the load', {
       run: 'query',
       from: ASKED,
       at: LAST_OFFER,
       show: { cards: false, axis: 'time', messages: ['QUERY', 'OFFER *', 'load *', 'idle'] },
-      text: 'Here is the same QUERY over time. The idle host replies at once. The busier hosts must wait for their CPUs, so their offers come later. H3 and H4 are still waiting, and will make no offer.',
+      text: 'Here is the same QUERY over time. The idle host does not have to wait. The busier hosts must wait for their CPUs, so their offers come later. H3 and H4 have a load of 2 or more, so they will make no offer.',
       highlight: ['OFFER H6'],
       ties: [
         { sentence: 'The idle', at: CHOSEN },
@@ -110,7 +110,7 @@ export const lesson: Lesson = {
       at: ASKED,
       ...STAGE,
       text: 'A **run server** R picks the lowest load in its table, and that host must accept. The table changes only when R polls the hosts, every 5 s. Outdated entries are marked “!”.',
-      note: 'The table is wrong in two ways. It lacks what the owners have done since the poll, and it lacks the effect of R’s own decisions. The second error causes the herd, because it sends every request to the same place.\n\nPolling more often costs more messages and only shortens the interval. Requests that arrive between two polls still see the same table.',
+      note: 'The table is wrong in two ways. It lacks what the owners have done since the poll, and it lacks the effect of R’s own decisions. The second error is worse, because it sends every request to the same place.\n\nPolling more often costs more messages and only shortens the interval. Requests that arrive between two polls still see the same table.',
       ask: 'herd',
     }),
     step('ask-five', 'Counting placements avoids the herd', {
@@ -127,7 +127,7 @@ export const lesson: Lesson = {
       keywords: { guests: 'guest' },
       suggestions: [{ label: 'Stop counting placements', set: { placements: 'ignored' } }],
     }),
-    step.withoutButtons('five-multicast', 'With multicast, the host stops the herd', {
+    step.withoutButtons('five-multicast', 'The host itself can stop the herd', {
       run: 'five',
       from: { kind: 'hostChosen' },
       at: { kind: 'sendClose', entity: 'U*.user/send2', nth: 5 },
@@ -182,7 +182,7 @@ export const lesson: Lesson = {
       question: 'Five users ask R at once. How many get the same host?',
       run: 'naive',
       reveal: {
-        to: { ...ACCEPTED, nth: 5 },
+        to: ALL_STARTED,
         highlight: ['START'],
         ties: [
           { sentence: 'Every', at: CHOSEN },

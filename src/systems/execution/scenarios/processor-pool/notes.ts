@@ -21,7 +21,7 @@ export const notes: Notes = {
     {
       question: 'Does a pool make a job run faster?',
       answer:
-        'No. The job needs the same processor time, and the pool only shortens its wait. In the lesson’s runs, the mean response time falls from {metric:responseSeconds@private} to {metric:responseSeconds@pooled}. A user who submits one job at a time would not have waited at a private processor either, and gains nothing.',
+        'No. The job needs the same processor time, and the pool only shortens its wait, as the chart of the response times shows. A user who submits one job at a time would not have waited at a private processor either, and gains nothing.',
     },
     {
       question: 'What happens to a job if its processor crashes?',

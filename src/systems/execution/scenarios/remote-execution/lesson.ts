@@ -50,7 +50,7 @@ export const lesson: Lesson = {
       from: { kind: 'sendOpen', entity: 'U.shell/send2' },
       at: { kind: 'sendClose', entity: 'U.shell/send2' },
       show: { machines: MACHINES, messages: ['EXEC*', 'create process', 'LOAD', 'CODE*'] },
-      text: 'This time EXEC carries the whole **execution environment**: the user’s terminal, name server, input file and user ID. G2 creates a process with that environment. It loads the CODE from F, and starts the program.',
+      text: 'This time EXEC carries the **execution environment**: the user’s terminal, name server, input file and user ID. G2 creates a process with that environment. It loads the CODE from F, and starts the program.',
       note: 'A program’s code does not say whose terminal or whose files it means. On one machine, it inherits these from the shell that starts it. On another machine it has no such parent, so they must be passed explicitly. EXEC carries only references, such as the identifier of the terminal’s server. The terminal and the files stay where they are.',
       highlight: ['EXEC*'],
       ties: [
@@ -84,7 +84,7 @@ export const lesson: Lesson = {
       from: { kind: 'sendOpen', entity: 'U.shell/send2' },
       at: { kind: 'environmentMade' },
       show: showing('EXEC*', 'create process', 'G2’s rates', 'READ', 'PRINT', 'WRITE'),
-      text: 'This time the environment has everything except U’s name server. G2 has one of its own, with its owner’s names.',
+      text: 'This time the environment has everything except U’s name server. G2 runs one of its own. The user may read both rates files on F.',
       note: 'A short name such as “rates” has a meaning only in a **naming context**, just as a relative path name depends on the current directory. Falling back on the host’s context is worse than failing, because the results look plausible. The remedy is to pass the context along, or to use names that mean the same on every machine.',
       highlight: ['no name server'],
       ask: 'names',
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
       from: { kind: 'sendOpen', entity: 'U.shell/send3' },
       at: SECOND_LINE,
       show: { machines: MACHINES, messages: ['WAIT', 'PRINT', 'WRITE'] },
-      text: 'U’s shell sends WAIT, to learn when the program exits. The program prints two of its four results, and writes them to F.',
+      text: 'The environment is complete again. U’s shell sends WAIT, to learn when the program exits. The program prints two of its four results, and writes them to F.',
       note: 'A local program and its user’s shell go down together when the machine crashes. Here one part fails while the others go on. U learns only that G2 is silent, and not how far the program got. Running it again is safe only if its effects can be repeated, or if a transaction undoes the unfinished ones.',
       highlight: ['WAIT'],
       keywords: { WAIT: 'WAIT' },
@@ -218,7 +218,7 @@ export const lesson: Lesson = {
     picture: 'shown',
     sources:
       'The design follows Theimer, Lantz and Cheriton, “Preemptable Remote Execution Facilities for the V-System” (1985). The time to create and destroy a process is set to the paper’s figure, quoted from memory.',
-    text: 'A program behaves the same on any host if its environment goes with it and all I/O uses messages. It then depends on several machines, and any of them can fail.',
+    text: 'A program behaves the same on any host that can run its code, if its environment goes with it and all I/O uses messages. It then depends on several machines, and any of them can fail.',
     today:
       'Remote build execution, batch systems such as HTCondor, and containers that carry their environment.',
     omits:

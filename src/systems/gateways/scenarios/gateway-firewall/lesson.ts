@@ -44,7 +44,7 @@ export const lesson: Lesson = {
       run: 'filtered',
       from: { kind: 'siteCallBegan' },
       at: FIRST_CALL,
-      text: 'Now the filters are on. A broadcasts LOCATE to find service 1. G1 is a **proxy** for it: G1 answers HERE, takes the REQUEST and sends a CALL over the slow line.\n\nG2 calls service 1 on its server S, as a local client would. The line is the only way in, so every call from outside passes through G2.',
+      text: 'A broadcasts LOCATE to find service 1. G1 is a **proxy** for it, and answers HERE. It passes A’s REQUEST over the slow line, in a message of its own, CALL.\n\nG2 calls service 1 on its server S, as a local client would. The line is the only way in, so every call from outside passes through G2.',
       note: 'A uses the same protocol as for a local server, and need not know that the service is far away. Only the gateways know about the line. Because they handle whole calls, and not just packets, they can see which service is called. The first CALL waits while G1 opens a connection to G2.\n\nA’s retransmissions and probes end at G1, which answers them as a local server would. The gateways use their own timers on the line, so its delay does not make A give up.',
       show: { machines: ['A', 'G1', 'G2', 'S'], messages: ['A: LOCATE', ...CALL] },
       highlight: ['line'],
@@ -59,7 +59,7 @@ export const lesson: Lesson = {
       run: 'storm',
       from: INTRUDES,
       at: PROBE,
-      text: 'With only an **inbound filter**, G2 checks each call from outside against its rules. Service 2 is not published. X’s call is therefore denied, and never reaches the server.',
+      text: 'Now G2 has an **inbound filter**: it checks each call from outside against its rules. Service 2 is not published. X’s call is therefore denied, and never reaches the server.',
       note: 'The check belongs at G2, because site 2 does not control G1 and cannot trust it.\n\nThe rules list what is allowed, and deny the rest. This is called default deny. If the administrator forgets a service, it stays closed, and its users soon complain. With a list of what is forbidden, a forgotten service would be open, and nobody might notice.',
       ...RULES,
       invariants: ['published-only'],
@@ -69,7 +69,7 @@ export const lesson: Lesson = {
     step('published', 'A second service is published', {
       from: INTRUDES,
       at: INTRUDES,
-      text: 'Site 2 publishes service 2 as well, because A needs it. G2’s filter is on, and X calls again.',
+      text: 'Site 2 publishes service 2 as well, for A to use later. The service itself is unchanged. G2’s filter is on, and X calls again.',
       note: 'Could G2 not admit A alone? It would have only the caller’s name, as G1 reports it, and a machine outside the site can claim any name. To tell A from X, someone must demand proof, such as knowledge of a secret key. A firewall reduces the number of services that an intruder can reach, but those that remain must protect themselves.',
       ...FIREWALL,
       highlight: ['X', 'service 2'],
@@ -129,7 +129,7 @@ export const lesson: Lesson = {
       metric: 'executions',
       choices: [
         answer(
-          'G2 admits it, but S refuses X',
+          'G2 admits it; the service refuses X',
           '<',
           3,
           'S gets the request from G2, like any local one, and this service does not check who is behind it.',
@@ -140,7 +140,7 @@ export const lesson: Lesson = {
           3,
           'Site 2 published the service for A’s sake, but G2’s rules name only services, and no callers.',
         ),
-        answer('G2 admits it, and S executes it', '>', 3),
+        answer('G2 admits it; the service runs it', '>', 3),
       ],
       because:
         'The filter checks which service is called, not who calls it. A published service is open to everyone, and must **authenticate** its clients itself.',
@@ -185,11 +185,11 @@ export const lesson: Lesson = {
   ],
   notes,
   takeaway: {
-    title: 'A firewall filters in both directions',
+    title: 'Firewalls filter what leaves and what enters',
     picture: { run: 'filtered', at: STORM_OVER, ...FIREWALL },
     sources:
       'The scenario follows Mullender (1988) on private networks behind gateways. The proxies are written from memory of Amoeba’s wide-area gateways. Formats, timers and the workload are invented.',
-    text: 'Broadcasts stay inside, and only calls to published services get in. The proxy makes a remote service look local to its clients.',
+    text: 'A **firewall** is a gateway that filters traffic. Here G1 keeps broadcasts inside site 1, and G2 lets only calls to published services into site 2. The proxy makes a remote service look local to its clients.',
     today:
       'Reverse proxies stand in for servers, and firewalls commonly deny whatever no rule admits.',
     omits: 'The model has no authentication, encryption or protocol for publishing services.',

@@ -76,7 +76,7 @@ export const lesson: Lesson = {
       run: 'convert',
       from: EXECUTED,
       at: DONE,
-      text: 'S still waits for each ACK, but it now comes from G2 on the same Ethernet. The file crosses the line in one burst; a header adds a short fifth packet. G1 then passes it to A, again by stop-and-wait.',
+      text: 'S still waits for each ACK, but it now comes from G2 on the same Ethernet. The line has ACKs of its own, which are not drawn. The file crosses the line in one burst, as five packets because of a header. G1 then passes the file to A, again by stop-and-wait.',
       show: { messages: ['DATA*', 'A: ACK', 'G2: ACK'] },
       ties: [
         { sentence: 'The file', at: { kind: 'packetIn', entity: 'G2.agent/link1/DATA.1' } },
@@ -89,7 +89,7 @@ export const lesson: Lesson = {
       run: 'sliding',
       from: FIRST_ON_LINE,
       at: { kind: 'packetIn', entity: 'G2.agent/link1/DATA.6' },
-      text: 'Here the file has six packets. With a **window** of three, G2 sends three and then waits. Each ACK from G1 slides the window by one. After three, it covers packets 4, 5 and 6.',
+      text: 'Here a longer file takes six packets on the line. With a **window** of three, G2 sends three and then waits. Each ACK from G1 slides the window by one. After three, it covers packets 4, 5 and 6.',
       note: 'G2 must keep each packet until it is acknowledged, in case it has to be resent. The window limits how many such packets can be on their way at once. The packets are numbered, so that G1 can keep them in order and recognise duplicates. Stop-and-wait is simply a window of one.',
       show: { lanes: LINE.machines, messages: ['DATA*', 'ACK 1', 'ACK 2', 'ACK 3'] },
       ties: [
@@ -118,7 +118,7 @@ export const lesson: Lesson = {
     step('reboot', 'The price is state in the gateways', {
       from: { kind: 'packetFilled', entity: 'G1.*' },
       at: { kind: 'packetIn', entity: 'G1.proxy/link2/DATA.1' },
-      text: 'S has replied, but G2 reboots and loses the REPLY. It answers G1’s PROBE with RESET. G1 is set to retry, so it repeats the CALL. Each hop filters only its own duplicates.',
+      text: 'A reads a short file. S has replied, but G2 reboots and loses the REPLY. G1 checks on it with a PROBE, and gets RESET: the connection is gone. G1 repeats its CALL.',
       note: 'S recognises a duplicate by its sender and its request number. But S’s client is G2, not A, and the rebooted G2 has forgotten that it ever made this call. Guarantees for each hop do not add up to a guarantee from end to end. A safe retry would need an identifier that A chooses, that every gateway passes on, and that S remembers.',
       show: {
         lanes: ['G1', 'G2', 'S'],
@@ -183,7 +183,7 @@ export const lesson: Lesson = {
         answer('Twice: the request looks new', '=', 2),
       ],
       because:
-        'The rebooted G2 sends a new REQUEST, so S sees no duplicate. Here only reporting an error keeps the call to at most one execution.',
+        'The rebooted G2 sends a new REQUEST, so S sees no duplicate. For at most one execution, G1 must report an error instead of retrying.',
       reveal: {
         to: { ...EXECUTED, nth: 2 },
         ties: [{ sentence: 'The rebooted', at: { ...EXECUTED, nth: 2 }, highlight: ['execute'] }],
@@ -219,7 +219,7 @@ export const lesson: Lesson = {
     picture: BOTH_TRANSFERS,
     sources:
       'The scenario follows Mullender (1988) on protocol conversion. The gateways are written from memory of Amoeba’s wide-area gateways. Formats, timers and workloads are invented, and no published figure is reproduced. On the line, a short last packet carries the bytes that the header displaces.',
-    text: 'Throughput is at most one window per round trip. Through bridges, every packet waits for a round trip on the line; converting gateways send the file in one burst. But the gateways hold state that a crash destroys.',
+    text: 'Throughput is at most one window per round trip. Through bridges, every packet waits for a round trip on the line; converting gateways send a whole window at once. But the gateways hold state that a crash destroys.',
     today: 'Split TCP on satellite links, WAN accelerators and CDN edge servers.',
     omits:
       'The model has no congestion control or adaptive timeouts. Its gateways buffer a whole reply before forwarding it.',

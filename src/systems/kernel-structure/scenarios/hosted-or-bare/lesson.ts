@@ -47,13 +47,13 @@ export const lesson: Lesson = {
       at: DONE,
       figure: 'costs',
       show,
-      text: 'Every message is copied into a kernel and out again, usually through a pipe. It also costs two system calls and a context switch in Unix. This work (the first three bars) takes {metric:hostSharePercent@hosted} of the time.\n\nTwelve of the fourteen messages are local, and only serve the daemons. The two bars for messages show the rest of the time that all fourteen take.',
-      note: 'In this model, Unix charges 1.8 ms for each message: 1 ms for the context switch, 0.5 ms for the two copies, and 0.3 ms for the two system calls. Fourteen messages therefore cost 25.2 ms, none of which is spent on the file. No single step is very slow. The read is slow because it pays for the same steps fourteen times.',
+      text: 'Every message is copied into a kernel and out again, usually through a pipe. It also costs two system calls, and Unix adds 1 ms to its context switch. This work (the first three bars) takes {metric:hostSharePercent@hosted} of the time.\n\nTwelve of the fourteen messages are local, and only serve the daemons. The two bars for messages show what they would cost even without Unix.',
+      note: 'In this model, Unix charges 1.8 ms for each message: 1 ms extra for the context switch, 0.5 ms for the two copies, and 0.3 ms for the two system calls. Fourteen messages therefore cost 25.2 ms, none of which is spent on the file. No single step is very slow. The read is slow because it pays for the same steps fourteen times.',
     }),
     step.withoutButtons('bare', 'On bare hardware', {
       ...STRUCTURE,
       at: BEGUN,
-      text: 'A **microkernel** replaces Unix, and itself passes messages between machines. The network and the file service are no faster.',
+      text: 'A **microkernel** replaces Unix, and itself passes messages between machines. The network and the file service are no faster. On Unix, the read took {metric:invocationMs@hosted}.',
       note: 'A microkernel provides little more than processes, address spaces and messages. Files and other services are ordinary processes, as they were in the hosted system. The difference is that this kernel was designed for passing messages, so it sends a request straight to the other machine.\n\nThe two network messages take 0.7 ms each. With 1 ms in the file service, that makes 2.4 ms.',
       ask: 'bare',
     }),
@@ -90,14 +90,14 @@ export const lesson: Lesson = {
       ...STRUCTURE,
       run: 'micro-crash',
       at: DONE,
-      text: 'On a microkernel, each service has its own address space.\n\nThe same bug crashes only the file service.\n\nS’s kernel answers with an ERROR, and mail and print keep running. This is **fault isolation**.',
+      text: 'On a microkernel, each service has its own address space.\n\nThe same bug crashes only the file service.\n\nWhen the READ is resent, S’s kernel answers with an ERROR. Mail and print keep running. This is **fault isolation**.',
       note: 'The faulty code could damage only its own address space, so the kernel can discard that process and carry on. The service can then be started again without a reboot. Isolation does not hide the failure, however. This read still fails, and whatever the service kept only in memory is lost.',
       suggestions: [{ label: 'Put the file service in the kernel', set: { build: 'monolithic' } }],
       historyFrom: BEGUN,
       from: BEFORE_CRASH,
       ties: [
         { sentence: 'The same', at: AFTER_CRASH, highlight: ['file service'] },
-        { sentence: 'S’s kernel', at: DONE, highlight: ['mail', 'print'] },
+        { sentence: 'When the READ', at: DONE, highlight: ['mail', 'print'] },
       ],
       keywords: { crashes: 'file service', ERROR: 'ERROR' },
     }),
@@ -106,7 +106,7 @@ export const lesson: Lesson = {
     {
       id: 'bare',
       run: 'micro',
-      question: 'How long does the 30 ms read take now?',
+      question: 'How long does the same read take now?',
       metric: 'invocationMs',
       unit: 'ms',
       choices: [
@@ -114,7 +114,7 @@ export const lesson: Lesson = {
           'Almost as long',
           20.01,
           1000,
-          'The network and the file service were only a small part of the 30 ms; most of it was spent on relaying through Unix.',
+          'The network and the file service were only a small part of the time; most of it was spent on relaying through Unix.',
         ),
         answerBetween(
           'About half as long',
@@ -133,12 +133,12 @@ export const lesson: Lesson = {
         keywords: { READ: 'READ' },
       },
       because:
-        'The READ needs no daemons and no pipes.\n\nIt takes **{metric:invocationMs}**: 1 ms in the file service, and the rest for two network messages. Each includes a context switch, which takes a microkernel only 0.25 ms.',
+        'The READ needs no daemons and no pipes.\n\nIt takes **{metric:invocationMs}**: 1 ms in the file service, and the rest for two network messages. Each includes a context switch, which takes only 0.25 ms without Unix.',
     },
     {
       id: 'monolithic',
       run: 'mono-crash',
-      question: 'Mail and print never use it. Which of S’s services run afterwards?',
+      question: 'Mail and print never use the file service. Which of S’s services run afterwards?',
       metric: 'processesAlive',
       choices: [
         answer(

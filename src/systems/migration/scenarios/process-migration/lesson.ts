@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       from: heard(3),
       at: heard(6),
       show: ADDS,
-      text: 'The program has two processes: the counter serves C, and the worker computes. Both write to the same memory, drawn as blue cells. V calls them a **team**; today we would call them threads of one process. The whole team must move with its memory.',
+      text: 'The program has two processes: the counter serves C, and the worker computes. Both write to the same memory, drawn as blue cells. The V system calls the two processes a **team**; today we would call them threads of one process. The whole team must move with its memory.',
       ties: [{ sentence: 'Both write', at: heard(4), highlight: ['Old: Amount'] }],
       keywords: { cells: 'Old: Memory 1' },
       suggestions: [{ label: 'Double the address space', set: { addressSpaceKB: 512 } }],
@@ -104,7 +104,7 @@ export const lesson: Lesson = {
         ...ADDS,
         messages: ['freeze', 'PAGES', 'KERNEL STATE', 'TAKE OVER', 'resume', 'delete copy'],
       },
-      text: 'Old sends the last PAGES, and the kernel’s state of the processes. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy only when New confirms that it is RUNNING.',
+      text: 'Old sends the last PAGES, and the kernel’s state of the processes. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy when New confirms that it is RUNNING.',
       note: 'The order of these steps keeps two copies from running at once: Old freezes its copy before New may start. The kernel’s state includes the replies that it has stored to recognise duplicate requests. Without them, a request that C resends across the move could be counted twice.',
       highlight: ['TAKE OVER'],
       ties: [
@@ -128,11 +128,11 @@ export const lesson: Lesson = {
       from: MOVED,
       at: { kind: 'countHeard', after: MOVED },
       show: { ...ADDS, messages: ['freeze', 'resume', 'NEW LOCATION', 'ADD'] },
-      text: 'C sent an ADD during the freeze, and REPLY-PENDING told it to wait. New has since broadcast the NEW LOCATION. So C repeats its ADD there, and the count goes on from 39 to 40.',
+      text: 'C sent an ADD during the freeze, and REPLY-PENDING told it to wait. New has since broadcast the NEW LOCATION. When C next resends its ADD, it goes to New, and the count goes on from 39 to 40.',
       note: 'C addresses the program by its process identifier, and its kernel only caches where that process was last seen. If C misses the announcement, its kernel times out and searches by broadcast. Old could forward C’s requests instead, but the program would then depend on Old for as long as it ran. Such a tie to the former host is called a **residual dependency**.',
       ties: [
         {
-          sentence: 'So C',
+          sentence: 'When C',
           at: { kind: 'countHeard', after: MOVED },
           highlight: ['C: Last reply'],
         },
@@ -210,7 +210,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'crash',
-      question: 'New crashes while they are sent. Where does the program run afterwards?',
+      question: 'The machine New crashes during this copy. Where does the program run afterwards?',
       run: 'crash-frozen',
       reveal: {
         from: FROZEN,
@@ -303,7 +303,7 @@ export const lesson: Lesson = {
     },
     sources:
       'Teams follow descriptions of V; each program here is one team. Pre-copy follows Theimer, Lantz and Cheriton, “Preemptable Remote Execution Facilities for the V-System” (1985). The costs of copying kernel state are written from memory of the paper and not checked against it. The costs of copying pages are fitted.',
-    text: 'Pre-copy transfers more data in exchange for a short freeze. The source keeps its copy until the destination confirms, so a failed transfer can be aborted.',
+    text: 'Pre-copy transfers more data in exchange for a short freeze. Until the handover begins, the source can abort a failed transfer and resume its own copy.',
     today: 'Live migration of virtual machines in Xen, KVM and VMware.',
     omits:
       'The model has no devices, paging or post-copy migration. The workload is invented. The picture shows how many pages are dirty, but not which.',

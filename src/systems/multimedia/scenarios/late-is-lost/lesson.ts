@@ -57,7 +57,7 @@ export const lesson: Lesson = {
       from: { ms: 40 },
       at: { ms: 339 },
       show,
-      text: 'A camera sends a video frame every 40 ms. Each is buffered by the viewer, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is still on its way when it is due, and is missed. The same happens to #5, which needs 76 ms.',
+      text: 'A camera sends a video frame every 40 ms. The viewer decodes each in 10 ms. It is then buffered, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is still on its way when it is due, and is missed. The same happens to #5, which needs 76 ms.',
       suggestions: [{ label: 'Wait only 30 ms before playing', set: { playoutMs: 30 } }],
       ties: [
         { sentence: 'But the', at: due(2) },
@@ -122,7 +122,7 @@ export const lesson: Lesson = {
       from: { ms: 40 },
       at: SIX_PLAYED,
       show,
-      text: 'Every frame arrives promptly, but the decoder shares its processor with a compiler. The compiler is already running, and keeps the processor until its time slice ends, at about 210 ms. Only then can the decoder start. That is too late for three frames, which are missed.',
+      text: 'Back to the first video: every frame arrives promptly, but the decoder shares its processor with a compiler. The compiler is already running, and keeps the processor until its time slice ends, at about 210 ms. Only then can the decoder start, with the oldest frame. Three frames are missed.',
       highlight: ['missed'],
       suggestions: [{ label: 'Add a second processor', set: { processors: 2 } }],
       ties: [
@@ -161,10 +161,10 @@ export const lesson: Lesson = {
           1,
           'The later frames reach the viewer’s machine in time, but delivery in order may not hand them over before #4.',
         ),
-        answerBetween('#4 and later frames', 2, 30),
+        answerBetween('#4 and the next few', 2, 30),
       ],
       because:
-        'The frames behind #4 arrive, but are held back: **head-of-line blocking**. The packet is resent too late for #4, #5 and #6.',
+        'The frames behind #4 arrive, but are held back: **head-of-line blocking**. The packet is resent too late for #4, #5 and #6. Playing resumes with #7.',
       reveal: {
         to: SIX_PLAYED,
         highlight: ['resent'],

@@ -40,8 +40,8 @@ export const lesson: Lesson = {
       run: 'two',
       from: { ms: 0 },
       at: { ms: 305 },
-      text: 'The viewers V1 and V2 play films from the disk of the server F. While V1 plays block #1, the disk reads its next block. The **deadline** of that read is the moment when #1 runs out. Deadlines are one **period** apart, here 154 ms.',
-      note: 'Each viewer has two buffers: it plays from one while the other is filled. This is **double buffering**. The period is the time for which a block lasts, which is its size divided by the film’s bit rate. Here, 64 KB at 3.4 Mb/s last 154 ms. Reading a block early gains nothing, but reading it late freezes the film.',
+      text: 'The viewers V1 and V2 play films from the disk of the server F. While V1 plays block #1, the disk reads its next block. The **deadline** of that read is the moment when #1 runs out. Deadlines are one **period** apart, here 154 ms. Block #1 is due one period after its request.',
+      note: 'Each viewer has two buffers: it plays from one while the other is filled. This is **double buffering**. The period is the time for which a block lasts, which is its size divided by the film’s bit rate. Here, 64 KB at 3.4 Mb/s last 154 ms. A block is no better for being early, but a late one freezes the film.',
       ties: [
         { sentence: 'While V1', at: playing(1) },
         { sentence: 'The **deadline**', at: { ms: 270 }, highlight: ['V1 #2'] },
@@ -53,7 +53,7 @@ export const lesson: Lesson = {
       run: 'fifo',
       from: { ms: 0 },
       at: { ms: 420 },
-      text: 'Now the films have a lower bit rate, and the period is 218 ms. But a bulk reader, such as a backup, shares the disk. The disk serves its queue in order of arrival (**FIFO**). The viewers’ reads join the queue on the right. They are still waiting when they are due, so neither film can start.',
+      text: 'Now the films have a lower bit rate, and the period is 218 ms. But a bulk reader, such as a backup, shares the disk. The disk serves its queue in order of arrival (**FIFO**). The viewers’ reads join the back of the queue. They are still waiting when they are due, so neither film can start.',
       invariants: [],
       suggestions: [ELEVATOR, { label: 'Stop the bulk reader', set: { bulk: 'off' } }],
       ties: [
@@ -66,9 +66,9 @@ export const lesson: Lesson = {
       run: 'edf-queue',
       from: { ms: 40 },
       at: { ms: 143 },
-      text: '**Earliest deadline first** (EDF) serves the most urgent request. Here V1’s request arrives last, but is due first: at 266 ms, against V2’s 286 ms. So it overtakes V2’s, and all the bulk reads, which have no deadline.',
+      text: '**Earliest deadline first** (EDF) serves the most urgent request. This time V2 starts 20 ms later, and V1’s request is delayed. It arrives last, but is due first: at 266 ms, against V2’s 286 ms. So it overtakes V2’s, and all the bulk reads, which have no deadline.',
       ties: [
-        { sentence: 'Here V1’s', at: { ms: 85 }, highlight: ['F: V1'] },
+        { sentence: 'It arrives', at: { ms: 85 }, highlight: ['F: V1'] },
         { sentence: 'So it', at: { kind: 'filmReadBegan', nth: 3 }, highlight: ['F: reading'] },
       ],
       keywords: { due: 'V1 #1 due' },
@@ -88,7 +88,7 @@ export const lesson: Lesson = {
     step.withoutButtons('ask-overload', 'Is EDF enough?', {
       from: { ms: 150 },
       at: { ms: 355 },
-      text: 'Four viewers each need a block every 154 ms, and a read takes about 48 ms.',
+      text: 'F accepts four viewers. Each needs a block every 154 ms, and a read takes about 48 ms.',
       note: 'Four reads need about 4 × 48 = 192 ms, and a period has only 154 ms. The order of the reads cannot create the missing time. EDF even spreads the damage: a read that is already late has the earliest deadline, so it goes first and makes the next one late too. This is called the **domino effect**.',
       ask: 'overload',
     }),
@@ -98,21 +98,21 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 340 },
       figure: 'budget',
-      text: '**Admission control** accepts a stream only if all reads fit in one period. For each stream, F reserves a worst-case read of 63 ms. The first gets 7 ms more, for the network. These slower films have a period of 350 ms, so all four fit.',
+      text: '**Admission control** accepts a stream only if all reads fit in one period. For each stream, F reserves a worst-case read of 63 ms. The first gets 7 ms more, for the network. Films of only 1.5 Mb/s have a period of 350 ms, so all four fit.',
       highlight: ['period*'],
       suggestions: [{ label: 'Let six viewers ask', set: { streams: 6 } }],
       invariants: ['reservation-fits'],
       ties: [
         { sentence: 'For each', at: { kind: 'filmAdmitted' } },
-        { sentence: 'These slower', at: { kind: 'filmAdmitted', nth: 4 } },
+        { sentence: 'Films of', at: { kind: 'filmAdmitted', nth: 4 } },
       ],
       keywords: { period: 'period*' },
     }),
     step('ask-admitted', 'How many streams fit?', {
       at: { ms: 20 },
       figure: 'budget',
-      text: 'The faster films have a period of only 154 ms.',
-      note: 'Two streams reserve 7 + 2 × 63 = 133 ms, and a third would bring that to 196 ms, which exceeds the period. A read’s time depends on how far the arm must move and how long it waits for the disk to turn. The server cannot know that when it admits a stream. Admitting by the average would serve more viewers, but a few slow reads in a row could then freeze a film.',
+      text: 'Films of 3.4 Mb/s have a period of only 154 ms.',
+      note: 'Two streams reserve 7 + 2 × 63 = 133 ms, and a third would bring that to 196 ms, which exceeds the period. A read’s time depends on how far the arm must move and how long it waits for the disk to turn. The server cannot know that when it admits a stream. Admitting by the average would serve more viewers, but a few slow reads in a row could then freeze a film.\n\nWith a bulk reader, F also reserves one read for it, because an urgent read may have to wait for one that has begun.',
       ask: 'admitted',
       suggestions: [LARGER_BLOCKS],
       keywords: { period: 'period*' },
@@ -122,7 +122,7 @@ export const lesson: Lesson = {
     {
       id: 'overload',
       run: 'overload',
-      question: 'The disk uses EDF and has no other work. Whose film will freeze?',
+      question: 'The disk uses EDF and has no other work. Whose film, if any, will freeze?',
       metric: 'streamsGlitched',
       choices: [
         answer(
@@ -168,7 +168,7 @@ export const lesson: Lesson = {
           'Four viewers',
           '=',
           4,
-          'Four fitted into the longer period of the slower films, but a read takes just as long when the period is shorter.',
+          'Four fitted into the longer period of the lower bit rate, but a read takes just as long when the period is shorter.',
         ),
       ],
       because:

@@ -38,7 +38,7 @@ export const lesson: Lesson = {
       run: 'flag',
       from: START,
       at: stored(1),
-      text: 'In the **MSI** protocol, each copy has a state. CPU 2 reads x with a bus read, BusRd, and its copy is **Shared** (S). To write, CPU 1 asks for the only copy, with BusRdX. Cache 2 **snoops** on the bus, and marks its copy **Invalid** (I). Cache 1’s copy is **Modified** (M).',
+      text: 'In the **MSI** protocol, each copy has a state. CPU 2 reads x with a bus read, BusRd, and its copy is **Shared** (S). To write, CPU 1 asks for an exclusive copy, with BusRdX. Cache 2 **snoops** on the bus, and marks its copy **Invalid** (I). Cache 1’s copy is **Modified** (M).',
       note: 'Snooping works because there is one bus: every cache sees every transaction, and all see them in the same order. The writer therefore need not know who has copies. Why invalidate them, and not send them the new value? After one invalidation, the writer can write again and again without using the bus. Updating the copies would cost a transaction for every write.',
       ties: [
         { sentence: 'CPU 2 reads', at: loaded(1) },
@@ -89,7 +89,7 @@ export const lesson: Lesson = {
       at: stored(4),
       figure: 'states',
       show,
-      text: 'A copy can move up when its own CPU reads or writes. It can move down when its cache sees another’s transaction on the bus. Under false sharing, the two caches swap Modified and Invalid at every write.',
+      text: 'The upward arrows are reads and writes by the cache’s own CPU. The downward arrows are transactions that it sees from another cache. Under false sharing, the two caches swap Modified and Invalid at every write.',
       note: 'The states keep one rule: a line has either a single Modified copy, or any number of Shared ones.\n\nA read of an Invalid copy sends BusRd. A write sends BusRdX from Invalid, or BusUpgr from Shared. A cache that sees another’s BusRdX or BusUpgr invalidates its copy. A Modified copy is flushed when another cache asks for the line.',
       ties: [{ sentence: 'Under false', at: stored(3) }],
     }),
@@ -154,7 +154,7 @@ export const lesson: Lesson = {
         answerBetween('One for each CPU', 3, 4),
       ],
       because:
-        'Each CPU upgrades its line to Modified once. No other cache wants that line, so every later write is a hit.',
+        'Each CPU sends one BusUpgr, at its first write. No other cache wants that line, so every later write is a hit.',
       reveal: {
         to: stored(-1),
         ties: [

@@ -33,7 +33,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 94.5 },
       text: 'Every record passes through four **stages**, each on its own processor: read, format, check and print. Each takes 10 ms. While record #1 moves on, read starts on #2. Once the **pipeline** is full, all four work at once. The gaps are spent on the messages that pass the records on.',
-      note: 'A pipeline does not shorten the **latency** of one record, which still needs 40 ms of work. It raises the **throughput**, the number of records per second. If messages were free, these ten records would take 130 ms instead of 400 ms. In general, n records pass through k stages of time t each in (n + k − 1) × t, so the speedup approaches k only if n is much larger than k.',
+      note: 'A pipeline does not shorten the **latency** of one record, which still needs 40 ms of work. It raises the **throughput**, the number of records per second. One processor would need 400 ms for these ten records. The pipeline needs {metric:makespanMs@balanced}, or 130 ms if messages were free. In general, n records pass through k stages of time t each in (n + k − 1) × t, so the speedup approaches k only if n is much larger than k.',
       ...STAGES,
       highlight: ['#1'],
       suggestions: [
@@ -51,7 +51,7 @@ export const lesson: Lesson = {
       from: { ms: 10 },
       at: { ms: 87 },
       ...STAGES,
-      text: 'Now format needs 30 ms for each record. The records from read pile up in its buffer. Check and print are mostly idle. This **bottleneck** sets the throughput of the whole pipeline.',
+      text: 'Now format needs 30 ms for each record. The records from read pile up in its buffer. Check and print are mostly idle. Format is the **bottleneck**: it sets the throughput of the whole pipeline.',
       ties: [
         { sentence: 'The records', at: { ms: 35 }, highlight: ['B: records'] },
         { sentence: 'Check and', at: taken('check', 2) },
@@ -62,7 +62,7 @@ export const lesson: Lesson = {
       aliases: ['first-direct', 'waits-for-format'],
       run: 'short',
       at: { ms: 129.9 },
-      text: 'Format’s **bounded buffer**, on machine B, holds four records and is full. B delays its acknowledgement of #8, so the read stage is blocked. It can go on only when format takes a record from the buffer. This **backpressure** slows it to format’s pace.',
+      text: 'Format’s **bounded buffer**, on machine B, holds four records and is full. B delays each acknowledgement, so the read stage is blocked. It can go on only when format takes a record from the buffer. This **backpressure** slows it to format’s pace.',
       note: 'Why bound the buffer at all? The read stage can produce about three records for each one that format consumes. With a long input, an unbounded buffer would therefore grow until memory ran out, and the output would come no sooner. Withholding the acknowledgement needs no extra message and no knowledge of the other stages’ speeds.',
       ...STAGES,
       highlight: ['B: Buffer'],
@@ -88,7 +88,7 @@ export const lesson: Lesson = {
       run: 'usual',
       from: { ms: 130 },
       at: PRINTED,
-      text: 'Over 100 records, format works three times as long as any other stage. One processor would do the total work in sequence, so the **speedup** is about total work ÷ elapsed time. It approaches four only if the stages are balanced and messages take little time.',
+      text: 'Over 100 records, format works three times as long as any other stage. One processor would need 6 s for all the work. The pipeline needs 3.3 s, which is a **speedup** of only 1.8. The speedup approaches four only if the stages are balanced and messages take little time.',
       note: 'Each record needs 10 + 30 + 10 + 10 = 60 ms of work, and format can deliver at best one record every 30 ms. So the speedup cannot exceed 60 ÷ 30 = 2, although there are four processors. The time for messages lowers it a little further.',
       figures: ['work'],
       show: { cards: false },
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       aliases: ['restart', 'gone', 'unheard', 'severed', 'silent', 'cut', 'short'],
       from: { ms: 1496 },
       at: { ms: 1499 },
-      text: 'Machine C runs the check stage. It acknowledges record #45, and then reboots while it is checking that record.',
+      text: 'The stages have their earlier speeds again. Machine C runs check. It acknowledges record #45, and then reboots while it is checking that record.',
       note: 'An acknowledgement covers one hop: it says that the next machine has the record in memory, not that the record has been printed. Only the two ends can tell whether the whole job was done. To detect the loss, print could check the records’ numbers. To repair it, the source would have to keep each record until print had confirmed it.',
       ...STAGES,
       highlight: ['check: #45'],
@@ -117,7 +117,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'makespan',
-      question: 'How long do they take now?',
+      question: 'How long do the 100 records take now?',
       run: 'faster',
       unit: 'ms',
       reveal: {

@@ -34,7 +34,7 @@ export const lesson: Lesson = {
       run: 'flood',
       from: START,
       at: END,
-      text: 'G1 has a packet for the seven other gateways. With **flooding**, each copies it to all its other lines, so copies circle every loop. Even with a limit of five hops, {metric:transmissions} are sent, and each gateway gets the packet many times.',
+      text: 'G1 has a packet for the seven other gateways. With **flooding**, each gateway forwards it on all its other lines, so it circles every loop. Even with a limit of five hops, {metric:transmissions} copies are sent, and each gateway gets the packet many times.',
       ...MESH,
       ties: [
         { sentence: 'With', at: delivered(2) },
@@ -80,9 +80,9 @@ export const lesson: Lesson = {
       run: 'extended',
       from: START,
       at: SETTLED,
-      text: 'Routing updates also tell a gateway which neighbours use it as their next hop. The **extended** algorithm forwards only to those.\n\nThe copies then follow a **spanning tree**: {metric:transmissions} instead of {metric:transmissions@basic}, one for each receiver.',
+      text: 'Routing updates also tell a gateway which neighbours use it as their next hop. The **extended** algorithm forwards only to those.\n\nOnly the lines of the **spanning tree** now carry a copy: {metric:transmissions} copies instead of {metric:transmissions@basic}, one for each receiver.',
       ...MESH,
-      ties: [{ sentence: 'The copies', at: delivered(7) }],
+      ties: [{ sentence: 'Only the lines', at: delivered(7) }],
       suggestions: [CUT],
     }),
     step('ask-stale', 'What if a table is stale?', {
@@ -155,7 +155,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'G4, G6 and G8 each get a copy on another line, and discard it. The copy that they would accept never comes.',
+        'G4, G6 and G8 each get a copy on another line, and discard it. G2’s copy for G4 is lost on the cut line.',
       reveal: {
         to: SETTLED,
         ties: [{ sentence: 'G4, G6', at: { kind: 'pupDiscarded', nth: -1 } }],
@@ -184,7 +184,7 @@ export const lesson: Lesson = {
     outcome('One packet per destination', {
       when: [is('algorithm', 'separate'), ALL_ONCE],
       ...RESULT,
-      text: 'The same data crosses the lines near G1 several times, which makes **{metric:transmissions}** copies in all.',
+      text: 'That takes **{metric:transmissions}** copies in all. The same data crosses the lines near G1 several times, so the packets queue there.',
     }),
     outcome('The reverse path is not always the shortest', {
       when: [is('algorithm', 'basic'), is('topology', 'mesh'), is('costs', 'asymmetric'), ALL_ONCE],

@@ -20,7 +20,7 @@ export const notes: Notes = {
     {
       question: 'Why not send a separate packet to each gateway?',
       answer:
-        'The source would need a list of all the gateways, and the same data would cross the lines near it again and again. Those packets queue behind one another. In this network, the broadcast then takes about 84 ms instead of {metric:broadcastMs@basic}.',
+        'The source would need a list of all the gateways, and the same data would cross the lines near it again and again. In this small network, that makes about as many copies as the basic algorithm, but they queue behind one another. The broadcast then takes about 84 ms instead of {metric:broadcastMs@basic}.',
       step: 'discard',
       suggestion: { label: 'Send one packet per gateway', set: { algorithm: 'separate' } },
       facts: [metricIs('broadcastMs', '>', 83), metricIs('broadcastMs', '<', 85)],

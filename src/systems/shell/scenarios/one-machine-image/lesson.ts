@@ -95,12 +95,12 @@ export const lesson: Lesson = {
       keywords: { 'NO FILE': 'NO FILE', LOCATE: 'LOCATE' },
       suggestions: [crashOf('Crash F2 after the move', 'F2')],
     }),
-    step('end', 'The hinted server crashes', {
+    step('end', 'A server in the hint crashes', {
       historyFrom: { ms: 1990 },
       from: { ms: 3900 },
       at: READING_AGAIN,
       show: READS,
-      text: 'Now three servers have copies. A read needs any two, a **majority**. So far W has used F1 and F2.',
+      text: 'We start again, with copies on three servers. A read needs any two, a **majority**. So far W has read from F1 and F2.',
       note: 'Why two servers, and not just one? A write also needs only two of the three, so that it can succeed while one is down. One copy may therefore be out of date. Any two servers include at least one that took part in the last write, and the version numbers show which copy is the newest.',
       highlight: ['W: Hint'],
       ask: 'dead-hint',

@@ -64,7 +64,7 @@ export const lesson: Lesson = {
       from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
       at: { kind: 'forgotten' },
       when: [ON_TOUR],
-      text: 'W1 saves a note, and asks the file servers to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT tells them to keep the note. Such an all-or-nothing change is a **transaction**, here T1, and these rounds are **two-phase commit**.',
+      text: 'W1 has sent a note to the file servers, and asks them to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT tells them to keep the note. Such an all-or-nothing change is a **transaction**, here T1, and these rounds are **two-phase commit**.',
       note: 'If W1 simply sent the note to each server, a crash halfway could leave a change that some readers see and others do not. So the servers first put the change on their disks without showing it. Their YES is a promise to keep it if W1 says so. Only when all who take part have promised may W1 decide to commit. A server is **in doubt** between its promise and the decision, and keeps the file locked.',
       ties: [
         { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
@@ -146,7 +146,7 @@ export const lesson: Lesson = {
       from: REBOOT,
       at: CAUGHT_UP,
       when: REPLICATED,
-      text: 'F1 reboots, and fetches each file that it missed from another server. Now all the disks agree again.\n\nYour turn: in the terminals, type **touch scan.c; make** on W1, and then **crash F2** on W2.',
+      text: 'F1 reboots, and copies the files that it lacks from the other servers. Now all the disks agree again.\n\nYour turn: in the terminals, type **touch scan.c; make** on W1, and then **crash F2** on W2.',
       note: 'Reads would be correct even if F1 stayed behind, because every majority includes F2 or F3. But the new files would have only two copies, so the loss of one more disk would leave just one. Catching up restores the third copy.',
       ties: [{ sentence: 'Now all', at: CAUGHT_UP, highlight: ['F1'] }],
       show: { lanes: ['F*'], messages: ['FETCH*'] },
@@ -176,7 +176,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'F1 does not answer, so P1 writes main.o to F2 and F3, a **majority**. W1 coordinates the transaction, and asks these two to PREPARE. Both say YES, and F1 is not needed. So W1 sends COMMIT.',
+        'P1 has timed out on F1, so it writes main.o to F2 and F3, a **majority**. W1 coordinates the transaction, and asks these two to PREPARE. Both say YES, and F1 is not needed. So W1 sends COMMIT.',
       reveal: {
         from: PROPOSED,
         to: FIRST_RESULT_SAVED,
@@ -207,7 +207,7 @@ export const lesson: Lesson = {
     },
     sources:
       'The structure is the typical system of Mullender’s 1988 survey, and the kernel follows V. The shell, the file servers and their costs are our own design, and are not fitted to measurements.',
-    text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash, as the picture shows for main.o.',
+    text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash. The picture shows main.o being committed.',
     today: 'Cluster schedulers, remote build farms and replicated databases.',
     omits: 'Users, permissions and program loading. The compiler only writes a checksum.',
     next: 'one-machine-image',

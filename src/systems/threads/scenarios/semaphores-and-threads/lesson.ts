@@ -23,7 +23,7 @@ export const lesson: Lesson = {
     }),
   ],
   story: [
-    step('problem', 'A blocked server is an idle server', {
+    step('problem', 'A waiting server is an idle server', {
       ...CHART,
       run: 'single',
       from: { ms: 0 },
@@ -43,7 +43,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: DONE,
       compare: { run: 'three', at: DONE, place: 'below', from: { ms: 0 } },
-      text: 'With three **threads**, a disk read blocks only the thread that asked for it. The others use the processor and the other disks meanwhile.\n\nThroughput rises from {metric:requestsPerSecond@single} to {metric:requestsPerSecond@three}.',
+      text: 'With three **threads**, a disk read stops only the thread that asked for it. The others use the processor and the other disks meanwhile.\n\nThroughput rises from {metric:requestsPerSecond@single} to {metric:requestsPerSecond@three}.',
       note: 'Why threads, and not three server processes? Threads share one address space, so a block that one has cached is there for all. A single thread could also overlap the reads, by starting each without waiting. But it would then have to record by hand how far each request had got. With threads, each request’s progress is simply its thread’s stack, and the code stays sequential.',
       ties: [{ sentence: 'Throughput', at: DONE }],
     }),
@@ -51,7 +51,7 @@ export const lesson: Lesson = {
       ...SECTION,
       from: { ms: 22 },
       at: { ms: 23.17 },
-      text: 'Now two threads take turns of 1 ms. Thread 1 picks slot 0 for block b1. It is preempted before it can fill the slot and advance the shared index, “next”.',
+      text: 'Now two threads serve two clients, in turns of 1 ms. Thread 1 picks slot 0 for block b1. It is preempted before it can fill the slot and advance the shared index, “next”.',
       note: 'The update consists of several steps: read the index, fill that slot, and advance the index. It is correct only if no other update comes in between. The timer can preempt a thread between any two instructions, so the result depends on timing that the program does not control. Such an error may appear once in thousands of runs.',
       highlight: ['preempted'],
       ask: 'race',
@@ -64,7 +64,7 @@ export const lesson: Lesson = {
       run: 'mutex',
       from: { ms: 22 },
       at: { ms: 23.6 },
-      text: 'A **semaphore**, mutex, now guards this **critical section**. It is a count: **P** lowers it, or blocks if it is 0. Thread 1 lowers mutex from 1 to 0, and is preempted as before. Thread 2 finds 0, so its P blocks.',
+      text: 'Only one thread at a time may run this **critical section**. A **semaphore** named mutex guards it. It is a count: **P** lowers it, or blocks if it is 0. Thread 1 lowers mutex from 1 to 0, and is preempted as before. Thread 2 finds 0, so its P blocks.',
       note: 'Why not use an ordinary variable as a “busy” flag? Testing it and setting it are again two steps, so two threads could both find it clear. The kernel makes P **atomic**: nothing comes between its test and its change of the count. A blocked thread also gives up the processor, so the thread that holds the semaphore can finish.',
       invariants: ['mutual-exclusion'],
       ties: [
@@ -125,12 +125,12 @@ export const lesson: Lesson = {
         to: FILLED,
         ties: [
           { sentence: 'Thread 2 also', at: { kind: 'slotChosen', nth: 2 } },
-          { sentence: 'It overwrites', at: FILLED, highlight: ['overwrites*', '* lost)'] },
+          { sentence: 'Thread 1 then', at: FILLED, highlight: ['overwrites*', '* lost)'] },
         ],
         keywords: { overwrites: 'overwrites*' },
       },
       because:
-        'Thread 2 also picks slot 0. It overwrites b1. This **race condition** needs no second processor.',
+        'Thread 2 also picks slot 0. Thread 1 then stores b1, and thread 2 overwrites it. This **race condition** needs no second processor.',
     },
     {
       id: 'forgotten',
@@ -141,7 +141,7 @@ export const lesson: Lesson = {
       choices: [
         answer('None of them', '=', 0),
         answerBetween(
-          'Only thread 1’s',
+          'Only those that thread 1 serves',
           1,
           4,
           'A semaphore is only a count, and does not remember which thread lowered it, so thread 1 has no special right.',
