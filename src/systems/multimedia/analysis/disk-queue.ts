@@ -96,9 +96,10 @@ function describeStage(lesson: Lesson, states: readonly State[]): void {
       ? BULK_DEPTH + viewers.length
       : viewers.length
   const width = 90 + 46 * room
-  // The network is a ring, so the stage has no cable.
+  // The network is a ring, so the stage names it and draws no cable.
   lesson.stage({
     layout: 'graph',
+    namesNetwork: true,
     share: 0.36,
     machines: [
       {
