@@ -14,7 +14,7 @@ const ROWS = 6
 /** A shorter playout delay is drawn on the same axis as this one. */
 const USUAL_DELAY_NS = 100e6
 /** Shorter waits are not drawn. */
-const SHORT_NS = 12e6
+const SHORT_NS = 2e6
 
 interface Frame {
   readonly index: number

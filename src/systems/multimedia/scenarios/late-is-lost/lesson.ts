@@ -57,7 +57,7 @@ export const lesson: Lesson = {
       from: { ms: 40 },
       at: { ms: 339 },
       show,
-      text: 'A camera sends a video frame every 40 ms. The viewer decodes each in 10 ms. It is then buffered, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is still on its way when it is due, and is missed. The same happens to #5, which needs 76 ms.',
+      text: 'A camera sends a video frame every 40 ms. The viewer decodes each in 10 ms (white). It is then buffered, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is still on its way when it is due, and is missed. The same happens to #5, which needs 76 ms.',
       suggestions: [{ label: 'Wait only 30 ms before playing', set: { playoutMs: 30 } }],
       ties: [
         { sentence: 'But the', at: due(2) },
