@@ -8,7 +8,13 @@ import {
 } from '../../../analysis/api.ts'
 import { transportStyle } from '../../rpc/analysis/calls.ts'
 import { describeWork } from './capabilities-work.ts'
-import { addCapabilityFigures, checkOf, presentationsOf, rightsOf } from './capability-figures.ts'
+import {
+  addCapabilityFigures,
+  checkOf,
+  presentationsOf,
+  rightsOf,
+  secretOf,
+} from './capability-figures.ts'
 
 const ROLES = { server: 'server', owner: 'owner', friend: 'friend', intruder: 'attacker' }
 
@@ -66,7 +72,7 @@ function describeStageState(lesson: Lesson): void {
         record,
         record.host,
         'Secret',
-        [{ text: `secret R: ${checkOf(record)}`, tone: 'group' }],
+        [{ text: `secret R: ${secretOf(lesson, record)}`, tone: 'group' }],
         { stageOnly: true },
       )
   for (const [i, { index, host, object }] of lesson.records('objectStored').entries()) {
@@ -89,7 +95,8 @@ export function describeLesson(lesson: Lesson): void {
     lesson.row(record, record.host, 'Rights given', chips)
   }
   for (const record of lesson.records('capabilityIssued'))
-    if (rightsOf(record) === 'all') lesson.row(record, record.host, 'Secret R', [checkOf(record)])
+    if (rightsOf(record) === 'all')
+      lesson.row(record, record.host, 'Secret R', [secretOf(lesson, record)])
   for (const record of lesson.records('objectStored'))
     lesson.row(record, record.host, `File ${record.object}`, [String(record.value)])
   for (const record of lesson.records('attackTried'))

@@ -1,6 +1,6 @@
 /** A capability's fields, how the server computes its check, and the F-boxes. */
 import type { Edge, Figure, Layer, Lesson, Tone } from '../../../analysis/api.ts'
-import { hostName } from '../../../analysis/api.ts'
+import { argumentsOf, hostName } from '../../../analysis/api.ts'
 
 const RIGHTS: Readonly<Record<string, string>> = { ff: 'all', '01': 'read', '03': 'read, write' }
 const BITS = [48, 24, 8, 48]
@@ -14,6 +14,14 @@ export const rightsOf = ({ capability }: WithCapability): string =>
 
 export const checkOf = ({ capability }: WithCapability): string =>
   shortened(capability.split(' ')[3])
+
+/** The secret R, as far as the owner's check reveals it: a shortened check holds only the end of R. */
+export function secretOf(lesson: Lesson, owner: WithCapability): string {
+  const isShortened = lesson
+    .processes('capability-server')
+    .some((server) => Number(argumentsOf(lesson, server).checkBits) < 48)
+  return isShortened ? `…${owner.capability.split(' ')[3]?.slice(-2)}` : checkOf(owner)
+}
 
 function fieldsOf(record: WithCapability): Layer[] {
   const [port, object] = record.capability.split(' ')
@@ -120,7 +128,7 @@ function addCheckFigure(lesson: Lesson): void {
     const isOwners = rightsOf(record) === 'all'
     const secret: Layer = {
       label: 'secret R',
-      note: checkOf(owner),
+      note: secretOf(lesson, owner),
       tone: 'group',
       machine: record.host,
     }
@@ -214,7 +222,7 @@ function addTapFigure(lesson: Lesson): void {
         ...(copy ? [{ label: `${copy.host}’s copy`, boxes: holding('copy', 'loss') }] : []),
         {
           label: `Server ${secret.host}`,
-          boxes: [{ label: 'secret R', note: checkOf(secret), tone: 'group' }],
+          boxes: [{ label: 'secret R', note: secretOf(lesson, secret), tone: 'group' }],
         },
       ],
       arrows: restricted

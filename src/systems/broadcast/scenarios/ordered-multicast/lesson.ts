@@ -62,7 +62,7 @@ export const lesson: Lesson = {
       run: 'ordered',
       from: START,
       at: { ms: 21.55 },
-      text: 'Now nobody multicasts directly. Each sender sends a REQUEST to R1, the **sequencer**. R1 gives each request the next **sequence number**. B1 has arrived before A1, so it becomes #1.',
+      text: 'Now nobody multicasts directly. Each sender sends a REQUEST to R1, the **sequencer**. R1 gives each request the next **sequence number**. B1 has arrived before A1, so it becomes #1, and R1 itself delivers it at once.',
       show: only('REQUEST *', 'DATA *'),
       highlight: ['sequencer'],
       ties: [{ sentence: 'R1 gives', at: { kind: 'numbered' } }],
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
       run: 'crash',
       from: SUSPECTED,
       at: LAST_DELIVERY,
-      text: 'How did R3 take over? R2 and R3 suspect the silent R1, and both INVITE the others. R4 answers both, but R2 gives way to the higher-numbered R3, which gets a VOTE from a majority. R3 announces the **new view**, the list of members, and goes on numbering.',
+      text: 'How did R3 take over? R2 and R3 suspect the silent R1, and both INVITE the others. R4 answers both, but R2 gives way to the higher-numbered R3, which with its own VOTE has three of four, a majority. R3 announces the **new view**, the list of members, and goes on numbering.',
       note: 'The others cannot tell whether R1 has crashed or is only cut off. If any set of members could form a view, both sides of a partition could elect a sequencer and give the same number to different messages. At most one side can hold a majority.\n\nThe new sequencer continues from the most complete history among its voters, so it keeps the numbers that they have already used.',
       show: only(...ELECTION),
       ties: [
@@ -189,7 +189,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The number shows R4 a **gap**, so #2 waits in its **hold-back queue**. R4 asks for #1 with a negative acknowledgement (NACK). Without loss, nobody acknowledges.',
+        'The number shows R4 a **gap**, so #2 waits in its **hold-back queue**. R4 asks for #1 with a negative acknowledgement (NACK). No message is acknowledged on its own.',
       reveal: {
         historyFrom: { kind: 'numbered' },
         from: { ms: 22.69 },
@@ -206,7 +206,7 @@ export const lesson: Lesson = {
       metric: 'messagesLost',
       choices: [
         answer(
-          'C1, after a NACK',
+          'C1, after a NACK, and then B2',
           '=',
           0,
           'A NACK helps only if some member still has the message, and the only copy of C1 was on R1.',

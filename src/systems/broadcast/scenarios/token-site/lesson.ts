@@ -43,7 +43,7 @@ export const lesson: Lesson = {
       historyFrom: sent('R2'),
       from: { ms: 21 },
       at: { ms: 25 },
-      text: 'R1 broadcasts one ACK. It acknowledges B1, and gives it the **sequence number** #1. So every site puts B1 in the first cell of its **history**. The same ACK passes the token to the next site, R2. Only R2’s cell is solid so far.',
+      text: 'R1 broadcasts one ACK. It acknowledges B1, and gives it the **sequence number** #1. So every site puts B1 in the first cell of its **history**. The same ACK passes the token to the next site, R2.',
       note: 'The ACK tells the sender that it may stop retransmitting. It tells every other site where B1 belongs in the order, and that B1 exists at all.\n\nOnly the site with the token may assign a number, so two messages cannot get the same one. Unlike the token of a token ring, it is not a permission to send: any site may broadcast at any time.',
       show: only('DATA *', 'ACK *'),
       ties: [
@@ -58,12 +58,12 @@ export const lesson: Lesson = {
       historyFrom: sent('R2'),
       from: { ms: 21.3 },
       at: { kind: 'logged', nth: 4 },
-      text: 'So that a message survives L crashes, a site **delivers** it only when it knows that L+1 token sites have it. Its cell then turns solid. Here L is 1. R2 may take the token only if it has B1, so R1 and R2 make two. Its next ACK would tell the others. In this run the next message is a second away, so it sends CONFIRM.',
+      text: 'So that a message survives L crashes, a site **delivers** it only when it knows that L+1 token sites have it. Its cell then turns solid. We replay B1 with L = 1, and less traffic. R2 may take the token only if it has B1, which proves a second copy. R2’s next ACK would tell the others. No message comes within 20 ms, so R2 sends CONFIRM instead.',
       note: 'Here R2 happens to be B1’s sender too, but the rule does not rely on that. A site may take the token only if it has every message that has been numbered so far, and it must first fetch any that it lacks.\n\nTaking the token thus acknowledges the whole history. After L passes, L + 1 different sites have the message, so L crashes leave at least one copy.',
       show: only('DATA *', 'ACK *', 'CONFIRM'),
       ties: [
         { sentence: 'R2 may', at: { kind: 'logged' }, highlight: ['R2: B1'] },
-        { sentence: 'Its next', at: { kind: 'logged', nth: 4 }, highlight: ['B1'] },
+        { sentence: 'R2’s next', at: { kind: 'logged', nth: 4 }, highlight: ['B1'] },
       ],
       keywords: { token: 'token', ACK: 'ACK *', CONFIRM: 'CONFIRM' },
       invariants: ['held-by-resilience'],
@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       run: 'short-crash',
       from: { kind: 'suspected' },
       at: { ms: 576 },
-      text: 'R2 gives up waiting, and invites the others to a **reformation**. Each JOIN tells it how long that site’s history is. Three sites of four are a majority, so R2 announces a ring without R1. No history is longer than its own, so R2 makes a new token. The ACKs for B1 and C1 pass it on to R4.',
+      text: 'R2 gives up waiting, and invites the others to a **reformation**. Each JOIN tells it how long that site’s history is. Three sites of four are a majority, so R2 announces a ring without R1. No history is longer than its own, so R2 makes a new token. The ACKs for B1 and another waiting message, C1, pass it on to R4.',
       note: 'The new ring must continue from the longest history among its members. A shorter one might lack a message that some site has already delivered, and its number would then be given to another message.\n\nThe ring needs every site to take its turn, so the crash of any site forces a reformation, even if it did not hold the token.',
       show: only('REFORM', 'JOIN', 'NEW-LIST', 'ACK *'),
       ties: [
@@ -151,7 +151,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'Each ACK passes the token on, and the next ACK confirms that the token arrived. That makes two frames, DATA and ACK, for any number of sites. Only an idle token site needs a third frame to confirm.',
+        'Each ACK passes the token on, and the next ACK confirms that the token arrived. That makes two frames, DATA and ACK, for any number of sites: each fan of arrows is one broadcast frame. Only an idle token site needs a third frame to confirm.',
       reveal: {
         historyFrom: sent('R4'),
         from: { ms: 41 },
@@ -237,7 +237,7 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'The sequencer’s role rotates',
-    text: 'As the token goes round the ring, one ACK confirms a message, gives it its place in the total order and proves that one more site holds the history. A larger L delays delivery, but adds no frames under load.',
+    text: 'As the token goes round the ring, one ACK acknowledges a message, gives it its place in the total order and proves that one more site holds the history. A larger L delays delivery, but adds no frames under load.',
     picture: {
       run: 'clean',
       from: sent('R2'),

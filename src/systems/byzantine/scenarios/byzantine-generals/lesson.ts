@@ -137,7 +137,7 @@ export const lesson: Lesson = {
       ...ORDERS,
       figures: ['two-lieutenants'],
       text: 'Here is run 2 again. Validity in run 1 forces G2 to attack, and validity in run 3 forces G3 to retreat.\n\nBoth are loyal, so agreement is violated. Every rule fails in at least one of the three runs.',
-      note: 'A general can decide only from the messages that it receives, so it must act alike in two runs that look alike to it.\n\nThe bound for m traitors follows from this case. If 3m generals could tolerate m traitors, three generals could each play the parts of m of them. One traitor among the three would control only m parts, so the three would have a solution, which is impossible.',
+      note: 'A general can decide only from the messages that it receives, so it must act alike in two runs that look alike to it. These runs cover every rule that decides after two rounds; more rounds do not help, but that is not shown here.\n\nThe bound for m traitors follows from this case. If 3m generals could tolerate m traitors, three generals could each play the parts of m of them. One traitor among the three would control only m parts, so the three would have a solution, which is impossible.',
       ties: [{ sentence: 'Both are', at: DECIDED, highlight: ['G2', 'G3'] }],
       keywords: { attack: 'ATTACK', retreat: 'RETREAT' },
       suggestions: [{ label: 'Let a tie mean ATTACK', set: { tie: 'attack' } }],
@@ -149,7 +149,7 @@ export const lesson: Lesson = {
       at: ORDERED,
       ...ORDERS,
       text: 'G1 is loyal again, and orders ATTACK. With **signed messages**, each general adds its signature to what it sends. Only valid orders count, and if they differ, a lieutenant retreats.',
-      note: 'A signature lets G2 tell the two runs apart that looked alike before. A lying lieutenant cannot show a second order with G1’s signature. If G2 does see two different signed orders, G1 must be the traitor. Loyal lieutenants relay the signed orders to each other, so both then hold the same two orders, and both retreat.',
+      note: 'A signature lets G2 tell run 1 from run 2. A lying lieutenant cannot show a second order with G1’s signature. If G2 does see two different signed orders, G1 must be the traitor. Loyal lieutenants relay the signed orders to each other, so both then hold the same two orders, and both retreat.',
       suggestions: [],
       ask: 'signatures',
     }),
@@ -159,10 +159,10 @@ export const lesson: Lesson = {
       at: DECIDED,
       figures: ['tree'],
       show: { cards: false },
-      text: 'With oral messages, two traitors require seven generals and three rounds. Every message is relayed to all who have not yet handled it.\n\nThis algorithm, OM(m) for m traitors, sends {metric:messagesSent@seven} messages here. The number grows exponentially with m.',
+      text: 'With oral messages, two traitors require seven generals and three rounds. In each further round, a message is relayed to every general that it has not passed through.\n\nThis algorithm, OM(m) for m traitors, sends {metric:messagesSent@seven} messages here. The number grows exponentially with m.',
       note: 'The commander sends 6 messages. Each is relayed to 5 others, and each of those to 4 more, which makes 6 + 30 + 120.\n\nWith two traitors, the commander and a lieutenant can both lie, so loyal lieutenants may hear different reports of what that lieutenant was told. They settle each report by a majority over one more round of relaying, and then take the majority of the results.',
       ties: [
-        { sentence: 'Every message', at: { kind: 'orderSent', nth: 7 } },
+        { sentence: 'In each', at: { kind: 'orderSent', nth: 7 } },
         { sentence: 'This algorithm', at: { kind: 'orderSent', nth: -1 } },
       ],
       suggestions: [SIGN],
@@ -171,7 +171,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'three',
-      question: 'Which condition will be violated?',
+      question: 'Which condition, if any, will be violated?',
       run: 'three',
       metric: 'violatedConditionState',
       choices: [
@@ -229,7 +229,7 @@ export const lesson: Lesson = {
         highlight: ['*bad signature', 'G2'],
       },
       because:
-        'G1’s signature fits only ATTACK, and G3 cannot forge one for RETREAT, so G2 rejects the message. Only ATTACK remains. With signatures, three generals tolerate one traitor.',
+        'G1’s signature fits only ATTACK, and G3 cannot forge one for RETREAT. So G2 rejects the message, although G3’s own signature is good. Only ATTACK remains. With signatures, three generals tolerate one traitor.',
     },
   ],
   invariants: ['interactive-consistency', 'generals-decide'],
@@ -284,9 +284,9 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Without signatures, three generals are too few',
     picture: 'no-rule',
-    text: 'With oral messages, tolerating m traitors takes m + 1 rounds and **3m + 1** generals. Signatures reduce that to m + 2 generals. Both algorithms need messages to arrive on time.',
+    text: 'With oral messages, tolerating m traitors takes m + 1 rounds and **3m + 1** generals. With signatures, m + 2 generals are enough. Both algorithms need messages to arrive on time.',
     today:
-      'Some flight control computers tolerate Byzantine faults, as do the PBFT protocol and many blockchains.',
+      'Some flight control computers tolerate Byzantine faults. So do PBFT and many blockchains, which allow late messages, and therefore need 3m + 1 even with signatures.',
     omits:
       'The signatures are not real cryptography. Clocks do not drift, and rounds are synchronous.',
     sources:

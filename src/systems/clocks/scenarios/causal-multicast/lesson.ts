@@ -43,7 +43,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: arrival('P3', 2),
       ...QUEUE,
-      text: 'P1 multicasts a question. P2 **delivers** it to its application, which multicasts a reply. The question is slow to reach P3, which delivers the reply first.\n\n**Causal order** forbids this: a message must be delivered after all that happened before it.',
+      text: 'P1 multicasts a question. P2 **delivers** it to its application, which multicasts a reply. The question is slow to reach P3, which delivers the reply first.\n\n**Causal order** forbids this: a message may be delivered only after every message that happened before it.',
       suggestions: [{ label: 'Wait for causes', set: { causes: 'on' } }],
       ties: [
         { sentence: 'P2 **delivers**', at: arrival('P2', 1) },
@@ -56,11 +56,11 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: arrival('P3', 2),
       ...QUEUE,
-      text: 'We start again, with no delay. A **vector clock** counts the messages that a process has delivered from P1, P2 and P3. P1 counts its question, and stamps it [1,0,0]. P2 stamps its reply [1,1,0]: this is P2’s first message, and it follows one from P1.',
+      text: 'We start again, with no delay. A **vector clock** counts the messages that a process has delivered from P1, P2 and P3. P1 delivers its own question at once, and stamps it [1,0,0]. P2 stamps its reply [1,1,0]: this is P2’s first message, and it follows one from P1.',
       note: 'In the lesson on Lamport clocks, a vector counted every event. Here only multicasts count, so a sender’s messages have the numbers 1, 2, 3 and so on, without gaps. A receiver that sees a gap therefore knows that a message is missing, and from whom. A sender delivers its own message at once.',
       ties: [
         {
-          sentence: 'P1 counts',
+          sentence: 'P1 delivers',
           at: { kind: 'messageSent', entity: 'P1/post.1' },
           highlight: ['P1: [1,0,0]'],
         },
@@ -108,7 +108,7 @@ export const lesson: Lesson = {
       at: { ms: 36.2 },
       from: { ms: 0 },
       figures: ['consequences'],
-      text: 'This time P3’s copy of the question is lost, so the reply waits. Later, P1 multicasts its notice, stamped [2,1,0].',
+      text: 'This time P3’s copy of the question is lost, but the reply arrives. Later, P1 multicasts its notice, stamped [2,1,0].',
       suggestions: [],
       ask: 'loss',
       keywords: { ...POSTS, notice: 'notice' },
@@ -176,7 +176,7 @@ export const lesson: Lesson = {
         ties: [{ sentence: 'Both follow', at: arrival('P3', 2), highlight: ['*hold-back queue*'] }],
       },
       because:
-        'Both follow the question, so both are held back for ever. Causal multicast needs reliable multicast beneath it.',
+        'Both follow the question, but P3’s entry for P1 stays at 0, so both are held back for ever. Causal multicast needs reliable multicast beneath it.',
     },
   ],
   invariants: ['causal_order', 'all_delivered'],
@@ -188,7 +188,7 @@ export const lesson: Lesson = {
     outcome('A message overtakes its cause', {
       when: [metricIs('early_deliveries', '>', 0)],
       witness: { kind: 'violation', entity: 'causal_order' },
-      text: 'A process delivers a message without having delivered all that happened before it.',
+      text: 'A process delivers a message without having delivered every message that happened before it.',
     }),
     outcome('The reply is forgotten in the queue', {
       when: [

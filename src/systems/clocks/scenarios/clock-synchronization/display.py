@@ -5,6 +5,7 @@ ACTIONS = {
     "ntp": "uses NTP",
 }
 
+TRUE_TIME = {"label": "true time", "points": [(0, 0), (300, 0)], "tone": "pending"}
 ERROR_ROW = {"clock": lambda c: verdict(c.time() - true_time())} if BY_HAND else {}
 show(Client, correction=lambda c: correction(c), **ERROR_ROW)
 show(Server)
@@ -63,9 +64,7 @@ def first_mishap():
 
 def plot(least, markers):
     fast, slow = states(Client, crashed=True)
-    series = (
-        [] if markers else [{"label": "true time", "points": [(0, 0), (300, 0)], "tone": "pending"}]
-    )
+    series = [] if markers else [TRUE_TIME]
     series.append({"label": "C1, fast", "points": curve(fast), "tone": "request"})
     series.append({"label": "C2, slow", "points": curve(slow), "tone": "group"})
     values = [-least, least] + [1.1 * error for line in series for _, error in line["points"]]
@@ -95,11 +94,13 @@ def bounds():
     half, drift = (first_delay() or 0) / 2, DRIFT * 60_000
     label = f"bound: {whole(half)} ms (half the delay) + {whole(drift)} ms (drift)"
     markers = [{"at": half + drift, "label": label}, {"at": -half - drift, "label": "bound"}]
-    drawn = plot(1.25 * (half + drift), [{**each, "tone": "loss"} for each in markers])
+    # The axis leaves room for the label above the bound, where it hides no curve.
+    drawn = plot(1.55 * (half + drift), [{**each, "tone": "loss"} for each in markers])
+    drawn["series"].append(TRUE_TIME)
     bias = first_error()
     if bias:
         points = [(settings(C1)[0][2] / 1000, bias), (300, bias)]
-        drawn["series"].append({"label": verdict(bias), "points": points, "tone": "pending"})
+        drawn["series"].append({"label": verdict(bias), "points": points, "tone": "timer"})
     return drawn
 
 

@@ -63,7 +63,8 @@ export const lesson: Lesson = {
       from: ASKED,
       at: ANSWERED,
       ...EXCHANGE,
-      text: '**NTP** finds the **offset**: how much C1 must add to its clock. S also reports when the request arrives. T2\u00a0−\u00a0T1 = 4 is the offset plus the delay of the request. T3\u00a0−\u00a0T4 = −16 is the offset minus the delay of the reply. In their average, −6, equal delays cancel. The round-trip delay now leaves out the time at S.',
+      text: '**NTP** finds the **offset**: how much C1 must add to its clock. S also reports when the request arrives. T2\u00a0−\u00a0T1 = 4 is the offset plus the delay of the request. T3\u00a0−\u00a0T4 = −16 is the offset minus the delay of the reply. In their average, −6, equal delays cancel.',
+      note: 'The four timestamps also give the round-trip delay, without the time that the request spent at S. The offset does not use that delay, but can be wrong by at most half of it. So the delay tells C1 how far to trust the result.',
       ties: [
         { sentence: 'S also', at: RECEIVED, highlight: ['T2 = *'] },
         { sentence: 'T3', at: ANSWERED, highlight: ['offset = *'] },
@@ -74,8 +75,8 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       run: 'ntp',
       ...ERRORS,
-      text: 'Setting a clock does not change its rate. C1 and C2 therefore poll S every minute, and their errors drop back to zero. With equal delays, the error never exceeds the drift of one minute: {metric:worst_error@ntp}. Real NTP corrects a small error gradually, but a large one can make it set the clock back.',
-      note: 'Each clock here gains or loses 0.1 ms in a second, so the two move apart by 12 ms in a minute. In general, clocks that drift by at most ρ seconds per second move apart at a rate of up to 2ρ. To stay within δ seconds of each other, they must be set at least every δ / 2ρ seconds, even if each setting is exact.',
+      text: 'Setting a clock does not change its rate. C1 and C2 therefore poll S every minute, and their errors drop back to zero. With equal delays, the error never exceeds the drift of one minute: {metric:worst_error@ntp}.',
+      note: 'Each clock here gains or loses 0.1 ms in a second, so the two move apart by 12 ms in a minute. In general, clocks that drift by at most ρ seconds per second move apart at a rate of up to 2ρ. To stay within δ seconds of each other, they must be set at least every δ / (2ρ) seconds, even if each setting is exact.\n\nHere every poll sets C1’s clock back. Real NTP corrects a small error gradually, and lets the clock jump only for a large one.',
       invariants: ['synchronized'],
       ties: [
         { sentence: 'C1 and', at: { ...ANSWERED, nth: 2 } },
@@ -98,7 +99,7 @@ export const lesson: Lesson = {
       ...ERRORS,
       figures: ['bounds'],
       suggestions: [],
-      text: 'The path still takes 17 ms out and 3 ms back. Every poll leaves C1 and C2 ahead by {metric:first_error@asymmetric}, and no timestamp reveals it. A client knows only the marked bound: half of the round-trip delay of {metric:first_delay@asymmetric}, plus the drift of one minute.',
+      text: 'The path still takes 17 ms out and 3 ms back. Every poll leaves C1 and C2 ahead by {metric:first_error@asymmetric}, and no timestamp reveals it. A client knows only the marked bound: the drift of one minute, plus half the round-trip delay. That delay is {metric:first_delay@asymmetric}.',
       note: 'With a round-trip delay of 20 ms, the reply took between 0 and 20 ms. The client guesses the middle, so it is wrong by at most 10 ms.\n\nAveraging many polls reduces errors that vary, but this one is the same each time. A slow request and a server whose clock is further ahead can produce exactly the same four timestamps.',
       ties: [
         { sentence: 'Every poll', at: ANSWERED },
@@ -179,7 +180,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Clocks agree only within a bound',
     picture: { run: 'asymmetric', ...ERRORS, figures: ['bounds'] },
-    text: 'A clock that is set over a network may be wrong by up to half the round-trip delay, plus its drift since then. Two machines’ timestamps cannot order events that are closer together than the sum of their errors.',
+    text: 'A clock that is set over a network may be wrong by up to half the round-trip delay, plus its drift since then. Two machines’ timestamps cannot be trusted to order events that are closer together than the sum of their error bounds.',
     today:
       'NTP sets most computers’ clocks. Spanner’s TrueTime reports the error bound, and transactions wait it out.',
     omits:

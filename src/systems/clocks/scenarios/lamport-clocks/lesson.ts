@@ -38,7 +38,7 @@ export const lesson: Lesson = {
       from: { ms: 6 },
       at: END,
       ...alone('timestamps'),
-      text: 'Each line is a process, each circle an event, and each arrow a message. Time runs to the right. Every process stamps its events with its own clock. P3 sends a message at 27 ms. P2’s clock is behind, so the message seems to arrive before it was sent. The same happens from h to l.',
+      text: 'Each line is a process, each circle an event, and each arrow a message. Time runs to the right. Every process stamps its events with its own clock. P3 sends a message at 27 ms. P2’s clock is behind, so the message seems to arrive before it was sent. The same happens to the message sent at h.',
       ties: [
         { sentence: 'P3 sends', at: acted('P3', 3), highlight: ['e'] },
         { sentence: 'P2’s clock', at: received('P2'), highlight: ['e', 'f'] },
@@ -56,7 +56,7 @@ export const lesson: Lesson = {
       from: { ms: 14.2 },
       at: END,
       ...alone('cones'),
-      text: 'One event **happened before** another if a path leads from it to the other, forwards along lines and arrows. Only f’s past can have influenced f. Its future spreads with each message that follows it. No path joins f to b, h or j: they are **concurrent** with f.',
+      text: 'One event **happened before** another if a path leads from it to the other, forwards along lines and arrows. Only f’s past can have influenced f. Its future is every event that a path from f reaches. No path joins f to b, h or j: they are **concurrent** with f.',
       note: 'Information can travel only within a process or in a message, so a path means that one event could have influenced another. It need not actually have done so.\n\nConcurrent does not mean simultaneous. Two events may be hours apart, and are still concurrent if no path joins them. Happened-before is therefore a **partial order**: it leaves some pairs of events unordered.',
       highlight: ['f'],
       suggestions: [
@@ -115,7 +115,7 @@ export const lesson: Lesson = {
       from: { ms: 11 },
       at: END,
       ...alone('stamped-cones'),
-      text: 'A **vector clock** has one counter for each process. At each event, a process adds 1 to its own. A receiver first takes the larger value in each position. Now x happened before y exactly if their vectors differ and no entry of x exceeds that of y. Events a and j each lead in one entry: they are concurrent.',
+      text: 'A **vector clock** has one counter for each process. At each event, a process adds 1 to its own. A receiver first takes the larger value in each position. Now x happened before y exactly if x’s vector is smaller in some entry, and larger in none. Events a and j each lead in one entry: they are concurrent.',
       note: 'The entry for P1 in an event’s vector counts the events of P1 that are in its past, including the event itself if it is at P1. The vector thus describes the whole past, which one number cannot do. If each of two vectors leads in some entry, each event knows of something that the other does not, so neither can be in the other’s past.',
       ties: [
         { sentence: 'A receiver', at: received('P2'), highlight: ['f'] },

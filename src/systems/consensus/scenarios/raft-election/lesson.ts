@@ -64,8 +64,8 @@ export const lesson: Lesson = {
       at: handled('S2', 'vote', 2),
       formerlyAt: [{ ms: 204 }],
       show: VOTING,
-      text: 'Each server has one vote in a term. It says YES to the first candidate that asks, and resets its timer. With three votes of five, a **majority**, S2 becomes the leader. It does not wait for the last two. (The next lesson adds a condition on the candidate’s log.)',
-      note: 'Two groups of three among five servers must share a server. If two candidates both won the same term, that server would have voted twice, which the rule forbids. The same holds for any two majorities of one cluster. A candidate need not hear from everyone, so a slow or crashed server does not hold up the election.',
+      text: 'Each server has one vote in a term. It says YES to the first candidate that asks, and resets its timer. With three votes of five, a **majority**, S2 becomes the leader. It does not wait for the last two.',
+      note: 'Two groups of three among five servers must share a server. If two candidates both won the same term, that server would have voted twice, which the rule forbids. The same holds for any two majorities of one cluster. A candidate need not hear from everyone, so a slow or crashed server does not hold up the election.\n\nThe next lesson gives each server a log of requests, and lets a voter refuse a candidate whose log is behind its own.',
       highlight: ['YES'],
       ties: [
         { sentence: 'It says', at: handled('S*', 'request_vote') },
@@ -125,7 +125,7 @@ export const lesson: Lesson = {
       from: { ms: 230 },
       at: { ms: 410 },
       show: TERMS,
-      text: 'We return to the split vote, with random timeouts. Each timer has been set to a new length. S2’s timer runs out well before the others, so it is the only candidate in term 2. The others vote for it, and S2 becomes the leader.',
+      text: 'We return to the split vote, with random timeouts. Each timer has been set to a new length. S2’s timer runs out first, and no other server becomes a candidate in term 2. The others vote for it, and S2 becomes the leader.',
       note: 'A candidate has no rival if its RequestVote reaches the others before their timers run out. That takes about 10 ms here, whereas the timeouts are spread over 150 ms, so a tie is unlikely. Each new term draws new timeouts, which makes a long series of ties very unlikely. Shorter timeouts would replace a crashed leader sooner, but cause more needless elections.',
       ties: [
         { sentence: 'S2’s timer', at: handled('S2', 'timeout', 2) },
@@ -161,7 +161,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'partition',
-      question: 'Which server leads once S2 is reconnected?',
+      question: 'S2 is reconnected. Which server leads in the end?',
       run: 'partition',
       metric: 'finalLeaders',
       choices: [

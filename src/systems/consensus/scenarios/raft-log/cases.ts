@@ -73,7 +73,7 @@ export const whatIf: WhatIf = {
       label: 'two are enough',
       effect: 'succeeds',
       title: 'The other two servers are a majority',
-      text: 'An entry is **committed** once a majority stores it, which is two servers of three. The leader and the other follower are enough, so every request is answered without a new election.',
+      text: 'An entry of the leader’s term is **committed** once a majority stores it, which is two servers of three. The leader and the other follower are enough, so every request is answered without a new election.',
       domains: [crashOf('S*')],
       when: [ALL_ANSWERED, SAME_LEADER],
       until: SECOND_REPLY,

@@ -27,7 +27,7 @@ export const lesson: Lesson = {
       at: { ms: 54.8 },
       ...onStage('write*', 'AppendEntries*'),
       highlight: ['AppendEntries*'],
-      text: 'Every server keeps a **log** of requests, indexed from 1. The client C1 asks to write x=1. Only the leader appends an entry, which has an index, a command and the leader’s term. It sends the entry to the followers in AppendEntries. The copy for S3 is slow.',
+      text: 'Every server keeps a **log** of requests, indexed from 1. The client C1 asks to write x=1. Only the leader creates an entry, which has an index, a command and the leader’s term. It sends the entry to the followers in AppendEntries. The copy for S3 is slow.',
       ties: [
         { sentence: 'Only the', at: handled('S1', 'request') },
         { sentence: 'It sends', at: { ms: 54.75 } },
@@ -41,8 +41,8 @@ export const lesson: Lesson = {
       formerlyAt: [{ ms: 61.5 }],
       ...onStage('write*', 'AppendEntries*', 'OK', 'Reply*'),
       highlight: ['OK', 'Reply*'],
-      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**, and turns dark. S1 applies it, and replies without waiting for S3. Its next message will tell the followers.\n\nReads use the log too, so they are **linearizable**: each sees the latest completed write.',
-      note: 'Any two majorities share a server. A later leader needs the votes of a majority, so at least one of its voters has stored this entry. Waiting for all the servers is therefore unnecessary, and would let one crash stop the service.\n\nA server applies only committed entries, because one that is not committed may still be replaced.',
+      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**, and turns dark. S1 applies it, and replies without waiting for S3. Its next message will tell the followers.',
+      note: 'Any two majorities share a server. A later leader needs the votes of a majority, so at least one of its voters has stored this entry. Waiting for all the servers is therefore unnecessary, and would let one crash stop the service.\n\nA server applies only committed entries, because one that is not committed may still be replaced. Reads use the log too, so they are **linearizable**: each sees the latest completed write.',
       ties: [
         {
           sentence: 'Two servers',
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       at: { ms: 169.4 },
       figures: ['topology'],
       show: { machines: ['S1', 'S3'], messages: ['RequestVote*', 'YES', 'NO'] },
-      text: 'S2 has crashed, and S1 is reconnected. S1 times out first, and asks S3 for its vote. A server refuses a candidate whose log is less up to date than its own.',
+      text: 'S2 has crashed. S1 has been reconnected, learned of term 2, and stepped down. It times out first, and asks S3 for its vote. A server refuses a candidate whose log is less up to date than its own.',
       note: 'A voter compares the terms of the two logs’ last entries, and their lengths only if those terms are equal. It refuses a candidate whose log is behind its own. A long log proves little, since a leader that is cut off can append any number of entries that never commit. Because of this restriction, a new leader need not fetch missing entries from its followers.',
       suggestions: [],
       ask: 'restriction',
@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       at: { ms: 184.3 },
       ...REPAIR,
       highlight: ['term 2? no'],
-      text: 'Here the two logs are lined up, with the leader’s messages between them. Each asks about the entry before the new one: first, whether index 3 has term 2. S1 says no. The leader steps back to index 2, which differs too. So it tries index 1.',
+      text: 'Here the two logs are lined up, with the leader’s messages between them. Each names an entry that S1 must already have. The first, a heartbeat, asks whether index 3 has term 2. S1 says no. The leader steps back to index 2, which differs too. So it tries index 1.',
       note: 'Why is it enough to compare one entry? A term has at most one leader, which creates at most one entry at each index. So the same index and term mean the same entry. A follower accepted that entry only after the one before it had matched, and so on back to the start. The logs are therefore equal up to that index. This is the **Log Matching** property.',
       ties: [
         { sentence: 'S1 says', at: { ms: 180.3 } },
@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       at: { ms: 136 },
       ...TERMS,
       highlight: ['term 2'],
-      text: 'S1 returns, wins term 4, and copies its entry of term 2 to S3. Suppose that this majority commits the entry. Only S1 has the next entry, of term 4.',
+      text: 'S1 returns, wins term 4, and copies its entry of term 2 to S3. A lost reply delays the copy for S4. Suppose that three copies, a majority, commit the entry. Only S1 has the next entry, of term 4.',
       suggestions: [],
       ask: 'majority',
     }),
@@ -132,7 +132,7 @@ export const lesson: Lesson = {
       from: { ms: 135.5 },
       at: { ms: 139.3 },
       ...TERMS,
-      text: 'So a Raft leader counts copies only for entries of its own term. Back before the crash, the entry of term 2 is therefore not committed. S1 copies a new entry of term 4 to a majority, which would now refuse to vote for S5. That entry commits, with all those before it.',
+      text: 'So a Raft leader counts copies only for entries of its own term. We return to term 4, where three copies now do not commit the entry of term 2. S1 copies a new entry of term 4 to a majority, which would now refuse to vote for S5. That entry commits, with all those before it.',
       note: 'Voters judge a log by its last term. Copying an old entry does not raise that term, so S2 and S3 would still vote for S5, whose log ends in term 3. Once a majority stores an entry of term 4, every election includes a voter that is ahead of S5.\n\nIn the paper, a new leader appends an empty entry at once, so that old entries need not wait for a client’s request.',
       ties: [
         { sentence: 'S1 copies', at: { ms: 137.7 } },
@@ -210,7 +210,7 @@ export const lesson: Lesson = {
         invariants: ['leader_completeness'],
       },
       because:
-        'S5 wins, because its log ends in term 3. It overwrites index 2 everywhere, even at the restarted S1. A committed entry is lost, so this rule is unsafe.',
+        'S5 wins, because its log ends in term 3, and those of S2, S3 and S4 end in earlier terms. It overwrites index 2 everywhere, even at the restarted S1. A committed entry is lost, so this rule is unsafe.',
     },
   ],
   invariants: ['state_machine_safety', 'leader_completeness', 'linearizability', 'progress'],

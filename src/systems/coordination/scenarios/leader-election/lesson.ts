@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       from: { ms: 23 },
       at: { ms: 33 },
       ...STAGE,
-      text: 'In the **ring election** of Chang and Roberts, five running processes form a ring, in any order. P2 sends an ELECTION with its own number. P1 passes on the 2, which is higher than its own. P4 replaces it with 4, and P5 replaces that with 5.',
+      text: 'In the **ring election** of Chang and Roberts, five running processes form a ring, in any order. P2 sends an ELECTION with its own number. P1 passes on the 2, which is higher than its own. P4 replaces it with 4, P3 passes that on, and P5 replaces it with 5.',
       highlight: ['ELECTION*'],
       suggestions: [{ label: 'Crash P3', action: 'crash', target: 'P3' }],
       formerlyAt: [handled('P5', 'election')],
@@ -123,12 +123,12 @@ export const lesson: Lesson = {
       from: { ms: 33 },
       at: handled('P5', 'elected'),
       ...STAGE,
-      text: 'No process can replace the 5. When it returns to P5, P5 has won, and sends ELECTED around the ring. In all that takes {metric:cost@ring} messages, or 3N\u00a0−\u00a01. This is the worst case for one initiator, since P2 comes just after the winner.',
+      text: 'No process can replace the 5. When it returns to P5, P5 has won, and sends ELECTED around the ring. With the 4 messages that led to P5, these two rounds make {metric:cost@ring}, or 3N\u00a0−\u00a01. This is the worst case for one initiator, since P2 comes just after the winner.',
       note: 'A number returns only if every other process has passed it on, so it must be the highest. Here it takes 4 messages to reach P5, 5 to carry its number around, and 5 to announce the result. With N processes, that is (N − 1) + N + N. The last round is needed because the others cannot tell that the number they passed on has won.',
       highlight: ['ELECTED 5'],
       ties: [
         { sentence: 'When it', at: handled('P5', 'election', 2) },
-        { sentence: 'In all', at: handled('P5', 'elected') },
+        { sentence: 'With the', at: handled('P5', 'elected') },
       ],
       keywords: { ELECTED: 'ELECTED*' },
     }),
@@ -170,14 +170,14 @@ export const lesson: Lesson = {
         to: ANNOUNCED,
         highlight: ['COORDINATOR', 'P3: ELECTION'],
         ties: [
-          { sentence: 'P1 times', at: later('P1', 'silence'), highlight: ['P1: ELECTION'] },
+          { sentence: 'P1 times', at: later('P1', 'silence'), highlight: ['P1'] },
           { sentence: 'No process', at: later('P3', 'silence') },
           { sentence: 'No higher', at: later('P3', 'no_answer') },
         ],
         keywords: { timer: 'silence', COORDINATOR: 'COORDINATOR' },
       },
       because:
-        'P1 times out, sends ELECTION and gets two OKs. No process waits forever: P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
+        'P1 times out and sends ELECTION, but P2 and P3 answer OK, so it gives up. No process waits forever: P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
     },
     {
       id: 'partition',
@@ -232,7 +232,7 @@ export const lesson: Lesson = {
   whatIf,
   notes,
   takeaway: {
-    title: 'A partition defeats both elections',
+    title: 'A partition can defeat both elections',
     picture: {
       run: 'partition',
       at: { ms: 105 },
@@ -240,7 +240,7 @@ export const lesson: Lesson = {
       show: { messages: ['ELECTION*', 'COORDINATOR'] },
       compare: { run: 'broken-ring', at: { ms: 105 }, highlight: [], place: 'right' },
     },
-    text: 'The bully algorithm takes silence for a crash, and elects **two leaders**. In the ring, no ELECTION can go all the way around, so it elects **none**. Consensus protocols require a majority instead, which at most one side can have.',
+    text: 'The bully algorithm takes silence for a crash, and elects **two leaders**. If the ring splits before its election, no ELECTION can go all the way around, so it elects **none**. Consensus protocols require a majority instead, which at most one side can have.',
     today: 'Raft and ZooKeeper elect by majority.',
     omits:
       'The ring does not detect or bypass failed processes. The bully algorithm lacks the paper’s phase that halts the lower processes before a new leader starts. The highest process waits for answers like any other, and a rebooted one first waits for a heartbeat; in the textbook, both act at once.',

@@ -118,7 +118,7 @@ export const lesson: Lesson = {
       from: { ms: 2.5 },
       at: { ms: 6.5 },
       ...MESSAGES,
-      text: 'A process sends its REPLY at once, unless it is inside or has priority. P1 has the lower stamp, so it **defers** its reply to P2. With two replies, P1 enters. P2 lacks one, and waits.',
+      text: 'A process sends its REPLY at once, unless it is waiting or inside, and its own stamp is lower. P1 has the lower stamp, so it **defers** its reply to P2. With two replies, P1 enters. P2 lacks one, and waits.',
       note: 'Suppose that two processes were inside together. Each would have had the other’s reply. If both asked before hearing from the other, they compared the same two stamps, and the one with the lower stamp deferred its reply. If one replied before it asked, its own stamp is the higher one, so the other defers. In both cases a reply is missing until one of them leaves.',
       highlight: ['REPLY'],
       ties: [
@@ -134,7 +134,7 @@ export const lesson: Lesson = {
       from: { ms: 6.5 },
       at: { ms: 8 },
       ...MESSAGES,
-      text: 'A new request takes the highest time that its process has received, plus one. So it ranks behind the requests that have already arrived. P3 has received time 1, so its REQUEST has the stamp 2.3.',
+      text: 'A new request takes the highest time that its process has received, plus one. So it ranks behind the requests that have already arrived. P3 has received the stamps 1.1 and 1.2, whose time is 1, so its REQUEST has the stamp 2.3.',
       ties: [{ sentence: 'P3 has', at: handled('P3', 'want'), highlight: ['P3: stamp'] }],
       keywords: { REQUEST: 'REQUEST*' },
     }),
@@ -170,7 +170,7 @@ export const lesson: Lesson = {
       figures: ['plot:cost'],
       compare: { run: 'busy', at: LAST_EXIT, figures: ['plot:handover'], place: 'below' },
       show: { cards: false },
-      text: 'Here N = 5 busy processes compete, and a message takes 2 ms. Ricart–Agrawala sends 2(N − 1) messages per entry, and the ring just over one, since the token seldom finds a process idle.\n\nThe **synchronization delay** runs from one exit to the next entry. It is one message for Ricart–Agrawala, two with the server, and 1 to N in the ring.',
+      text: 'Here N = 5 busy processes compete. An entry costs 2(N − 1) messages with Ricart–Agrawala, three with the server, and just over one in this busy ring.\n\nThe **synchronization delay** runs from one exit to the next entry. It is one message time (2 ms) for Ricart–Agrawala, two with the server, and 1 to N in the ring.',
       note: 'An entry in Ricart–Agrawala takes N − 1 requests and N − 1 replies, which makes 8 messages for five processes. The server needs three, whatever N is.\n\nThe server’s handover is slower, because a RELEASE must reach it before its GRANT can leave. A deferred reply goes straight to the next process. The ring is cheap only when it is busy, because the token circulates even if nobody wants it.',
     }),
     step('crash', 'An idle process crashes', {

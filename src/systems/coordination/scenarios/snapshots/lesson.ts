@@ -38,7 +38,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: END,
       ...CUT,
-      text: 'Three banks start with $100 each, and transfer money. For an audit, each records its balance at some moment. The dashed line just before these moments is a **cut**. The $20 was sent before the cut and received after it, so it is in no recorded balance.',
+      text: 'Three banks start with $100 each, and transfer money. For an audit, each records its balance at some moment. The dashed line marks these moments: it is a **cut**. The $20 was sent before the cut and received after it, so it is in no recorded balance.',
       ties: [
         { sentence: 'For an', at: handled('B1', 'snapshot'), highlight: ['B1: part'] },
         { sentence: 'The dashed', at: handled('B3', 'snapshot'), highlight: ['*in transit'] },
@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       run: 'round',
       at: { ms: 9.6 },
       ...CHANNELS,
-      text: 'On its first marker, a bank does as B1 did: it records its balance, and sends markers of its own. B2 records $100. B3 records $90. The channels from B1 have brought their markers, so they are closed with $0.',
+      text: 'On its first marker, a bank does as B1 did: it records its balance, and sends markers of its own. B2 records $100. B3 records $90. The channels from B1 brought these first markers, so they are recorded as empty: $0.',
       ties: [
         { sentence: 'B2 records', at: handled('B2', 'marker'), highlight: ['B2: balance $100'] },
         { sentence: 'B3 records', at: handled('B3', 'marker'), highlight: ['from B1*'] },
@@ -84,7 +84,7 @@ export const lesson: Lesson = {
       run: 'round',
       at: { ms: 9.6 },
       ...CHANNELS,
-      text: 'The three recorded balances draw the cut.\n\nThe $30 crosses it: it left B3 before B3 recorded, and reached B1 after B1 recorded. It is in neither balance, but B1 has it in the state of the channel.',
+      text: 'The three recorded balances draw the cut.\n\nThe $30 crosses it: it left B3 before B3 recorded, and reached B1 after B1 recorded. It is in neither recorded balance, but B1 has it in the state of the channel.',
       highlight: ['*in transit', 'B1: from B3*'],
       keywords: { cut: 'before the cut', $30: '*in transit' },
     }),

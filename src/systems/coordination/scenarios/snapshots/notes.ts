@@ -23,7 +23,7 @@ export const notes: Notes = {
     {
       question: 'What if several banks start the snapshot?',
       answer:
-        'Each bank still records only once, either on its own initiative or at its first marker. Their efforts merge into one snapshot, which holds $300 and takes six markers, one on each channel. With N fully connected banks, it would take N(N − 1).',
+        'Each bank still records only once, either on its own initiative or at its first marker. Their efforts merge into one snapshot, which holds $300 and takes six markers, one on each channel. With N fully connected banks, it would take N(N − 1) markers.',
       step: 'result',
       suggestion: { label: 'Let every bank start', set: { initiators: '3' } },
       facts: [metricIs('total', '=', 300), metricIs('markers', '=', 6)],

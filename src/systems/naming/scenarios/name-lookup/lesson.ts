@@ -69,7 +69,7 @@ export const lesson: Lesson = {
       aliases: ['old-hint'],
       from: { ...SOUGHT, after: MOVED },
       at: { kind: 'received', entity: 'C1.*', after: MOVED },
-      text: 'C1 trusts its old entry, and sends OPEN to F1. F1 checks every name, and keeps no record of where n0 went.',
+      text: 'C1 trusts its old entry, and sends OPEN to F1. F1 checks every name, and keeps no record of where n0 went. A multicast counts as one frame.',
       note: 'The four frames are the wasted OPEN, its refusal, the LOOKUP and its answer. A correct hint saves the two frames of a lookup, and a stale one wastes two. Counted in frames, the cache therefore pays whenever more than half of its hints are right.\n\nThe check needs no message of its own, because the client has to contact the server anyway to open the file.',
       show: SERVERS,
       keywords: { OPEN: 'OPEN *' },
@@ -81,8 +81,8 @@ export const lesson: Lesson = {
       run: 'server',
       from: SOUGHT,
       at: OPENED,
-      text: 'Here every file server has registered its names with a **name server**, N. C1 sends LOOKUP to N alone, which finds F1 in its table. C1 opens the file, and no other file server is interrupted.',
-      note: 'A multicast lookup interrupts every file server, so each server’s load grows with the lookups of the whole system. It also reaches only as far as the network carries multicasts. A name server spares the file servers and works across networks, though it must handle every lookup itself. Its table is also a second copy of what the file servers know, so every move must update it too.',
+      text: 'We start again, with n0 on F1. Every file server has registered its names with a **name server**, N. C1 sends LOOKUP to N alone, which finds F1 in its table. C1 opens the file, and no other file server is interrupted.',
+      note: 'A multicast lookup interrupts every file server, so each server’s load grows with the lookups of the whole system. Such a lookup reaches only as far as the network carries multicasts.\n\nA name server spares the file servers and works across networks, but must handle every lookup itself. N’s table is a second copy of what the file servers know, so every move must update that table.',
       show: WITH_N,
       ties: [
         {
@@ -159,10 +159,10 @@ export const lesson: Lesson = {
       choices: [
         answer('No: every further open fails', '>', 1),
         answer(
-          'Yes: F2 sends it on to F3',
+          'Yes: it multicasts LOOKUP',
           '=',
           0,
-          'F2, like F1 before it, keeps no record of where a name has gone.',
+          'In this design, C1 sends LOOKUP to N alone, and does not fall back on multicast.',
         ),
         answer(
           'Yes, after one open has failed',
@@ -210,7 +210,7 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'Ask the owners, and cache a hint',
-    text: 'With multicast, a name can be resolved whenever its owner can be reached, so there is no single point of failure. Caching the answer as a hint, checked on use, makes multicasts rare.',
+    text: 'With multicast, a name can be resolved whenever its owner can be reached, so naming adds no single point of failure. Caching the answer as a hint, checked on use, makes multicasts rare.',
     picture: 'predict',
     today:
       'On a local network, ARP broadcasts and mDNS multicasts. Across networks, DNS uses replicated name servers and caches.',

@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       from: { ms: 206 },
       at: COMMITTED,
       ...WRITES,
-      text: 'A has looked up the current version, v0, and sends a WRITE of v1. Three replicas store it on their disks. With W = 3, the write now **commits**. These three are its **write quorum**, while S4 and S5 keep v0.',
+      text: 'A has looked up the current version, v0, and sends a WRITE of v1. Three replicas store it on their disks, and each acknowledges it. With W = 3, the write now **commits**. These three are its **write quorum**, while S4 and S5 keep v0.',
       note: 'A writer first asks a read quorum for its versions, and takes the highest plus one. So its version is higher than that of any committed write.\n\nThis is the price of quorums, compared with one server: five disks hold the file, a write takes two rounds of messages, and each round waits for the slowest replica that its quorum needs.',
       highlight: ['WRITE v1'],
       ties: [
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
       at: COMMITTED,
       ...WRITES,
       highlight: ['WRITE v1'],
-      text: 'Now W = 2, and R is still 3. A always picks its replicas from the left, and B from the right.',
+      text: 'Now W = 2, and R is still 3. Client A always picks its replicas from the left, and client B from the right.',
       suggestions: [{ label: 'Read four replicas', set: { r: 4 } }],
       ask: 'miss',
     }),
@@ -136,7 +136,7 @@ export const lesson: Lesson = {
       from: A_BEGINS,
       at: A_READS,
       ...onStage('A: READ', 'write fails*', 'A reads*'),
-      text: 'R and W are still 3. This time the write of v1 reached only S1. The write failed, but S1 keeps v1. With the network repaired, A reads v1. A still picks its replicas from the left, and B from the right.',
+      text: 'R and W are still 3. This time a partition let the write of v1 reach only S1. The write failed, but S1 keeps v1. After the partition has healed, A reads v1. Client A still picks its replicas from the left, and B from the right.',
       note: 'Linearizability means that the replicas behave like a single copy: once any read has returned v1, no read that begins later may return v0. The two read quorums do overlap, but only at S3, which never received v1.\n\nThe writer cannot be relied on to undo a failed write, because it may have crashed or be cut off. The same anomaly can occur while a slow write is still on its way.',
       highlight: ['S1: v1', 'S2: v0', 'S3: v0'],
       suggestions: [],
@@ -167,18 +167,18 @@ export const lesson: Lesson = {
       metric: 'staleReads',
       choices: [
         answer(
-          'None, since B asks a majority',
+          'None of them',
           '=',
           0,
           'A majority is sure to overlap another majority, but this write reached only two of the five replicas.',
         ),
         answer(
-          'One, until the replicas catch up',
+          'Only the first',
           '=',
           1,
           'Nothing copies a write in the background here, so a replica outside the write quorum keeps its old version.',
         ),
-        answer('All, since B misses the writes', '>', 1),
+        answer('All of them', '>', 1),
       ],
       because:
         'R + W = 5 is not greater than N, so the quorums need not overlap. Every write goes to S1 and S2, while B reads S3, S4 and S5.',

@@ -29,7 +29,7 @@ export const lesson: Lesson = {
       from: BEFORE_JOIN,
       at: JOINED,
       ...figuresWithoutCards('placement'),
-      text: 'Each key is hashed to a number, and stored on server number **hash mod n**. That spreads the keys evenly over A, B and C.\n\nWhen D joins, n changes. Of the 12 keys, {metric:keys_moved@modulo} must move, most of them between the old servers.',
+      text: 'Each key is hashed to a number, and stored on server number **hash mod n**, where A is number 0. That spreads the keys evenly over A, B and C.\n\nWhen D joins, n changes. Of the 12 keys, {metric:keys_moved@modulo} must move, most of them between the old servers.',
       note: 'A key stays only if its hash leaves the same remainder when divided by 3 and by 4. Among any 12 consecutive numbers, just three do. In general, going from n to n + 1 servers moves about n / (n + 1) of the keys. With 100 servers, that is 99%, although the newcomer needs only about 1% of them.',
       ties: [
         { sentence: 'When D', at: handled('*', 'join') },
@@ -43,7 +43,7 @@ export const lesson: Lesson = {
       from: BEFORE_JOIN,
       at: BEFORE_JOIN,
       ...RING,
-      text: 'In **consistent hashing**, servers are hashed too. The identifiers, here 0 to 63, form a ring.\n\nA key belongs to its **successor**: the first server clockwise from it. Each server therefore owns the arc that ends at it. The arc of B holds 7 of the 12 keys.',
+      text: 'In **consistent hashing**, servers are hashed too. The identifiers, here 0 to 63, form a ring.\n\nA key belongs to its **successor**: the first server at or after it, going clockwise. Each server therefore owns the arc that ends at it. The arc of B holds 7 of the 12 keys.',
       keywords: { 'The arc of B': 'K24' },
       suggestions: [{ label: 'Let D join with virtual nodes', set: { scheme: 'virtual' } }],
     }),
@@ -61,8 +61,8 @@ export const lesson: Lesson = {
       from: BEFORE_JOIN,
       at: JOINED,
       ...figuresWithoutCards('joining'),
-      text: 'With one point each, B had 7 keys and C only 2. With **virtual nodes**, each server has several points, which evens out the load. We chose these points by hand; with real hashes, each server needs about a hundred points. D joins at three points. It takes one key from each of the others.',
-      note: 'Random points cut a ring into very unequal arcs. With many points, a server’s share is the sum of many small arcs, so the long and the short ones tend to cancel. Its arcs also border on many different servers, which share the work when it joins or leaves. A machine that is twice as large can be given twice as many points.',
+      text: 'With one point each, B had 7 keys and C only 2. With **virtual nodes**, each server has several points, so that A, B and C start with 4 keys each. D joins at three points. It takes one key from each of the others.',
+      note: 'Random points cut a ring into very unequal arcs. With many points, a server’s share is the sum of many small arcs, so the long and the short ones tend to cancel. Its arcs also border on many different servers, which share the work when it joins or leaves. A machine that is twice as large can be given twice as many points.\n\nWe chose these points by hand. With real hashes, an even load takes about a hundred points for each server.',
       ties: [
         { sentence: 'D joins', at: handled('*', 'join') },
         { sentence: 'It takes', at: LAST_MOVE, highlight: ['K19', 'K34', 'K54'] },
@@ -86,7 +86,7 @@ export const lesson: Lesson = {
       run: 'chord',
       at: BEFORE_LOOKUP,
       ...figuresWithoutCards('fingers', 'finger-table'),
-      text: 'Each server keeps a **finger table**: the successors of the points 1, 2, 4, 8, 16 and 32 ahead of it. It knows its neighbourhood well, and the far side roughly.\n\nA lookup goes to the farthest finger that still precedes the key.',
+      text: 'Each server keeps a **finger table**: the successors of the points that lie 1, 2, 4, 8, 16 and 32 places ahead of it. It knows its neighbourhood well, and the far side roughly.\n\nA lookup goes to the farthest finger that still precedes the key.',
       keywords: { 'the key': 'K54', 'farthest finger': '+32' },
     }),
     step('hops', 'Look up K54 again', {

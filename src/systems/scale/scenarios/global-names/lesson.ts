@@ -27,7 +27,7 @@ export const lesson: Lesson = {
       run: 'iterative',
       at: { ms: 0.5 },
       ...TREE,
-      text: 'A client wants the address of www.uni.edu. No server could hold all the names in the world, so they form a tree.\n\nEach server manages one **zone**. By **delegation**, the root hands edu to another server, which hands on uni.edu.',
+      text: 'A client wants the address of www.uni.edu. No server could hold all the names in the world. The names form a tree, which can be divided.\n\nEach server manages one **zone**. By **delegation**, the root leaves edu to a second server, and that one leaves uni.edu to a third.',
       note: 'Delegation divides authority as well as load. The university can add or change a name in its zone without asking anyone, and the name cannot clash with one elsewhere, because it ends in uni.edu. The parent stores only which server to ask. A domain is a whole subtree of names, and a zone is the part of it that has not been delegated further.',
       highlight: ['www.uni.edu'],
     }),
@@ -48,7 +48,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: answered(1),
       ...TREE,
-      text: 'In **recursive resolution**, the query travels down the tree. The answer comes back up the same way.\n\nBut the root must remember every open query, and the resolver learns no referrals. Real root servers refuse to do this.',
+      text: 'In **recursive resolution**, the query travels down the tree. The answer comes back up the same way.\n\nBut the root must remember every open query, and the resolver learns no referrals. Real root servers refuse recursive queries.',
       note: 'Both methods take eight messages here, but they put the work in different places. An iterative server answers from its own zone, and can forget the query at once. A recursive one must wait for servers that it does not control. The root serves the whole world, so the waiting is left to the resolvers, each of which serves only its own clients.',
       ties: [
         { sentence: 'The answer', at: handled('edu', 'answer') },
@@ -215,7 +215,7 @@ export const lesson: Lesson = {
       'Each zone has one server, and a referral names it without an address (glue). There are no aliases, missing names or signatures, and only the resolver caches. It does not match answers to queries, so it also caches a late one. RFC 1034 calls the resolver’s service to the client recursive too. Real TTLs range from seconds to days.',
     sources:
       'Zones, referrals and the TTL follow RFC 1034 (Mockapetris 1987), from memory. Mullender’s survey predicts a global addressing scheme and a name space for services and objects, but gives no mechanism. This lesson extends the one-network name lookup to that scale.',
-    next: 'name-lookup',
+    next: 'secure-rpc',
   },
   challenges: [
     {

@@ -29,7 +29,7 @@ export const lesson: Lesson = {
       run: 'unchecked',
       from: sentBy('Mallory'),
       at: ATTACK_ENDS,
-      text: 'The file server S serves anyone who presents a **capability**: S’s address or **port**, a file’s object number, and some rights.\n\nMallory may only read, but she has edited her capability. A trusting S lets her overwrite the file.',
+      text: 'The file server S serves anyone who presents a **capability**: S’s address (its **port**), a file’s object number, and some rights.\n\nMallory may only read, but she has edited her capability. A trusting S lets her overwrite the file.',
       figures: ['forgery'],
       ties: [{ sentence: 'A trusting', at: OVERWRITTEN, highlight: ['S: Contents'] }],
       keywords: { edited: 'edited', overwrite: 'S: Contents' },
@@ -66,7 +66,7 @@ export const lesson: Lesson = {
       from: sentBy('B'),
       at: FRIEND_READS,
       text: 'B presents the read-only capability. S looks up the file’s secret R, and computes the check for the rights that B claims.\n\nThe result equals B’s check field, so S accepts. It needs no list of users.',
-      note: 'The alternative is an **access control list**, which names the users of each file and their rights. The server must then authenticate every caller and keep the lists. With capabilities, it stores one number per file, and a user can pass on access without telling it. In return, S does not know who has access.',
+      note: 'The alternative is an **access control list**, which names the users of each file and their rights. The server must then authenticate every caller and keep the lists. With capabilities, it stores one number per file, and a user can pass on access without telling it. In return, S does not know who has access.\n\nThe owner’s capability is a special case: if it claims all rights, S compares its check with R itself.',
       ...CHECK,
       ties: [
         {
@@ -81,7 +81,7 @@ export const lesson: Lesson = {
       run: 'checked',
       from: sentBy('Mallory'),
       at: ATTACK_ENDS,
-      text: 'Mallory adds the write right again. For these rights S computes a different check, and refuses. To compute the correct check, she would need the secret R.',
+      text: 'Mallory again adds the right to write. For these rights S computes a different check, and refuses. To compute the correct check, she would need the secret R.',
       ...CHECK,
       ties: [{ sentence: 'For these', at: refused('bad check'), highlight: ['different'] }],
       keywords: { different: 'different', 'secret R': 'secret R' },
@@ -117,7 +117,7 @@ export const lesson: Lesson = {
     step('copy', 'Can Mallory copy a capability?', {
       from: sentBy('Mallory'),
       at: sentBy('Mallory'),
-      text: 'Mallory taps the cable, and copies A’s capability from an unencrypted request.',
+      text: 'We start again, with a check of 48 bits. Mallory taps the cable, and copies A’s capability from an unencrypted request.',
       figures: ['layout'],
       keywords: { copies: 'Mallory: Capability' },
       ask: 'copy',
@@ -131,12 +131,12 @@ export const lesson: Lesson = {
       run: 'guess',
       metric: 'guessesNeeded',
       choices: [
-        answerBetween('Within 256 guesses', 1, 256),
+        answerBetween('Within a few hundred guesses', 1, 256),
         answer(
           'After millions of guesses',
           '>',
           256,
-          'She need not find R, only the check that S expects, and 8 bits have just 256 values.',
+          'R still has 48 bits, but she needs only the check that S expects, and 8 bits have just 256 values.',
         ),
         answer(
           'Never, without knowing R',
@@ -174,7 +174,7 @@ export const lesson: Lesson = {
         answer('It lets her overwrite the file', '=', 0),
       ],
       because:
-        'The copy has a valid check, so it matches, whoever presents it. The check stops forgery, not theft, so capabilities must travel encrypted.',
+        'The copy has all rights, so S compares its check with R itself. They match, whoever presents it. The check stops forgery, not theft, so capabilities must travel encrypted.',
       reveal: {
         ...CHECK,
         to: END,
@@ -221,11 +221,11 @@ export const lesson: Lesson = {
   ],
   notes,
   takeaway: {
-    title: 'Rights that cannot be forged',
+    title: 'Rights that are hard to forge',
     picture: 'refused',
     sources:
       'The scheme is from Mullender and Tanenbaum (1986) and the Amoeba 5.3 sources. The one-way function F and the cipher are toy stand-ins that give no real security.',
-    text: 'A one-way function lets untrusted users hold their own rights, and lets a server prove that a port is its own. But whoever learns a capability can use it.',
+    text: 'A one-way function lets untrusted users hold their own rights, if the check is too long to guess. It also lets a server prove that a port is its own. But whoever learns a capability can use it.',
     today: 'Signed URLs, bearer tokens and macaroons.',
     omits: 'The model has no key distribution, revocation or disk storage.',
     next: 'immutable-versions',
