@@ -92,7 +92,7 @@ def errors():
 def bounds():
     """Clock error and its bound, if every poll is answered"""
     half, drift = (first_delay() or 0) / 2, DRIFT * 60_000
-    label = f"bound: {whole(half)} ms (half the delay) + {whole(drift)} ms (drift)"
+    label = f"bound: {whole(drift)} ms + {whole(half)} ms"
     markers = [{"at": half + drift, "label": label}, {"at": -half - drift, "label": "bound"}]
     # The axis leaves room for the label above the bound, where it hides no curve.
     drawn = plot(1.55 * (half + drift), [{**each, "tone": "loss"} for each in markers])
