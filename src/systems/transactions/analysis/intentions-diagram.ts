@@ -26,7 +26,15 @@ function chipOf({ label, text, isGood }: BlockChange): Chip {
   }
 }
 
-/** A row for each stable write of the server on `host`. */
+/** Whether recovery ignores the list that is on the disk at `index`, because its flag was never set. */
+function isIgnored(lesson: Lesson, host: string, index: number): boolean {
+  const next = lesson
+    .records('flagSet', 'intended', 'recoveryClose')
+    .find((record) => record.host === host && record.index > index)
+  return next?.type === 'recoveryClose' && next.outcome === 'discarded'
+}
+
+/** A row for each stable write of the server on `host`, except a write that leaves an ignored list's flag clear. */
 function historyOf(lesson: Lesson, host: string): DiskHistory {
   const history = new DiskHistory()
   const pages = new Map(lesson.records('blockNamed').map(({ block, label }) => [block, label]))
@@ -49,6 +57,7 @@ function historyOf(lesson: Lesson, host: string): DiskHistory {
       if (record.outcome === 'discarded') history.addRow(index, 'ignore list')
     } else {
       const page = pages.get(record.page) ?? ''
+      if (rowOf(page) === 'Flag' && isIgnored(lesson, host, index)) continue
       const clear = isSet || isRedo ? 'clear flag' : 'keep flag clear'
       if (rowOf(page) === 'Flag' && set.has(record.digest)) isSet = true
       const labels: Record<string, string> = {

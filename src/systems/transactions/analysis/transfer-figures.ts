@@ -131,7 +131,7 @@ function statesFigure(
       title:
         shown === 'all'
           ? 'Every subset of the writes; arrows show this run'
-          : 'States that a crash can leave',
+          : 'Possible states after recovery',
       nodes: (shown === 'all' ? states : path.map(({ state }) => state)).map(node),
       edges: path
         .slice(1)

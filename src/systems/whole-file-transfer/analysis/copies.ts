@@ -156,10 +156,12 @@ export function describeCopies(lesson: Lesson): void {
     const firstHalf = outline(Math.ceil(total / 2), total, `${client} rewrites these first`)
     const staged = history.map((copies) => {
       const cell = cellOf(copies.index >= editing, 'lost')
+      const held = copies.client.map(cell)
       return {
         index: copies.index,
         server: copies.server.map(cell),
-        client: copies.client.map(cell),
+        // The page client's buffer has room for one page.
+        client: service === 'pages' && total > 0 ? [held.find(Boolean) ?? ''] : held,
       }
     })
     files.push({ server, serverLabel, memory, history: staged })

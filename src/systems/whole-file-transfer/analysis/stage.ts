@@ -17,15 +17,15 @@ export function describeStage(lesson: Lesson, client: string, files: readonly St
   const pages = Math.max(...files.map(({ history }) => history[0]?.server.length ?? 0))
   if (pages === 0 || pages > MOST_PAGES) return
   const used = files.filter(({ history }) => history[0]?.server.length)
-  const rowsOf = (name: string) =>
-    Array.from({ length: Math.ceil(pages / COLUMNS) }, (_, row) => ({
+  const rowsOf = (name: string, slots = pages) =>
+    Array.from({ length: Math.ceil(slots / COLUMNS) }, (_, row) => ({
       state: `${name} ${row + 1}`,
       as: 'cells' as const,
       large: pages <= COLUMNS / 2,
-      room: Math.min(pages, COLUMNS),
+      room: Math.min(slots, COLUMNS),
     }))
   const show = (at: number, host: string, name: string, cells: readonly Chip[]): void => {
-    for (const [row, { state }] of rowsOf(name).entries())
+    for (const [row, { state }] of rowsOf(name, cells.length).entries())
       lesson.row(at, host, state, cells.slice(row * COLUMNS, (row + 1) * COLUMNS), {
         stageOnly: true,
         durable: true,
@@ -53,7 +53,10 @@ export function describeStage(lesson: Lesson, client: string, files: readonly St
         width,
         colour: 'role',
         inside: [
-          ...used.flatMap(({ memory }) => [{ state: memory }, ...rowsOf(memory)]),
+          ...used.flatMap(({ memory, history }) => [
+            { state: memory },
+            ...rowsOf(memory, history[0]?.client.length),
+          ]),
           ...(used.length === 1 ? [{ state: 'Read time', large: true }] : []),
         ],
       },

@@ -76,7 +76,7 @@ export const lesson: Lesson = {
       from: { ms: 13_900 },
       at: read(3),
       show: SHARERS,
-      text: 'The editor E stores version 1. S breaks R’s callback, which means that it notifies R, before it replies to E. R’s next open therefore fetches the new version. An open sees every write that was closed before it: **close-to-open consistency**.',
+      text: 'The editor E closes the file, which stores version 1. S breaks R’s callback, which means that it notifies R, before it replies to E. R’s next open therefore fetches the new version. Unless a break is lost, an open sees the last closed version: **close-to-open consistency**.',
       note: 'This is weaker than sharing a file on one machine, where a read sees the latest write at once. In AFS, other workstations see nothing of E’s writes until E closes the file, and a program that already has it open keeps the old version. If two workstations write the file at the same time, the last to close it replaces the other’s work. AFS’s behaviour is called **session semantics**.',
       highlight: ['BreakCallback', 'read v1'],
       ties: [
@@ -126,7 +126,7 @@ export const lesson: Lesson = {
       figure: 'sharing',
       show: { cards: false },
       compare: { place: 'right', run: 'afs-ten', from: BEGUN, at: UNDER_WAY },
-      text: 'One workstation needed 45 s under NFS, of which the server worked for 8 s. Under AFS-2 it needed 54 s, and the server 4 s.',
+      text: 'One workstation needed 45 s under NFS, of which the server worked for 8 s. Under AFS-2 it needed 54 s, of which the server worked for 4 s.',
       note: 'Each new workstation brings its own processor, but they all share the server’s. If one client needs D seconds of the server’s time, N clients that start together cannot all finish in less than N × D seconds. For ten clients that is 80 s under NFS, and 40 s under AFS-2. The design that scales better is the one with the smaller D, even if it is slower for one client.',
       ask: 'nfs',
       suggestions: [FASTER],
@@ -174,7 +174,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'R still trusts its copy. After the partition heals, a retried break arrives, and R fetches version 2.',
+        'R still trusts its copy, although S has replied to E. After the partition heals, a retried break arrives, and R fetches version 2.',
     },
     {
       id: 'nfs',
@@ -188,7 +188,7 @@ export const lesson: Lesson = {
       metric: 'afsRatio',
       choices: [
         answer(
-          'NFS is still clearly ahead',
+          'NFS is clearly ahead',
           '<',
           0.92,
           'Its lead came from less work at the client, but ten clients need 80 s of work from the one NFS server.',
@@ -197,9 +197,9 @@ export const lesson: Lesson = {
           'They finish about together',
           0.92,
           1.08,
-          'The NFS server needs 80 s for ten clients, while the AFS-2 server needs 40 s, less than one client takes alone.',
+          'The NFS server needs 80 s for ten clients, while the AFS-2 server needs only 40 s, so its clients spend less time in its queue.',
         ),
-        answer('AFS-2 is now clearly ahead', '>', 1.08),
+        answer('AFS-2 is clearly ahead', '>', 1.08),
       ],
       because:
         'The workstations work in parallel, but the server’s work adds up: ten times 8 s under NFS. All the AFS-2 workstations finish first.',
@@ -271,8 +271,8 @@ export const lesson: Lesson = {
   ],
   notes,
   takeaway: {
-    title: 'A server scales by not being asked',
-    text: 'NFS clients ask the server at every open. AFS clients cache whole files and wait to be called back, so one server carries more of them. The price is server state, which a crash or a partition can make wrong.',
+    title: 'Fewer calls let a server carry more clients',
+    text: 'NFS clients ask the server at every open. AFS clients cache whole files and wait to be called back, so one server carries more of them. The price is server state, and stale reads if a break is lost.',
     picture: {
       run: 'nfs',
       ...TWO_OPENS,

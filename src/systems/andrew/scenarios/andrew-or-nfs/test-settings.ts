@@ -3,7 +3,7 @@ export const settings: TestSettings = {
   scale: { loadUnits: 10 },
   otherAnswers: [
     { prediction: 'partition', parameters: { callbackSeconds: 5 }, answer: /^Neither/ },
-    { prediction: 'nfs', parameters: { loadUnits: 1 }, answer: /^NFS is still/ },
+    { prediction: 'nfs', parameters: { loadUnits: 1 }, answer: /^NFS is clearly/ },
   ],
   byHand: [
     {

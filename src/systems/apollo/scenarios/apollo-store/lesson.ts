@@ -35,10 +35,10 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: MAPPED,
       show: LANES,
-      text: 'In a **single-level store**, a file is used as memory. A maps an object from the disk of C, its **home node**, and learns its unique identifier (UID). It locks version v1 for reading. No page has moved yet.',
+      text: 'In a **single-level store**, a file, or object, is used as memory. Node A maps an object, and learns the object’s identifier (UID) from C, the **home node** that stores it. A locks version v1 for reading. No page has moved yet.',
       ties: [
-        { sentence: 'A maps', at: { ms: 2.5 }, highlight: ['A: Addresses'] },
-        { sentence: 'It locks', at: { ms: 3.85 }, highlight: ['Locks'] },
+        { sentence: 'Node A', at: { ms: 2.5 }, highlight: ['A: Addresses'] },
+        { sentence: 'A locks', at: { ms: 3.85 }, highlight: ['Locks'] },
       ],
       keywords: { maps: 'MAP', UID: 'UID' },
     }),
@@ -68,7 +68,7 @@ export const lesson: Lesson = {
       from: { kind: 'mappedFault', nth: 2 },
       at: { kind: 'mappedLoad', nth: 6 },
       show: LANES,
-      text: 'The other two pages fault in the same way. All three are now **resident** in A’s memory, so a second scan of the object only hits.',
+      text: 'The other two pages fault in the same way. All three are now **resident** in A’s memory, so a second scan of the object causes no fault: every load is a **hit**.',
       ties: [
         {
           sentence: 'All three',
@@ -83,7 +83,7 @@ export const lesson: Lesson = {
       from: { ms: 36 },
       at: { kind: 'mappedLoad', nth: 3 },
       figures: ['loads'],
-      text: 'A mapped object may not fit in memory. Now A has room for only four pages, and a fault evicts the least recently used one.',
+      text: 'Mapped objects may not fit in memory. Now A has room for only four pages, and a fault evicts the least recently used one.',
       note: 'Evicting the **least recently used** (LRU) page assumes that what was used lately will be needed again soon. A repeated scan does the opposite: the page that has gone unused the longest is the very next one. A program that uses a file as memory cannot see this cost in its code, where a hit and a fault are the same instruction.',
       keywords: { fault: 'fault' },
       suggestions: [{ label: 'Read the pages at random', set: { access: 'random' } }],
@@ -95,10 +95,10 @@ export const lesson: Lesson = {
       at: { ms: 685.3 },
       formerlyAt: [{ kind: 'homeUpdated' }],
       show: UPDATES,
-      text: 'The object has three pages again. A takes a write lock, to add 1 to a counter in the object. B wants to add 10, but the object is IN USE. A’s PAGE OUT returns its changed page of v1, and C raises the version to v2.',
+      text: 'The object has three pages again, and is unlocked. A takes a write lock, to add 1 to a counter in page 0. B wants to add 10, but the object is IN USE. A sends the changed page back in a PAGE OUT, and C raises the version to v2.',
       ties: [
         { sentence: 'B wants', at: { ms: 622.9 }, highlight: ['Locks'] },
-        { sentence: 'A’s PAGE', at: { kind: 'homeUpdated' }, highlight: ['C: Object'] },
+        { sentence: 'A sends', at: { kind: 'homeUpdated' }, highlight: ['C: Object'] },
       ],
       keywords: { 'IN USE': 'IN USE', 'PAGE OUT': 'PAGE OUT' },
       highlight: ['IN USE', 'PAGE OUT'],
@@ -132,7 +132,7 @@ export const lesson: Lesson = {
       from: { kind: 'mappingOpened', nth: -1 },
       at: { kind: 'mappedLoad', nth: -1 },
       show: LANES,
-      text: 'A locks the object again. The GRANT says v3, so A discards its stale pages. Its next load faults, and fetches the new counter.',
+      text: 'A locks the object again. The GRANT says v3, so A discards all its pages of the object. Its next load faults, and fetches the new counter.',
       note: 'Why does C not tell A as soon as the object changes? It would have to remember every node that has a copy, and reach them all. Checking at lock time needs no such list and no extra message, because the version travels in the GRANT. While A holds the lock, nobody else can write, so its pages stay current. A program that reads without a lock has no such guarantee.',
       ties: [
         { sentence: 'The GRANT', at: { ms: 1191.75 }, highlight: ['discard stale'] },
@@ -153,7 +153,7 @@ export const lesson: Lesson = {
       from: UPDATING,
       at: { ms: 660 },
       show: { messages: ['PAGE IN*', 'load *', 'store *', 'PAGE OUT', 'CLASH'] },
-      text: 'Without locks, A and B both load the counter 0. Each page that they send to C is marked with the version that it came from.',
+      text: 'Without locks, A and B both load the counter 0. Each page that they send to C is marked with the version that it came from, which C checks.',
       note: 'If C accepted B’s page, A’s addition would silently disappear: a **lost update**. The version check turns that into an error that B can see. B can then fetch the new page and add its 10 again. Checking afterwards and retrying is called **optimistic concurrency control**, and it pays when conflicts are rare.',
       highlight: ['load 0'],
       suggestions: [{ label: 'Turn locking on', set: { locking: 'on' } }],
@@ -190,7 +190,8 @@ export const lesson: Lesson = {
     },
     {
       id: 'clash',
-      question: 'A writes back 1, and then B writes back 10. What is the counter on C’s disk?',
+      question:
+        'A writes back 1, and then B tries to write back 10. What is the counter on C’s disk?',
       run: 'no-locks',
       metric: 'storedCounter',
       choices: [

@@ -71,7 +71,7 @@ const OF_THE_CLIENTS: WrittenCase[] = [
     label: 'not saved',
     effect: 'fails',
     title: 'Only E1’s edit counts',
-    text: 'E1 wins the race, so the **compare-and-swap** refuses E2’s file. It is up to the loser to retry, and E2 cannot. It holds no lock, so nobody waits for it.',
+    text: 'In this run E1 wins the race, so the **compare-and-swap** refuses E2’s file. It is up to the loser to retry, and E2 cannot. It holds no lock, so nobody waits for it.',
     domains: [anyFaultOf('E2', { after: SWAP_SENT })],
     when: [
       some('E2: save', { state: 'failed' }),

@@ -35,7 +35,7 @@ export const lesson: Lesson = {
       from: { ms: 4040 },
       at: { ms: 4400 },
       ...SWAPS,
-      text: 'Files are immutable, and a **directory server** says which one a name refers to. E1 stores its edit of v1 as a new file, v2. Its SWAP then points the name at v2.',
+      text: 'Files are immutable, and a **directory server** says which one a name refers to. E1 stores its edit of v1 as a new file, v2. Its SWAP then moves the name from v1 to v2.',
       note: 'The order matters. E1 need not hurry to write v2, and may even crash halfway, because no reader can find a file that has no name. Only when v2 is complete and on disk does E1 make the one small change that publishes it. Programs on Unix do the same when they write a temporary file and rename it over the original.',
       ties: [
         { sentence: 'E1 stores', at: EDITED, highlight: ['v2'] },
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
     {
       id: 'lost',
       question:
-        'D1 simply sets the name for each in turn. Which edits does the named file contain in the end?',
+        'Suppose that D1 sets the name for each in turn, without checking it. Which edits does the named file contain in the end?',
       run: 'unconditional',
       reveal: {
         from: BOTH_EDITED,

@@ -66,7 +66,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 200 },
       figure: 'utilization',
-      text: 'Now forty workstations start, and their requests overlap. Each needs about 40 ms of processor, 19 ms of disk and 4 ms of network.',
+      text: 'Now forty workstations start, so their requests will overlap. Each request needs about 40 ms of processor, 19 ms of disk and 4 ms of network.',
       note: 'No resource can be busy for more than 100 % of the time, so throughput cannot exceed 1 divided by its demand. That is 25 requests a second for the processor, 53 for the disk, and about 250 for the network. The lowest of these limits applies to the whole system.',
       ask: 'forty',
       suggestions: [FASTER_DISK, ONE_THREAD],
@@ -77,7 +77,7 @@ export const lesson: Lesson = {
       at: END,
       figures: ['throughput', 'plot:knee-response'],
       show: NO_CARDS,
-      text: 'Throughput has two bounds. At first, each workstation adds about one request a second. But the processor can serve only 25. Queueing theory predicts the curve below them.\n\nThe bounds meet at the **knee**. Beyond it, more workstations mostly lengthen the queue, and so the response time.',
+      text: 'Throughput has two bounds. At first, each workstation adds about one request a second. But the processor can serve only 25. The predicted curve stays under both bounds.\n\nThe bounds meet at the **knee**. Beyond it, more workstations mostly lengthen the queue, and so the response time.',
       note: 'Forty workstations share 25 requests a second, so each completes one every 40 ÷ 25 = 1.6 s. It thinks for about 1 s of that, and so waits for about 0.6 s.\n\nIn general, the response time is N ÷ X − Z, for N workstations, throughput X and think time Z. Once X has stopped growing, each further workstation adds the bottleneck’s demand, here 40 ms, to everyone’s response time.',
       keywords: { bounds: 'bounds' },
       suggestions: [{ label: 'Add a second server', set: { servers: 2 } }],
@@ -195,7 +195,7 @@ export const lesson: Lesson = {
     today: 'Capacity planning for any service starts with the same bottleneck analysis.',
     omits: 'The model omits writes, caches and bursts of activity.',
     sources:
-      'The service demands are fitted to those of Lazowska, Zahorjan, Cheriton and Zwaenepoel, “File access performance of diskless workstations” (1986), as reported in Flynn’s queueing model. The queues and the response times come from the simulation, and mean-value analysis (MVA) of the same demands predicts them well, except near the knee.',
+      'The service demands are fitted to those of Lazowska, Zahorjan, Cheriton and Zwaenepoel, “File access performance of diskless workstations” (1986), as reported in Flynn’s queueing model. The queues and the response times come from the simulation, and mean-value analysis (MVA) of the same demands predicts the throughput well, but overestimates the response time below saturation.',
     next: 'andrew-or-nfs',
   },
 }

@@ -80,7 +80,7 @@ export const lesson: Lesson = {
       show: { ...toScale('C1'), cards: false },
       compare: { run: 'second-read', ...reads(10), place: 'below' },
       text: 'Here are the two reads of block 79 on one time scale. The miss takes 28 ms, most of it at the disk. The hit takes 10 ms.',
-      note: 'If nine reads in ten are hits, a read takes 0.9 × 10 ms + 0.1 × 28 ms = 11.8 ms on average. In general, the mean is h × (time of a hit) + (1 − h) × (time of a miss), where h is the fraction of hits.\n\nEven a hit takes 10 ms, because the request and the block must still cross the network. Only a cache at the client could save that.',
+      note: 'If nine reads in ten are hits, a read takes 0.9 × 10 ms + 0.1 × 28 ms = 11.8 ms on average. In general, the mean is h × (time of a hit) + (1 − h) × (time of a miss), where h is the fraction of hits.\n\nEven a hit takes 10 ms, because the request and the block must still cross the network, and both processors must handle them. Only a cache at the client could save that.',
     }),
     step.withoutButtons('evict', 'A full cache evicts a block', {
       run: 'twelve',
@@ -103,7 +103,7 @@ export const lesson: Lesson = {
       from: { ms: 1000 },
       at: { ms: 8800 },
       ...WARMING,
-      text: 'Now ten clients use 512 blocks, and F’s cache has room for 128. They send over 80 % of their requests to the same 64 blocks, their **working set**. These blocks mostly stay in the cache, so the **hit ratio** climbs above 80 %.',
+      text: 'Now ten clients use 512 blocks, and F’s cache has room for 128. The clients send over 80 % of their requests to the same 64 blocks, their **working set**. These blocks mostly stay in the cache, so the **hit ratio** climbs above 80 %.',
       highlight: ['hit ratio'],
       ties: [{ sentence: 'These blocks', at: { kind: 'cacheHit', nth: 150 } }],
       suggestions: [
@@ -125,7 +125,7 @@ export const lesson: Lesson = {
       from: SAVING,
       at: SAVED,
       show: toScale('S'),
-      text: 'The cache has 128 blocks again, and of the ten clients only C1 is left. Another client, S, sends a WRITE. With **write-through**, F puts the block on its disk at once. Only then does it send the ACK, so the cache does not make writes faster.',
+      text: 'The cache has 128 blocks again, and of the ten clients only C1 is left, which both reads and writes. Another client, S, sends a WRITE. With **write-through**, F puts the block on its disk at once. Only then does it send the ACK, so the cache does not make writes faster.',
       highlight: ['disk write'],
       ties: [
         { sentence: 'With', at: { kind: 'diskOpen', after: SAVING } },
@@ -155,7 +155,7 @@ export const lesson: Lesson = {
       historyFrom: SAVING,
       from: SAVED,
       at: { ms: 14_000 },
-      show: SAVER,
+      show: { ...SAVER, cards: false },
       text: 'F delays writes. It has acknowledged all of C1’s writes, and then one from S.',
       note: 'S cannot repair this by retransmitting. It has its ACK, so it has no reason to think that anything is wrong. A shorter delay leaves fewer writes at risk, but a crash just after an ACK still loses that write. A program that must not lose its data therefore asks the server to write it to the disk, and waits. In Unix that call is fsync.',
       ask: 'lost',
@@ -170,7 +170,7 @@ export const lesson: Lesson = {
       reveal: { from: { ms: 2000 }, to: { ms: 8800 }, highlight: ['hit ratio'] },
       metric: 'cacheHitPercent',
       choices: [
-        answer('It gains a few points at most', '<', 90),
+        answer('It stays below 90 %', '<', 90),
         answerBetween(
           'It rises to about 95 %',
           90,
@@ -185,7 +185,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The working set already fitted, so the curve is almost the same. The extra memory has not even filled. When full, it would still lack most of the other blocks, so the mean would be at most 90 %.',
+        'The working set already fitted, so the curve is almost the same. The extra memory has not even filled. Even when full, it would lack most of the other blocks.',
       unit: '%',
     },
     {
@@ -196,6 +196,7 @@ export const lesson: Lesson = {
       reveal: {
         from: { ms: 14_000 },
         to: READ_BACK,
+        show: { ...SAVER, cards: true },
         highlight: ['* dirty blocks lost', 'old data'],
         ties: [
           { sentence: 'Every', at: REBOOT },

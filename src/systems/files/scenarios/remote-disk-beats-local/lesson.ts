@@ -74,7 +74,8 @@ export const lesson: Lesson = {
       from: remotePage(4),
       at: localPage(PAGES),
       figure: 'progress',
-      text: 'Both go on to read a file of 60 pages. D finishes first, although every page crosses the network. W needs almost twice as long with its own disk.',
+      note: 'Read-ahead saves W only about 1 ms a page. Its requests do not cross the network, so its disk was hardly ever idle.',
+      text: 'Both go on to read 60 pages of a longer file, and both disks read ahead. D finishes first, although every page crosses the network. W needs almost twice as long with its own disk.',
       ties: [
         { sentence: 'D finishes', at: remotePage(PAGES), highlight: ['D: Pace'] },
         { sentence: 'W needs', at: localPage(PAGES), highlight: ['Pace'] },
@@ -84,7 +85,7 @@ export const lesson: Lesson = {
       from: START,
       at: { ms: 720 },
       figure: 'progress',
-      text: 'D alone kept F’s disk {metric:diskBusyPercent@alone} busy. Now nine more clients read from F for three seconds. Each pauses for about 200 ms between pages.',
+      text: 'D alone kept F’s disk about 90 % busy. Now nine more clients read from F for three seconds. Each pauses for about 200 ms between pages.',
       note: 'F’s disk delivers at most 50 pages a second, and W gets almost 25 from its own. So D keeps up with W only while it has about half of F’s disk.\n\nEach of the nine others reads three to four pages a second, which makes more than 30 in all. That leaves fewer than 20 for D.',
       ask: 'crossover',
       suggestions: [
@@ -96,7 +97,7 @@ export const lesson: Lesson = {
       from: { ...START, entity: 'D.remote', nth: 20 },
       at: remotePage(20),
       show: REMOTE,
-      text: 'F serves one request at a time, and waits whenever its disk is reading. The first read-ahead fetches D’s page. But D’s READ waits while F reads ahead for two other clients. The DATA is late because of this queue, not because of the network.',
+      text: 'F serves one request at a time, and waits whenever its disk is reading. The leftmost read-ahead brings D’s page into memory. But D’s READ waits while F reads ahead for two other clients. The DATA is late because of this queue, not because of the network.',
       highlight: ['read for N*'],
       ties: [{ sentence: 'The DATA', at: remotePage(20) }],
       keywords: { READ: 'READ', DATA: 'DATA' },

@@ -129,7 +129,7 @@ export const lesson: Lesson = {
       from: { ms: 3900 },
       at: { ms: 4900 },
       show: ALL_LANES,
-      text: 'This time F tells everyone that it has lost its callbacks. It multicasts RESTARTED, three times in case one is lost. Each workstation drops its callback. Its copy may well be current, but it can no longer trust it.',
+      text: 'This time F tells everyone that it has lost its callbacks. It multicasts RESTARTED, three times in case one is lost. Each workstation drops its callback. The copy may well be current, but the workstation can no longer trust it.',
       note: 'A workstation that misses all three notices, for example during a partition, goes on trusting its copy. A **lease** closes this gap. It is a callback that expires after a fixed time. A restarted server waits for that time before it accepts a store, and by then every promise that it has forgotten has run out. This requires clocks that run at nearly the same rate.',
       highlight: ['not trusted'],
       ties: [
@@ -139,12 +139,12 @@ export const lesson: Lesson = {
       keywords: { RESTARTED: 'RESTARTED' },
       suggestions: [],
     }),
-    step.withoutButtons('revalidated', 'Without a callback, a workstation asks', {
+    step.withoutButtons('revalidated', 'A workstation that is unsure asks', {
       run: 'announced',
       from: { ...SAVING, nth: 2 },
       at: opened(3),
       show: ALL_LANES,
-      text: 'W1 stores version 2, and again F sends no invalidation. But W2 has no callback, so it must **validate** its copy: it asks F for the latest version number. It learns of version 2, and fetches it.',
+      text: 'W1 stores version 2, and F has forgotten whom to tell. But W2 has no callback, so it must **validate** its copy: it asks F for the latest version number. It learns of version 2, and fetches it.',
       highlight: ['DATA v2'],
       ties: [
         { sentence: 'But W2', at: { kind: 'fileChecking', entity: 'W2.user' } },
@@ -244,7 +244,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Poll, or be called back',
     picture: 'told',
-    text: 'Either clients poll or the server calls back. Callbacks need no messages until a file changes, but a crash or a partition can lose them.',
+    text: 'Either clients poll or the server calls back. Callbacks need no messages until a file changes, but a crash can make the server forget its promises.',
     today:
       'NFSv4 delegations and SMB leases are callbacks. HTTP caches use a time to live and validation.',
     omits: 'The model omits callback expiry, cache eviction and directories.',

@@ -5,8 +5,8 @@ export const notes: Notes = {
   problem:
     'Two transactions that use the same data at the same time can spoil each other’s results. Locks prevent this, but every transaction pays for them, even if it would have met no other. They can also cause deadlocks, and a crashed client leaves its locks behind. If conflicts are rare, it may be cheaper to let everyone work, and to check afterwards.',
   prerequisites:
-    'A transaction is a group of reads and writes that commits or aborts as a whole. Compare-and-swap on a name detects that somebody else has changed a file. This lesson refines that test from whole files to pages.',
-  readFirst: ['swap-the-name'],
+    'A transaction is a group of reads and writes that commits or aborts as a whole. A file consists of pages, which can be read and written separately.',
+  readFirst: ['half-done-work'],
   assumptions:
     'F sees every read and write, and records them by page, so two clerks conflict even if they use different parts of one page. B performs a test-and-set atomically. A clerk can repeat an aborted transaction, which requires that it has done nothing irreversible, such as printing a ticket, before its commit.',
   history:

@@ -109,7 +109,7 @@ export const lesson: Lesson = {
       from: SECOND_PUT,
       at: { ms: 324 },
       ...CHART,
-      text: 'S begins the same write, and will crash during it. Cleanup will find two good copies that differ. The blocks have no timestamps.',
+      text: 'S again writes one disk after the other, and will crash. Cleanup will find two good copies that differ. The blocks have no timestamps.',
       note: 'Either value would be atomic, because StablePut had not returned. What matters is that Cleanup makes the copies equal. Otherwise a reader would get 70 from disk 1 today, and 100 from disk 2 after disk 1 had decayed.\n\nWith this rule, the write takes effect at the moment when disk 1 has a complete new copy.',
       suggestions: [{ label: 'Do not compare good copies', set: { cleanupCompares: 'off' } }],
       ask: 'between',
@@ -143,7 +143,7 @@ export const lesson: Lesson = {
           'new',
           'Neither write finished, and recovery cannot use any part of a block whose checksum is wrong.',
         ),
-        answer('Nothing: neither copy can be read', '=', 'lost'),
+        answer('No readable copy', '=', 'lost'),
       ],
       because:
         'One crash tears both copies, and even the old balance is lost. To survive such a crash, the copies must be written **one after the other**.',

@@ -79,7 +79,7 @@ export const lesson: Lesson = {
       at: { kind: 'decided', entity: 'C/T*' },
       ...PROTOCOL,
       compare: BASELINE,
-      text: 'Now C answers “committed” if it has no record. So it first logs that it is COLLECTING votes, or a crash would look like a commit.',
+      text: 'All vote YES again. Now C answers “committed” if it has no record. So it first logs that it is COLLECTING votes, or a crash would look like a commit.',
       note: 'With N participants, a commit now costs 3N messages and N + 2 forced writes, instead of 4N and 2N + 1. The COLLECTING record lists the participants. If C restarts and finds it without a decision, it aborts, and must tell them all.\n\nThe cost has moved to aborts, which must now be acknowledged, and to C, which forces a record before it asks for the votes.',
       highlight: ['log COLLECTING'],
       ask: 'presumed-commit',
@@ -106,8 +106,8 @@ export const lesson: Lesson = {
       ...PROTOCOL,
       figures: ['lock-time'],
       compare: { ...BASELINE, highlight: ['held'] },
-      text: 'The Camelot system presumes abort, but a participant does not force COMMIT. So P1 releases its lock one disk write sooner. Its ACK waits until the record is on disk: if P1 crashes first, C still knows the decision.',
-      note: 'The transaction committed when C forced its record, so P1’s own record decides nothing. If P1 loses it in a crash, P1 finds PREPARED and asks again. That works only while C remembers the commit, and C remembers it until the ACK arrives. An early ACK would let C forget, and then presume an abort. On a busy server, the record can share a later transaction’s disk write.',
+      text: 'The Camelot system presumes abort, but a participant does not force COMMIT. So P1 releases its lock one disk write sooner. Its ACK waits until a later write takes the record to disk: if P1 crashes first, C still knows the decision.',
+      note: 'The transaction committed when C forced its record, so P1’s own record decides nothing. If P1 loses it in a crash, P1 finds PREPARED and asks again. That works only while C remembers the commit, and C remembers it until the ACK arrives. An early ACK would let C forget, and then presume an abort. The record waits in a buffer until the log is next written, so on a busy server it can share a later transaction’s disk write.',
       ties: [
         { sentence: 'So P1', at: { ms: 823 } },
         { sentence: 'Its ACK', at: { ms: 946.1 } },
@@ -120,7 +120,11 @@ export const lesson: Lesson = {
       run: 'three-phase',
       from: BEGUN,
       at: FORGOTTEN,
-      show: { cards: false, messages: ['PREPARE', 'PRECOMMIT', 'COMMIT', 'log PRECOMMIT'] },
+      show: {
+        cards: false,
+        axis: 'time',
+        messages: ['PREPARE', 'PRECOMMIT', 'COMMIT', 'log PRECOMMIT'],
+      },
       compare: BASELINE,
       text: 'Before it commits, C sends PRECOMMIT, which tells the participants that every vote was YES. Each machine forces a PRECOMMIT record. The other log writes are the same in both, and are not drawn.',
       ties: [
@@ -150,8 +154,8 @@ export const lesson: Lesson = {
       historyFrom: { ms: 794 },
       from: { ms: 850 },
       at: { ms: 861 },
-      text: 'C crashes for good after PRECOMMIT. In this **quorum variant**, a commit needs a majority of the participants, and an abort at least half.',
-      note: 'In two-phase commit, C may have committed while every participant is merely prepared. In three-phase commit, C commits only after a majority has logged PRECOMMIT, and a new leader aborts only after at least half have promised never to log it. Two such groups would share a participant, so only one can exist. The price is 6N messages and 3N + 2 forced writes for N participants, in every commit.',
+      text: 'C crashes for good after PRECOMMIT. In this **quorum variant**, a majority of the participants may commit without C, and half of them may abort.',
+      note: 'In two-phase commit, C may have committed while every participant is merely prepared. In three-phase commit, C commits only after a majority has logged PRECOMMIT, and a new leader aborts only after at least half have promised never to log it. Two such groups would share a participant, so only one can exist. A new leader repeats the PRECOMMIT round because it follows one rule, whether all of its group have logged that record or only one. The price is 6N messages and 3N + 2 forced writes for N participants, in every commit.',
       keywords: { crashes: 'crashed' },
       suggestions: [
         { label: 'Crash P2 together with C', action: 'crash', target: 'P2', at: { kind: 'crash' } },
@@ -162,13 +166,14 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'presumed-commit',
-      question: 'Which messages of phase 2 can this protocol omit?',
+      question: 'Which messages can a commit now omit, and hold no lock longer?',
       run: 'presumed-commit',
       reveal: {
         to: LAST_DECISION,
+        show: { cards: false, axis: 'time' },
         compare: { ...BASELINE, highlight: ['ACK'] },
         highlight: ['unforced COMMIT'],
-        ties: [{ sentence: 'But C', at: LAST_DECISION }],
+        ties: [{ sentence: 'But whoever', at: LAST_DECISION }],
       },
       metric: 'messagesSent',
       choices: [
@@ -187,7 +192,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The participants still need COMMIT to release their locks. But C may forget a commit at once, so their COMMIT records are unforced, and they send no ACK.',
+        'COMMIT still releases the locks. But whoever asks later is told “committed”, so the participants need neither force COMMIT nor send an ACK.',
     },
     {
       id: 'three-phase',

@@ -38,8 +38,8 @@ const TWINS = {
 
 export const lesson: Lesson = {
   runs: [
-    run('before', 'C crashes before the commit point', { overrides: PARALLEL }),
-    run('after', 'C crashes after the commit point', {
+    run('before', 'C crashes before the commit point (will abort)', { overrides: PARALLEL }),
+    run('after', 'C crashes after the commit point (will commit)', {
       overrides: { ...PARALLEL, crashPoint: 'after-force' },
     }),
     run('unilateral', 'Abort on timeout', { overrides: { ...P1_KNOWS, participant: 'impatient' } }),
@@ -55,7 +55,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: { ms: 181 },
       show: SITES,
-      text: 'A transaction has updated x at three participants. In **two-phase commit**, only the coordinator C decides. Each participant logs PREPARED on its disk and votes YES. Then C crashes. The participants are **in doubt**: they keep x locked, and may neither commit nor abort.',
+      text: 'A transaction has updated x at three participants. In **two-phase commit**, only the coordinator C can decide to commit. Each participant logs PREPARED on its disk and votes YES. Then C crashes. The participants are **in doubt**: they keep x locked, and may neither commit nor abort.',
       ties: [
         { sentence: 'Each participant', at: { kind: 'voted' }, highlight: ['P*: Log'] },
         { sentence: 'Then C', at: CRASH, highlight: ['P*: Lock x'] },
@@ -209,7 +209,7 @@ export const lesson: Lesson = {
         answer('Until C is running again', '>=', 5000),
       ],
       because:
-        'P1 asks its peers, and both answer UNDECIDED. Three YES votes do not reveal whether C logged COMMIT, so all must wait.',
+        'P1 asks its peers, and both answer UNDECIDED. Three YES votes do not reveal whether C logged COMMIT, so all wait for C, for up to {metric:inDoubtMs}.',
     },
   ],
   invariants: ['one-decision', 'in-doubt-holds-locks', 'transactions-terminate'],

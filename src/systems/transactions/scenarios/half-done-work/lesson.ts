@@ -92,7 +92,7 @@ export const lesson: Lesson = {
       run: 'no-crash',
       from: BEGUN,
       at: { kind: 'change:value', entity: 'C.client/written', nth: -1 },
-      text: 'Now there is no cache, and C sends BEGIN before its writes. F only collects them in memory. The files are unchanged, so a crash would leave the state **before** the transfer.',
+      text: 'Now F uses a transaction instead of a cache. C sends BEGIN before its writes. F only collects them in memory. The files are unchanged, so a crash would leave the state **before** the transfer.',
       ties: [{ sentence: 'F only', at: WRITTEN, highlight: ['In memory'] }],
       keywords: { BEGIN: 'BEGIN' },
     }),
@@ -113,7 +113,7 @@ export const lesson: Lesson = {
     step.withoutButtons('no-reply', 'What if C gets no OK?', {
       historyFrom: BEGUN,
       from: { ...WRITTEN, nth: -1 },
-      at: { ms: 153.5 },
+      at: { kind: 'crash' },
       show: COMMIT,
       text: 'Suppose that F completes the journal write, but crashes before it replies or changes any file. C’s call fails.',
       note: 'To C, this crash looks like one just before the journal write, after which the transfer has no effect. Atomicity promises all or nothing, but does not tell the client which. If C simply made the transfer again, it could pay twice. It must first find out what happened, for example from the history entry.',
@@ -173,6 +173,7 @@ export const lesson: Lesson = {
       question: 'What do the accounts hold after F has recovered?',
       run: 'no-reply',
       reveal: {
+        from: { ms: 153.5 },
         to: { ms: 335 },
         highlight: [],
         ties: [
@@ -197,7 +198,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The journal write decides, not the reply. Recovery finds the transfer in the journal, and **redoes** its writes. C resends COMMIT, but gets a NACK, because F has forgotten the call.',
+        'The journal write decides, not the reply. Recovery finds the transfer in the journal, and **redoes** its writes. C resends COMMIT, but F’s kernel has forgotten the call, and answers NACK.',
     },
   ],
   invariants: ['atomic-outcome', 'transaction-requests-finish'],

@@ -46,7 +46,7 @@ export const lesson: Lesson = {
       at: { ms: 1406.3 },
       formerlyAt: [LISTED],
       ...WRITES,
-      text: 'The client sends its two updates to the file server F. F writes A’s new balance in the list. Then it adds B’s new balance. The list is on stable storage, but the accounts themselves have not changed.',
+      text: 'The client sends its two updates to the file server F; the second is drawn. F writes A’s new balance in the list. Then it writes B’s. The list is on stable storage, but the accounts themselves have not changed.',
       ties: [
         { sentence: 'F writes', at: { kind: 'intended' }, highlight: ['A := 5'] },
         { sentence: 'Then it', at: { kind: 'intended', nth: 2 }, highlight: ['List'] },
@@ -159,7 +159,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'Recovery finds that the flag was never set, so it ignores the list. Its write to the flag only records the abort. No account was touched, so there is nothing to undo.',
+        'Recovery finds that the flag was never set, so it ignores the list. No account was touched, so there is nothing to undo.',
     },
     {
       id: 'twice',
@@ -192,7 +192,7 @@ export const lesson: Lesson = {
     {
       id: 'relative',
       question:
-        'The first redo also crashes after A, and the second finishes. How much money is missing in the end?',
+        'F crashes again after it has redone A. The next recovery finishes. How much money is missing?',
       run: 'relative',
       reveal: {
         ...REVEAL,

@@ -63,7 +63,8 @@ export const lesson: Lesson = {
       from: { kind: 'ownerCommits' },
       at: VOTED,
       show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
-      text: 'When the program ends, the managers run **two-phase commit**. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. The open file needs no log, and is simply freed.',
+      text: 'When the program ends, the managers run **two-phase commit**. W asks its children in turn, B first. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. The open file needs no log, and is simply freed.',
+      note: 'In this model, B frees the open file as soon as it is asked to prepare. The program has ended, so the file is not needed, whichever way T1 is decided. The servers at A are told only at the end. QuickSilver let each server choose when it wanted to be told.',
       ties: [
         { sentence: 'PREPARE travels', at: { ms: 504.3 } },
         { sentence: 'The update', at: { ms: 538.1 } },
@@ -77,12 +78,12 @@ export const lesson: Lesson = {
       from: VOTED,
       at: { ms: 538.5 },
       show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
-      text: 'A is next. Its window server and lock server have only **volatile** state, which needs no log.',
+      text: 'W now turns to A. Its window server and lock server have only **volatile** state, which needs no log.',
       note: 'A window need not survive a crash, and is removed whether T1 commits or aborts. Its server needs only to hear that T1 has ended. Between machines, the managers still run both phases. The vote tells W that A has nothing to log, and END tells A that T1 is over.',
       highlight: ['A: Resources'],
       ask: 'links',
     }),
-    step.withoutButtons('one-phase', 'A volatile server sees only one phase', {
+    step.withoutButtons('one-phase', 'A volatile server can use just one phase', {
       run: 'commit',
       from: VOTED,
       at: ENDED,
@@ -97,12 +98,12 @@ export const lesson: Lesson = {
       from: { ms: 290 },
       at: A_IS_FREE,
       show: PROBES,
-      text: 'This time W crashes before it commits. A, B and R1 each send a PROBE to their parent. B answers R1 that T1 is still UNDECIDED. A gets no answer in four tries, of which only the first is drawn. It has not voted, so it may **abort** T1, and free the window and the lock.',
+      text: 'This time W crashes before it commits. A, B and R1 each send a PROBE to their parent. B answers R1 that T1 is still UNDECIDED. A tries four times, and gets no answer. (Only its first PROBE is drawn.) It has not voted, so it may **abort** T1, and free the window and the lock.',
       note: 'A probe asks whether the transaction still exists, not whether the program is busy. A user can leave a window untouched for hours, and W’s manager will keep answering for it. A timeout on idle resources could not tell that user from a crashed one, and each server would need its own. Here one probe covers all the servers of a machine.',
       ties: [
         { sentence: 'A, B and', at: { ms: 2059 } },
         {
-          sentence: 'A gets',
+          sentence: 'A tries',
           at: { kind: 'resourceReleased', nth: 2 },
           highlight: ['A: Resources'],
         },
@@ -171,6 +172,12 @@ export const lesson: Lesson = {
           '=',
           0,
           'A needs no log, but it must still learn that T1 has ended, or it would keep the window and the lock.',
+        ),
+        answer(
+          'Two, just END and ACK',
+          '=',
+          2,
+          'W learns that A has nothing to log only from A’s vote, so it must send PREPARE first.',
         ),
       ],
       because:
@@ -241,7 +248,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Transactions as the unit of clean-up',
     picture: 'sweep',
-    text: 'If every request carries a transaction id, one mechanism cleans up after any client. Servers with only volatile state take part cheaply, without voting or logging.',
+    text: 'If every request carries a transaction id, one mechanism cleans up after any client, unless it dies during the commit. Servers with only volatile state can take part cheaply, without voting or logging.',
     today:
       'ZooKeeper sessions, etcd leases and Kubernetes owner references tie resources to an owner’s lifetime.',
     omits:

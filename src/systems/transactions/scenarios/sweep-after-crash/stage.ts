@@ -1,6 +1,6 @@
 import type { StagePlan } from '../../../../trace/stage-plan.ts'
 
-const STATUS = { state: 'status', label: 'manager:' }
+const STATUS = { state: 'status' }
 const RESOURCES = { state: 'Resources', as: 'list' } as const
 const NODE = { shape: 'processor', width: 184 } as const
 const REPLICAS = ['R1', 'R2', 'R3', 'R4', 'R5', 'R6']

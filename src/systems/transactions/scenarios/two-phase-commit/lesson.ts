@@ -63,7 +63,7 @@ export const lesson: Lesson = {
       run: 'commit',
       from: { ms: 50 },
       at: { ms: 58.2 },
-      text: 'Transaction T1 updates x at three **participants**. Each locks x, and keeps its update in memory. The two slots on each disk are its log, which is still empty.\n\nEither all three must commit, or none. The **coordinator** C decides for all.',
+      text: 'Transaction T1 updates x at three **participants**. Each locks x, and keeps its update in memory. Its log, the two slots on its disk, is still empty.\n\nEither all three must commit, or none. The **coordinator** C decides for all.',
       ties: [
         {
           sentence: 'Each locks',
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: { ms: 85 },
       text: 'Suppose instead that P1 cannot commit. It aborts, and votes NO. C sends ABORT to the others, and logs nothing: a transaction of which C has no record counts as aborted. This is **presumed abort**.',
-      note: 'While C still collects votes, it answers an inquiry with “undecided”. If it finds the transaction neither in its memory nor in its log, it may safely answer “aborted”. It logs COMMIT before it tells anyone to commit, and keeps that record until all have acknowledged, so it cannot have forgotten a commit that someone is waiting for. A vote that does not arrive in time counts as NO.',
+      note: 'While C still collects votes, it answers an inquiry with “undecided”. If it finds the transaction neither in its memory nor in its log, it may safely answer “aborted”. It logs COMMIT before it tells anyone to commit, and keeps that record until all have acknowledged, so it cannot have forgotten a commit that someone is waiting for. A vote that does not arrive in time counts as NO. This C waits for every reply, but it could abort at the first NO.',
       ties: [
         { sentence: 'It aborts', at: FIRST_VOTE },
         { sentence: 'C sends', at: { kind: 'decided', entity: 'C/T*' }, highlight: ['NO'] },

@@ -54,11 +54,11 @@ export const lesson: Lesson = {
       from: OPENING,
       at: READ,
       show: withServer('A'),
-      text: 'In the **upload/download model**, the file moves to the client. C finds its name in a DIRECTORY from the AFS server A. One more request brings the whole FILE into C’s cache, where the program reads it.',
+      text: 'In the **upload/download model**, the file moves to the client. C finds the file’s name in a DIRECTORY from the AFS server A. A second request brings the whole FILE into C’s cache, where the program reads it.',
       highlight: ['FILE'],
       ties: [
         { sentence: 'C finds', at: { kind: 'fileServerCalled', after: OPENING } },
-        { sentence: 'One more', at: READ, highlight: ['C: Read time'] },
+        { sentence: 'A second', at: READ, highlight: ['C: Read time'] },
       ],
       keywords: { DIRECTORY: 'DIRECTORY', FILE: 'FILE' },
       suggestions: [{ label: 'Crash A once C has the file', action: 'crash', target: 'A' }],
@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       at: { ms: 200_011.9 },
       figures: ['topology'],
       show: BOTH,
-      text: 'Now P and A each hold a file of four pages, which C has read. C opens both files, to rewrite them.',
+      text: 'Now P and A each hold a file of four pages, which C has read. C opens both files, to rewrite them. It sends each page to P as it writes it.',
       note: 'Neither design saves the whole edit. They differ in what they leave: the old file is at least consistent, whereas the mixture may be unusable. A program can get the same protection from a page server by writing a new file and then renaming it to the old name, provided that the rename is atomic.',
       ask: 'crash',
       suggestions: [{ label: 'Let C finish the edit', set: { happens: 'nothing' } }],
@@ -258,12 +258,12 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'It depends on how much is read',
     picture: { run: 'pages', at: READ, figures: ['plot:crossover'], show: { cards: false } },
-    text: 'Pages win when a program reads a small part of a large file. Whole-file transfer wins beyond the point where the lines cross, and it also makes updates atomic.',
+    text: 'Pages win when a program reads a small part of a large file. Whole-file transfer wins beyond the point where the lines cross. Storing the file at close also makes an update atomic.',
     today: 'Object stores such as S3 replace whole objects; NFS and SMB transfer blocks.',
     omits:
-      'The model omits read-ahead, the local cost of a cache hit, and caches in the page and Bullet clients.',
+      'The model omits read-ahead, the local cost of a cache hit, and a cache in the page client.',
     sources:
-      'The page server follows NFS, and the whole-file server follows AFS (Howard et al. 1988). Their cost of 10 ms per call is our estimate. The Bullet server follows van Renesse, Tanenbaum and Wilschut (1989), and its speed is fitted to Amoeba’s published RPC rate.',
+      'The page server follows NFS, and the whole-file server follows AFS (Howard et al. 1988). Their cost of 10 ms per call is our estimate. The third server, B, which no step uses, is Amoeba’s Bullet server. It follows van Renesse, Tanenbaum and Wilschut (1989), and its speed is fitted to Amoeba’s published RPC rate.',
     next: 'immutable-versions',
   },
 }
