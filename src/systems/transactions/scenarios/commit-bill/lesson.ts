@@ -120,13 +120,9 @@ export const lesson: Lesson = {
       run: 'three-phase',
       from: BEGUN,
       at: FORGOTTEN,
-      show: {
-        cards: false,
-        axis: 'time',
-        messages: ['PREPARE', 'PRECOMMIT', 'COMMIT', 'log PRECOMMIT'],
-      },
+      show: { cards: false, messages: ['PREPARE', 'PRECOMMIT', 'COMMIT'] },
       compare: BASELINE,
-      text: 'Before it commits, C sends PRECOMMIT, which tells the participants that every vote was YES. Each machine forces a PRECOMMIT record. The other log writes are the same in both, and are not drawn.',
+      text: 'Before it commits, C sends PRECOMMIT, which tells the participants that every vote was YES. Each machine forces a PRECOMMIT record. Only the messages are drawn.',
       ties: [
         { sentence: 'Each machine', at: { kind: 'recordOf', where: { recordType: 'precommit' } } },
       ],

@@ -173,13 +173,9 @@ export const lesson: Lesson = {
       question: 'What do the accounts hold after F has recovered?',
       run: 'no-reply',
       reveal: {
-        from: { ms: 153.5 },
         to: { ms: 335 },
         highlight: [],
-        ties: [
-          { sentence: 'The journal', at: COMMITTED, highlight: ['Journal'] },
-          { sentence: 'Recovery', at: { kind: 'intentionsReplayed' }, highlight: ['Sum'] },
-        ],
+        ties: [{ sentence: 'Recovery', at: { kind: 'intentionsReplayed' }, highlight: ['Sum'] }],
       },
       metric: 'recoveredState',
       choices: [
