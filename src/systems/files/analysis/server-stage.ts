@@ -88,16 +88,10 @@ function describeDiskState(lesson: Lesson): void {
       [{ text: `lacks ${saved?.host}’s write`, tone: 'loss' }],
       LASTING,
     )
-  const ahead = new Map<string, number>()
-  for (const record of lesson.records('fetchedAhead', 'diskOpen', 'diskClose')) {
+  for (const record of lesson.records('diskOpen', 'diskClose')) {
     const { host } = record
-    if (record.type === 'fetchedAhead') {
-      ahead.set(host, record.block)
-      continue
-    }
     if (record.type === 'diskOpen') {
-      const isAhead = ahead.get(host) === record.block && ahead.delete(host)
-      const text = record.access === 'write' ? 'writing' : isAhead ? 'read-ahead' : 'reading'
+      const text = record.access === 'write' ? 'writing' : 'reading'
       lesson.row(record, host, 'Disk activity', [{ text, tone: 'strong' }], ON_STAGE)
       continue
     }
