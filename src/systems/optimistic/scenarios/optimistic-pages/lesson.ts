@@ -111,7 +111,7 @@ export const lesson: Lesson = {
       show: WORK,
       text: 'Two flights share a limit on seats. So each clerk reads both p0 and p1 before it commits, but writes only one of them. C1 commits first.',
       note: 'Suppose that the two flights together may sell only one more seat. The clerks book that seat on different flights. A booking is private until its commit, so C1 may write before it has checked the other page. Both find the limit kept, and ask to commit. Each transaction is correct alone, and they write different pages, yet together they break the limit. In either serial order, the second clerk would have seen the first sale. This is why reads must be validated.',
-      keywords: { read: 'Read set', writes: 'Write set' },
+      keywords: { reads: 'Read set', writes: 'Write set' },
       suggestions: [{ label: 'Validate only the writes', set: { validation: 'writes' } }],
       ask: 'lost',
     }),
