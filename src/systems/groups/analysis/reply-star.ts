@@ -17,18 +17,18 @@ export function addReplyStar(lesson: Lesson, client: EntityId, members: readonly
     .flatMap(({ sent, from, arrivals }) =>
       [
         { index: sent, state: 'pending' },
-        ...arrivals.map(({ at, lost }) => ({ index: at, state: lost ? 'lost' : 'arrived' })),
+        ...arrivals.map(({ at, lost }) => ({ index: at, state: lost ? 'dropped' : 'kept' })),
       ].map((change) => ({ ...change, host: hostName(trace, from) })),
     )
     .sort((a, b) => a.index - b.index)
   lesson.figure('replies', ({ past }) => {
     const states = new Map(past(changes).map(({ host, state }) => [host, state]))
-    const counts = ['pending', 'arrived', 'lost'].flatMap((wanted) => {
+    const counts = ['pending', 'kept', 'dropped'].flatMap((wanted) => {
       const { length } = [...states.values()].filter((state) => state === wanted)
       return length > 0 ? `${length} ${wanted}` : []
     })
     const toneOf = (host: string) =>
-      states.get(host) === 'lost' ? 'loss' : states.get(host) === 'arrived' ? 'reply' : 'plain'
+      states.get(host) === 'dropped' ? 'loss' : states.get(host) === 'kept' ? 'reply' : 'plain'
     const nodes = hosts.map((id, i): Graph['nodes'][number] => {
       const place = Math.floor((SHOWN * i) / hosts.length)
       return { id, at: [sine(place), -sine(place + 4)], tone: toneOf(id) }
@@ -44,7 +44,7 @@ export function addReplyStar(lesson: Lesson, client: EntityId, members: readonly
           from,
           to: centre,
           bend: 0,
-          tone: states.get(from) === 'lost' ? 'loss' : 'reply',
+          tone: states.get(from) === 'dropped' ? 'loss' : 'reply',
           message: 'reply',
         })),
     }

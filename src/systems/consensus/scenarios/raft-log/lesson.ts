@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       at: { ms: 136 },
       ...TERMS,
       highlight: ['term 2'],
-      text: 'S1 returns, wins term 4, and copies its entry of term 2 to S3. A lost reply delays the copy for S4. Suppose that three copies, a majority, commit the entry. Only S1 has the next entry, of term 4.',
+      text: 'S1 returns, wins term 4, and copies its entry of term 2 to S3, but not yet to S4. Suppose that three copies, a majority, commit the entry. Only S1 has the next entry, of term 4.',
       suggestions: [],
       ask: 'majority',
     }),

@@ -177,7 +177,7 @@ export const lesson: Lesson = {
         keywords: { timer: 'silence', COORDINATOR: 'COORDINATOR' },
       },
       because:
-        'P1 times out and sends ELECTION, but P2 and P3 answer OK, so it gives up. No process waits forever: P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
+        'P1 times out and sends ELECTION, but gives up when P2 and P3 answer OK (not drawn). No process waits forever: P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
     },
     {
       id: 'partition',

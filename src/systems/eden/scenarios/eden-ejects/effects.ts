@@ -14,7 +14,7 @@ export const effects: readonly Effect[] = [
     'checkpoint',
     'each',
     [rises('checkpoints')],
-    'The mailbox writes its state to disk before every reply. An OK now means that the message is safe, but each delivery waits for the disk.',
+    'The mailbox writes its state to disk before it confirms each delivery. An OK now means that the message is safe, but each delivery waits for the disk.',
   ),
   whenSet(
     'checkpoint',

@@ -16,7 +16,7 @@ export const lesson: Lesson = {
     run('no-crash', 'Checkpoint after every second message', {
       overrides: { hosts: 2, failure: 'none' },
     }),
-    run('each', 'Checkpoint before every reply', { overrides: { hosts: 2, checkpoint: 'each' } }),
+    run('each', 'Checkpoint before every OK', { overrides: { hosts: 2, checkpoint: 'each' } }),
   ],
   story: [
     step('problem', 'An object that outlives its machine', {
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       from: { kind: 'ejectInvoked', nth: 3 },
       at: READ,
       show: { ...DELIVERY, messages: ['DELIVER *', 'CHECKPOINT', 'disk write', ...REACTIVATION] },
-      text: 'Suppose that the mailbox checkpoints before every reply. Then OK means that m3 is on disk, but every delivery waits 100 ms. The same crash now loses nothing: after the same two timeouts, H2 has all three messages.',
+      text: 'Suppose that the mailbox checkpoints before every OK. Then OK means that m3 is on disk, but every delivery waits 100 ms. The same crash now loses nothing: after the same two timeouts, H2 has all three messages.',
       note: 'What matters is the order: first write to the disk, and then reply. A crash between the two leaves a message saved but unacknowledged, which A can handle by trying again, provided that duplicates are recognised. Writing the whole state for each small change is expensive for a large object. Databases therefore append only the change to a log.',
       ties: [
         { sentence: 'Then OK', at: { kind: 'ejectReturned', nth: 3 }, highlight: ['K: m3'] },

@@ -96,7 +96,7 @@ export const lesson: Lesson = {
       at: SECOND_LINE,
       show: { machines: MACHINES, messages: ['WAIT', 'PRINT', 'WRITE'] },
       text: 'The environment is complete again. U’s shell sends WAIT, to learn when the program exits. The program prints two of its four results, and writes them to F.',
-      note: 'A local program and its user’s shell go down together when the machine crashes. Here one part fails while the others go on. U learns only that G2 is silent, and not how far the program got. Running it again is safe only if its effects can be repeated, or if a transaction undoes the unfinished ones.',
+      note: 'A local program and its user’s shell go down together when the machine crashes. Here one part fails while the others go on. U learns that G2 is silent, but not what the program did after its last PRINT. Running it again is safe only if its effects can be repeated, or if a transaction undoes the unfinished ones.',
       highlight: ['WAIT'],
       keywords: { WAIT: 'WAIT' },
       ask: 'crash',

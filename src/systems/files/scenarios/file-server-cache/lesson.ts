@@ -156,7 +156,7 @@ export const lesson: Lesson = {
       from: SAVED,
       at: { ms: 14_000 },
       show: { ...SAVER, cards: false },
-      text: 'F delays writes. It has acknowledged all of C1’s writes, and then one from S.',
+      text: 'F delays writes. It has acknowledged all of C1’s writes, and then one from S. Five seconds have passed since.',
       note: 'S cannot repair this by retransmitting. It has its ACK, so it has no reason to think that anything is wrong. A shorter delay leaves fewer writes at risk, but a crash just after an ACK still loses that write. A program that must not lose its data therefore asks the server to write it to the disk, and waits. In Unix that call is fsync.\n\nThe disk is still reading at the end, because F reads the next block ahead.',
       ask: 'lost',
       suggestions: [{ label: 'Flush within 2 s', set: { delaySeconds: 2 } }],

@@ -74,7 +74,7 @@ export const lesson: Lesson = {
       from: remotePage(4),
       at: localPage(PAGES),
       figure: 'progress',
-      note: 'Read-ahead saves W only about 1 ms a page. Its requests do not cross the network, so its disk was hardly ever idle.',
+      note: 'Read-ahead saves W less than half a millisecond a page. Its requests do not cross the network, so its disk was hardly ever idle.',
       text: 'Both go on to read 60 pages of a longer file, and both disks read ahead. D finishes first, although every page crosses the network. W needs almost twice as long with its own disk.',
       ties: [
         { sentence: 'D finishes', at: remotePage(PAGES), highlight: ['D: Pace'] },
@@ -98,6 +98,7 @@ export const lesson: Lesson = {
       at: remotePage(20),
       show: REMOTE,
       text: 'F serves one request at a time, and waits whenever its disk is reading. The leftmost read-ahead brings D’s page into memory. But D’s READ waits while F reads ahead for two other clients. The DATA is late because of this queue, not because of the network.',
+      note: 'Every disk access takes the same time. The leftmost read-ahead looks shorter only because it began before the picture does.',
       highlight: ['read for N*'],
       ties: [{ sentence: 'The DATA', at: remotePage(20) }],
       keywords: { READ: 'READ', DATA: 'DATA' },

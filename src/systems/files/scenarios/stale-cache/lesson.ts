@@ -129,7 +129,7 @@ export const lesson: Lesson = {
       from: { ms: 3900 },
       at: { ms: 4900 },
       show: ALL_LANES,
-      text: 'This time F tells everyone that it has lost its callbacks. It multicasts RESTARTED, three times in case one is lost. Each workstation drops its callback. The copy may well be current, but the workstation can no longer trust it.',
+      text: 'This time F tells everyone that it has lost its callbacks. It multicasts RESTARTED, three times in case one is lost; the replies are not drawn. Each workstation drops its callback. The copy may well be current, but the workstation can no longer trust it.',
       note: 'A workstation that misses all three notices, for example during a partition, goes on trusting its copy. A **lease** closes this gap. It is a callback that expires after a fixed time. A restarted server waits for that time before it accepts a store, and by then every promise that it has forgotten has run out. This requires clocks that run at nearly the same rate.',
       highlight: ['not trusted'],
       ties: [
@@ -152,7 +152,7 @@ export const lesson: Lesson = {
       ],
       keywords: { 'version 2': 'version 2' },
     }),
-    step.withoutButtons('cost', 'Callbacks need no messages until a file changes', {
+    step.withoutButtons('cost', 'With a callback, an open needs no message', {
       aliases: ['asked-again', 'end', 'unchanged'],
       run: 'polling',
       ...THREE_OPENS,
@@ -244,7 +244,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Poll, or be called back',
     picture: 'told',
-    text: 'Either clients poll or the server calls back. Callbacks need no messages until a file changes, but a crash can make the server forget its promises.',
+    text: 'Either clients poll or the server calls back. With a callback, an open needs no message, but a crash can make the server forget its promises.',
     today:
       'NFSv4 delegations and SMB leases are callbacks. HTTP caches use a time to live and validation.',
     omits: 'The model omits callback expiry, cache eviction and directories.',

@@ -130,7 +130,7 @@ export const lesson: Lesson = {
           'About a quarter of them',
           20.001,
           40,
-          'The cable had already spread the burst over about 3 ms, so this delay gives A no more time.',
+          'In 3 ms A can copy out only six replies, and its buffers hold two more.',
         ),
       ],
       because:

@@ -72,7 +72,7 @@ export const lesson: Lesson = {
       at: SIX_PLAYED,
       show,
       text: 'The times in transit are the same, but the **playout delay** is now 100 ms. Frame #2 is in time, and early frames wait longer in the **playout buffer**. All six play at a steady rate. A longer delay hides more jitter, but makes conversation harder.',
-      note: 'Each frame is due at its capture time plus the playout delay. It plays if its transit and decoding take no longer than that delay, so the delay must cover the slowest frames, not the average one. A stored film can afford seconds. In a conversation, the delay is added to every remark and again to every answer, so it is better to miss an occasional frame.',
+      note: 'Each frame is due at its capture time plus the playout delay. It plays if it has arrived and been decoded by then, so the delay must cover the slowest frames, not the average one. A stored film can afford seconds. In a conversation, the delay is added to every remark and again to every answer, so it is better to miss an occasional frame.',
       suggestions: [{ label: 'Crash the camera', action: 'crash', target: 'A' }],
       ties: [
         { sentence: 'Frame #2', at: due(2) },
@@ -164,7 +164,7 @@ export const lesson: Lesson = {
         answerBetween('#4 and the next few', 2, 30),
       ],
       because:
-        'The frames behind #4 arrive, but are held back: **head-of-line blocking**. The packet is resent too late for #4, #5 and #6. Playing resumes with #7.',
+        'The frames behind #4 arrive, but are held back: **head-of-line blocking**. The packet is resent too late for #4, #5 and #6, and even for #7.',
       reveal: {
         to: SIX_PLAYED,
         highlight: ['resent'],

@@ -63,7 +63,7 @@ export const lesson: Lesson = {
     step('key', 'A gets a key and a ticket', {
       from: { kind: 'transmitOpen', nth: 2 },
       at: KEY_KNOWN,
-      text: 'We start again, with encryption. A and S each share a secret key with the trusted key service K. A has sent K a **nonce**, a new random number. K returns a **conversation key**, and a **ticket** that only S can read. The reply repeats the nonce, so it cannot be an old reply that Eve recorded.',
+      text: 'We start again, with encryption. A and S each share a secret key with the trusted key service K. A has sent K a **nonce**, a new random number. K returns a **conversation key**, and a **ticket** for S, which A cannot read. The reply repeats the nonce, so it cannot be an old reply that Eve recorded.',
       note: 'Why use a key service? If every pair of machines shared a key in advance, 100 machines would need 4,950 keys. With K, each needs just one.\n\nK encrypts its reply with A’s key, so Eve cannot read it. The ticket holds A’s name and a second copy of the conversation key, encrypted with S’s key. A can pass it on but cannot alter it, so S never has to ask K.',
       figures: ['message'],
       ties: [{ sentence: 'K returns', at: KEY_KNOWN, highlight: ['A: Conversation'] }],
@@ -102,7 +102,7 @@ export const lesson: Lesson = {
       at: RETURNED,
       figures: ['message'],
       text: 'Only K shares S’s key, so K made the ticket. S therefore knows **who** else has the conversation key: A.\n\nS’s new nonce comes back encrypted with that key, so A is calling **now**.',
-      note: 'The ticket alone proves little, because it crosses the cable and Eve can copy it. She cannot read the key inside it, however. S chose its nonce only a moment ago, so no recording contains it, and only a holder of the conversation key can encrypt it. This is called **challenge-response authentication**. It fails if S ever uses the same nonce again.',
+      note: 'The ticket alone proves little, because it crosses the cable and Eve can copy it. She cannot read the key inside it, however. S chose its nonce only a moment ago, so no recording contains it, and only a holder of the conversation key can encrypt it. This is called **challenge-response authentication**. It fails if S accepts an answer to the same nonce twice in one conversation.',
       highlight: ['S’s nonce', 'name: A'],
       keywords: { ticket: 'A: ticket', 'conversation key': 'conversation key' },
     }),

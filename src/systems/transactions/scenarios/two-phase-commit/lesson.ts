@@ -98,7 +98,7 @@ export const lesson: Lesson = {
       from: { ms: VOTED_MS },
       at: C_COMMITS,
       text: 'Every vote is YES, so C forces a COMMIT record to its log. From this **commit point** on, the transaction is committed, even if every machine crashes. So far only C knows.',
-      note: 'One write to one disk either happens or does not, so it turns a decision among several machines into a single atomic action. C must force the record before it sends COMMIT. Otherwise it could tell P1 to commit, crash, forget its decision, and later tell P2 that the transaction had aborted.',
+      note: 'A log record is either complete or ignored, because recovery can recognise a torn one. So one record turns a decision among several machines into a single atomic action. C must force the record before it sends COMMIT. Otherwise it could tell P1 to commit, crash, forget its decision, and later tell P2 that the transaction had aborted.',
       ties: [{ sentence: 'From this', at: C_COMMITS, highlight: ['C: Log', 'log COMMIT'] }],
       keywords: { YES: 'YES' },
       suggestions: [
