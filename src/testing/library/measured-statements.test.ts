@@ -96,9 +96,10 @@ describe('remote-disk-beats-local', () => {
 })
 
 test('apollo-store: the release of the lock and the page fault are drawn before B’s store', async () => {
-  expect(labelsOf(await slideOf('apollo-store', 'stale'))).toEqual(
-    expect.arrayContaining(['UNLOCK', 'page fault', 'PAGE IN #0', 'store 11']),
-  )
+  // A label may take two lines.
+  const labels = labelsOf(await slideOf('apollo-store', 'stale')).join(' ')
+  for (const label of ['UNLOCK', 'page fault', 'PAGE IN #0', 'store 11'])
+    expect(labels).toContain(label)
 })
 
 describe('leader-election', () => {

@@ -105,6 +105,11 @@ function hasNotJoined(lesson: Lesson, { target, index }: LessonRecord<'controlle
   return !lesson.records('joined').some((each) => each.member === target && each.index < index)
 }
 
+function machinesOf({ trace }: Lesson, processes: readonly EntityId[]): string {
+  const hosts = [...new Set(processes.map((each) => hostName(trace, each)))].sort()
+  return fewOrCounted(hosts, 'machines')
+}
+
 function addControl(
   lesson: Lesson,
   work: WorkDraft,
@@ -145,10 +150,7 @@ function addControl(
     exitedBefore(lesson, start, end, effects),
     effects.filter((each) => !hasNotJoined(lesson, each)).map(({ target }) => target),
     effects.filter((each) => hasNotJoined(lesson, each)).map(({ target }) => target),
-  ].map((processes) => {
-    const hosts = [...new Set(processes.map((each) => hostName(trace, each)))].sort()
-    return fewOrCounted(hosts, 'machines')
-  })
+  ].map((processes) => machinesOf(lesson, processes))
   let fate = done(
     'reaches every process',
     `${host} ${VERBS[operation]} every live process of the ${noun}`,

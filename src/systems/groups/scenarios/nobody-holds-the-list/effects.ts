@@ -20,6 +20,18 @@ export const effects: readonly Effect[] = [
     [falls('staleListEntries')],
     'Each kernel lists only the members on its own host. A crash removes those members and their entries together, so no other machine is left with a stale entry.',
   ),
+  whenSet(
+    'sender',
+    'yes',
+    [rises('framesSent')],
+    'D’s message is one multicast, however many members the group has. Each member that answers then sends a reply of its own.',
+  ),
+  whenSet(
+    'sender',
+    'no',
+    [falls('framesSent')],
+    'Nobody sends to the group, so its message and the replies never cross the cable.',
+  ),
   whenRaised(
     'numbers',
     [falls('groupsPerId')],

@@ -213,7 +213,7 @@ export const lesson: Lesson = {
       ...figuresWithoutCards('result'),
       compare: { run: 'crdt', at: MERGED, place: 'below' },
     },
-    text: 'Anti-entropy makes replicas converge, and the merge rule decides the result. **Last writer wins** keeps only one concurrent write. **Version vectors** keep them all as siblings, but a union undoes the removal. This **CRDT** keeps all three writes, because it remembers the removal.',
+    text: 'Anti-entropy makes replicas converge, and the merge rule decides the result. **Last writer wins** keeps only one concurrent write. **Version vectors** keep them all as siblings, but a union undoes the removal. This **CRDT** keeps all three writes, but an addition wins over a concurrent removal of the same item.',
     today:
       'Cassandra lets the last writer win. Riak offers siblings and CRDTs, and collaborative editors use CRDTs for text.',
     omits:
