@@ -136,7 +136,7 @@ export const lesson: Lesson = {
       text: 'The Amoeba server executes a request, but its reply is lost. Then it reboots.',
       note: 'An acknowledgement tells a machine what the other one has received, but the server keeps that knowledge in memory. After the reboot, it cannot distinguish a request that it executed from one that never arrived. Acknowledgements alone cannot guarantee exactly one execution. All three protocols give **at-most-once** semantics here: a call that returns was executed once, and one that fails was executed once or not at all.',
       show: {
-        messages: ['REQUEST', 'REPLY', 'execute', 'restart', 'ENQUIRE', 'STALE', 'timeout'],
+        messages: [...CALLS, 'execute', 'restart', 'ENQUIRE', 'STALE', 'timeout'],
       },
       highlight: ['lost'],
       suggestions: [],
