@@ -126,7 +126,7 @@ export const whatIf: WhatIf = {
       label: 'others go on',
       effect: 'succeeds',
       title: 'The others deliver without R4',
-      text: 'With **resilience degree** 0 nobody waits for an acknowledgement, so the others deliver every message as before. R1 later misses R4’s answers, and forms a view without it. In this model, a restarted member cannot rejoin.',
+      text: 'With **resilience degree** 0 nobody waits for an acknowledgement, so the others deliver every message as before. R1 later misses R4’s answers, and forms a view without it. Here a restarted member cannot rejoin.',
       domains: [erasureOf('R4')],
       when: [ALL_DELIVERED, ONE_ORDER, R1_GOES_ON],
       until: NEW_VIEW,

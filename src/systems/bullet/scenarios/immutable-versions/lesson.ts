@@ -32,7 +32,7 @@ export const lesson: Lesson = {
       at: READ,
       show: showing('R1: READ *', 'WRITE *', 'torn read'),
       text: 'R1 reads a file from F1 in three parts. Meanwhile W overwrites the file, on F1 and on its replica F2. R1 ends up with one old part and two new ones. This **torn read** returns a file that nobody ever wrote.',
-      note: 'The usual remedy is a lock, which keeps the writer out until the reader has finished. But then a slow reader delays the writer, and a crashed reader leaves a lock that somebody must break. With replicas, the writer must also keep readers away from each copy until it has updated that copy.\n\nIn the diagrams, a ring marks a request that waits while F1 serves another, which may not be drawn.',
+      note: 'The usual remedy is a lock, which keeps the writer out until the reader has finished. But then a slow reader delays the writer, and a crashed reader leaves a lock that somebody must break. With replicas, the writer must also keep readers away from each copy until it has updated that copy.\n\nIn the diagrams, a ring marks a request that waits while the server handles another, which may not be drawn.',
       ties: [
         { sentence: 'Meanwhile', at: { ms: 4547 }, highlight: ['F1: Parts of v1'] },
         { sentence: 'R1 ends', at: READ, highlight: ['Parts read'] },
@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       at: { ms: 4870 },
       show: showing('R1: READ *', 'R1: LOOKUP', 'LINK *', 'name → *'),
       text: 'R1 opened the file before this update. It has read two of the three parts when W’s LINK points the name at v2.',
-      note: 'R1 finishes with a version that is no longer the newest. That is still a correct result: the read began before the update, and returns exactly what it would have returned if it had been instantaneous. Databases use the same idea under the name **multiversion concurrency control**. Readers and writers need no locks, and the price is the space for old versions.',
+      note: 'R1 finishes with a version that is no longer the newest. That is still a correct result: the read began before the update, and returns exactly what it would have returned if it had been instantaneous. Databases use the same idea under the name **multiversion concurrency control**. Readers need no locks, and the price is the space for old versions.',
       highlight: ['F1: Name'],
       ask: 'mixed',
     }),

@@ -164,7 +164,7 @@ export const lesson: Lesson = {
           'On H6, after U1 repeats the query',
           '=',
           0,
-          'U1 repeats a query only if no offer arrives, and it cannot know that a better one was lost.',
+          'U1 still gets other offers, and it cannot know that a better one was lost.',
         ),
         answer(
           'Nowhere, because the query fails',

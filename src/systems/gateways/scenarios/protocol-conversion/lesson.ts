@@ -142,13 +142,13 @@ export const lesson: Lesson = {
           'About half as long again',
           350,
           490,
-          'Only the sending is slower, and it is a small part of each round: most of the time goes to waiting for the first ACK.',
+          'Only the sending is slower, and most of it overlaps with the wait for the first ACK of each round.',
         ),
         answer(
           'About twice as long',
           '>',
           490,
-          'That would hold if the line were busy all the time, but it is idle for most of each round trip.',
+          'That would hold if the line were busy all the time, but the faster line is mostly idle.',
         ),
       ],
       because:

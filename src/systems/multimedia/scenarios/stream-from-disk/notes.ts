@@ -28,7 +28,7 @@ export const notes: Notes = {
     {
       question: 'What happens to a viewer who does not fit?',
       answer:
-        'It is refused at once, and the others are not disturbed. If six viewers ask for the slower films, five are admitted, and none of their films freezes.',
+        'It is refused before its film starts, and the others are not disturbed. If six viewers ask for the slower films, five are admitted, and none of their films freezes.',
       step: 'admission',
       suggestion: { label: 'Let six viewers ask', set: { streams: 6 } },
       facts: [metricIs('streamsAdmitted', '=', 5), metricIs('streamsGlitched', '=', 0)],

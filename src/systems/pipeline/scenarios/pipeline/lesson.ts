@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       aliases: ['restart', 'gone', 'unheard', 'severed', 'silent', 'cut', 'short'],
       from: { ms: 1496 },
       at: { ms: 1499 },
-      text: 'The stages have their earlier speeds again. Machine C runs check. It acknowledges record #45, and then reboots while it is checking that record.',
+      text: 'The stages have their earlier speeds again. Machine C runs check. It acknowledges record #45, and then reboots before print has that record.',
       note: 'An acknowledgement covers one hop: it says that the next machine has the record in memory, not that the record has been printed. Only the two ends can tell whether the whole job was done. To detect the loss, print could check the records’ numbers. To repair it, the source would have to keep each record until print had confirmed it.',
       ...STAGES,
       highlight: ['check: #45'],

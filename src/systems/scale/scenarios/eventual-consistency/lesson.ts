@@ -34,7 +34,7 @@ export const lesson: Lesson = {
       highlight: ['CART'],
       from: { ms: 0 },
       at: { ms: 25 },
-      text: 'Three replicas store a shopping cart. A adds milk without asking the others, so for a while they differ.\n\nIn **anti-entropy**, each replica regularly sends its CART to a random peer, which answers with its own if they differ. If writes stop, all converge: **eventual consistency**.',
+      text: 'Three replicas store a shopping cart. A adds milk without asking the others, so for a while they differ.\n\nIn **anti-entropy**, each replica regularly sends its CART to a random peer, which answers if it has newer writes. If writes stop, all converge: **eventual consistency**.',
       note: 'Sending each write once to every replica would be quicker, but a replica that missed the message would stay wrong. Anti-entropy compares states again and again, so a later exchange makes up for a lost one. An update spreads like an epidemic: each replica that has it passes it on. With n replicas, it typically reaches all in about log n rounds.',
       ties: [
         { sentence: 'A adds', at: handled('A', 'write') },

@@ -177,7 +177,7 @@ export const lesson: Lesson = {
           'Two, just END and ACK',
           '=',
           2,
-          'W learns that A has nothing to log only from A’s vote, so it must send PREPARE first.',
+          'The managers run both phases even if A has nothing to log, so W sends PREPARE first.',
         ),
       ],
       because:
