@@ -147,6 +147,7 @@ export const nobodyHoldsTheList = scenarioDocument({
     metric('groupsPerId', 'Groups sharing one identifier'),
     metric('deniedJoins', 'Joins refused to a guest of another user'),
     metric('staleListEntries', 'Stale entries in the founder’s list'),
+    metric('framesSent', 'Frames sent'),
   ],
   figures: [
     referenceValue('membershipFrames', 0, '', {

@@ -14,12 +14,14 @@ export const settings: TestSettings = {
       groupsPerId: 0,
       deniedJoins: 0,
       staleListEntries: 0,
+      framesSent: { notHealth: 'it is a cost, which retries raise and crashes lower' },
     }),
     outage(['950ms:crash:A'], {
       membershipFrames: { notHealth: 'D creates its group later' },
       groupsPerId: 1,
       deniedJoins: 1,
       staleListEntries: null,
+      framesSent: { notHealth: 'it is a cost, which retries raise and crashes lower' },
     }),
   ],
   causes: [
