@@ -39,7 +39,9 @@ test('the results have every invariant, and the checksum of the headless run @fa
 }) => {
   const document = libraryDocument('message-exchange')
   await app.openLesson(document.id)
-  const { fingerprint } = runScenario(document, defaultInputs(document), { level: 'nothing' })
+  const { overrides } = document.runs.find(({ id }) => id === document.story[0].run)
+  const inputs = { ...defaultInputs(document), parameters: overrides }
+  const { fingerprint } = runScenario(document, inputs, { level: 'nothing' })
   expect(await app.fingerprint()).toBe(fingerprint)
   await app.more('Results and state')
   expect(await app.story.locator('[data-state]').count()).toBeGreaterThan(document.checks.length)
