@@ -141,6 +141,8 @@ export function simultaneousSends(entries: readonly Entry[], grid: Grid): Entry[
       isSimultaneous(earlier, later) &&
       earlier.source.cycle === later.source.cycle &&
       !isPassed(end) &&
+      // Passing a reply would put two replies of one instant side by side, but at different places.
+      (isReply(earlier.item) || !entries.some(({ item }) => isReply(item) && isPassed(item.at))) &&
       !phases.some((phase) => isPassed(phase.at)) &&
       !entries.some(isInTheWay)
     )
