@@ -92,15 +92,14 @@ def errors():
 def bounds():
     """Clock error and its bound, if every poll is answered"""
     half, drift = (first_delay() or 0) / 2, DRIFT * 60_000
-    label = f"bound: {whole(drift)} ms + {whole(half)} ms"
-    markers = [{"at": half + drift, "label": label}, {"at": -half - drift, "label": "bound"}]
-    # The axis leaves room for the label above the bound, where it hides no curve.
+    label = f"bound: {whole(half)} ms (half the delay) + {whole(drift)} ms (drift)"
+    # The long label goes on the lower bound, where it hides no peak of a curve.
+    markers = [{"at": half + drift, "label": "bound"}, {"at": -half - drift, "label": label}]
     drawn = plot(1.55 * (half + drift), [{**each, "tone": "loss"} for each in markers])
-    drawn["series"].append(TRUE_TIME)
     bias = first_error()
     if bias:
         points = [(settings(C1)[0][2] / 1000, bias), (300, bias)]
-        drawn["series"].append({"label": verdict(bias), "points": points, "tone": "timer"})
+        drawn["series"].append({"label": f"{bias:+.0f} ms", "points": points, "tone": "timer"})
     return drawn
 
 
