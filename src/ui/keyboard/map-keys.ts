@@ -7,12 +7,13 @@ import { mapChoice, mapLines } from '../store/changes/what-if.ts'
 import { chooseKind, chooseWindow } from '../store/modes/map.ts'
 
 /** These do what they do everywhere. */
-const USUAL = ['PageUp', 'PageDown', 'Escape', '.', ...'kpbts?xiewz']
+const USUAL = ['PageUp', 'PageDown', 'Escape', ...'kpbts?xiewz']
+const USUAL_IN_PRESENT = ['.', 'n']
 
 /** False for a key that keeps its usual meaning. */
 export function pressInMap(store: StoreApi<Store>, key: string): boolean {
   const state = store.getState()
-  if (USUAL.includes(key) && (key !== '.' || state.presenting)) return false
+  if (USUAL.includes(key) || (state.presenting && USUAL_IN_PRESENT.includes(key))) return false
   const lines = mapLines(state)
   const chosen = mapChoice(state)?.line.number ?? 0
   const numbers: Record<string, number> = {
