@@ -35,7 +35,10 @@ export function ribbonsOf(layout: Layout, prefix: number): Ribbon[] {
     const { item, source } = slot
     const edge = source.repeats ? undefined : outerEdgeOf(layout, slot)
     const [from, to] = (edge && linesOf(slot, layout.grid)[0]) ?? []
-    const first = Math.min(item.end, item.outerFrame?.sent ?? item.end)
+    // In a Sandbox a later fault may still cut a transfer short, so its ribbon waits for the last frame.
+    const first = layout.scroll
+      ? Math.max(item.end, item.outerFrame?.at ?? item.end)
+      : Math.min(item.end, item.outerFrame?.sent ?? item.end)
     if (!edge || !from || !to || first >= prefix) return []
     const corners: Point[] = [from, to, [edge[1], to[1]], [edge[0], from[1]]]
     return { slot, corners }
