@@ -94,5 +94,5 @@ test('Present shows the QR code, and the remote puts it away', async ({ app, pag
   await expect(page.getByRole('img', { name: 'The link as a QR code' }).first()).toBeVisible()
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('dialog')).toHaveCount(0)
-  await expect(app.story.getByRole('heading', { name: lesson.story[0].title })).toBeVisible()
+  await expect(app.story).toContainText('Step 1 of')
 })
