@@ -3,6 +3,8 @@ import { test as base, type Disposable, type Page } from '@playwright/test'
 
 let tab: Page | undefined
 let isClean = true
+/** What a test sets through its own DevTools session, such as a zoom, outlives it, and overrules the next test's viewport. */
+let hasOwnSession = false
 const initScripts: Disposable[] = []
 
 async function openTab(browser): Promise<Page> {
@@ -12,7 +14,21 @@ async function openTab(browser): Promise<Page> {
     initScripts.push(await add(...args))
     return initScripts.at(-1)
   }
+  const context = page.context()
+  const connect = context.newCDPSession.bind(context)
+  context.newCDPSession = (target) => {
+    hasOwnSession = true
+    return connect(target)
+  }
   return page
+}
+
+async function closeTab(page: Page): Promise<void> {
+  await page.context().close()
+  tab = undefined
+  initScripts.length = 0
+  hasOwnSession = false
+  isClean = true
 }
 
 /** Unloads the app and removes what it and the test left behind. */
@@ -47,7 +63,8 @@ export const test = base.extend<{ keepsApp: boolean }>({
     await use(tab)
     for (const event of ['console', 'load', 'pageerror', 'request', 'requestfailed', 'response'])
       tab.removeAllListeners(event)
-    if (!keepsApp) await clean(tab)
+    if (hasOwnSession) await closeTab(tab)
+    else if (!keepsApp) await clean(tab)
   },
   context: ({ page }, use) => use(page.context()),
 })
