@@ -141,8 +141,8 @@ export const lesson: Lesson = {
       },
       note: 'The boot number counts S’s restarts, so it needs only one disk write for each of them. A request that carries an older number may have been executed before the crash, so S refuses it. This keeps at-most-once semantics without a disk write for each call.\n\nWhy is a failed call better? A now knows that the outcome is uncertain, and can check before it tries again. Without the refusal, it was told of success after two executions, which would have added 10 to a balance on disk.',
       ties: [
-        { sentence: 'S is now', at: ARRIVED_AGAIN },
-        { sentence: 'The call fails', at: RETURNED },
+        { sentence: 'S is now', at: ARRIVED_AGAIN, highlight: ['boot 2'] },
+        { sentence: 'The call fails', at: RETURNED, highlight: ['call fails'] },
       ],
       keywords: { retransmission: 'ADD*', 'call fails': 'call fails' },
       suggestions: [],
