@@ -7,6 +7,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { xAtTime } from '../../ui/picture/sequence/time-axis.ts'
 import type { Box, Sketch } from '../../ui/picture/sketch.ts'
 import type { Diagram, Drawn } from './drawn-diagram.ts'
+import { EDGE_RULES } from './edge-rules.ts'
 
 const arrowsOf = ({ drawn }: Diagram): Drawn[] => drawn.filter(({ rays }) => rays.length > 0)
 
@@ -292,4 +293,5 @@ export const TIMING_RULES: Readonly<Record<string, (diagram: Diagram) => string[
   endsFollowEarlierEvents,
   framesLeaveWhenTransmitted,
   newRepliesAreSolid,
+  ...EDGE_RULES,
 }

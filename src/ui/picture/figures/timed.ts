@@ -158,6 +158,7 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
     return visible.map(({ from, to, label, alias = '', tone = 'strong', part }) => ({
       label: part === 'strip' ? '' : label,
       tone,
+      isCarried: from < gantt.from,
       matches: [label, alias].flatMap((each) => highlights.of(each, row.label)),
       place: {
         x: x(from),

@@ -181,10 +181,11 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   const begun = moment.model.phases.filter(
     ({ at }) => at < Math.min(Math.max(1, moment.prefix), frame.until),
   )
-  const xOfChange = (record: number): number =>
-    !axis && record < (moment.range?.first ?? 0)
-      ? Math.min(xOf(frame, record), xBetween(frame, grid, record))
-      : xOf(frame, record)
+  const xOfChange = (record: number): number => {
+    if (axis || record >= (moment.range?.first ?? 0)) return xOf(frame, record)
+    const isCarried = grid.timeOf(record) < (frame.startTime ?? 0)
+    return isCarried ? grid.left : Math.min(xOf(frame, record), xBetween(frame, grid, record))
+  }
   // The bars that a page carries over are drawn from its left edge, and must not bring back the phase in which they began.
   const xOfPhase = (record: number): number =>
     record < (frame.scroll?.from ?? 0) ? grid.left : xOfChange(record)

@@ -164,6 +164,7 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
     waits: show.rounds ? [] : longWaits(model.trace, items, range),
     skips: between.some((item) => !before.includes(item)),
     until: range.prefix,
+    startTime: Math.min(range.from, ...earlier.map(({ at }) => model.trace.time(at))),
     endTime: show.rounds ? undefined : range.to,
     matchesOf: (item) => {
       if (!matches.has(item)) matches.set(item, highlights.ofItem(item, range.prefix))

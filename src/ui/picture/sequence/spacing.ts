@@ -17,11 +17,11 @@ interface Happening {
   place(bands: Bands): void
 }
 
-function happeningsOf(entry: Entry, until: number): Happening[] {
+function happeningsOf(entry: Entry, until: number, isCarried = false): Happening[] {
   const { type, at, end, arrivals } = entry.item
   const ends = type === 'span' ? (end < until ? [end] : []) : arrivals.map((each) => each.at)
   return [
-    { at, begins: entry, place: (bands) => bands.start(entry) },
+    { at, begins: entry, place: (bands) => (isCarried ? bands.carry(entry) : bands.start(entry)) },
     ...ends
       .map((each) => Math.max(at, each))
       .map(
@@ -86,16 +86,22 @@ function joinToPower(slots: readonly Slot[], { laneOf }: Grid): void {
 
 export function spaceByOrder(
   entries: readonly Entry[],
-  { until, gaps, waits = [], endTime }: Pick<Selection, 'until' | 'gaps' | 'waits' | 'endTime'>,
+  selection: Selection,
   grid: Grid,
   style: Style,
 ): Spacing {
+  const { until, gaps, waits = [], endTime } = selection
+  // The band of a wait gives the time since its beginning, which is therefore in the diagram.
+  const startTime = Math.min(
+    selection.startTime ?? 0,
+    ...waits.map(({ since }) => grid.timeOf(since)),
+  )
   const own = entries.flatMap((entry): Happening[] => {
-    const { power, at, end } = entry.item
+    const { type, power, at, end } = entry.item
     const isClosing = power === 'crash' && end >= until && grid.timeOf(at) === endTime
     return isClosing
       ? [{ at, place: (bands) => bands.closeWith(entry) }]
-      : happeningsOf(entry, until)
+      : happeningsOf(entry, until, type === 'span' && grid.timeOf(at) < startTime)
   })
   // An explanation numbers its events in order, so none of them begin together.
   const happenings = aligned(own, gaps ? [] : simultaneousSends(entries, grid))
@@ -121,6 +127,7 @@ export function spaceByOrder(
   const slots = [...bands.slots.values()]
   joinToPower(slots, grid)
   return {
+    startTime,
     slots,
     ticks,
     brackets,
