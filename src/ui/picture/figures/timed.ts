@@ -45,7 +45,8 @@ function drawTimeAxis(
   const labelOf = (tick: number): string =>
     `${origin > 0 && tick >= 0 ? '+' : ''}${tick / ns} ${unit}`
   drawXAxis(canvas, elapsed, bottom, labelOf)
-  if (time <= to) sketch.line([x(time), box.y], [x(time), bottom], { stroke: 'ink', weight: 2 })
+  if (from <= time && time <= to)
+    sketch.line([x(time), box.y], [x(time), bottom], { stroke: 'ink', weight: 2 })
   return x
 }
 

@@ -7,7 +7,16 @@ import type { Cycle } from '../../../analysis/lesson/model.ts'
 import { NONE } from '../../../trace/record.ts'
 import { boxAround, clamp } from '../sketch.ts'
 import { textWidth } from '../text.ts'
-import { BRACKET, BREAK, CLEARANCE, HEAD, OVERLAP, SIGN, WIDEST_WAIT } from './band-sizes.ts'
+import {
+  BRACKET,
+  BREAK,
+  CLEARANCE,
+  HEAD,
+  OVERLAP,
+  RIBBON,
+  SIGN,
+  WIDEST_WAIT,
+} from './band-sizes.ts'
 import { afterEnclosed, afterSigns, gapsPassed, ringOf } from './clearance.ts'
 import {
   type Bracket,
@@ -349,6 +358,20 @@ export class Bands {
     const x = Math.max(this.x, after, this.headOn(band), (endXs[arrival] ?? 0) + 3 * HEAD)
     takenXs[arrival] = x
     this.take(band, x + HEAD)
+    this.tick(at, x)
+  }
+
+  /** The far edge of a ribbon has a place of its own, so that the ribbon reaches no further than its frames do. */
+  edgeOfRibbon(entry: Entry, at: number): void {
+    const { node, arrivals } = entry.item
+    const width = clamp(this.style.slant / 3, ...RIBBON)
+    const [arrived] = this.slots.get(entry)?.endXs ?? []
+    const band = 2 * this.grid.laneOf(arrived === undefined ? node : (arrivals[0]?.to ?? node))
+    const x = Math.max(
+      this.x,
+      arrived === undefined ? Math.max(this.x + this.step, this.free(band)) : arrived + width,
+    )
+    this.take(band, x + (arrived === undefined ? width - CLEARANCE : HEAD))
     this.tick(at, x)
   }
 

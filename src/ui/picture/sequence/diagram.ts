@@ -22,7 +22,7 @@ import { playheadOf } from './playhead.ts'
 import { drawTimeAxis, timeText, xAtTime } from './time-axis.ts'
 import { timeScaleOfDiagram } from './time-scale.ts'
 import { drawRibbons, ribbonsOf } from './transfers.ts'
-import { drawWaits } from './waits.ts'
+import { drawWaits, endedWaits } from './waits.ts'
 import { writeBoxOf } from './writes.ts'
 
 interface Frame extends Layout {
@@ -118,8 +118,8 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
     earlier > 0 ? `The diagram begins after ${count(earlier, 'earlier event')}` : '',
     gaps.length > 0 ? 'The sign // marks events that are left out' : '',
     frame.axis ? '' : 'Events are in order, not to scale',
-    frame.waits?.some(({ at, repeats }) => at < moment.prefix && !repeats)
-      ? 'A shaded band gives the time between two events that are shown, and the machines may be busy during it'
+    endedWaits(frame, moment).some(({ repeats }) => !repeats)
+      ? 'A shaded band gives the time from one event that is shown to the next, or to the present, and the machines may be busy during it'
       : '',
     ribbonsOf(frame, moment.prefix).length > 0
       ? 'A ribbon beside an arrow is a message of several frames, from its first frame to its last'

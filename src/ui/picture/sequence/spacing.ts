@@ -6,7 +6,7 @@ import { Bands } from './bands.ts'
 import type { Grid, Slot, Spacing, Style } from './grid.ts'
 import type { Entry, Gap, Selection } from './groups.ts'
 import { reachOfPhases } from './phases.ts'
-import { simultaneousSends } from './timing.ts'
+import { farEdgeOf, simultaneousSends, type Wait } from './timing.ts'
 
 interface Happening {
   readonly at: number
@@ -37,6 +37,19 @@ function happeningsOf(entry: Entry, until: number, isCarried = false): Happening
         : [],
     ),
   ]
+}
+
+function ribbonEdgesOf(
+  entries: readonly Entry[],
+  until: number,
+  startTime: number,
+  grid: Grid,
+): Happening[] {
+  return entries.flatMap((entry) => {
+    const at = farEdgeOf(entry.item)
+    if (at === undefined || at >= until || grid.timeOf(at) < startTime) return []
+    return { at, isArrival: true, place: (bands) => bands.edgeOfRibbon(entry, at) }
+  })
 }
 
 function skipsOf(
@@ -103,6 +116,7 @@ export function spaceByOrder(
       ? [{ at, place: (bands) => bands.closeWith(entry) }]
       : happeningsOf(entry, until, type === 'span' && grid.timeOf(at) < startTime)
   })
+  if (!gaps) own.push(...ribbonEdgesOf(entries, until, startTime, grid))
   // An explanation numbers its events in order, so none of them begin together.
   const happenings = aligned(own, gaps ? [] : simultaneousSends(entries, grid))
   for (const cycle of new Set(entries.map(({ source }) => source.cycle))) {
@@ -118,7 +132,9 @@ export function spaceByOrder(
   const bands = new Bands(grid, style, gaps !== undefined)
   happenings.unshift(...skipsOf(entries, gaps ?? [], until, grid))
   // A wait that ends within a fold has no place.
-  for (const wait of waits.filter((each) => each.repeats || own.some(({ at }) => at === each.at)))
+  const hasPlace = (wait: Wait): boolean =>
+    !!wait.repeats || wait.endTime !== undefined || own.some(({ at }) => at === wait.at)
+  for (const wait of waits.filter(hasPlace))
     happenings.unshift({ at: wait.at - 0.5, place: (bands) => bands.wait(wait) })
   const rank = ({ isArrival }: Happening): number => (isArrival ? 0 : 1)
   happenings.sort((a, b) => byRecord(a, b) || rank(a) - rank(b))
