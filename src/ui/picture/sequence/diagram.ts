@@ -1,5 +1,6 @@
 /** The sequence diagram: lanes, phases, partitions and the playhead around the items in view. */
 
+import { writeEndOf } from '../../../analysis/lesson/lane-events.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { capital } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
@@ -12,7 +13,7 @@ import { fits, NOTE_TYPE, textWidth } from '../text.ts'
 import { withFixedRows } from './fixed-rows.ts'
 import { openingOf } from './gaps.ts'
 import type { Grid } from './grid.ts'
-import { drawHistoryControls } from './history-controls.ts'
+import { BUTTON_WIDTH, drawHistoryControls } from './history-controls.ts'
 import { drawItems } from './items.ts'
 import { type Lane, laneName } from './lanes.ts'
 import { FOOTER, type Layout, layoutOf, MARGIN } from './layout.ts'
@@ -108,6 +109,42 @@ function countEarlier({ model, show }: Moment, { slots, window, axis }: Layout):
   return (all ?? 0) - (shown ?? 0)
 }
 
+const NOT_TO_SCALE = 'Time is not to scale'
+
+/** Whether the diagram has bars that a reader would compare by their lengths, with each other or with another run's. */
+function invitesComparison(
+  { model, peer }: Moment,
+  { axis, slots, until, startTime = 0 }: Layout,
+): boolean {
+  if (axis) return false
+  const { trace, phases } = model
+  const bars = slots.filter(
+    ({ item }) =>
+      item.type === 'span' || (item.type === 'mark' && writeEndOf(trace, item.at) !== undefined),
+  )
+  const first = Math.max(0, countWhile(phases, ({ at }) => trace.time(at) <= startTime) - 1)
+  const bands = phases
+    .slice(
+      first,
+      countWhile(phases, ({ at }) => at < until),
+    )
+    .filter(({ text }) => text)
+  return Math.max(bars.length, bands.length) >= (peer ? 1 : 2)
+}
+
+/** The notes at the right end of the footer. Returns the x at which they begin. */
+function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): number {
+  const later = frame.until < moment.prefix && !frame.scroll ? 'later events ›' : ''
+  let right = sketch.width - MARGIN - (frame.scroll ? BUTTON_WIDTH + MARGIN : 0)
+  for (const text of [later, invitesComparison(moment, frame) ? NOT_TO_SCALE : ''].filter(
+    Boolean,
+  )) {
+    sketch.text([right, y], text, { size: 12, ink: 'ink-3', anchor: 'end' })
+    right -= textWidth(text, 12) + MARGIN
+  }
+  return right
+}
+
 function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
   const { window, until, slots } = frame
   const y = sketch.height - FOOTER / 2 - 2
@@ -132,8 +169,7 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
   ]
     .filter(Boolean)
     .map((note) => `${note}.`)
-  const later = until < moment.prefix && !frame.scroll ? 'later events ›' : ''
-  const room = sketch.width - 3 * MARGIN - FOOTNOTE_WIDTH - textWidth(later, 12)
+  const room = drawRemarks(sketch, moment, frame, y) - 2 * MARGIN - FOOTNOTE_WIDTH
   drawFootnote(sketch, [MARGIN + FOOTNOTE_WIDTH / 2, y], {
     entity: '/notes',
     label: 'footnotes',
@@ -141,11 +177,6 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
     printed: (frame.scroll?.earlier ? [] : notes)
       .filter((_, i) => textWidth(notes.slice(0, i + 1).join(' '), PRINTED_SIZE) <= room)
       .join(' '),
-  })
-  sketch.text([sketch.width - MARGIN, y], later, {
-    size: 12,
-    ink: 'ink-3',
-    anchor: 'end',
   })
   for (const { x, nodes } of gaps) drawBreak(sketch, frame, x, nodes)
   if (!window?.omitted) return
