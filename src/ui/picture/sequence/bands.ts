@@ -17,7 +17,8 @@ import {
   SIGN,
   WIDEST_WAIT,
 } from './band-sizes.ts'
-import { afterEnclosed, afterSigns, gapsPassed, ringOf } from './clearance.ts'
+import { afterEnclosed, afterSigns, ringOf } from './clearance.ts'
+import { type Crossing, crossingOf, gapsPassed } from './crossing.ts'
 import {
   type Bracket,
   type Break,
@@ -36,12 +37,8 @@ import { arrivalTime, type Wait } from './timing.ts'
 
 type Start = Pick<Slot, 'isAligned' | 'isCarried'>
 
-interface Way {
-  readonly own: number
-  readonly gaps: readonly number[]
-  readonly farthest: number
+interface Way extends Crossing {
   readonly earliest: number
-  advance(gap: number): number
 }
 
 export class Bands {
@@ -169,13 +166,7 @@ export class Bands {
 
   /** The gaps that a message crosses, how far it has advanced in each, and the first x at which it can leave. */
   private wayOf({ item }: Entry): Way {
-    const own = 2 * this.grid.laneOf(item.node)
-    const ends = item.arrivals.map(({ to }) => 2 * this.grid.laneOf(to))
-    const gaps: number[] = []
-    for (let gap = Math.min(own, ...ends) + 1; gap < Math.max(own, ...ends); gap += 2)
-      gaps.push(gap)
-    const farthest = Math.max(...ends.map((band) => Math.abs(band - own)))
-    const advance = (gap: number): number => (this.style.slant * Math.abs(gap - own)) / farthest
+    const { own, ends, gaps, farthest, advance } = crossingOf(item, this.grid, this.style.slant)
     const earliest = Math.max(
       this.x + this.step,
       this.free(own),
@@ -188,7 +179,7 @@ export class Bands {
         : 0,
       ...gaps.map((gap) => this.free(gap) - advance(gap) / 2),
     )
-    return { own, gaps, farthest, advance, earliest }
+    return { own, ends, gaps, farthest, advance, earliest }
   }
 
   private leave({ own, gaps, advance }: Way, x: number): void {
@@ -366,12 +357,10 @@ export class Bands {
     const { node, arrivals } = entry.item
     const width = clamp(this.style.slant / 3, ...RIBBON)
     const [arrived] = this.slots.get(entry)?.endXs ?? []
-    const band = 2 * this.grid.laneOf(arrived === undefined ? node : (arrivals[0]?.to ?? node))
-    const x = Math.max(
-      this.x,
-      arrived === undefined ? Math.max(this.x + this.step, this.free(band)) : arrived + width,
-    )
-    this.take(band, x + (arrived === undefined ? width - CLEARANCE : HEAD))
+    const isFirst = arrived === undefined
+    const band = 2 * this.grid.laneOf(isFirst ? node : (arrivals[0]?.to ?? node))
+    const x = Math.max(this.x + this.step, isFirst ? this.free(band) : arrived + width)
+    this.take(band, x + (isFirst ? width - CLEARANCE : HEAD))
     this.tick(at, x)
   }
 

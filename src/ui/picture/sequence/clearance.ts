@@ -1,7 +1,6 @@
-/** The room that rings, signs, enclosed marks and late arrows need beside the labels of a diagram. */
+/** The room that the rings of highlights, the signs of failures and the marks within a bar need in a diagram. */
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { RING } from '../sketch.ts'
-import { SIGN } from './band-sizes.ts'
 import type { Grid, Slot, Style } from './grid.ts'
 import type { Entry } from './groups.ts'
 
@@ -40,27 +39,4 @@ export function afterEnclosed(
       item.type === 'mark' && 2 * laneOf(item.node) === band && timeOf(item.at) < timeOf(end),
   )?.box
   return box ? box.x + box.width : 0
-}
-
-/** An arrow that ends late passes its gaps later than was reserved for it, and a lost one ends in a sign. */
-export function gapsPassed(
-  item: Item,
-  index: number,
-  [start, end]: readonly [number, number],
-  grid: Grid,
-): [gap: number, x: number][] {
-  const arrival = item.arrivals[index]
-  if (!arrival) return []
-  const own = 2 * grid.laneOf(item.node)
-  const [from, to] = [grid.y(own), grid.endOf(item, arrival)]
-  const direction = Math.sign(to - from)
-  const isBeyond = (band: number): boolean => (to - grid.y(band)) * direction > 0
-  const passed: [number, number][] = []
-  for (let gap = own + direction; isBeyond(gap - direction); gap += 2 * direction) {
-    const isLast = !isBeyond(gap + direction)
-    const part = (grid.y(gap) - from) / (to - from)
-    passed.push([gap, isLast && arrival.lost ? end + SIGN : start + (end - start) * part])
-    if (isLast) break
-  }
-  return passed
 }

@@ -24,5 +24,7 @@ export function placesAtTip({ line: [from, to], tip }: Ray, { width, height }: B
   const beside = [1, -1].map((side): Point => [tip[0] + side * (width / 2 + GAP), y])
   const ahead = tip[1] + down * (height / 2 + GAP)
   const hasRoom = (to[1] - ahead) * down >= margin
-  return [...beside, ...(hasRoom ? [[tip[0], ahead] as const] : [])].map((centre) => boxAround(centre, width, height))
+  return [...beside, ...(hasRoom ? [[tip[0], ahead] as const] : [])].map((centre) =>
+    boxAround(centre, width, height),
+  )
 }
