@@ -65,7 +65,7 @@ function cursorFollowsLastWait(diagram: Diagram): string[] {
   return isShown ? [] : [`the cursor hides a wait of ${shortTime(pause)}`]
 }
 
-/** Beside the band of a wait, another wait that is half as long has a band too. */
+/** Beside the band of a wait, a wait of a tenth of a second has one too, if it is half as long. */
 function similarWaitsHaveBands(diagram: Diagram): string[] {
   const bands = diagram.layout.waits ?? []
   const pauses = pausesOf(diagram).map(({ ns }) => ({
@@ -74,7 +74,7 @@ function similarWaitsHaveBands(diagram: Diagram): string[] {
   }))
   const shortest = Math.min(...pauses.flatMap(({ ns, band }) => (band && !band.isMinor ? ns : [])))
   return pauses
-    .filter(({ ns, band }) => !band && 2 * ns >= shortest)
+    .filter(({ ns, band }) => !band && ns >= 99e6 && 2 * ns >= shortest)
     .map(
       ({ ns }) => `a wait of ${shortTime(ns)} has no band, but one of ${shortTime(shortest)} has`,
     )

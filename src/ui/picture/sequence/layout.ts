@@ -180,7 +180,7 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
     const { rounds } = moment.show
     if (rounds) return fitRounds(moment, rounds, whole, (items) => gridOf(moment, size, items))
     const grid = gridOf(moment, size, whole.items)
-    const needed = whole.waits?.filter((wait) => !wait.isMinor || wait.isComparable) ?? []
+    const needed = whole.waits?.filter((wait) => !wait.isMinor || wait.isKept) ?? []
     const major = needed.filter(({ isMinor, endTime }) => !isMinor && endTime === undefined)
     if (needed.length !== whole.waits?.length && whole.items.length <= MOST_ITEMS) {
       const density = WITH_EVERY_WAIT.find((each) => fitsIn(whole, grid, each))

@@ -21,8 +21,8 @@ export interface Wait {
   readonly text: string
   /** It is a small share of the time that is drawn, so a crowded diagram leaves it out. */
   readonly isMinor: boolean
-  /** It is minor, but beside the band of a major wait its absence would say that no time passes. */
-  readonly isComparable?: boolean
+  /** It is as long as a timeout and comparable with a major wait, beside whose band it would seem to take no time. */
+  readonly isKept?: boolean
   /** If it lasts until a range ends, the time of that end. No event follows it, and `at` is the range's prefix. */
   readonly endTime?: number | undefined
   /** In a sandbox, a band may instead stand for events that repeat earlier ones. It then begins at `at`. */
@@ -34,7 +34,7 @@ export const LONG = { ns: 20e6, transits: 10 }
 /** It also takes this share of all the time that is drawn, or is nearly as long as the usual timeout of 100 ms. */
 const NOTABLE = { share: 0.25, ns: 99e6 }
 /** A wait is comparable with one that is at most this many times as long. */
-const COMPARABLE = 3
+const COMPARABLE = 2
 /** Replies, or the copies of a multicast, are simultaneous if they are at most this share of a transit time apart. */
 const SIMULTANEOUS = 0.05
 
@@ -104,9 +104,9 @@ export function longWaits(
   const shortest = Math.min(...pauses.map(({ duration }) => duration).filter((ns) => ns >= major))
   return pauses.flatMap(({ duration, ...pause }) => {
     const isMinor = duration < major
-    const isComparable = isMinor && COMPARABLE * duration >= shortest
-    if (isMinor && !isComparable && duration < NOTABLE.ns) return []
-    return { ...pause, text: shortTime(duration), isMinor, isComparable }
+    const [isComparable, isNotable] = [COMPARABLE * duration >= shortest, duration >= NOTABLE.ns]
+    if (!isComparable && !isNotable) return []
+    return { ...pause, text: shortTime(duration), isMinor, isKept: isComparable && isNotable }
   })
 }
 
