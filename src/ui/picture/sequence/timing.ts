@@ -77,14 +77,18 @@ export function longWaits(
       type !== 'span' || at >= range.first || (power && end < range.prefix),
   )
   const typical = transits[transits.length >> 1] ?? 0
-  if (!first) return []
+  const start = first?.at ?? range.first
   const records = items
     .flatMap((item) => momentsOf(item).map(([at]) => at))
-    .filter((at) => first.at <= at)
-    .concat(items.flatMap((item) => farEdgeOf(item) ?? []).filter((at) => at >= range.first))
+    .filter((at) => start <= at)
+    .concat(
+      items
+        .flatMap((item) => farEdgeOf(item) ?? [])
+        .filter((at) => at >= Math.min(start, range.first)),
+    )
     .filter((at) => at < range.prefix)
     .sort((a, b) => a - b)
-  const total = time(records.at(-1) ?? first.at) - time(first.at)
+  const total = records.length > 0 ? time(records.at(-1) ?? start) - time(start) : 0
   const major = NOTABLE.share * total
   const least = Math.max(LONG.ns, LONG.transits * typical)
   const pauses = records.flatMap((since, i) => {
