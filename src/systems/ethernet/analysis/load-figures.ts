@@ -71,7 +71,7 @@ function sharesFigure(lesson: Lesson, sent: readonly LessonRecord[]): FigureSour
     .map(({ index, time, host }) => ({
       index,
       at: time / 1e6,
-      label: `${host} gives up`,
+      label: host,
       tone: 'loss' as const,
     }))
   return ({ time, until, past }) => ({

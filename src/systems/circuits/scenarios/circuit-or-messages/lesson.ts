@@ -1,4 +1,4 @@
-import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
+import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { atLeast, below, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
@@ -219,7 +219,7 @@ export const lesson: Lesson = {
         answer('Never', '=', 'none'),
       ],
       because:
-        'A circuit is state on both machines. A has lost its half, and will never send CLOSE. To B the circuit looks merely idle, so it stays **half-open**.',
+        'Both ends keep the circuit’s state. A has lost its half, and will never send CLOSE. To B the circuit looks merely idle, so it stays **half-open**.',
       reveal: {
         to: END,
         ties: [

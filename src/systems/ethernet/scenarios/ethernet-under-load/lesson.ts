@@ -79,7 +79,7 @@ export const lesson: Lesson = {
       at: { ms: 1000 },
       figures: ['shares'],
       show: { cards: false },
-      text: 'For about 200 ms at a time, one station sends hundreds of frames in a row while the other sends none.\n\nThe roles can change when the loser gives up its frame after 16 attempts, and starts afresh.',
+      text: 'For about 200 ms at a time, one station sends hundreds of frames in a row while the other sends none.\n\nThe roles can change when the loser gives up its frame after 16 attempts, and starts afresh. The dashed lines show who gives up, and when.',
       ties: [{ sentence: 'The roles', at: { kind: 'frameDone', where: { outcome: 'abandoned' } } }],
     }),
   ],

@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       aliases: ['spread'],
       from: { kind: 'sendOpen' },
       at: QUERIED,
-      text: 'Without jitter, A has its last reply after about 7 ms. Now each member waits a random time of up to 30 ms.',
+      text: 'Without jitter, A’s program has its last reply after about 7 ms. Now each member waits a random time of up to 30 ms.',
       note: 'A needs 16 × 0.5 = 8 ms to copy out sixteen replies, and its two buffers can hold only two of them meanwhile. So the jitter must spread them over nearly that time. In general, each member beyond the number of buffers adds the time for one reply.\n\nRandom times are not evenly spaced, so the range should be several times as long. Even then, three replies may happen to arrive together, and one of them is lost.',
       // The time axis of the buffers' figure would give the answer away.
       figures: ['topology'],

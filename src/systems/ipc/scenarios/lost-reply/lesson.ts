@@ -276,7 +276,7 @@ export const lesson: Lesson = {
     },
     sources:
       'Retransmission and the duplicate filter follow the V kernel (Cheriton and Zwaenepoel 1983, section 3.2), which calls a filter entry an alien. The timer values are chosen for the lesson.',
-    text: 'Retransmission gives **at-least-once** semantics, which suits idempotent requests. A duplicate filter gives **at-most-once**, as long as it remembers. A server that has lost it must refuse old requests. **Exactly-once** needs the filter entry and the update stored in one atomic step.',
+    text: 'Retransmission gives **at-least-once** semantics, which suits idempotent requests. A duplicate filter gives **at-most-once**, as long as it remembers. A server that has lost its filter must refuse old requests. **Exactly-once** needs the filter entry and the update stored in one atomic step.',
     today:
       'Idempotency keys in payment APIs, the NFS reply cache, and Kafka’s idempotent producer.',
     omits:

@@ -187,7 +187,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'W has discarded 6 to 8. “ACK 5” is **cumulative**: it confirms every packet before 5.\n\nF sends the other four again. This is **go-back-N**.',
+        'W has discarded 6 to 8. “ACK\u00a05” is **cumulative**: it confirms every packet before 5.\n\nF sends the other four again. This is **go-back-N**.',
     },
   ],
   invariants: ['same-bytes', 'requests-finish'],
