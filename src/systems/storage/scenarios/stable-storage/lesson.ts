@@ -26,7 +26,7 @@ export const lesson: Lesson = {
       from: SECOND_PUT,
       at: { kind: 'stablePutClose', nth: 2 },
       ...CHART,
-      text: '**Stable storage** keeps a block on two disks. Here StablePut changes a balance from 100 to 70. It writes disk 1, and **verifies** the block by reading it back. Only then does it write and verify disk 2.',
+      text: '**Stable storage** keeps a block on two disks. Its write operation, StablePut, here changes a balance from 100 to 70. It writes disk 1, and **verifies** the block by reading it back. Only then does it write and verify disk 2.',
       note: 'A disk can report success although it has written the block badly. If S did not check disk 1, it might start to overwrite disk 2 while that held the only good copy. So S reads the block back, and writes it again if it is wrong. One StablePut therefore takes at least four disk accesses: two writes and two reads.',
       ties: [
         { sentence: 'It writes', at: { ms: 326.2 }, highlight: ['S: Disk 1'] },
@@ -79,7 +79,7 @@ export const lesson: Lesson = {
         },
       ],
     }),
-    step('second-put', 'Why not write both at once?', {
+    step('second-put', 'Writing both disks at once', {
       aliases: ['at-once'],
       from: SECOND_PUT,
       at: { ms: 324 },
@@ -118,7 +118,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'concurrent',
-      question: 'S crashes when each block is half written. What does recovery find?',
+      question: 'S crashes a moment before the writes end. What does recovery find?',
       run: 'at-once',
       reveal: {
         historyFrom: SECOND_PUT,
@@ -143,19 +143,19 @@ export const lesson: Lesson = {
           'new',
           'Neither write finished, and recovery cannot use any part of a block whose checksum is wrong.',
         ),
-        answer('No readable copy', '=', 'lost'),
+        answer('Neither of the values', '=', 'lost'),
       ],
       because:
         'One crash tears both copies, and even the old balance is lost. To survive such a crash, the copies must be written **one after the other**.',
     },
     {
       id: 'between',
-      question: 'Which copy must be the newer one?',
+      question: 'Can Cleanup tell which copy is newer?',
       run: 'between',
       reveal: {
         historyFrom: SECOND_PUT,
         from: { ms: 324 },
-        to: { ms: 464 },
+        to: { ms: 489.2 },
         ...CHART,
         ties: [
           { sentence: 'S crashed', at: CRASH, highlight: ['S: Disk 1'] },
@@ -165,14 +165,14 @@ export const lesson: Lesson = {
       metric: 'recoveredState',
       choices: [
         answer(
-          'The copy on disk 2',
+          'Yes, the one on disk 2',
           '=',
           'old',
           'Disk 2 is written last, so once it has the new value, disk 1 has it too, and the copies do not differ.',
         ),
-        answer('The copy on disk 1', '=', 'new'),
+        answer('Yes, the one on disk 1', '=', 'new'),
         answer(
-          'Cleanup cannot tell',
+          'No, it could be either',
           '=',
           'lost',
           'The contents do not show which is newer, but the fixed order of the two writes does.',
