@@ -8,7 +8,7 @@ const SAVED = { kind: 'writeDone', entity: 'S.saver' }
 /** A delayed write is drawn up to here, so that both kinds of write have the same time scale. */
 const WRITE_THROUGH_ENDS = { ms: 9030 }
 /** S has read its block back, and F has finished reading the next one ahead. */
-const IDLE_AGAIN = { ms: 17_065 }
+const IDLE_AGAIN = { kind: 'diskClose', nth: -1 }
 const READ_BACK = { kind: 'readDone', entity: 'S.saver', after: SAVED }
 /** C1’s reads from the `first` to the `last`. Its 2nd and 10th are of the same block. */
 const reads = (first: number, last = first) =>
