@@ -164,7 +164,7 @@ export const lesson: Lesson = {
       id: 'survives',
       run: 'short-crash',
       question: 'With L = 1, which sites deliver X1?',
-      metric: 'messagesLost',
+      metric: 'fewestDeliveries',
       choices: [
         answer(
           'Only R1, before it crashes',
@@ -173,10 +173,10 @@ export const lesson: Lesson = {
           'Numbering a message is not delivering it: with L = 1, even R1 must wait until a second site has taken the token.',
         ),
         answer(
-          'Only R1 and its successor R2',
+          'The others, after a NACK',
           '>',
           1,
-          'R2 has received neither X1 nor the ACK that would have passed it the token.',
+          'No other site has seen X1 or its ACK, so none notices a gap, and none has a copy to resend.',
         ),
         answer('No site, not even R1', '=', 0),
       ],
