@@ -175,10 +175,10 @@ export const lesson: Lesson = {
           'S recognises only a retransmission of the same request from G2, and G2 has forgotten that request.',
         ),
         answer(
-          'Endlessly: each retry is reset',
+          'Three times: once for the PROBE',
           '>',
           2,
-          'The RESET ends only the old connection; G1 opens a new one, which the rebooted G2 accepts.',
+          'A PROBE only asks G2 whether the connection still exists, and carries no request for S.',
         ),
         answer('Twice: the request looks new', '=', 2),
       ],
