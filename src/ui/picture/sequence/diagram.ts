@@ -111,12 +111,16 @@ function countEarlier({ model, show }: Moment, { slots, window, axis }: Layout):
 
 const NOT_TO_SCALE = 'Time is not to scale'
 
-/** Whether the diagram has bars that a reader would compare by their lengths, with each other or with another run's. */
+/**
+ * Whether a reader would take lengths for durations: those of bars, beside each other or another run's, those of ribbons,
+ * or the distances beside a wait that states its own.
+ */
 function invitesComparison(
   { model, peer }: Moment,
-  { axis, slots, until, startTime = 0 }: Layout,
+  { axis, slots, waits = [], until, startTime = 0 }: Layout,
 ): boolean {
   if (axis) return false
+  if (waits.length > 0 || slots.some(({ item }) => item.outerFrame)) return true
   const { trace, phases } = model
   const bars = slots.filter(
     ({ item }) =>
