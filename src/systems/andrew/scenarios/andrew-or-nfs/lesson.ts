@@ -76,7 +76,7 @@ export const lesson: Lesson = {
       from: { ms: 13_900 },
       at: read(3),
       show: SHARERS,
-      text: 'E edits the file, and on closing it sends version 1 in a Store. Before S replies, it notifies R, which **breaks** the callback. R’s next open therefore fetches the new version. Unless a break is lost, an open sees the last closed version: **close-to-open consistency**.',
+      text: 'E edits and closes the file, which sends version 1 in a Store. Before S replies, it **breaks** the callback by notifying R. R’s next open therefore fetches the new version. Unless a break is lost, an open sees the last closed version: **close-to-open consistency**.',
       note: 'This is weaker than sharing a file on one machine, where a read sees the latest write at once. In AFS, other workstations see nothing of E’s writes until E closes the file, and a program that already has it open keeps the old version. If two workstations write the file at the same time, the last to close it replaces the other’s work. AFS’s behaviour is called **session semantics**.',
       highlight: ['BreakCallback', 'read v1'],
       ties: [
@@ -127,7 +127,7 @@ export const lesson: Lesson = {
       show: { cards: false },
       compare: { place: 'right', run: 'afs-ten', from: BEGUN, at: UNDER_WAY },
       text: 'One workstation needed 45 s under NFS, of which the server worked for 8 s. Under AFS-2 it needed 54 s, of which the server worked for 4 s.',
-      note: 'Each new workstation brings its own processor, but they all share the server’s. If one client needs D seconds of the server’s time, N clients that start together cannot all finish in less than N × D seconds. For ten clients that is 80 s under NFS, and 40 s under AFS-2. The design that scales better is the one with the smaller D, even if it is slower for one client.',
+      note: 'Each new workstation brings its own processor, but they all share the server’s. If one client needs D seconds of the server’s time, N clients that start together cannot all finish in less than N × D seconds. For ten clients that is about 80 s under NFS, and 37 s under AFS-2. The design that scales better is the one with the smaller D, even if it is slower for one client.',
       ask: 'nfs',
       suggestions: [FASTER],
     }),

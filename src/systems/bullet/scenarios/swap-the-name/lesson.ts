@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       keywords: { SWAP: 'SWAP *' },
       highlight: ['SWAP *'],
     }),
-    step.withoutButtons('both-know', 'A swap takes two disk writes', {
+    step.withoutButtons('both-know', 'A swap writes two disk blocks', {
       aliases: ['partner-first', 'commit-point', 'rolled'],
       run: 'one-editor',
       from: EDITED,
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
     {
       id: 'lost',
       question:
-        'Instead of SWAP, each sends a plain SET, which checks nothing. E2’s arrives first. Whose edit is in the named file?',
+        'Instead of SWAP, each sends a plain SET, which checks nothing. E2’s arrives first. Whose edit is in the named file in the end?',
       run: 'unconditional',
       reveal: {
         from: BOTH_EDITED,

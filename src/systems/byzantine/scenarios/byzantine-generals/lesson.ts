@@ -148,7 +148,7 @@ export const lesson: Lesson = {
       from: START,
       at: ORDERED,
       ...ORDERS,
-      text: 'G1 is loyal again, and orders ATTACK. With **signed messages**, each general adds its signature to what it sends. A lieutenant rejects an order unless all its signatures are valid. If the remaining orders differ, it retreats.',
+      text: 'G1 is loyal again, and orders ATTACK. With **signed messages**, each general adds its signature to what it sends. A lieutenant accepts an order only with valid signatures from G1 and from whoever relayed it. If the remaining orders differ, it retreats.',
       note: 'A signature lets G2 tell run 1 from run 2. A lying lieutenant cannot show a second order with G1’s signature. If G2 does see two different signed orders, G1 must be the traitor. Loyal lieutenants relay the signed orders to each other, so both then hold the same two orders, and both retreat.',
       suggestions: [],
       ask: 'signatures',

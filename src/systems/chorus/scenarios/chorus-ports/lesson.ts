@@ -113,7 +113,7 @@ export const lesson: Lesson = {
       aliases: ['outlives'],
       from: sent(3),
       at: { kind: 'portDetached' },
-      text: 'In another run in functional mode, C’s kernel has picked S1. After m3, that port leaves the group.',
+      text: 'In another run in functional mode, C’s kernel has picked the port on S1. After m3, that port leaves the group.',
       show: LANES,
       keywords: { leaves: 'leaves G' },
       ask: 'associative',

@@ -219,7 +219,7 @@ export const lesson: Lesson = {
         answer('Never', '=', 'none'),
       ],
       because:
-        'Both ends keep the circuit’s state. A has lost its half, and will never send CLOSE. To B the circuit looks merely idle, so it stays **half-open**.',
+        'A circuit is state on two machines. A has lost its half, and will never send CLOSE. To B the circuit looks merely idle, so it stays **half-open**.',
       reveal: {
         to: END,
         ties: [

@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       from: { ms: 5 },
       at: { kind: 'nodeMarked', entity: 'P3' },
       ...QUEUE,
-      text: 'A message is delivered only if its sender’s entry is one higher than in the receiver’s clock, and no other entry is higher. The reply, [1,1,0], follows one message from P1, but the question is slow again, and P3 is still at [0,0,0]. So P3 puts the reply in its **hold-back queue**.',
+      text: 'A message is delivered only if its stamp is one ahead of the receiver’s clock in the sender’s entry, and ahead in no other. The reply, [1,1,0], follows one message from P1, but the question is slow again, and P3 is still at [0,0,0]. So P3 puts the reply in its **hold-back queue**.',
       note: 'Let V be the stamp of a message from process j, and L the receiver’s clock. The first test, V[j] = L[j] + 1, keeps the sender’s own messages in order. The second, V[k] ≤ L[k] for every other process k, says that the receiver has delivered everything that the sender had delivered. On delivery, the receiver adds 1 to L[j].',
       suggestions: [],
       invariants: ['causal_order'],
@@ -84,7 +84,7 @@ export const lesson: Lesson = {
       run: 'slow',
       at: arrival('P3', 2),
       ...QUEUE,
-      text: 'The reply waits for the slow question. P3 delivers the question, which makes its clock [1,0,0]. The reply now passes the test, and is delivered at once. No extra message was needed.',
+      text: 'The reply waits for the slow question. P3 delivers the question, which makes its clock [1,0,0]. The reply now passes the test, and is delivered next. No extra message was needed.',
       suggestions: [
         { label: 'Do not recheck the queue', set: { recheck: 'off' } },
         { label: 'Do not wait for causes', set: { causes: 'off' } },

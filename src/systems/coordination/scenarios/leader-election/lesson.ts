@@ -39,7 +39,7 @@ export const lesson: Lesson = {
       from: { ms: 55 },
       at: { ms: 70 },
       ...STAGE,
-      text: 'Four processes follow the leader P5. Its heartbeats refill the timer around each of them, to a random length. P5 crashes, and the timers run down.\n\nAn **election** must make all agree on a new leader: the running process with the highest number.',
+      text: 'Four processes follow the leader P5. Its heartbeats refill the timer around each of them, and each timer lasts a random time. P5 crashes, and the timers run down.\n\nAn **election** must make all agree on a new leader: the running process with the highest number.',
       suggestions: [],
       invariants: ['agreed'],
       // A highlighted message stays on the stage, so the heartbeats are lit only until the crash.
@@ -122,7 +122,7 @@ export const lesson: Lesson = {
       from: { ms: 33 },
       at: handled('P5', 'elected'),
       ...STAGE,
-      text: 'No process can replace the 5. When it returns to P5, P5 has won, and sends ELECTED around the ring. It took 4 messages to reach P5, 5 to carry its number around, and 5 to announce it: {metric:cost@ring} in all, or 3N\u00a0−\u00a01. This is the worst case for one initiator, since P2 comes just after the winner.',
+      text: 'No process can replace the 5. When it returns to P5, P5 has won, and sends ELECTED around the ring. It took four messages to reach P5, five to carry its number around, and five to announce it: {metric:cost@ring} in all, or 3N\u00a0−\u00a01. This is the worst case for one initiator, since P2 comes just after the winner.',
       note: 'A number returns only if every other process has passed it on, so it must be the highest. With N processes, the worst case for one initiator takes (N − 1) + N + N messages. The last round is needed because the others cannot tell that the number they passed on has won.',
       highlight: ['ELECTED 5'],
       ties: [

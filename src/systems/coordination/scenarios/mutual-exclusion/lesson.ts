@@ -240,7 +240,7 @@ export const lesson: Lesson = {
       ],
       reveal: { to: { ms: 12 }, highlight: ['P1: replies', 'P2: replies'] },
       because:
-        'Each needs a reply from P3, and cannot tell a crash from a deferred reply. In place of the server, every process is a point of failure.',
+        'Each needs a reply from P3, and cannot tell a crash from a deferred reply. The server was one point of failure; now every process is one.',
     },
   ],
   invariants: ['exclusion', 'served'],

@@ -54,7 +54,7 @@ export const lesson: Lesson = {
     }),
     step('first-frame', 'Does Ethernet collapse?', {
       at: { ms: 0.41 },
-      text: 'All 24 stations keep trying to send frames of 1,200 µs. They may collide again after every frame.',
+      text: 'All 24 stations keep trying to send long frames, which take 1,200 µs each. They may collide again after every frame.',
       note: 'Once a frame has reached every station without a collision, all the others defer, and the rest of it is safe. Time is lost only in the contention before it. If a frame takes time F and that contention takes C on average, frames fill F / (F + C) of the time. Even two whole slots of contention, about 100 µs, would leave 92% for frames of 1,200 µs.',
       ...CONTENTION,
       ask: 'useful',

@@ -72,7 +72,7 @@ export const lesson: Lesson = {
       run: 'twelve',
       ...reads(10),
       show: toScale('C1'),
-      text: 'More misses have filled the cache, and C1 reads block 79 again. The time axis is now shorter. This is a **hit**: the disk stays idle, and the block moves to the most recently used end.',
+      text: 'More misses have filled the cache, and C1 reads block 79 again. This is a **hit**: the disk stays idle, and the block moves to the most recently used end. The time scale is now finer.',
       highlight: ['F: 79'],
       ties: [{ sentence: 'This is', at: { kind: 'cacheHit' }, highlight: ['hit'] }],
     }),
@@ -140,7 +140,7 @@ export const lesson: Lesson = {
       from: SAVING,
       at: WRITE_THROUGH_ENDS,
       show: toScale('S'),
-      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty**, which means newer than the disk’s copy, and has a star. The other dirty blocks are C1’s. S gets its ACK after 10 ms instead of 30 ms.',
+      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty**: newer than the disk’s copy. A star marks it. C1’s earlier writes have left the other dirty blocks. S gets its ACK after 10 ms instead of 30 ms.',
       note: 'Delayed write is also called **write-back**. Besides answering sooner, it can save disk work: a block that is written ten times while it is dirty goes to the disk once, and a temporary file may be deleted before it gets there at all. A reader still gets the newest data, because every read looks in the same cache first.',
       ties: [
         {
@@ -158,7 +158,7 @@ export const lesson: Lesson = {
       from: SAVED,
       at: { ms: 14_000 },
       show: { ...SAVER, cards: false },
-      text: 'F delays writes. It acknowledged the WRITE from S five seconds ago.',
+      text: 'F delays writes. It acknowledged the WRITE from S five seconds ago, and the block is still dirty.',
       note: 'S cannot repair this by retransmitting. It has its ACK, so it has no reason to think that anything is wrong. A shorter delay leaves fewer writes at risk, but a crash just after an ACK still loses that write. A program that must not lose its data therefore asks the server to write it to the disk, and waits. In Unix that call is fsync.',
       formerlyAt: [READ_BACK],
       ask: 'lost',
@@ -194,7 +194,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The working set already fitted, so the two curves are almost the same. The other blocks are rarely used, and even a full cache of 256 would lack most of them.',
+        'The working set already fitted, and the extra memory has not even filled, so the two curves are almost the same. The other blocks are rarely used, and even a full cache of 256 would lack most of them.',
       unit: '%',
     },
     {

@@ -130,7 +130,7 @@ export const lesson: Lesson = {
       from: { ms: 3900 },
       at: { ms: 4900 },
       show: ALL_LANES,
-      text: 'This time F tells everyone that it has lost its callbacks. It multicasts RESTARTED, three times in case one is lost. Each workstation drops its callback. The copy may well be current, but the workstation can no longer trust it.',
+      text: 'This time F tells everyone that it has lost its callbacks. It multicasts RESTARTED three times, because it no longer knows who should reply. Each workstation drops its callback. The copy may well be current, but the workstation can no longer trust it.',
       note: 'A workstation that misses all three notices, for example during a partition, goes on trusting its copy. A **lease** closes this gap. It is a callback that expires after a fixed time. A restarted server waits for that time before it accepts a store, and by then every promise that it has forgotten has run out. This requires clocks that run at nearly the same rate.',
       highlight: ['not trusted'],
       ties: [
@@ -140,12 +140,12 @@ export const lesson: Lesson = {
       keywords: { RESTARTED: 'RESTARTED' },
       suggestions: [],
     }),
-    step.withoutButtons('revalidated', 'Without a callback, W2 must validate', {
+    step.withoutButtons('revalidated', 'After the restart, W2 must validate', {
       run: 'announced',
       from: { ...SAVING, nth: 2 },
       at: opened(3),
       show: ALL_LANES,
-      text: 'W1 has checked its copy with F, and stores version 2. F has forgotten whom to tell. But W2 has no callback, so at its next open it must **validate** its copy: it asks F for the latest version number. It learns of version 2, and fetches it.',
+      text: 'W1 has checked its copy with F, and stores version 2. F has forgotten whom to tell. But W2 no longer knows whether its copy is current, so at its next open it must **validate** it: it asks F for the latest version number. It learns of version 2, and fetches it.',
       highlight: ['DATA v2'],
       ties: [
         { sentence: 'But W2', at: { kind: 'fileChecking', entity: 'W2.user' } },

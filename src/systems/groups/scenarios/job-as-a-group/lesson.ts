@@ -152,7 +152,7 @@ export const lesson: Lesson = {
           'running',
           'Without a list, O does not know that an ACK from W1 is missing.',
         ),
-        answer('Both live on, and O does not know', '=', 'orphaned'),
+        answer('Both live on, and O thinks that they have ended', '=', 'orphaned'),
       ],
       because:
         'Another kernel’s ACK completes the call, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',

@@ -129,7 +129,7 @@ export const lesson: Lesson = {
           0,
           'Without a filter, a machine finds out that the frame is not meant for it only after its CPU has read the frame.',
         ),
-        answerBetween('Less than half as much', 0.001, 0.9),
+        answerBetween('Some time, but less than half as much', 0.001, 0.9),
         answer(
           'About as much as a member',
           '>',

@@ -179,7 +179,7 @@ export const lesson: Lesson = {
         answer('Both groups keep it', '>', 1),
       ],
       reveal: {
-        to: { ms: 1210 },
+        to: { ms: 1350 },
         ties: [
           {
             sentence: 'D hears',
@@ -189,7 +189,7 @@ export const lesson: Lesson = {
         ],
       },
       because:
-        'D hears no answer, and creates another group 256. After the partition, no kernel checks for such a clash. Long random identifiers make it unlikely, but not impossible.',
+        'D hears no answer, and creates another group 256. No kernel checks again when the partition heals. Long random identifiers make such a clash unlikely, but not impossible.',
     },
   ],
   invariants: ['union-is-truth'],

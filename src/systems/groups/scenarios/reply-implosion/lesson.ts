@@ -32,7 +32,7 @@ export const lesson: Lesson = {
       run: 'burst',
       from: { ms: 3.95 },
       at: { ms: 4.2 },
-      text: 'The replies take turns on the Ethernet, at first one every 0.1 to 0.2 ms. Each waits in one of A’s two **receive buffers** until the kernel has copied it out. The kernel manages one every 0.5 ms. After two replies, both buffers are full.',
+      text: 'The replies, drawn as dots, take turns on the Ethernet, at first one every 0.1 to 0.2 ms. Each waits in one of A’s two **receive buffers** until the kernel has copied it out. The kernel manages one every 0.5 ms. After two replies, both buffers are full.',
       note: 'An Ethernet has no flow control: a sender waits until the cable is free, but not until the receiver is ready. A frame has to be stored as it arrives, so the interface needs a free buffer at that moment.\n\nA client of a single server does not meet this problem with short replies, because it has only one reply outstanding.',
       figure: 'buffers',
       ties: [
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       aliases: ['spread'],
       from: { kind: 'sendOpen' },
       at: QUERIED,
-      text: 'Without jitter, A’s program has its last reply after about 7 ms. Now each member waits a random time of up to 30 ms.',
+      text: 'Without jitter, A’s program has the last surviving reply after about 7 ms. Now each member waits a random time of up to 30 ms.',
       note: 'A needs 16 × 0.5 = 8 ms to copy out sixteen replies, and its two buffers can hold only two of them meanwhile. So the jitter must spread them over nearly that time. In general, each member beyond the number of buffers adds the time for one reply.\n\nRandom times are not evenly spaced, so the range should be several times as long. Even then, three replies may happen to arrive together, and one of them is lost.',
       // The time axis of the buffers' figure would give the answer away.
       figures: ['topology'],
@@ -151,7 +151,7 @@ export const lesson: Lesson = {
           'About as long',
           '<',
           11,
-          'Copying the replies takes only 8 ms, but A now spends most of its time waiting for them.',
+          'Copying all sixteen replies would take only 8 ms, but A now spends most of its time waiting for them.',
         ),
         answerBetween(
           'Two or three times as long',

@@ -44,7 +44,7 @@ export const lesson: Lesson = {
     step('executed', 'The server executes the request', {
       from: CALLED,
       at: EXECUTED,
-      text: 'The request carries **sequence number** #1. S executes it, and the balance becomes 105.\n\nA will not know that until the reply arrives. The count beside S is ours; S does not keep it.',
+      text: 'The request carries **sequence number** #1. S executes it, and the balance becomes 105.\n\nA will not know that until the reply arrives. The count beside S is only for us to see; S does not keep it.',
       ties: [{ sentence: 'S executes it', at: EXECUTED, highlight: ['execute', 'S: Balance'] }],
       keywords: { request: 'ADD*' },
       run: 'unfiltered',
@@ -119,7 +119,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: LOST,
       at: { kind: 'timerEnd', where: { outcome: 'fired' } },
-      text: 'S keeps its filter and the balance in memory. It crashes and restarts. A times out, and will send #1 again.',
+      text: 'S keeps its filter and the balance in memory. It crashes, and restarts with a balance of 100. A times out, and will send #1 again.',
       note: 'The right balance is an accident: the crash erased the first update together with the record of it. An effect that outlives a crash, such as a disk write or a payment, would have happened twice.\n\nWriting the filter to disk separately is not enough either. If S writes it before the update, a crash between the two loses the update. If S writes it afterwards, a crash between them lets the update be repeated.',
       // S’s card would give the answer away.
       show: { cards: false },
@@ -276,7 +276,7 @@ export const lesson: Lesson = {
     },
     sources:
       'Retransmission and the duplicate filter follow the V kernel (Cheriton and Zwaenepoel 1983, section 3.2), which calls a filter entry an alien. The timer values are chosen for the lesson.',
-    text: 'Retransmission gives **at-least-once** semantics, which suits idempotent requests. A duplicate filter gives **at-most-once**, as long as it remembers. A server that has lost its filter must refuse old requests. **Exactly-once** needs the filter entry and the update stored in one atomic step.',
+    text: 'Retransmission gives **at-least-once** semantics, which suits idempotent requests. A duplicate filter gives **at-most-once**, as long as it remembers. To keep that promise, a server that has lost its filter must refuse old requests. **Exactly-once** needs the filter entry and the update stored in one atomic step.',
     today:
       'Idempotency keys in payment APIs, the NFS reply cache, and Kafka’s idempotent producer.',
     omits:

@@ -51,7 +51,7 @@ export const lesson: Lesson = {
       run: 'read',
       ...ONE_CALL,
       highlight: ['REPLY + page'],
-      text: 'A packet has room for more than a message. With **piggybacking**, the page travels in the same packet as the REPLY. If that packet is lost, W repeats its request, so no ACK is needed.\n\nTwo packets replace four, and a read takes **{metric:pageReadMs@read}** instead of {metric:pageReadMs@move}.',
+      text: 'A packet can hold a page as well as a message. With **piggybacking**, the page travels in the same packet as the REPLY. If that packet is lost, W repeats its request, so no ACK is needed.\n\nTwo packets replace four, and a read takes **{metric:pageReadMs@read}** instead of {metric:pageReadMs@move}.',
       note: 'The same 512 bytes cross the network in both designs. The saving comes from the two short packets that disappear. Each must be built, copied to an interface, and handled in an interrupt at the other end, however little it carries.\n\nOn a local network, this work takes longer than the transmission of a short packet, so the number of packets matters as well as the number of bytes.',
       compare: { run: 'move', ...ONE_CALL, place: 'below' },
       ties: [{ sentence: 'Two packets', at: RETURNED }],

@@ -89,7 +89,7 @@ export const lesson: Lesson = {
       aliases: ['done-and-dead', 'too-late'],
       from: CALLED,
       at: { ms: 295 },
-      text: 'The slow server receives RUN three times, with the same sequence number. A is about to give up, at its third timeout.',
+      text: 'The slow server has a duplicate filter, and receives RUN three times with the same sequence number. A is about to give up, at its third timeout.',
       note: 'Giving up is a decision of A’s alone, and S is not told of it. A could send a message to cancel the job, but that message might be lost, or arrive after the job has taken effect.\n\nThe duplicate filter does not protect a program that simply calls again after the error. The new call has a new sequence number, so S would run the job a second time.',
       show: TO_SCALE,
       ask: 'executed',

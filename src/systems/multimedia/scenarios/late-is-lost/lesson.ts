@@ -58,7 +58,7 @@ export const lesson: Lesson = {
       from: { ms: 40 },
       at: { ms: 339 },
       show,
-      text: 'A camera sends a video frame every 40 ms. Decoding takes 10 ms, shown in white. A dashed box is a wait for the decoder. The frame is then buffered, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is still on its way when it is due, and is missed. So is #5, which needs 76 ms.',
+      text: 'A camera sends a video frame every 40 ms. The viewer decodes it in 10 ms (white), after a wait (dashed) if the decoder is busy. The frame is then buffered, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is still on its way when it is due, and is missed. So is #5, which needs 76 ms.',
       suggestions: [{ label: 'Wait only 30 ms before playing', set: { playoutMs: 30 } }],
       ties: [
         { sentence: 'But the', at: due(2) },
@@ -165,7 +165,7 @@ export const lesson: Lesson = {
         answerBetween('#4 and the next few', 2, 30),
       ],
       because:
-        'The frames behind #4 arrive, but are held back: **head-of-line blocking**. The packet is resent too late for #4 to #7. Playing resumes with #8.',
+        'The frames behind #4 arrive, but are held back: **head-of-line blocking**. The packet is resent too late for #4 to #6, and decoding them makes #7 late too. Playing resumes with #8.',
       reveal: {
         to: EIGHT_PLAYED,
         highlight: ['resent'],

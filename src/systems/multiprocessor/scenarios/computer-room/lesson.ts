@@ -114,7 +114,7 @@ export const lesson: Lesson = {
           'From memory',
           '=',
           'memory',
-          'Memory still holds the old value, so the cache with the Modified copy answers in its place.',
+          'Some protocols write the line back first, and let memory answer. Here the cache with the Modified copy answers in its place.',
         ),
         answer('From cache 1', '=', 'another cache'),
         answer(
@@ -125,7 +125,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'Its copy is Invalid, so the read misses. Cache 1 snoops the BusRd and supplies x with a Flush, which also updates memory. Both copies are now Shared.',
+        'Cache 2’s copy is Invalid, so the read misses. Cache 1 snoops the BusRd and supplies x with a Flush, which also updates memory. Both copies are now Shared.',
       reveal: {
         to: READ_AGAIN,
         ties: [{ sentence: 'Cache 1', at: READ_AGAIN, highlight: ['CPU 2'] }],

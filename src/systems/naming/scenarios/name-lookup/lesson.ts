@@ -159,10 +159,10 @@ export const lesson: Lesson = {
       choices: [
         answer('No: every further open fails', '>', 1),
         answer(
-          'Yes: it multicasts LOOKUP',
+          'Yes: the old owner passes the OPEN on',
           '=',
           0,
-          'In this design, C1 sends LOOKUP to N alone, and does not fall back on multicast.',
+          'A server keeps no record of where a file went, so only N could tell C1 the new owner.',
         ),
         answer(
           'Yes, after one open has failed',
@@ -213,7 +213,7 @@ export const lesson: Lesson = {
     text: 'With multicast, a name can be resolved whenever its owner can be reached, so naming adds no single point of failure. Caching the answer as a hint, checked on use, makes multicasts rare.',
     picture: 'predict',
     today:
-      'On a local network, ARP and mDNS resolve names by asking everyone. Across networks, DNS uses replicated name servers and caches.',
+      'On a local network, ARP broadcasts its queries, and mDNS multicasts them. Across networks, DNS uses replicated name servers and caches.',
     sources:
       'The scheme follows the decentralised naming of V (Cheriton and Mann), from memory. That a lookup waits for a slow server is our design choice.',
     omits: 'Names are flat, and a move does not survive a crash.',

@@ -195,7 +195,7 @@ export const lesson: Lesson = {
           'surely-not-executed',
           'The server has no record of the request, but after a reboot that does not show that it never executed it.',
         ),
-        answer('Only that the call has failed', '=', 'maybe-executed'),
+        answer('Nothing about whether the request ran', '=', 'maybe-executed'),
       ],
       because:
         'The saved reply is gone. The call names the server’s previous boot, so it is refused as STALE.\n\nA crash just before execution would look the same.',

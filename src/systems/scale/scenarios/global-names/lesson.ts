@@ -48,7 +48,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: answered(1),
       ...TREE,
-      text: 'In **recursive resolution**, the query travels down the tree. The answer comes back up the same way.\n\nBut the root must remember every open query, and the resolver learns no referrals. So real root servers do not recurse: they answer with a referral.',
+      text: 'In **recursive resolution**, the query travels down the tree. The answer comes back up the same way.\n\nBut the root must remember every open query, and the resolver learns no referrals. So real root servers do not recurse: they send a referral.',
       note: 'Both methods take eight messages here, but they put the work in different places. An iterative server answers from its own zone, and can forget the query at once. A recursive one must wait for servers that it does not control. The root serves the whole world, so the waiting is left to the resolvers, each of which serves only its own clients.',
       ties: [
         { sentence: 'The answer', at: handled('edu', 'answer') },
@@ -105,7 +105,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'second',
-      question: 'How many name servers does this lookup visit?',
+      question: 'Apart from the resolver, how many servers does this lookup visit?',
       run: 'iterative',
       metric: 'second_lookup_servers',
       choices: [

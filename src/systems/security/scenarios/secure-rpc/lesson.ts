@@ -144,7 +144,7 @@ export const lesson: Lesson = {
       historyFrom: CRASHED,
       from: ATTACK,
       at: END,
-      text: 'Again S has rebooted, and Eve replays CALL #1. In the upper run, S sends a CHALLENGE with a new nonce to A. A has no call in progress, and does not answer. Eve answers, but she has no key to encrypt the nonce, so S rejects the call.\n\nIn the lower run, without a challenge, S pays again.',
+      text: 'Again S has rebooted, and Eve replays CALL #1. In the upper run, S sends a CHALLENGE with a new nonce to A, which has no call in progress and does not answer. Eve answers, but she has no key to encrypt the nonce, so S rejects the call.\n\nIn the lower run, without a challenge, S pays again.',
       note: 'A has the key, so why does it not answer? A response says that a particular call is in progress now, and A’s call ended long ago. If A answered every challenge regardless, Eve could use it to vouch for her recording.\n\nEve has also recorded A’s earlier RESPONSE, but that contains the old nonce, and S accepts only the new one.',
       figures: ['sequence'],
       show: { ...PARTIES, cards: false, messages: [...REPLAY, 'A: rejects*'] },

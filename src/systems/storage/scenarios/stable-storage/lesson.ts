@@ -82,10 +82,10 @@ export const lesson: Lesson = {
     step('second-put', 'Writing both disks at once', {
       aliases: ['at-once'],
       from: SECOND_PUT,
-      at: { ms: 324 },
+      at: { ms: 322 },
       ...CHART,
       text: 'To save time, S writes 70 to both disks at once.',
-      note: 'Two copies help only if one event cannot damage both. A crash interrupts every write that is in progress, so two simultaneous writes can fail together. The dangerous interval is short: a crash while the disks are still finding the block would leave both old copies intact. Stable storage waits for one access time longer, in order to have no such interval at all.',
+      note: 'Two copies help only if one event cannot damage both. A crash interrupts every write that is in progress, so two simultaneous writes can fail together. The dangerous interval is short: a crash while the disks are still finding the block would leave both old copies intact. Stable storage takes twice as long, in order to have no such interval at all.',
       suggestions: [
         { label: 'Write one disk after the other', set: { copies: 'one-after-the-other' } },
       ],
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
     }),
     step('end', 'What if both copies are good?', {
       from: SECOND_PUT,
-      at: { ms: 324 },
+      at: { ms: 322 },
       ...CHART,
       text: 'S again writes one disk after the other, and will crash. Cleanup will find two good copies that differ. The blocks have no timestamps.',
       note: 'Either value would be atomic, because StablePut had not returned. What matters is that Cleanup makes the copies equal. Otherwise a reader would get 70 from disk 1 today, and 100 from disk 2 after disk 1 had decayed.\n\nWith this rule, the write takes effect at the moment when disk 1 has a complete new copy.',
@@ -118,11 +118,11 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'concurrent',
-      question: 'S crashes a moment before the writes end. What does recovery find?',
+      question: 'S crashes while both blocks are changing. What does recovery find?',
       run: 'at-once',
       reveal: {
         historyFrom: SECOND_PUT,
-        from: { ms: 324 },
+        from: { ms: 322 },
         to: { ms: 527.45 },
         ...CHART,
         highlight: [],
@@ -154,7 +154,7 @@ export const lesson: Lesson = {
       run: 'between',
       reveal: {
         historyFrom: SECOND_PUT,
-        from: { ms: 324 },
+        from: { ms: 322 },
         to: { ms: 489.2 },
         ...CHART,
         ties: [

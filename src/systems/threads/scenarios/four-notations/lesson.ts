@@ -109,7 +109,7 @@ export const lesson: Lesson = {
       from: { ms: 0.4 },
       run: 'rendezvous',
       at: { ms: 7 },
-      text: 'In Ada, a thread is called a task. One task owns the buffer, and needs no lock. C1 calls take, but its **guard**, “not empty”, is false, so the call is queued. Prod calls put, and the task accepts that call. Prod is blocked until this **rendezvous** ends. Now there is an item, so the task accepts C1’s call.',
+      text: 'In Ada, a thread is called a task. One task owns the buffer, and needs no lock. C1 calls take, but the **guard** “not empty” is false, so the call is queued. Prod calls put, and the owner accepts that call. Prod is blocked until this **rendezvous** ends. Now there is an item, so the owner accepts C1’s call.',
       note: 'The task accepts one call at a time, which gives mutual exclusion. A guard keeps a call queued until it can be served. Only the task changes the buffer, so nobody can take the item between the test and the call. The price is that every put and take needs another thread to run.',
       ties: [
         { sentence: 'Prod calls', at: activity('put') },

@@ -91,7 +91,7 @@ export const lesson: Lesson = {
       from: { ms: 5100 },
       at: { kind: 'sendClose', entity: 'B.visitor/send1' },
       show: { ...AT_P2, messages: ['READ', 'DECISION?', 'in doubt', 'blocked', 'restart'] },
-      text: 'C is down for five seconds. P2 keeps asking for the decision; only its last request is drawn. That request reaches C after the restart. C finds no COMMIT in its log, so it answers ABORTED (**presumed abort**). P2 releases x and serves the clients, which have waited up to {metric:lockWaitMs@before}.',
+      text: 'C is down for five seconds. P2 keeps asking for the decision; only its last request is drawn. That request reaches C about half a second after the restart. C finds no COMMIT in its log, so it answers ABORTED (**presumed abort**). P2 releases x and serves the clients, which have waited up to {metric:lockWaitMs@before}.',
       note: 'C may answer ABORTED although all three voted YES. It sends COMMIT only after that record is on its disk, so an empty log proves that no participant was told to commit. The participants could not use this argument themselves, because it needs C’s log.',
       ties: [
         { sentence: 'That request', at: { ms: 5646 } },
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
       from: VOTED,
       at: { ms: 181 },
       show: SITES,
-      text: 'In **cooperative termination**, a participant in doubt also asks its peers. C crashes after the votes, and restarts much later.',
+      text: 'Now nobody gives up. In **cooperative termination**, a participant in doubt asks its peers as well as C. C crashes after the votes, and restarts much later.',
       note: 'The participants can even learn that all three voted YES, and still may not commit. In this very run, C restarts without a COMMIT record, and treats the transaction as aborted. Nor may they agree to abort, because in a run that looks the same to them, C has logged COMMIT, and will act on it.',
       keywords: { crashes: 'crashed' },
       suggestions: [],

@@ -189,7 +189,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The journal write is the **commit point**, not the reply. Recovery finds the transfer in the journal, and **redoes** its writes. C resends COMMIT, but F’s kernel has forgotten the call, and answers NACK.',
+        'The journal write decides the outcome, and is called the **commit point**. Recovery finds the transfer in the journal, and **redoes** its writes. C resends COMMIT, but F’s kernel has forgotten the call, and answers NACK.',
     },
   ],
   invariants: ['atomic-outcome', 'transaction-requests-finish'],

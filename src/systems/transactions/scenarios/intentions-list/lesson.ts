@@ -183,6 +183,12 @@ export const lesson: Lesson = {
           'The flag is still set, and a committed transaction is never undone, however often F crashes.',
         ),
         answer(
+          'A = 5, B = 15',
+          '=',
+          'half',
+          'F need not know how far it had got: the flag says that the whole list must be applied.',
+        ),
+        answer(
           'A is less than 5',
           '=',
           'wrong',

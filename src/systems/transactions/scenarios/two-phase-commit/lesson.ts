@@ -83,7 +83,7 @@ export const lesson: Lesson = {
       run: 'commit',
       from: BEGUN,
       at: { ms: VOTED_MS },
-      text: 'C sends PREPARE. Each participant **forces** a PREPARED record with its update to its log, so that it can commit even after a crash. Once that is on disk, it votes YES. A prepared participant is **in doubt**: it may no longer decide alone.',
+      text: 'C sends PREPARE. Each participant **forces** its update and a PREPARED record to its log, so that it can commit even after a crash. Once that is on disk, it votes YES. A prepared participant is **in doubt**: it may no longer decide alone.',
       note: 'A YES is a promise to commit if C says so, whatever happens in between. The PREPARED record holds the update, so the promise survives a crash. If a participant voted first and then crashed before the record reached its disk, the others could commit an update that it had lost.\n\nUntil it votes, a participant may still abort alone, for example after a timeout, because C cannot commit without its YES. In the diagram, a forced write is a bar, which turns dark once its record is on disk.',
       ties: [
         { sentence: 'Each participant', at: { kind: 'logForced' }, highlight: ['P*: Log'] },
@@ -273,7 +273,7 @@ export const lesson: Lesson = {
     picture: { run: 'commit', from: BEGUN, at: FORGOTTEN, highlight: ['C: log COMMIT'] },
     text: 'Participants prepare and vote in phase 1, and one record in the coordinator’s log decides for all. The price is that a participant in doubt blocks while the coordinator is down.',
     today:
-      'XA transactions and PostgreSQL’s PREPARE TRANSACTION. Spanner replicates the coordinator so that one crash blocks nobody.',
+      'XA transactions and PostgreSQL’s PREPARE TRANSACTION. Spanner replicates the coordinator, so another replica can take over.',
     omits:
       'The model has no group commit, and no operator resolves a blocked transaction by hand. Presumed abort needs no ACK for an ABORT, but here every request has a reply, which the diagram leaves out.',
     sources:

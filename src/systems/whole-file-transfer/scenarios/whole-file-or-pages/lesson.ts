@@ -54,7 +54,7 @@ export const lesson: Lesson = {
       from: OPENING,
       at: READ,
       show: withServer('A'),
-      text: 'In the **upload/download model**, the file moves to the client, and back when it is closed. C finds the file’s name in a DIRECTORY from the AFS server A. A second request brings the whole FILE into C’s cache, where the program reads it.',
+      text: 'In the **upload/download model**, the file moves to the client. If it is changed, it goes back when it is closed. C finds the file’s name in a DIRECTORY from the AFS server A. A second request brings the whole FILE into C’s cache, where the program reads it.',
       highlight: ['FILE'],
       ties: [
         { sentence: 'C finds', at: { kind: 'fileServerCalled', after: OPENING } },
