@@ -16,7 +16,6 @@ test('a step’s note is one press away, and an answer opens its run @fast', asy
   await app.story.getByRole('button', { name: 'Notes' }).click()
   await expect(app.story).toContainText(opening(stepOf('yes').note))
   await expect(app.story).toContainText(opening(lesson.notes.problem))
-  await expect(app.story).toContainText('S2 is Mullender 1988')
   const asked = lesson.notes.questions.find(({ suggestion }) => suggestion)
   await app.story.getByText(asked.question).click()
   expect(await app.findings()).toEqual([])

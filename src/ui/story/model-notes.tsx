@@ -12,29 +12,19 @@ import { Prose } from './prose.tsx'
 const libraryId = (state: AppState): string | undefined =>
   state.authored ? state.base?.document.id : state.document?.id
 
-/** The library's lessons cite the two papers on which the product rests by these abbreviations. */
-const PAPERS = {
-  S1: 'Cheriton and Zwaenepoel 1985, “Distributed process groups in the V Kernel”',
-  S2: 'Mullender 1988, “Distributed Operating Systems: State-of-the-Art and Future Directions”',
-}
-
-const withPapers = (sources: string): string =>
-  Object.entries(PAPERS).reduce(
-    (text, [name, paper]) =>
-      sources.split(/\W/).includes(name) ? `${text} ${name} is ${paper}.` : text,
-    sources,
-  )
-
 export function ModelNotes(): ReactElement {
   const document = useApp((s) => s.document)
   const id = useApp(libraryId)
-  const { sources = document?.from, omits } = document?.takeaway ?? {}
+  // A teacher's challenge has no takeaway, but its model is that of the library's lesson.
+  const inherited = useApp((s) => (s.authored ? s.base?.document.takeaway : undefined))
+  const { sources = inherited?.sources ?? document?.from, omits = inherited?.omits } =
+    document?.takeaway ?? {}
   const figure = gallery.find((card) => card.id === id)?.figure
   const references = measurementSources(figureRows(document?.figures ?? [], null, {}, []))
   return (
     <>
       <h3>The model</h3>
-      {sources ? <Prose text={`**Sources.** ${id ? withPapers(sources) : sources}`} /> : null}
+      {sources ? <Prose text={`**Sources.** ${sources}`} /> : null}
       {figure ? <Prose text={`**Compared with.** ${figure}.`} /> : null}
       {references.length === 0 ? null : (
         <Prose text={`**Measurements.** ${references.join('. ')}.`} />
