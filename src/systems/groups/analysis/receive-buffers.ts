@@ -94,7 +94,7 @@ function addOccupancyChart(
     to: Math.max(from, releases.at(-1) ?? now.until) + MARGIN_NS,
     rows: [
       ...buffers.map((bars, i) => ({ label: `Buffer ${i + 1}`, bars: now.past(bars) })),
-      { label: 'Kernel busy', bars: now.past(work) },
+      { label: 'Kernel copies', bars: now.past(work) },
       { label: `Overruns: ${now.past(overruns).length}`, bars: now.past(overruns) },
     ],
   }))

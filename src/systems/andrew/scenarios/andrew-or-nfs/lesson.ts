@@ -28,7 +28,6 @@ const STORED_REPLY = {
 }
 const BEGUN = { kind: 'benchmarkPhase' }
 /** Just after the last AFS-2 workstation has finished. */
-const DECIDED = { ms: 157_400 }
 
 export const lesson: Lesson = {
   runs: [
@@ -76,7 +75,7 @@ export const lesson: Lesson = {
       from: { ms: 13_900 },
       at: read(3),
       show: SHARERS,
-      text: 'E edits and closes the file, which sends version 1 in a Store. Before S replies, it **breaks** the callback by notifying R. R’s next open therefore fetches the new version. Unless a break is lost, an open sees the last closed version: **close-to-open consistency**.',
+      text: 'E edits the file. When it closes the file, it sends version 1 in a Store. Before S replies, it **breaks** the callback by notifying R. R’s next open therefore fetches the new version. Unless a break is lost, an open sees the last closed version: **close-to-open consistency**.',
       note: 'This is weaker than sharing a file on one machine, where a read sees the latest write at once. In AFS, other workstations see nothing of E’s writes until E closes the file, and a program that already has it open keeps the old version. If two workstations write the file at the same time, the last to close it replaces the other’s work. AFS’s behaviour is called **session semantics**.',
       highlight: ['BreakCallback', 'read v1'],
       ties: [
@@ -176,7 +175,7 @@ export const lesson: Lesson = {
       run: 'nfs-ten',
       reveal: {
         from: UNDER_WAY,
-        to: DECIDED,
+        to: DONE,
         compare: { place: 'right', run: 'afs-ten', from: UNDER_WAY, at: DONE },
       },
       metric: 'benchmarkSeconds',

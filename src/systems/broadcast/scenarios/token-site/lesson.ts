@@ -96,7 +96,8 @@ export const lesson: Lesson = {
       at: { ms: 15 },
       text: 'R1 broadcasts its own message X1 and numbers it, but both frames are lost and R1 crashes.',
       note: 'Losing X1 does no harm to consistency, because no application has seen it. Had R1 delivered X1 at once, it might have acted on a message that the survivors would never get.\n\nWaiting for L + 1 copies makes delivery uniform: whatever any site delivers, even one that then crashes, the survivors deliver too, provided that at most L sites fail.',
-      show: only('DATA X1', 'ACK * X1', '*deliver X1'),
+      // The logs would give the answer away.
+      show: { ...only('DATA X1', 'ACK * X1', '*deliver X1'), cards: false },
       keywords: { lost: 'lost' },
       ask: 'survives',
     }),
@@ -186,7 +187,7 @@ export const lesson: Lesson = {
         historyFrom: sent('R1'),
         from: { ms: 15 },
         to: { ms: 25 },
-        show: only('X1 undelivered', 'ACK #1 X1', 'DATA *'),
+        show: { ...only('X1 undelivered', 'ACK #1 X1', 'DATA *'), cards: true },
         highlight: ['X1 undelivered'],
         ties: [{ sentence: 'The token', at: { ms: 20.9 } }],
       },

@@ -72,7 +72,7 @@ export const lesson: Lesson = {
       from: SAVED,
       at: { ms: 4870 },
       show: showing('R1: LOOKUP', 'LINK *', 'name → *'),
-      text: 'R1 opened the file before this update. It has read two of the three parts (not drawn) when W’s LINK points the name at v2.',
+      text: 'R1 opened the file before this update. It already holds two of the three parts when W’s LINK points the name at v2.',
       note: 'R1 finishes with a version that is no longer the newest. That is still a correct result: the read began before the update, and returns exactly what it would have returned if it had been instantaneous. Databases use the same idea under the name **multiversion concurrency control**. Readers need no locks, and the price is the space for old versions.',
       highlight: ['F1: Name'],
       ask: 'mixed',

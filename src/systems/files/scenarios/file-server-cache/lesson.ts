@@ -140,7 +140,7 @@ export const lesson: Lesson = {
       from: SAVING,
       at: WRITE_THROUGH_ENDS,
       show: toScale('S'),
-      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty**: newer than the disk’s copy. A star marks it. C1’s earlier writes have left the other dirty blocks. S gets its ACK after 10 ms instead of 30 ms.',
+      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty**: newer than the disk’s copy. A star marks it. The other dirty blocks come from C1’s earlier writes. S gets its ACK after 10 ms instead of 30 ms.',
       note: 'Delayed write is also called **write-back**. Besides answering sooner, it can save disk work: a block that is written ten times while it is dirty goes to the disk once, and a temporary file may be deleted before it gets there at all. A reader still gets the newest data, because every read looks in the same cache first.',
       ties: [
         {
@@ -159,7 +159,7 @@ export const lesson: Lesson = {
       at: { ms: 14_000 },
       show: { ...SAVER, cards: false },
       text: 'F delays writes. It acknowledged the WRITE from S five seconds ago, and the block is still dirty.',
-      note: 'S cannot repair this by retransmitting. It has its ACK, so it has no reason to think that anything is wrong. A shorter delay leaves fewer writes at risk, but a crash just after an ACK still loses that write. A program that must not lose its data therefore asks the server to write it to the disk, and waits. In Unix that call is fsync.',
+      note: 'S cannot repair this by retransmitting. It has its ACK, so it has no reason to think that anything is wrong. A shorter delay leaves fewer writes at risk, but a crash just after an ACK still loses that write. A program that must not lose its data therefore asks the server to write it to the disk, and waits. In Unix that call is fsync.\n\nBlock 547 is in the cache because F has read it ahead.',
       formerlyAt: [READ_BACK],
       ask: 'lost',
       suggestions: [{ label: 'Flush within 2 s', set: { delaySeconds: 2 } }],

@@ -130,11 +130,11 @@ export const lesson: Lesson = {
       from: { ms: 3900 },
       at: { ms: 4900 },
       show: ALL_LANES,
-      text: 'This time F tells everyone that it has lost its callbacks. It multicasts RESTARTED three times, because it no longer knows who should reply. Each workstation drops its callback. The copy may well be current, but the workstation can no longer trust it.',
+      text: 'This time F tells everyone that it has lost its callbacks. It cannot tell who has missed the notice, so it multicasts RESTARTED three times. Each workstation drops its callback. The copy may well be current, but the workstation can no longer trust it.',
       note: 'A workstation that misses all three notices, for example during a partition, goes on trusting its copy. A **lease** closes this gap. It is a callback that expires after a fixed time. A restarted server waits for that time before it accepts a store, and by then every promise that it has forgotten has run out. This requires clocks that run at nearly the same rate.',
       highlight: ['not trusted'],
       ties: [
-        { sentence: 'It multicasts', at: { kind: 'packetOut', after: REBOOT } },
+        { sentence: 'It cannot', at: { kind: 'packetOut', after: REBOOT } },
         { sentence: 'Each', at: { kind: 'believes', entity: 'W3*', after: REBOOT } },
       ],
       keywords: { RESTARTED: 'RESTARTED' },

@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       at: { kind: 'packetIn', entity: 'W.loader/send1/DATA.8' },
       text: 'Packet 5 is lost, and W accepts packets only in order. After the last packet, W sends an ACK that says how far it has got.',
       // W’s memory would give the answer away.
-      show: { messages: DATA_AND_ACKS, cards: false },
+      show: { messages: DATA_AND_ACKS, cards: false, axis: 'time' },
       highlight: ['lost'],
       ask: 'resent',
       keywords: { lost: 'lost' },

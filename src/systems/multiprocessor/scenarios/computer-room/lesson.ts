@@ -111,10 +111,10 @@ export const lesson: Lesson = {
       metric: 'readSourceState',
       choices: [
         answer(
-          'From memory',
+          'From memory, as it is now',
           '=',
           'memory',
-          'Some protocols write the line back first, and let memory answer. Here the cache with the Modified copy answers in its place.',
+          'Memory still holds the old value, so the cache with the Modified copy must supply the new one.',
         ),
         answer('From cache 1', '=', 'another cache'),
         answer(

@@ -120,7 +120,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'reboot',
-      question: 'A now sends its CALL, which must not run twice. What should S do?',
+      question: 'A’s CALL must not run twice, and A should not be kept waiting. What should S do?',
       run: 'reboot',
       metric: 'remoteResultState',
       choices: [

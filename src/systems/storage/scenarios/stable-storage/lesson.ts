@@ -85,7 +85,7 @@ export const lesson: Lesson = {
       at: { ms: 322 },
       ...CHART,
       text: 'To save time, S writes 70 to both disks at once.',
-      note: 'Two copies help only if one event cannot damage both. A crash interrupts every write that is in progress, so two simultaneous writes can fail together. The dangerous interval is short: a crash while the disks are still finding the block would leave both old copies intact. Stable storage takes twice as long, in order to have no such interval at all.',
+      note: 'Two copies help only if one event cannot damage both. A crash interrupts every write that is in progress, so two simultaneous writes can fail together. The dangerous interval is short: a crash while the disks are still finding the block would leave both old copies intact. Stable storage takes one access time longer, in order to have no such interval at all.',
       suggestions: [
         { label: 'Write one disk after the other', set: { copies: 'one-after-the-other' } },
       ],

@@ -162,7 +162,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'presumed-commit',
-      question: 'Which messages can now be omitted, if no lock may be held longer?',
+      question: 'Which messages can now be omitted without delaying the release of the locks?',
       run: 'presumed-commit',
       reveal: {
         to: LAST_DECISION,
