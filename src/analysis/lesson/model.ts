@@ -26,7 +26,6 @@ export interface RowState extends Timed {
 export interface Row {
   readonly label: string
   readonly durable: boolean
-  readonly capacity?: number | undefined
   readonly history: RowState[]
 }
 

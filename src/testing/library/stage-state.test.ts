@@ -8,9 +8,7 @@ import { slidesOf } from './slides.ts'
 const STATED = {
   'stale-cache': [
     ['told', 'W2', 'Place', 'not trusted'],
-
-    ['announced', 'F', 'Callback table', ''],
-    ['state', 'F', 'Callback table', 'W1 W2 W3'],
+    ['state', 'F', 'Callback table', ''],
     ['state', 'W2', 'Promise', 'callback'],
   ],
   'file-server-cache': [

@@ -1,20 +1,16 @@
 /** The presenter's window. It is a portal of the page, so both windows show one store and one simulation. */
 
-import { type ReactElement, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactElement, useEffect, useLayoutEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { create } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { listenToWindow } from '../keyboard/keyboard.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isOnPage, placeOf } from '../store/modes/mode.ts'
-import { codeCoversPage } from '../store/scenario.ts'
+import { isOnPage } from '../store/modes/mode.ts'
 import { PlaceSwitch } from '../story/place-switch.tsx'
-import { LecturePlace } from '../story/progress.tsx'
 import { progressLabel } from '../story/step.tsx'
 import { allSuggestions, SuggestionButtons } from '../story/suggestions.tsx'
-import { useFittedText } from '../story/use-fitted-text.ts'
 import { type Cues, cuesOf } from './cues.ts'
 import './presenter.css'
 
@@ -56,24 +52,10 @@ function Page({ target }: { readonly target: Window }): ReactElement {
       </header>
       <ClassScreen />
       {/* The key starts each page at its top. */}
-      <Columns cues={cues} key={cues.title} />
-      {isOpen ? <Suggestions /> : null}
-      {isOpen ? <Controls /> : null}
-    </main>
-  )
-}
-
-function Columns({ cues }: { readonly cues: Cues }): ReactElement {
-  const box = useRef<HTMLDivElement>(null)
-  useFittedText(box)
-  return (
-    <div className="presenter-text" ref={box}>
-      <div className="presenter-columns">
+      <div className="presenter-columns" key={cues.title}>
         <section aria-label="This step">
-          <div>
-            <h2>{cues.title}</h2>
-            <Paragraphs text={cues.caption} />
-          </div>
+          <h2>{cues.title}</h2>
+          <Paragraphs text={cues.caption} />
           {cues.note ? (
             <div className="presenter-note">
               <h3>Note</h3>
@@ -81,11 +63,14 @@ function Columns({ cues }: { readonly cues: Cues }): ReactElement {
             </div>
           ) : null}
         </section>
-        <Answer cues={cues} />
-        <Ahead heading="Next" title={cues.nextTitle} caption={cues.nextCaption} />
-        <Ahead heading="You return to" title={cues.returnTitle} />
+        <div>
+          <Answer cues={cues} />
+          <Next cues={cues} />
+          {isOpen ? <Suggestions /> : null}
+        </div>
       </div>
-    </div>
+      {isOpen ? <Controls /> : null}
+    </main>
   )
 }
 
@@ -99,11 +84,10 @@ function Paragraphs({ text }: { readonly text: string }): ReactElement[] {
 
 function Position(): ReactElement {
   const title = useApp((s) => s.document?.title)
-  const step = useApp((s) => (placeOf(s) === 'lesson' ? progressLabel(s) : ''))
+  const step = useApp((s) => (isOnPage(s) ? progressLabel(s) : ''))
   return (
     <>
       <h1>{title}</h1>
-      <LecturePlace />
       <span className="quiet">{step}</span>
     </>
   )
@@ -114,7 +98,6 @@ function ClassScreen(): ReactElement {
   const words = useApp((s) => {
     if (s.blank) return 'The projected screen is blank. Any key brings it back.'
     if (s.dialog !== null) return 'A dialog covers the projected page.'
-    if (codeCoversPage(s)) return 'The class sees the code. Next or Back shows the step again.'
     return s.notice?.sentence ?? ''
   })
   return (
@@ -138,29 +121,25 @@ function Answer({ cues }: { readonly cues: Cues }): ReactElement | null {
   ) : null
 }
 
-interface AheadProps {
-  readonly heading: string
-  readonly title: string
-  readonly caption?: string
-}
-
-function Ahead({ heading, title, caption = '' }: AheadProps): ReactElement | null {
-  return title ? (
-    <section aria-label={heading}>
-      <h3>{heading}</h3>
+function Next({ cues }: { readonly cues: Cues }): ReactElement | null {
+  return cues.nextTitle ? (
+    <section aria-label="Next">
+      <h3>Next</h3>
       <p>
-        <b>{title}</b>
+        <b>{cues.nextTitle}</b>
       </p>
-      <Paragraphs text={caption} />
+      <Paragraphs text={cues.nextCaption} />
     </section>
   ) : null
 }
 
 function Suggestions(): ReactElement | null {
   return useApp((s) => isOnPage(s) && allSuggestions(s).length > 0) ? (
-    <section className="presenter-buttons presenter-suggestions" aria-label="Things to try">
+    <section aria-label="Things to try">
       <h3>Things to try</h3>
-      <SuggestionButtons select={allSuggestions} />
+      <div className="presenter-buttons">
+        <SuggestionButtons select={allSuggestions} />
+      </div>
     </section>
   ) : null
 }
@@ -191,12 +170,9 @@ function Controls(): ReactElement {
   )
 }
 
-/** The timer starts when the window is first opened, and runs on while it is closed. */
-const useTimer = create(() => ({ start: Date.now() }))
-
 function ElapsedTime({ target }: { readonly target: Window }): ReactElement {
-  const { start } = useTimer()
-  const [now, setNow] = useState(Date.now)
+  const [start, setStart] = useState(Date.now)
+  const [now, setNow] = useState(start)
   // The page's own timers slow down while another window covers it.
   useEffect(() => {
     const timer = target.setInterval(() => setNow(Date.now()), 500)
@@ -208,7 +184,7 @@ function ElapsedTime({ target }: { readonly target: Window }): ReactElement {
       <span className="mono presenter-time" role="timer" aria-label="Elapsed time">
         {Math.floor(seconds / 60)}:{String(seconds % 60).padStart(2, '0')}
       </span>
-      <Button look="line" onClick={() => useTimer.setState({ start: Date.now() })}>
+      <Button look="line" onClick={() => setStart(Date.now())}>
         Reset the timer
       </Button>
     </>

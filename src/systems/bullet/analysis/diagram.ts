@@ -228,7 +228,8 @@ function describeReads(lesson: Lesson, label: VersionLabel): void {
       lesson.status(record, host, text, failure ? 'loss' : 'plain')
       if (failure || !hasDirectory) lesson.mark(record, host, text, failure ? 'loss' : 'plain')
     } else if (type === 'versionReading' || reads.has(host)) pushTo(reads, host, record)
-    if (type === 'versionReading') lesson.status(record, host, 'reading', 'pending')
+    if (type === 'versionReading')
+      lesson.status(record, host, `reading ${label(version)}`, 'pending')
   }
   lesson.figure('parts', partsFigure(lesson, label))
 }

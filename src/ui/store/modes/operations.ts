@@ -21,8 +21,7 @@ import { mainInputs } from '../story/step-runs.ts'
 import { pageHere } from '../story/steps.ts'
 import type { Behaviour, Turn } from './behaviour.ts'
 import { changeRun } from './change-run.ts'
-import { reachEdge } from './edge.ts'
-import { holdsKeys, resumeStory } from './experiment.ts'
+import { announceEdge, holdsKeys, resumeStory } from './experiment.ts'
 import { returnTo } from './go.ts'
 import { leavePage } from './left-pages.ts'
 import { newExperiment, operationsMode } from './mode.ts'
@@ -81,12 +80,10 @@ export function leavesEmptySandbox(store: StoreApi<Store>, { direction, isDirect
 }
 
 /** Goes back to the user's previous action, or to the beginning. */
-function goBack(store: StoreApi<Store>, turn: Turn): void {
+function goBack(store: StoreApi<Store>): void {
   const state = store.getState()
   const earlier = state.inputs?.interventions.findLast(({ time }) => time < state.cursor.time)
-  const time = earlier?.time ?? clockOf(state)?.readyNs ?? 0
-  jump(store, { time, ordinal: -1 })
-  if (time >= state.cursor.time) reachEdge(store, turn)
+  jump(store, { time: earlier?.time ?? clockOf(state)?.readyNs ?? 0, ordinal: -1 })
 }
 
 /** Undo returns to the instant of the action, and leaves the clock running or paused. */
@@ -105,11 +102,11 @@ export const OPERATIONS: Behaviour = {
     const state = store.getState()
     if (leavesEmptySandbox(store, turn)) return
     showText(store)
-    if (turn.direction < 0) return turn.isDirect ? state.undo() : goBack(store, turn)
+    if (turn.direction < 0) return turn.isDirect ? state.undo() : goBack(store)
     const isSettled = state.cursor.time >= (clockOf(state)?.settledNs ?? 0) || !canAdvance(state)
     if (isSettled && !holdsKeys(state, turn)) leavePage(store, state.resume)
     else if (canAdvance(state)) skipToResult(store)
-    else reachEdge(store, turn)
+    else announceEdge(store, 1)
   },
   isAtEdge: (state, turn) =>
     holdsKeys(state, turn) &&

@@ -16,14 +16,13 @@ import {
   showResult,
 } from '../playback/experiment-playback.ts'
 import { endOf, finishApproach, jump } from '../playback/lesson-playback.ts'
-import { canSkip, playLive, skipAhead } from '../playback/session-clock.ts'
+import { playLive, skipAhead } from '../playback/session-clock.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { returnToPage } from '../story/step-runs.ts'
 import type { Behaviour } from './behaviour.ts'
 import { type Bookmark, lastBookmark } from './bookmark.ts'
 import { changeRun, undoBookmark } from './change-run.ts'
-import { reachEdge } from './edge.ts'
-import { EXPERIMENT } from './experiment.ts'
+import { announceEdge, EXPERIMENT } from './experiment.ts'
 import { go, returnTo } from './go.ts'
 import { experimentHere, placeOf } from './mode.ts'
 import { isEmptySandbox, isOpeningLine, leavesEmptySandbox, removeLastEntry } from './operations.ts'
@@ -159,15 +158,14 @@ export function undoInSession(store: StoreApi<Store>): void {
 
 export const SHELL: Behaviour = {
   // A press on a slide remote must not discard a typed session, so Next only skips ahead.
-  turn(store, turn) {
-    const { direction, isDirect } = turn
+  turn(store, { direction, isDirect }) {
     const state = store.getState()
     showText(store)
-    if (leavesEmptySandbox(store, turn) || pageExperiment(store, direction)) return
-    if (direction < 0) return isDirect ? state.undo() : reachEdge(store, turn)
+    if (leavesEmptySandbox(store, { direction, isDirect }) || pageExperiment(store, direction))
+      return
+    if (direction < 0) return isDirect ? state.undo() : announceEdge(store, direction)
     if (state.approach) finishApproach(store)
-    else if (!experimentHere(state) && canSkip(state)) skipAhead(store)
-    else reachEdge(store, turn)
+    else if (!experimentHere(state)) skipAhead(store)
   },
   isAtEdge: (state, { direction, isDirect }) =>
     direction > 0

@@ -66,7 +66,6 @@ export const document = scenarioDocument({
   metrics: [
     metric('messagesSent', 'Messages sent'),
     metric('rounds', 'Rounds'),
-    metric('ordersRejected', 'Orders rejected'),
     metric('agreementViolations', 'Conditions violated'),
     metric('violatedConditionState', 'Violated condition'),
   ],

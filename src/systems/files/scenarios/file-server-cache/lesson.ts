@@ -7,8 +7,6 @@ const SAVING = { kind: 'writeBegun', entity: 'S.saver' }
 const SAVED = { kind: 'writeDone', entity: 'S.saver' }
 /** A delayed write is drawn up to here, so that both kinds of write have the same time scale. */
 const WRITE_THROUGH_ENDS = { ms: 9030 }
-/** S has read its block back, and F has finished reading the next one ahead. */
-const IDLE_AGAIN = { kind: 'diskClose', nth: -1 }
 const READ_BACK = { kind: 'readDone', entity: 'S.saver', after: SAVED }
 /** C1’s reads from the `first` to the `last`. Its 2nd and 10th are of the same block. */
 const reads = (first: number, last = first) =>
@@ -46,8 +44,8 @@ export const lesson: Lesson = {
     run('second-read', 'The second read of that block', { overrides: ONE_CLIENT }),
     run('tiny', 'A cache of 8 blocks', { overrides: { ...ONE_CLIENT, cacheKB: 32 } }),
     run('twelve', 'A cache of 12 blocks', { overrides: { ...ONE_CLIENT, cacheKB: 48 } }),
-    run('small', 'A cache of 128 blocks', { overrides: TEN_CLIENTS }),
-    run('large', 'A cache of 256 blocks', { overrides: { ...TEN_CLIENTS, cacheKB: 1024 } }),
+    run('small', 'A cache of 512 KB', { overrides: TEN_CLIENTS }),
+    run('large', 'A cache of 1,024 KB', { overrides: { ...TEN_CLIENTS, cacheKB: 1024 } }),
     run('through', 'Write-through', { overrides: { clients: 1 } }),
     run('delayed', 'Delayed write', { overrides: { clients: 1, writes: 'delayed' } }),
   ],
@@ -72,7 +70,7 @@ export const lesson: Lesson = {
       run: 'twelve',
       ...reads(10),
       show: toScale('C1'),
-      text: 'More misses have filled the cache, and C1 reads block 79 again. This is a **hit**: the disk stays idle, and the block moves to the most recently used end. The time scale is now finer.',
+      text: 'More misses have filled the cache, and C1 reads block 79 again. This is a **hit**: the disk stays idle, and the block moves to the most recently used end.',
       highlight: ['F: 79'],
       ties: [{ sentence: 'This is', at: { kind: 'cacheHit' }, highlight: ['hit'] }],
     }),
@@ -81,7 +79,7 @@ export const lesson: Lesson = {
       ...reads(2),
       show: { ...toScale('C1'), cards: false },
       compare: { run: 'second-read', ...reads(10), place: 'below' },
-      text: 'Here are the two reads of block 79 on one time scale. The coloured band is the block on its way to C1. The miss takes 28 ms, most of it at the disk. The hit takes 10 ms.',
+      text: 'Here are the two reads of block 79 on one time scale. The miss takes 28 ms, most of it at the disk. The hit takes 10 ms.',
       note: 'If nine reads in ten are hits, a read takes 0.9 × 10 ms + 0.1 × 28 ms = 11.8 ms on average. In general, the mean is h × (time of a hit) + (1 − h) × (time of a miss), where h is the fraction of hits.\n\nEven a hit takes 10 ms, because the request and the block must still cross the network, and both processors must handle them. Only a cache at the client could save that.',
     }),
     step.withoutButtons('evict', 'A full cache evicts a block', {
@@ -127,7 +125,7 @@ export const lesson: Lesson = {
       from: SAVING,
       at: SAVED,
       show: toScale('S'),
-      text: 'Now consider writes, with a cache of 128 blocks and two clients, C1 and S. The client S sends a WRITE. With **write-through**, F puts the block on its disk at once. Only then does it send the ACK, so the cache does not make writes faster.',
+      text: 'The cache has 128 blocks again, and of the ten clients only C1 is left, which both reads and writes. Another client, S, sends a WRITE. With **write-through**, F puts the block on its disk at once. Only then does it send the ACK, so the cache does not make writes faster.',
       highlight: ['disk write'],
       ties: [
         { sentence: 'With', at: { kind: 'diskOpen', after: SAVING } },
@@ -135,12 +133,12 @@ export const lesson: Lesson = {
       ],
       keywords: { WRITE: 'WRITE', ACK: 'ACK' },
     }),
-    step.withoutButtons('delayed-write', 'A delayed write is acknowledged at once', {
+    step.withoutButtons('delayed-write', 'A delayed write does not wait', {
       run: 'delayed',
       from: SAVING,
       at: WRITE_THROUGH_ENDS,
       show: toScale('S'),
-      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty**: newer than the disk’s copy. A star marks it. The other dirty blocks come from C1’s earlier writes. S gets its ACK after 10 ms instead of 30 ms.',
+      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty** (starred): newer in memory than on disk. C1’s earlier writes have left other blocks dirty too. S gets its ACK after 10 ms instead of 30 ms.',
       note: 'Delayed write is also called **write-back**. Besides answering sooner, it can save disk work: a block that is written ten times while it is dirty goes to the disk once, and a temporary file may be deleted before it gets there at all. A reader still gets the newest data, because every read looks in the same cache first.',
       ties: [
         {
@@ -158,9 +156,8 @@ export const lesson: Lesson = {
       from: SAVED,
       at: { ms: 14_000 },
       show: { ...SAVER, cards: false },
-      text: 'F delays writes. It acknowledged the WRITE from S five seconds ago, and the block is still dirty.',
-      note: 'S cannot repair this by retransmitting. It has its ACK, so it has no reason to think that anything is wrong. A shorter delay leaves fewer writes at risk, but a crash just after an ACK still loses that write. A program that must not lose its data therefore asks the server to write it to the disk, and waits. In Unix that call is fsync.\n\nBlock 547 is in the cache because F has read it ahead.',
-      formerlyAt: [READ_BACK],
+      text: 'F delays writes. It has acknowledged all of C1’s writes, and then one from S. Five seconds have passed since.',
+      note: 'S cannot repair this by retransmitting. It has its ACK, so it has no reason to think that anything is wrong. A shorter delay leaves fewer writes at risk, but a crash just after an ACK still loses that write. A program that must not lose its data therefore asks the server to write it to the disk, and waits. In Unix that call is fsync.\n\nThe disk is still reading at the end, because F reads the next block ahead.',
       ask: 'lost',
       suggestions: [{ label: 'Flush within 2 s', set: { delaySeconds: 2 } }],
     }),
@@ -168,42 +165,37 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'doubled',
-      question: 'What happens to the misses?',
+      question: 'What happens to the hit ratio?',
       run: 'large',
-      reveal: {
-        from: { ms: 2000 },
-        to: { ms: 8800 },
-        figures: ['hit-ratio'],
-        highlight: ['hit ratio'],
-        compare: { run: 'small', from: { ms: 2000 }, at: { ms: 8800 }, place: 'right' },
-      },
+      reveal: { from: { ms: 2000 }, to: { ms: 8800 }, highlight: ['hit ratio'] },
       metric: 'cacheHitPercent',
       choices: [
-        answer('Most of them remain', '<', 90),
+        answer('It stays below 90 %', '<', 90),
         answerBetween(
-          'Half of them disappear',
+          'It rises to about 95 %',
           90,
           97,
           'The remaining misses are spread over 448 rarely used blocks, and most of those still do not fit.',
         ),
         answer(
-          'Almost all of them disappear',
+          'It rises to almost 100 %',
           '>',
           97,
           'That would need nearly all 512 blocks in the cache, and even then the first read of each is a miss.',
         ),
       ],
       because:
-        'The working set already fitted, and the extra memory has not even filled, so the two curves are almost the same. The other blocks are rarely used, and even a full cache of 256 would lack most of them.',
+        'The working set already fitted, so the curve is almost the same. The extra memory has not even filled. Even when full, it would lack most of the other blocks.',
       unit: '%',
     },
     {
       id: 'lost',
-      question: 'F now crashes and reboots. What does S get when it reads its block back?',
+      question:
+        'F crashes 5 s after its ACK to S, and reboots. Which acknowledged writes are lost?',
       run: 'delayed',
       reveal: {
         from: { ms: 14_000 },
-        to: IDLE_AGAIN,
+        to: READ_BACK,
         show: { ...SAVER, cards: true },
         highlight: ['* dirty blocks lost', 'old data'],
         ties: [
@@ -212,21 +204,22 @@ export const lesson: Lesson = {
         ],
         keywords: { ACK: 'ACK', 'old data': 'old data' },
       },
-      metric: 'readBack',
+      metric: 'bytesLost',
+      unit: 'bytes',
       choices: [
         answer(
-          'The data that it wrote',
+          'None of the writes',
           '=',
-          'new',
+          0,
           'With delayed writes, an ACK says only that the block is in F’s memory.',
         ),
-        answer('The data from before its write', '=', 'old'),
-        answer(
-          'An error: the block was lost',
-          '=',
-          'nothing',
-          'Only F’s memory recorded that the block was dirty, so after the reboot F does not know that anything is missing.',
+        answerBetween(
+          'Only the last write',
+          1,
+          4096,
+          'A new write does not push the earlier ones to the disk: each block may stay dirty for 30 s.',
         ),
+        answer('Many of the writes', '>', 4096),
       ],
       because:
         'Every dirty block is lost with F’s memory. S received an ACK, yet it reads back the old data. Write-through would have lost nothing.',
@@ -258,7 +251,7 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'Memory is fast, but only the disk is safe',
-    text: 'A cache that holds the working set avoids most disk reads. With delayed writes, writers do not wait for the disk either, but a crash can lose acknowledged data.',
+    text: 'A cache that holds the working set avoids most disk reads. Delaying writes takes the disk out of writes too, but a crash then loses acknowledged data.',
     picture: 'saved',
     today:
       'Linux keeps file blocks in its page cache, and fsync forces a file’s dirty blocks to disk.',

@@ -5,9 +5,9 @@ export const settings: TestSettings = {
     {
       prediction: 'doubled',
       parameters: { localityPercent: 100 },
-      answer: /^Almost/,
+      answer: /almost/,
     },
-    { prediction: 'lost', parameters: { cacheKB: 0 }, answer: /that it wrote/ },
+    { prediction: 'lost', parameters: { cacheKB: 0 }, answer: /^None/ },
   ],
   outage: [
     {
@@ -25,7 +25,6 @@ export const settings: TestSettings = {
         requestWireMs: null,
         recoveryMs: null,
         bytesLost: 0,
-        readBack: { text: 'nothing' },
       },
     },
     {
@@ -43,7 +42,6 @@ export const settings: TestSettings = {
         requestWireMs: { notHealth: 'the clients have finished' },
         recoveryMs: null,
         bytesLost: 208896,
-        readBack: { notHealth: 'S reads its block from F’s cache' },
       },
     },
   ],

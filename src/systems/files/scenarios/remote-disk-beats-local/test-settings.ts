@@ -24,7 +24,7 @@ export const settings: TestSettings = {
     {
       prediction: 'page',
       parameters: { cache: 'warm' },
-      answer: /messages’ time/,
+      answer: /network’s 6 ms/,
     },
     {
       prediction: 'crossover',

@@ -10,7 +10,7 @@ export const settings: TestSettings = {
     {
       prediction: 'resent',
       parameters: { onError: 'selective' },
-      answer: /^Nine/,
+      answer: /^Only/,
     },
   ],
   outage: [

@@ -5,7 +5,6 @@ export const settings: TestSettings = {
     outage(['1ms:crash:root'], {
       answered: 0,
       second_lookup: null,
-      second_lookup_servers: 0,
       after_move: null,
       stale_answers: { notHealth: 'Without answers, none is stale.' },
       root_queries: 'higher',
@@ -27,7 +26,7 @@ export const settings: TestSettings = {
     }),
   ],
   otherAnswers: [
-    { prediction: 'second', parameters: { resolution: 'recursive' }, answer: /^Three/ },
+    { prediction: 'second', parameters: { resolution: 'recursive' }, answer: /^root/ },
     { prediction: 'move', parameters: { ttl: '0' }, answer: /^Neither/ },
   ],
 }

@@ -3,6 +3,7 @@ import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 
+const SECOND_CRASH = { kind: 'crash', nth: 2 }
 const FINISHED = { kind: 'transactionClose' }
 const LISTED = { kind: 'commitAsked' }
 const BEFORE = metricIs('recoveredState', '=', 'before')
@@ -96,27 +97,27 @@ export const lesson: Lesson = {
       ],
       keywords: { crashes: 'crashed' },
     }),
-    step('again', 'F restarts', {
+    step('again', 'Recovery redoes the list', {
+      run: 'once',
       from: CRASH,
-      at: { kind: 'reboot' },
-      ...WRITES,
-      formerlyAt: [FINISHED],
-      text: 'F restarts with an empty memory. It has the list and the flag, but cannot tell how far it had got.',
-      note: 'F could record its progress after each entry, but that would be a separate write. A crash between an update and its progress record would still make F repeat that update.\n\nThe flag is cleared last because it is the only sign that work remains. It must be clear before the next transaction reuses the list, or recovery could apply entries that were never committed.',
-      ask: 'twice',
-    }),
-    step.withoutButtons('crash-again', 'What if recovery crashes too?', {
-      run: 'twice',
-      from: { ms: 1950 },
       at: FINISHED,
       ...WRITES,
-      text: 'Suppose that F crashes again, just after it has redone A. The next recovery simply starts again. Writing A := 5 three times has the same effect as writing it once: redo is **idempotent**.',
+      text: 'F restarts, and finds the flag set. It cannot tell how far it had got, so it **redoes** the list from the first entry. The second entry restores the total. Only then does F clear the flag.',
+      note: 'F could record its progress after each entry, but that would be a separate write. A crash between an update and its progress record would still make F repeat that update.\n\nThe flag is cleared last because it is the only sign that work remains. It must be clear before the next transaction reuses the list, or recovery could apply entries that were never committed.',
       ties: [
-        { sentence: 'The next', at: { kind: 'reboot', nth: 2 } },
-        { sentence: 'Writing', at: { ...APPLIED, nth: 3 } },
+        { sentence: 'It cannot', at: { ...APPLIED, nth: 2 }, highlight: ['redo A'] },
+        { sentence: 'The second', at: { ...APPLIED, nth: 3 }, highlight: ['redo B'] },
+        { sentence: 'Only then', at: FINISHED, highlight: ['clear flag'] },
       ],
+    }),
+    step.withoutButtons('crash-again', 'What if recovery crashes too?', {
+      from: { ms: 1950 },
+      at: SECOND_CRASH,
+      ...WRITES,
+      text: 'F writes to A and crashes. During the redo it writes to A and crashes again.',
       keywords: { crashes: 'crashed' },
-      highlight: REVEAL.highlight,
+      highlight: ['*crash'],
+      ask: 'twice',
     }),
     step('end', 'Why store the new value?', {
       from: { ms: 1509 },
@@ -162,16 +163,12 @@ export const lesson: Lesson = {
     },
     {
       id: 'twice',
-      question: 'What are the balances when recovery has finished?',
-      run: 'once',
+      question: 'What are the balances after the next recovery?',
+      run: 'twice',
       reveal: {
-        from: { kind: 'reboot' },
-        to: FINISHED,
-        ties: [
-          { sentence: 'The flag', at: { ...APPLIED, nth: 2 }, highlight: ['redo A'] },
-          { sentence: 'The second', at: { ...APPLIED, nth: 3 }, highlight: ['redo B'] },
-          { sentence: 'Only then', at: FINISHED, highlight: ['clear flag'] },
-        ],
+        ...REVEAL,
+        from: SECOND_CRASH,
+        ties: [{ sentence: 'Writing', at: { ...APPLIED, nth: 3 } }],
       },
       metric: 'recoveredState',
       choices: [
@@ -183,12 +180,6 @@ export const lesson: Lesson = {
           'The flag is still set, and a committed transaction is never undone, however often F crashes.',
         ),
         answer(
-          'A = 5, B = 15',
-          '=',
-          'half',
-          'F need not know how far it had got: the flag says that the whole list must be applied.',
-        ),
-        answer(
           'A is less than 5',
           '=',
           'wrong',
@@ -196,7 +187,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The flag is set, so F **redoes** the list from the first entry. The second entry restores the total. Only then does F clear the flag.',
+        'Writing A := 5 three times has the same effect as writing it once. Redo is **idempotent**, so recovery can simply start again.',
     },
     {
       id: 'relative',
