@@ -35,6 +35,13 @@ for (const [name, [width, height]] of Object.entries(SIZES))
     expect(await visit('Sandbox')).toBe(work)
   })
 
+test('the map of an empty Sandbox says why it is empty', async ({ app }) => {
+  await app.openLesson('two-phase-commit')
+  await app.place('Sandbox').click()
+  await app.place('What if?').click()
+  await expect(app.story).toContainText('Give its machines some work first')
+})
+
 test('a tablet shows a step’s suggestions and Parameters without scrolling', async ({
   app,
   page,

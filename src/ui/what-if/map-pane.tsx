@@ -16,6 +16,7 @@ import type { AppState } from '../store/app-state.ts'
 import { mapChoice, mapLines, otherRunNote } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { chooseWindow } from '../store/modes/map.ts'
+import { placeOf, runModeOf } from '../store/modes/mode.ts'
 import { Prose } from '../story/prose.tsx'
 import { describeWindow, textOf } from './case-words.ts'
 import { KIND_QUESTIONS } from './kinds.ts'
@@ -128,11 +129,15 @@ function Line({
   )
 }
 
-function emptyNote({ faultMap, whatIf }: AppState): string {
+function emptyNote({ faultMap, whatIf, mode }: AppState): string {
   if (faultMap?.points?.length !== 0) return ''
-  return whatIf.kind === 'lose'
-    ? 'This run has no message that can be lost.'
-    : 'This run has no machine that this fault can strike.'
+  const missing =
+    whatIf.kind === 'lose'
+      ? 'This run has no message that can be lost.'
+      : 'No machine does anything in this run that this fault could interrupt.'
+  return placeOf({ mode: runModeOf({ mode }) }) === 'sandbox'
+    ? `${missing} This is the map of your Sandbox. Give its machines some work first, or come here from the Lesson.`
+    : missing
 }
 
 function spokenChoice(state: AppState): string {
