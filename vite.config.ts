@@ -27,6 +27,12 @@ const contentPolicy: Plugin = {
   transformIndexHtml: (html) => withContentPolicy(html),
 }
 
+// The licences of the bundled packages require that their notices accompany the code.
+const licences: Plugin = {
+  name: 'one-machine:licences',
+  config: () => ({ build: { license: { fileName: 'licences.txt' } } }),
+}
+
 // Renders the icon sprite into index.html.
 function signs(): Plugin {
   type Sprite = typeof import('./src/ui/theme/sprite.tsx')
@@ -106,7 +112,7 @@ export default defineConfig(({ mode }) => ({
     isBundled && bundledPage(page()),
     bundledWorkers(),
     contentPolicy,
-    mode === 'site' && [singleFile(page([library, editor])), manual(), offline()],
+    mode === 'site' && [singleFile(page([library, editor])), manual(), offline(), licences],
   ]),
   optimizeDeps: { entries: [], include: PAGE_PACKAGES, holdUntilCrawlEnd: false },
   test: {

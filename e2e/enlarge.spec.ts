@@ -121,6 +121,11 @@ test('the browser’s zoom enlarges the labels, except in Present', async ({
   await zoomTo(2)
   await expect.poll(label).toBeGreaterThan(1.5 * usual)
   await expect(page.locator('.lesson-drawing')).toHaveAttribute('data-overflows', 'true')
+  // On the next visit, the page is zoomed from the start.
+  await page.evaluate(() => sessionStorage.clear())
+  await page.reload()
+  await app.settled()
+  await expect.poll(label).toBeGreaterThan(1.5 * usual)
   await press(page, 'p')
   await expect(page.locator('.lesson-drawing')).toHaveAttribute('data-overflows', 'false')
   await press(page, 'p')

@@ -89,6 +89,12 @@ test('the gallery’s first load stays within its budget', () => {
   expect(firstLoadBytes('dist')).toBeLessThan(FIRST_LOAD_LIMIT)
 })
 
+test('the site carries the licence notices of its packages', () => {
+  const notices = readFileSync('dist/licences.txt', 'utf8')
+  for (const name of ['react', 'zustand', 'd3-scale', 'pptxgenjs'])
+    expect(notices).toContain(`## ${name} - `)
+})
+
 test('a link to a lesson opens with few requests', async ({ page }) => {
   await page.goto('./')
   const link = await page.locator('#scn-lost-reply').getAttribute('href')

@@ -51,14 +51,20 @@ for (const [mode, back, forward] of [
     if (mode === 'in Present') await press(app, 'p', 1)
     const entries = app.story.getByText('Your operations and faults (2)')
     const results = app.story.getByRole('table', { name: 'Your operations' })
-    await press(app, forward, 8)
+    // In Present, the press after this offer would return to the lesson.
+    const toEnd = async (key) => {
+      const offer = page.getByText(`Press ${key === back ? 'Back' : 'Next'} again to return`)
+      for (let i = 0; i < 8 && !(await offer.isVisible()); i++) await press(app, key, 1)
+      await expect(offer).toHaveCount(mode === 'in Present' ? 1 : 0)
+    }
+    await toEnd(forward)
     await expect(entries).toBeAttached()
     await expect(results.getByRole('row')).toHaveCount(2)
     const text = await results.textContent()
-    await press(app, back, 8)
+    await toEnd(back)
     await expect(results).not.toBeAttached()
     await expect(entries).toBeAttached()
-    await press(app, forward, 8)
+    await toEnd(forward)
     await expect(results).toHaveText(text)
 
     for (const turns of [0, 1]) {

@@ -9,6 +9,13 @@ const stepOf = (id) => lesson.story.find((each) => each.id === id)
 const opening = (text) => text.slice(0, 40)
 const screenOf = (page) => page.locator('.lesson-screen')
 
+const button = (page, name) => page.getByRole('button', { name })
+
+async function secondsIn(presenter) {
+  const [minutes, seconds] = (await presenter.getByRole('timer').innerText()).split(':')
+  return 60 * Number(minutes) + Number(seconds)
+}
+
 async function present(app, title) {
   await app.openLesson(lesson.id)
   if (title) await app.playTo(title)
@@ -68,12 +75,15 @@ test('neither leaving full screen nor closing the window ends Present', async ({
   await page.evaluate(() => document.fullscreenElement && document.exitFullscreen())
   await page.getByRole('button', { name: 'Full screen' }).press('Enter')
   await page.waitForFunction(() => document.fullscreenElement)
+  await expect(presenter.getByRole('timer')).not.toHaveText(/^0:0[0-2]$/)
+  const before = await secondsIn(presenter)
   await presenter.close({ runBeforeUnload: true })
   await expect(screenOf(page)).toHaveAttribute('data-mode', 'presentation')
   await expect(app.story.getByRole('heading', { name: title })).toBeVisible()
   const opened = page.waitForEvent('popup')
   await page.getByRole('button', { name: 'Presenter' }).press('Enter')
   await expect((await opened).getByRole('heading', { name: title })).toBeVisible()
+  expect(await secondsIn(await opened)).toBeGreaterThanOrEqual(before)
 })
 
 test('a blocked window is reported', async ({ app, page }) => {
@@ -95,4 +105,74 @@ test('Present shows the QR code, and the remote puts it away', async ({ app, pag
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await expect(app.story).toContainText('Step 1 of')
+})
+
+test('with Share open, the remote’s other keys work in either window', async ({ app, page }) => {
+  const presenter = await present(app)
+  await page.evaluate(() =>
+    addEventListener('keydown', (event) => Object.assign(window, { lastKey: event }), true),
+  )
+  for (const focused of [page, presenter])
+    for (const key of ['b', '.', 'Escape', 'F5']) {
+      await focused.keyboard.press('s')
+      await expect(page.getByRole('dialog')).toBeVisible()
+      await focused.keyboard.press(key)
+      await expect(page.getByRole('dialog')).toHaveCount(0)
+      await expect(page.locator('.blank')).toHaveCount(key.length === 1 ? 1 : 0)
+      if (key.length === 1) await focused.keyboard.press(key)
+      if (key === 'F5' && focused === page)
+        expect(await page.evaluate('lastKey.defaultPrevented')).toBe(true)
+      await expect(screenOf(page)).toHaveAttribute('data-mode', 'presentation')
+    }
+})
+
+test('the remote closes Code before it turns a page, and the bars fade', async ({ app, page }) => {
+  await app.openLesson('paxos')
+  await page.keyboard.press('p')
+  await button(page, /^Code$/).click()
+  await expect(page.locator('.code-panel')).toBeVisible()
+  await page.keyboard.press('PageDown')
+  await expect(page.locator('.code-panel')).toHaveCount(0)
+  await expect(app.story).toContainText('Step 1 of')
+  await expect(button(page, 'Exit')).toHaveCSS('opacity', '0')
+})
+
+test('after More was used, the bars fade and Enter watches a case', async ({ app, page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await app.openLesson(lesson.id)
+  await page.keyboard.press('p')
+  const top = async (name) => (await button(page, name).boundingBox()).y
+  expect(await top(/^More/)).toBeCloseTo(await top('Exit'), 0)
+  await app.more('Share, with a QR code')
+  await button(page, 'Show a large QR code').click()
+  const warning = page.locator(':popover-open').getByText('only on this computer')
+  await expect(warning).toBeInViewport({ ratio: 0.99 })
+  await page.keyboard.press('PageDown')
+  await expect(button(page, 'Exit')).toHaveCSS('opacity', '0')
+  await page.keyboard.press('k')
+  await expect(page.locator('.map-line').first()).toBeVisible()
+  await app.settled()
+  await page.keyboard.press('PageDown')
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveURL(/!watch=/)
+})
+
+test('a resting pointer marks no choice', async ({ app, page }) => {
+  await app.openLesson(lesson.id)
+  await app.playTo(stepOf('participant-failure').title)
+  await page.keyboard.press('p')
+  const choices = page.locator('.choice')
+  await choices.first().hover()
+  const usual = await choices.last().evaluate((each) => getComputedStyle(each).borderColor)
+  await expect(screenOf(page)).toHaveAttribute('data-pointing', 'false')
+  await expect(choices.first()).toHaveCSS('border-color', usual)
+})
+
+test('the progress of an export is in view on a small projector', async ({ app, page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await app.openLesson(lesson.id)
+  for (const key of 'ps') await page.keyboard.press(key)
+  await button(page, 'Slides of the whole lecture').click()
+  await expect(button(page, 'Cancel')).toBeInViewport({ ratio: 0.99 })
+  await button(page, 'Cancel').click()
 })

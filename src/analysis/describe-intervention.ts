@@ -41,7 +41,7 @@ export const ACTS: Readonly<Record<ActionName, Act>> = {
   delay: (t, n) => ['delay', `${t} by ${length(n * 1000)}`],
   duplicate: (t) => ['duplicate', t],
   crash: (t) => ['crash', t],
-  reboot: (t) => ['reboot', t],
+  reboot: (t) => ['restart', t],
   slow: (t, n) =>
     n > 100 ? ['speed', `${t} up to **${n} %**`] : ['slow', `${t} down to **${n} %**`],
   pause: (t, n) => ['pause', `${t}${n > 0 ? ` for ${length(n * 1000)}` : ''}`],

@@ -63,5 +63,8 @@ export function outcomeWords(context: Context, outcome: Outcome): Words {
 }
 
 export function parameterWords(changes: readonly string[]): Words {
-  return { title: asTitle(changes.join('; ')), text: 'The run has this value from its start.' }
+  return {
+    title: asTitle(changes.join('; ')),
+    text: 'The change applies from the start of the run.',
+  }
 }

@@ -11,7 +11,7 @@ test.each([
 ])(
   '%s with %s entries: the headline says why the work is missing',
   async (fault, entries, title) => {
-    const document = libraryDocument('mutual-exclusion')
+    const document = { ...libraryDocument('mutual-exclusion'), whatIf: undefined }
     const inputs = { parameters: { algorithm: 'central', entries }, seed: 22 }
     const baseline = await explainedRun(document, inputs)
     const run = await explainedRun(document, { ...inputs, interventions: faultsIn(fault) })

@@ -123,7 +123,7 @@ describe('a document', () => {
     const loaded = loadDocument(without, { hosts: 64 }, known())
     expect(loaded).toMatchObject({
       ok: false,
-      sentence: 'metrics[6]: it counts crash points, but the document has no "cuts"',
+      sentence: `metrics[${metrics.length}]: it counts crash points, but the document has no "cuts"`,
     })
   })
 

@@ -15,6 +15,12 @@ const mapWith = (id, parameters, seed?) => {
   return faultMapOf(document, inputs, 'crash')
 }
 
+/** The lock server's run without its written cases, so that the map computes its own lines. */
+async function plainLockMap() {
+  const map = await mapAt('mutual-exclusion', 'release', 'crash')
+  return { ...map, document: { ...map.document, whatIf: undefined } }
+}
+
 function mapAt(id, stepId, kind) {
   const document = libraryDocument(id)
   const run =
@@ -71,7 +77,7 @@ test('a harmless case is wrong, and loses its word, in a run that executes twice
 })
 
 test('a crash of the lock server blocks, and no band calls that a violation', async () => {
-  const map = await mapAt('mutual-exclusion', 'release', 'crash')
+  const map = await plainLockMap()
   const lines = linesOf([], await progressOf(map, 'S'))
   expect(new Set(lines.map(({ label }) => label))).toEqual(new Set(['blocked', 'OK']))
 })
@@ -162,7 +168,7 @@ test('no window that precedes the build reaches beyond its beginning', async () 
 })
 
 test('a title that another machine’s event makes false is said to describe one instant', async () => {
-  const map = await mapWith('mutual-exclusion', { algorithm: 'central', entries: '1' }, 22)
+  const map = await plainLockMap()
   const lines = linesOf([], await progressOf(map, 'P1'))
   const window = lines
     .flatMap(({ windows }) => windows)
@@ -195,7 +201,7 @@ test('an open that fails without the name server is failed, whether that crashes
 })
 
 test('crashes that leave the same machines waiting share one window, whose line names them all', async () => {
-  const map = await mapWith('mutual-exclusion', { algorithm: 'central', entries: '1' }, 22)
+  const map = await plainLockMap()
   const blocked = linesOf([], await progressOf(map, 'S')).filter(
     ({ result }) => result === 'blocked',
   )
@@ -211,7 +217,7 @@ test('crashes that leave the same machines waiting share one window, whose line 
 })
 
 test('a crash that changes nothing names no other machine’s operation', async () => {
-  const map = await mapWith('mutual-exclusion', { algorithm: 'central', entries: '1' }, 22)
+  const map = await plainLockMap()
   for (const machine of ['P1', 'P2', 'P3', 'S']) {
     const { heading, result } = linesOf([], await progressOf(map, machine)).at(-1)
     expect([heading, result]).toEqual(['No operation is affected', 'ok'])

@@ -43,14 +43,14 @@ function fillCards(draft: Draft, nodes: Nodes, outages: readonly Outage[]): void
     if (node) node.offered = [...(node.offered ?? []), each]
   }
   for (const state of draft.rows) {
-    const { where, label, durable = false } = state
+    const { where, label, durable = false, capacity } = state
     const node = nodes.find(where, 'card')
     if (!node || (!durable && isDown(node, state.at))) continue
     node.stageRows ??= []
     const rows = state.stageOnly ? node.stageRows : node.rows
     const row = rows.find((each) => each.label === label)
     if (row) row.history.push(state)
-    else rows.push({ label, durable, history: [state] })
+    else rows.push({ label, durable, capacity, history: [state] })
   }
   for (const { host, statuses, rows: cardRows, stageRows = [] } of nodes.all) {
     const rows = [...cardRows, ...stageRows]

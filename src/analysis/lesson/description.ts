@@ -137,6 +137,8 @@ export interface Durability {
 export interface RowOptions extends Durability {
   /** It is on no card, and its changes are no events. Only a declared stage draws it. */
   readonly stageOnly?: boolean
+  /** How many chips the row can ever hold. The stage's cells then account for exactly that many. */
+  readonly capacity?: number
   /** For a timer or a progress bar on the stage: the ns at which it begins and ends. */
   readonly during?: readonly [from: number, to: number]
 }

@@ -159,7 +159,7 @@ export interface Edge {
   readonly label?: string
   readonly tone?: Tone
   readonly undirected?: boolean
-  /** It ends in a cross. */
+  /** It ends in a cross, or in a struck circle if its message arrived and was refused. */
   readonly lost?: boolean
   /** A partition stops it: it ends on its way, in two bars. */
   readonly cut?: boolean

@@ -26,6 +26,7 @@ export interface RowState extends Timed {
 export interface Row {
   readonly label: string
   readonly durable: boolean
+  readonly capacity?: number | undefined
   readonly history: RowState[]
 }
 

@@ -1,5 +1,6 @@
 /** Every figure of a lesson is live, also after random faults. The expectations come from the trace, not the figure. */
 import { expect, test } from 'vitest'
+import { fateOf } from '../../analysis/lesson/cable.ts'
 import { nowAt } from '../../analysis/lesson/figure.ts'
 import { edgesOf } from '../../analysis/lesson/figure-entities.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
@@ -62,15 +63,19 @@ function crashesAreShown({ model, prefix, sketch }) {
   })
 }
 
-function lossesAreShown({ figure, prefix, sketch }) {
-  const signs = sketch.shapes
-    .filter(({ d, stroke, weight }) => d && stroke === 'loss' && weight === 3)
-    .map(({ d }) => d.match(/-?[\d.]+/g).map(Number))
+/** A message that its receiver refuses has a sign of its own, because it was not lost on its way. */
+function lossesAreShown({ model, figure, prefix, sketch }) {
+  const signsOf = (ink, width) =>
+    sketch.shapes
+      .filter(({ d, stroke, weight }) => d && stroke === ink && weight === width)
+      .map(({ d }) => d.match(/-?[\d.]+/g).map(Number))
   return edgesOf(figure).flatMap(({ live }) => {
     const tip = live && sketch.tips.get(live.arrival.at)
     if (!tip || !live.arrival.lost || live.arrival.at >= prefix) return []
+    const fate = fateOf(model, live.item, live.arrival)
+    const signs = fate === 'refused' ? signsOf('timer', 2.5) : signsOf('loss', 3)
     const hasSign = signs.some(([x, y]) => Math.hypot(x - tip[0], y - tip[1]) < 24)
-    return hasSign ? [] : [`${live.item.label} is lost, but is drawn as arriving`]
+    return hasSign ? [] : [`${live.item.label} is ${fate}, but lacks the sign of that`]
   })
 }
 

@@ -11,9 +11,11 @@ const runOf = (id: string, run: string) =>
   cachedTrial(libraryDocument(id), inputsOf(libraryDocument(id), run))
 
 /** A step's screen at rest, and then that of its answer. */
-async function screensOf(id: string, step: string) {
+async function screensOf(id: string, step: string, changes = {}) {
   const document = libraryDocument(id)
-  const story = document.story.filter((each) => each.id === step)
+  const story = document.story
+    .filter((each) => each.id === step)
+    .map((each) => ({ ...each, ...changes }))
   const slides = await slidesOf({ ...document, story, takeaway: undefined })
   return slides.map(({ text, runs, run, picture }) => {
     const [{ model, cursor }] = runs
@@ -148,7 +150,8 @@ describe('parallel-make', () => {
 })
 
 test('the disk of the Bullet server holds the name, but no file that is only in RAM', async () => {
-  const { drawn } = await screenOf('immutable-versions', 'end')
+  // The step hides the cards, because they would answer its question.
+  const [{ drawn }] = await screensOf('immutable-versions', 'end', { show: { cards: true } })
   expect(drawn).toEqual(
     expect.arrayContaining(['name → v2', 'files on disk: none', 'only in RAM: v1, v2']),
   )

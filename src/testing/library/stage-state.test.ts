@@ -8,7 +8,9 @@ import { slidesOf } from './slides.ts'
 const STATED = {
   'stale-cache': [
     ['told', 'W2', 'Place', 'not trusted'],
-    ['state', 'F', 'Callback table', ''],
+
+    ['announced', 'F', 'Callback table', ''],
+    ['state', 'F', 'Callback table', 'W1 W2 W3'],
     ['state', 'W2', 'Promise', 'callback'],
   ],
   'file-server-cache': [

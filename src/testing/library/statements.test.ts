@@ -82,9 +82,9 @@ test('the gaps in a blast are those that its step explains', async () => {
 
 test('the rule for vector clocks does not let an event happen before itself', () => {
   const { text } = libraryDocument('lamport-clocks').story.find(({ text }) =>
-    text.includes('no entry of x'),
+    text.includes('x happened before y exactly if'),
   )
-  expect(text).toContain('their vectors differ')
+  expect(text).toContain('smaller in some entry, and larger in none')
 })
 
 test.each([
@@ -144,10 +144,10 @@ test('a multicast is drawn as lost at a replica that has crashed', async () => {
 test.each([
   ['eden-ejects', 'reactivated', 'A', 6, /six times, and only the first try is drawn/],
   ['eden-ejects', 'reactivated', 'H2', 6, /PROBE, also sent six times/],
-  ['sweep-after-crash', 'detect', 'A', 4, /four tries, of which only the first is drawn/],
+  ['sweep-after-crash', 'detect', 'A', 4, /A tries four times/],
   ['coordinator-in-doubt', 'back', 'P2', 30, /keeps asking.*only its last request is drawn/],
 ])(
-  '%s %s says how often %s tries, since its picture omits the retries',
+  '%s %s says how often %s tries, and whether its picture omits the retries',
   (id, step, host, tries, words) => {
     const { run, text } = libraryDocument(id).story.find((each) => each.id === step)
     const result = runOf(id, run)

@@ -7,6 +7,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { xAtTime } from '../../ui/picture/sequence/time-axis.ts'
 import type { Box, Sketch } from '../../ui/picture/sketch.ts'
 import type { Diagram, Drawn } from './drawn-diagram.ts'
+import { EDGE_RULES } from './edge-rules.ts'
 
 const arrowsOf = ({ drawn }: Diagram): Drawn[] => drawn.filter(({ rays }) => rays.length > 0)
 
@@ -107,9 +108,9 @@ function phasesEndInTime({ model, sketch, layout, prefix }: Diagram): string[] {
       ? Number(/^M([\d.]+) [\d.]+L\1 [\d.]+$/.exec(shape.d)?.[1] ?? Number.NaN) || []
       : [],
   )[0]
-  const overrun = (layout.waits ?? []).filter(({ since, at, x, width }) => {
+  const overrun = (layout.waits ?? []).filter(({ since, at, x, width, endTime }) => {
     const isEarly = ({ at: edge }: { at: number }): boolean =>
-      since < edge && 4 * (timeOf(edge) - timeOf(since)) < timeOf(at) - timeOf(since)
+      since < edge && 4 * (timeOf(edge) - timeOf(since)) < (endTime ?? timeOf(at)) - timeOf(since)
     const covers = (band: Box): boolean => band.x < x - 4 && band.x + band.width > x + width / 2
     return at < prefix && model.phases.some(isEarly) && phaseBandsOf(sketch).some(covers)
   })
@@ -168,9 +169,10 @@ function longWaitsAreLabelled(diagram: Diagram): string[] {
     arrivals.map((each) => time(each.at) - time(at)),
   )
   const records = items
-    .flatMap(({ at, end, arrivals }) => [
+    .flatMap(({ at, end, arrivals, outerFrame }) => [
       at,
       end,
+      ...(outerFrame ? [outerFrame.sent < at ? outerFrame.sent : outerFrame.at] : []),
       ...arrivals.flatMap(({ at, taken = at }) => [at, taken]),
     ])
     .filter((at) => at < prefix)
@@ -292,4 +294,5 @@ export const TIMING_RULES: Readonly<Record<string, (diagram: Diagram) => string[
   endsFollowEarlierEvents,
   framesLeaveWhenTransmitted,
   newRepliesAreSolid,
+  ...EDGE_RULES,
 }

@@ -12,7 +12,7 @@ test.each(['rpc-stubs', 'snapshots'])(
   async (id) => {
     const document = libraryDocument(id)
     let dropped = 0
-    for (const step of document.story.filter(({ when }) => !when).slice(1, 3)) {
+    for (const step of document.story.filter(({ when }) => !when).slice(1, 4)) {
       const named = runOfStep(document, step)
       const { model, inputs } = await explainedRun(
         document,

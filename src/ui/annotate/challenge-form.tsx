@@ -113,7 +113,7 @@ function ShowMeSwitch({ challenge, onChange }: Props): ReactElement {
         Offer Show me
       </label>
       <p className="form-note">
-        Switch it off for assessed work. To mark the students’ links, choose Share, then Mark a
+        Switch it off for assessed work. To mark the students’ links, choose More, then Mark a
         class.
       </p>
     </div>

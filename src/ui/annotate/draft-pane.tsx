@@ -1,6 +1,7 @@
 /** Where a teacher writes a lesson or a challenge about the run on screen. */
 import { type ReactElement, useRef } from 'react'
 import { flushSync } from 'react-dom'
+import { withoutMarks } from '../../analysis/marks.ts'
 import { moment } from '../../analysis/numbers.ts'
 import { keepRun, runId, withSteps } from '../../document/annotated-runs.ts'
 import {
@@ -134,7 +135,8 @@ function Steps({ draft, edit }: Props): ReactElement {
       <PickList
         label="Steps"
         titles={steps.map(
-          ({ time, title, text }) => `${title || text || 'No caption'} (${moment(time)})`,
+          ({ time, title, text }) =>
+            `${title || withoutMarks(text) || 'No caption'} (${moment(time)})`,
         )}
         selected={index}
         onSelect={(i) => showDraftStep(store, draft, i)}

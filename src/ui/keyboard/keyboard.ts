@@ -5,12 +5,14 @@ import { NONE } from '../../trace/record.ts'
 import type { Mark, RunView, Store } from '../store/app-state.ts'
 import { showsMap } from '../store/changes/what-if.ts'
 import type { Theme } from '../store/first-theme.ts'
+import { offersToLeave } from '../store/modes/edge.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
 import { RATES } from '../store/playback/lesson-playback.ts'
 import { hasWire, runOf } from '../store/runs/on-screen.ts'
 import { pressToEnlarge, toggleEnlargement } from './enlarging-keys.ts'
 import { characterOf } from './key-character.ts'
 import { pressInMap } from './map-keys.ts'
+import { pressInShare, REMOTE_ARROWS, releaseFocus } from './remote.ts'
 
 interface Key {
   /** As `KeyboardEvent.key` gives them, `Shift+` before where it matters; letters small. */
@@ -273,14 +275,6 @@ function isTaken(target: Element | null, key: string): boolean {
 /** Keys that go on, past an open question too. */
 const GO_ON: readonly string[] = [' ', 'ArrowRight', 'Shift+ArrowRight', '.', 'PageDown']
 
-/** Some slide remotes send arrow keys. */
-const REMOTE_ARROWS: Readonly<Record<string, string>> = {
-  ArrowLeft: 'PageUp',
-  ArrowUp: 'PageUp',
-  ArrowRight: 'PageDown',
-  ArrowDown: 'PageDown',
-}
-
 export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
   if (isBrowserShortcut(event) || event.defaultPrevented) return
   const state = store.getState()
@@ -304,6 +298,9 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
   // A held key stops at a question and at the takeaway.
   if (event.repeat && (state.openQuestion !== null || isAtTakeaway(state)) && GO_ON.includes(meant))
     return event.preventDefault()
+  // Nor does it leave an experiment or the Sandbox.
+  if (event.repeat && meant.startsWith('Page') && offersToLeave(state, meant === 'PageUp' ? -1 : 1))
+    return event.preventDefault()
   if (entry.act(state, meant) === false) return
   event.preventDefault()
   // Like a press beside it, a key of the page dismisses the menu.
@@ -318,36 +315,33 @@ export function pressInPreview(store: StoreApi<Store>, event: KeyboardEvent): vo
   if (store.getState().document && !NOT_IN_PREVIEW.includes(keyOf(event))) press(store, event)
 }
 
-/** After the class has scanned the QR code, the remote closes Share. Its next press turns the page. */
-function closeByRemote({ presenting, dialog, show }: Store, event: KeyboardEvent): void {
-  if (!presenting || dialog !== 'share') return
-  const key = keyOf(event)
-  const isTyping = (event.target as Element | null)?.closest?.('input, select, textarea')
-  if (!key.startsWith('Page') && (isTyping || !REMOTE_ARROWS[key])) return
-  event.preventDefault()
-  show(null)
-}
-
 /** A remote's start button sends Esc and F5 in turn. For someone who never presented, F5 reloads. */
 let hasPresented = false
 
+/** The keys that work whatever has the focus. */
+function pressAnywhere(store: StoreApi<Store>, event: KeyboardEvent): void {
+  if (isBrowserShortcut(event)) return
+  const state = store.getState()
+  if (event.key === 'F5' && hasPresented && state.screen === 'scenario') state.present(true)
+  else if (!pressInShare(state, keyOf(event), event.target as Element | null)) return
+  event.preventDefault()
+}
+
 /** The remote works in the page's window and in the presenter's. Returns the function that stops listening. */
 export function listenToWindow(store: StoreApi<Store>, target: Window): () => void {
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const { screen, present } = store.getState()
-    if (event.key === 'F5' && hasPresented && screen === 'scenario' && !isBrowserShortcut(event)) {
-      event.preventDefault()
-      present(true)
-    } else press(store, event)
-  }
   const stop = new AbortController()
-  const { signal } = stop
-  target.addEventListener('keydown', onKeyDown, { signal })
+  const listen = (handle: typeof press, capture: boolean): void => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      // A browser's autofill sends events that have no key.
+      if (event.defaultPrevented || !event.key) return
+      handle(store, event)
+      if (event.defaultPrevented) releaseFocus(store.getState(), keyOf(event))
+    }
+    target.addEventListener('keydown', onKeyDown, { capture, signal: stop.signal })
+  }
   // A dialog keeps its keys from bubbling, so this listener captures them.
-  target.addEventListener('keydown', (event) => closeByRemote(store.getState(), event), {
-    capture: true,
-    signal,
-  })
+  listen(pressAnywhere, true)
+  listen(press, false)
   return () => stop.abort()
 }
 

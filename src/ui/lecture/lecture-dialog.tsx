@@ -153,7 +153,7 @@ function Lessons(): ReactElement {
         />
       ) : (
         <p>
-          Paste links to lessons here, or choose “Add to your lecture” under Share in any lesson.
+          Paste links to lessons here, or choose “Add to your lecture” under More in any lesson.
         </p>
       )}
       {removed ? <Button onClick={restore}>Restore “{removed.lesson.title}”</Button> : null}

@@ -1,5 +1,12 @@
 /** The header's menu of everything that a lesson needs only now and then. */
-import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type ReactElement,
+  useCallback,
+  useEffect,
+  useRef,
+  useState,
+} from 'react'
 import { Button } from '../controls/button.tsx'
 import { part } from '../loading/part.tsx'
 import './more.css'
@@ -9,6 +16,10 @@ const Items = part(() => import('./items.tsx').then((module) => module.Items))
 export function More(): ReactElement {
   const [isOpen, setOpen] = useState(false)
   const root = useRef<HTMLDivElement>(null)
+  const close = useCallback((): void => {
+    root.current?.querySelector('button')?.focus()
+    setOpen(false)
+  }, [])
   useEffect(() => {
     if (!isOpen) return undefined
     const closeOutside = ({ target }: Event): void => {
@@ -17,12 +28,13 @@ export function More(): ReactElement {
     const stop = new AbortController()
     for (const type of ['pointerdown', 'focusin'])
       addEventListener(type, closeOutside, { signal: stop.signal })
+    // A slide remote cannot reach the button that closes the menu.
+    const closeByRemote = ({ key }: { readonly key: string }): void => {
+      if (/^(Page|Arrow(Left|Right))/.test(key)) close()
+    }
+    addEventListener('keydown', closeByRemote, { capture: true, signal: stop.signal })
     return () => stop.abort()
-  }, [isOpen])
-  const close = (): void => {
-    root.current?.querySelector('button')?.focus()
-    setOpen(false)
-  }
+  }, [isOpen, close])
   const onKeyDown = (event: KeyboardEvent): void => {
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
     if (!isOpen || (by === undefined && event.key !== 'Escape')) return

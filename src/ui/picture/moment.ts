@@ -117,9 +117,15 @@ export function momentOf({ model, cursor }: PictureRun, given: PictureStep | und
   }
 }
 
-/** Layouts make room for the highlights of every tie, so that nothing moves when another lights up. */
-export const forLayout = (moment: Moment): Moment =>
-  moment.reserved ? { ...moment, ...moment.reserved, reserved: undefined } : moment
+/**
+ * Layouts make room for the highlights of every tie, so that nothing moves when another lights up. Compared runs share
+ * their spacing, so the other run's ties count too.
+ */
+export function forLayout(moment: Moment): Moment {
+  const { reserved, peer } = moment
+  if (!reserved && !peer?.reserved) return moment
+  return { ...moment, ...reserved, reserved: undefined, peer: peer && forLayout(peer) }
+}
 
 export function matchesOf({ highlighted }: Moment, item: Item): string[] {
   return [...highlighted].filter(([, items]) => items.includes(item)).map(([pattern]) => pattern)

@@ -3,10 +3,18 @@
 import { valueWords } from '../../analysis/numbers.ts'
 import { type Figures, filled } from '../../analysis/placeholders.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
-import { runOfStep } from '../../document/pictures.ts'
+import { runOfStep, TAKEAWAY } from '../../document/pictures.ts'
 import { gallery } from '../loading/library.ts'
 import type { AppState } from '../store/app-state.ts'
-import { answerHere, isAtTakeaway, isOnPage, type Place, placeOf } from '../store/modes/mode.ts'
+import { type Bookmark, lastBookmark } from '../store/modes/bookmark.ts'
+import {
+  answerHere,
+  experimentHere,
+  isAtTakeaway,
+  isOnPage,
+  type Place,
+  placeOf,
+} from '../store/modes/mode.ts'
 import { missingAnswerReason, questionHere, runAnswer } from '../store/story/questions.ts'
 import { preparedRun } from '../store/story/step-runs.ts'
 import { adjacentStep, pageHere, storyOf } from '../store/story/steps.ts'
@@ -24,6 +32,8 @@ export interface Cues {
   readonly feedback: string
   readonly nextTitle: string
   readonly nextCaption: string
+  /** The page to which the lecturer returns from an experiment, the Sandbox or the map. */
+  readonly returnTitle: string
 }
 
 const NO_CUES: Cues = {
@@ -36,6 +46,7 @@ const NO_CUES: Cues = {
   feedback: '',
   nextTitle: '',
   nextCaption: '',
+  returnTitle: '',
 }
 
 const ELSEWHERE: Readonly<Record<Place, string>> = {
@@ -86,6 +97,9 @@ function answerCues(state: OpenLesson, question: Prediction): Partial<Cues> {
   }
 }
 
+const takeawayTitle = ({ takeaway }: ScenarioDocument): string =>
+  takeaway ? (takeaway.title ?? 'Takeaway') : 'Results'
+
 function nextLessonCues({ lecture, successor }: AppState): Partial<Cues> {
   const lesson = lecture?.lessons[lecture.index + 1] ?? gallery.find(({ id }) => id === successor)
   return { nextTitle: lesson ? `The lesson “${lesson.title}”` : 'The lecture ends here.' }
@@ -96,19 +110,45 @@ function nextCues(state: OpenLesson, question: Prediction | null): Partial<Cues>
   const step = storyOf(state)[adjacentStep(state, 1) ?? -1]
   if (step)
     return { nextTitle: step.title, nextCaption: fill(step.text, figuresOfStep(state, step)) }
-  const { takeaway } = state.document
-  return { nextTitle: takeaway ? (takeaway.title ?? 'Takeaway') : 'Results' }
+  return { nextTitle: takeawayTitle(state.document) }
+}
+
+const titleOfPage = (document: ScenarioDocument, id: string | undefined): string =>
+  id === TAKEAWAY
+    ? takeawayTitle(document)
+    : (document.story.find((step) => step.id === id)?.title ?? '')
+
+/** The cues are read in every frame, and a bookmark's page does not change. */
+const bookmarkTitles = new WeakMap<Bookmark, string>()
+
+function titleOfBookmark(state: OpenLesson, bookmark: Bookmark): string {
+  if (bookmark.mode.kind === 'experiment') return 'Your experiment'
+  if (!bookmarkTitles.has(bookmark)) {
+    const left = { ...state, ...bookmark, run: null, approach: null }
+    const page = isAtTakeaway(left) ? TAKEAWAY : pageHere(left)
+    bookmarkTitles.set(bookmark, titleOfPage(state.document, page))
+  }
+  return bookmarkTitles.get(bookmark) ?? ''
+}
+
+function returnTitle(state: OpenLesson): string {
+  const bookmark =
+    placeOf(state) !== 'lesson' && lastBookmark(state, (each) => placeOf(each) === 'lesson')
+  return bookmark
+    ? titleOfBookmark(state, bookmark)
+    : titleOfPage(state.document, experimentHere(state)?.page)
 }
 
 export function cuesOf(appState: AppState): Cues {
   const { document, screen } = appState
   if (!document || screen !== 'scenario') return { ...NO_CUES, title: 'No lesson is open' }
   const state = { ...appState, document }
-  if (!isOnPage(state)) return { ...NO_CUES, title: ELSEWHERE[placeOf(state)] }
+  if (!isOnPage(state))
+    return { ...NO_CUES, title: ELSEWHERE[placeOf(state)], returnTitle: returnTitle(state) }
   if (isAtTakeaway(state))
     return {
       ...NO_CUES,
-      title: document.takeaway ? (document.takeaway.title ?? 'Takeaway') : 'Results',
+      title: takeawayTitle(document),
       caption: fill(document.takeaway?.text, figuresOfRun(state)),
       ...nextLessonCues(state),
     }

@@ -1,16 +1,20 @@
 /** The presenter's window. It is a portal of the page, so both windows show one store and one simulation. */
 
-import { type ReactElement, useEffect, useLayoutEffect, useState } from 'react'
+import { type ReactElement, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
+import { create } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { listenToWindow } from '../keyboard/keyboard.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isOnPage } from '../store/modes/mode.ts'
+import { isOnPage, placeOf } from '../store/modes/mode.ts'
+import { codeCoversPage } from '../store/scenario.ts'
 import { PlaceSwitch } from '../story/place-switch.tsx'
+import { LecturePlace } from '../story/progress.tsx'
 import { progressLabel } from '../story/step.tsx'
 import { allSuggestions, SuggestionButtons } from '../story/suggestions.tsx'
+import { useFittedText } from '../story/use-fitted-text.ts'
 import { type Cues, cuesOf } from './cues.ts'
 import './presenter.css'
 
@@ -52,10 +56,24 @@ function Page({ target }: { readonly target: Window }): ReactElement {
       </header>
       <ClassScreen />
       {/* The key starts each page at its top. */}
-      <div className="presenter-columns" key={cues.title}>
+      <Columns cues={cues} key={cues.title} />
+      {isOpen ? <Suggestions /> : null}
+      {isOpen ? <Controls /> : null}
+    </main>
+  )
+}
+
+function Columns({ cues }: { readonly cues: Cues }): ReactElement {
+  const box = useRef<HTMLDivElement>(null)
+  useFittedText(box)
+  return (
+    <div className="presenter-text" ref={box}>
+      <div className="presenter-columns">
         <section aria-label="This step">
-          <h2>{cues.title}</h2>
-          <Paragraphs text={cues.caption} />
+          <div>
+            <h2>{cues.title}</h2>
+            <Paragraphs text={cues.caption} />
+          </div>
           {cues.note ? (
             <div className="presenter-note">
               <h3>Note</h3>
@@ -63,14 +81,11 @@ function Page({ target }: { readonly target: Window }): ReactElement {
             </div>
           ) : null}
         </section>
-        <div>
-          <Answer cues={cues} />
-          <Next cues={cues} />
-          {isOpen ? <Suggestions /> : null}
-        </div>
+        <Answer cues={cues} />
+        <Ahead heading="Next" title={cues.nextTitle} caption={cues.nextCaption} />
+        <Ahead heading="You return to" title={cues.returnTitle} />
       </div>
-      {isOpen ? <Controls /> : null}
-    </main>
+    </div>
   )
 }
 
@@ -84,10 +99,11 @@ function Paragraphs({ text }: { readonly text: string }): ReactElement[] {
 
 function Position(): ReactElement {
   const title = useApp((s) => s.document?.title)
-  const step = useApp((s) => (isOnPage(s) ? progressLabel(s) : ''))
+  const step = useApp((s) => (placeOf(s) === 'lesson' ? progressLabel(s) : ''))
   return (
     <>
       <h1>{title}</h1>
+      <LecturePlace />
       <span className="quiet">{step}</span>
     </>
   )
@@ -98,6 +114,7 @@ function ClassScreen(): ReactElement {
   const words = useApp((s) => {
     if (s.blank) return 'The projected screen is blank. Any key brings it back.'
     if (s.dialog !== null) return 'A dialog covers the projected page.'
+    if (codeCoversPage(s)) return 'The class sees the code. Next or Back shows the step again.'
     return s.notice?.sentence ?? ''
   })
   return (
@@ -121,25 +138,29 @@ function Answer({ cues }: { readonly cues: Cues }): ReactElement | null {
   ) : null
 }
 
-function Next({ cues }: { readonly cues: Cues }): ReactElement | null {
-  return cues.nextTitle ? (
-    <section aria-label="Next">
-      <h3>Next</h3>
+interface AheadProps {
+  readonly heading: string
+  readonly title: string
+  readonly caption?: string
+}
+
+function Ahead({ heading, title, caption = '' }: AheadProps): ReactElement | null {
+  return title ? (
+    <section aria-label={heading}>
+      <h3>{heading}</h3>
       <p>
-        <b>{cues.nextTitle}</b>
+        <b>{title}</b>
       </p>
-      <Paragraphs text={cues.nextCaption} />
+      <Paragraphs text={caption} />
     </section>
   ) : null
 }
 
 function Suggestions(): ReactElement | null {
   return useApp((s) => isOnPage(s) && allSuggestions(s).length > 0) ? (
-    <section aria-label="Things to try">
+    <section className="presenter-buttons presenter-suggestions" aria-label="Things to try">
       <h3>Things to try</h3>
-      <div className="presenter-buttons">
-        <SuggestionButtons select={allSuggestions} />
-      </div>
+      <SuggestionButtons select={allSuggestions} />
     </section>
   ) : null
 }
@@ -170,9 +191,12 @@ function Controls(): ReactElement {
   )
 }
 
+/** The timer starts when the window is first opened, and runs on while it is closed. */
+const useTimer = create(() => ({ start: Date.now() }))
+
 function ElapsedTime({ target }: { readonly target: Window }): ReactElement {
-  const [start, setStart] = useState(Date.now)
-  const [now, setNow] = useState(start)
+  const { start } = useTimer()
+  const [now, setNow] = useState(Date.now)
   // The page's own timers slow down while another window covers it.
   useEffect(() => {
     const timer = target.setInterval(() => setNow(Date.now()), 500)
@@ -184,7 +208,7 @@ function ElapsedTime({ target }: { readonly target: Window }): ReactElement {
       <span className="mono presenter-time" role="timer" aria-label="Elapsed time">
         {Math.floor(seconds / 60)}:{String(seconds % 60).padStart(2, '0')}
       </span>
-      <Button look="line" onClick={() => setStart(Date.now())}>
+      <Button look="line" onClick={() => useTimer.setState({ start: Date.now() })}>
         Reset the timer
       </Button>
     </>

@@ -7,8 +7,14 @@ export const QR_MAX_LENGTH = 300
 /** Printed 56 mm wide, the QR code of such a link has dots of 0.4 mm. */
 export const LARGE_QR_MAX_LENGTH = 1400
 
+interface Props {
+  readonly url: string
+  /** Says who cannot open the link. The large code covers the dialog, so it repeats this. */
+  readonly warning: string
+}
+
 /** The code of a short link, and a button that fills the screen with the code. */
-export function ShareCode({ url }: { readonly url: string }): ReactElement | null {
+export function ShareCode({ url, warning }: Props): ReactElement | null {
   const id = useId()
   if (url.length > LARGE_QR_MAX_LENGTH) return null
   if (!document.body.showPopover)
@@ -25,9 +31,12 @@ export function ShareCode({ url }: { readonly url: string }): ReactElement | nul
       </Button>
       <div id={id} popover="auto">
         <QrCode url={url} />
-        <Button look="solid" popoverTarget={id}>
-          Hide the QR code
-        </Button>
+        <div>
+          <p className="share-warning">{warning}</p>
+          <Button look="solid" popoverTarget={id}>
+            Hide the QR code
+          </Button>
+        </div>
       </div>
     </section>
   )

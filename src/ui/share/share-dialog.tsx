@@ -100,7 +100,7 @@ export function ShareDialog(): ReactElement {
             </p>
           ) : null}
         </div>
-        <ShareCode url={url} />
+        <ShareCode url={url} warning={WARNINGS[reachOf(page)]} />
       </div>
       <Exports page={page} />
     </Dialog>

@@ -51,10 +51,11 @@ export interface Zoomed {
 
 const ZOOM = 'one-machine.zoom'
 
-/** Kept per tab, because the browser's zoom outlasts a reload. */
+/** Kept for the site, because a browser opens the site's next tab with the same zoom. */
 export function rememberZoom({ zoom, ratio, width }: Zoomed): void {
   try {
-    sessionStorage.setItem(ZOOM, [zoom, ratio, width].join())
+    if (zoom === 1) localStorage.removeItem(ZOOM)
+    else localStorage.setItem(ZOOM, [zoom, ratio, width].join())
   } catch {
     // After a reload, the picture fits its box again.
   }
@@ -62,7 +63,7 @@ export function rememberZoom({ zoom, ratio, width }: Zoomed): void {
 
 export function recallZoom(): Zoomed | null {
   try {
-    const [zoom, ratio, width] = sessionStorage.getItem(ZOOM)?.split(',').map(Number) ?? []
+    const [zoom, ratio, width] = localStorage.getItem(ZOOM)?.split(',').map(Number) ?? []
     return zoom && ratio && width ? { zoom, ratio, width } : null
   } catch {
     return null

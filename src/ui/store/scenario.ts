@@ -5,6 +5,7 @@ import type { Challenge } from '../../document/challenge-schema.ts'
 import { allows } from '../../search/results/challenge.ts'
 import type { ActionName } from '../../trace/kinds.ts'
 import type { AppState } from './app-state.ts'
+import { isOnPage } from './modes/mode.ts'
 
 export const draftOf = ({
   annotation,
@@ -27,6 +28,10 @@ export const showsCode = (state: AppState): boolean =>
   state.screen === 'protocol' ||
   isOnlyCode(state) ||
   (state.code && state.document?.protocol !== undefined)
+
+/** In Present, whether the code has taken the place of a page's text. */
+export const codeCoversPage = (state: AppState): boolean =>
+  state.presenting && isOnPage(state) && showsCode(state) && !isOnlyCode(state)
 
 export const showsVariables = (state: AppState): boolean =>
   showsCode(state) && state.document !== null && state.other === null

@@ -12,11 +12,13 @@ import { loadFailure } from './load-failure.ts'
 import { rememberPresenting, writePreference } from './memory.ts'
 import { updateExperiment } from './modes/go.ts'
 import { closeMap } from './modes/map.ts'
+import { answerHere } from './modes/mode.ts'
 import { modeActions } from './modes/mode-actions.ts'
 import { returnToCursor } from './pictures/diagram-view.ts'
 import { restoreOtherPictures } from './pictures/enlarging.ts'
 import { fitTimeline, zoomTimeline } from './pictures/timeline-zoom.ts'
 import { invalidate } from './playback/frame.ts'
+import { finishApproach } from './playback/lesson-playback.ts'
 import { navigationActions } from './playback/navigation.ts'
 import { keepClockRunning } from './playback/sandbox-clock.ts'
 import { openPresenterWindow } from './presenter-window.ts'
@@ -53,6 +55,11 @@ type ViewActions = Pick<
 
 const CLOSES_MENU = ['tab', 'dialog', 'presenting', 'topic', 'figure', 'blank'] as const
 
+/** An answer appears only at the end of its motion, so whatever stops playback goes there first. */
+function finishAnswer(store: StoreApi<Store>): void {
+  if (answerHere(store.getState())) finishApproach(store)
+}
+
 function viewActions(store: StoreApi<Store>): ViewActions {
   return {
     select: (selection) => store.setState({ selection }),
@@ -82,6 +89,7 @@ function viewActions(store: StoreApi<Store>): ViewActions {
     openPresenterWindow: () => openPresenterWindow(store),
     show: (dialog) => {
       if (dialog === 'share' && !finishDraft(store)) return
+      if (dialog !== null) finishAnswer(store)
       // A dialog refers to the instant at which it was opened, so playback stops.
       const along = dialog === null ? { makefile: null } : { playing: false, approach: null }
       store.setState({ dialog, ...along })
@@ -93,7 +101,10 @@ function viewActions(store: StoreApi<Store>): ViewActions {
       store.setState({ singleKeys })
     },
     // Playback stops while the screen is blank.
-    setBlank: (blank) => store.setState(blank ? { blank, playing: false } : { blank }),
+    setBlank: (blank) => {
+      if (blank) finishAnswer(store)
+      store.setState(blank ? { blank, playing: false } : { blank })
+    },
   }
 }
 

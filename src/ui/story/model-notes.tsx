@@ -15,7 +15,10 @@ const libraryId = (state: AppState): string | undefined =>
 export function ModelNotes(): ReactElement {
   const document = useApp((s) => s.document)
   const id = useApp(libraryId)
-  const { sources = document?.from, omits } = document?.takeaway ?? {}
+  // A teacher's challenge has no takeaway, but its model is that of the library's lesson.
+  const inherited = useApp((s) => (s.authored ? s.base?.document.takeaway : undefined))
+  const { sources = inherited?.sources ?? document?.from, omits = inherited?.omits } =
+    document?.takeaway ?? {}
   const figure = gallery.find((card) => card.id === id)?.figure
   const references = measurementSources(figureRows(document?.figures ?? [], null, {}, []))
   return (

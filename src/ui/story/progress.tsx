@@ -19,9 +19,6 @@ export function Progress(): ReactElement {
   const label = useApp(progressLabel)
   const length = useApp((s) => (label ? stepOrder(inStory(s)).length : 0))
   const reached = useApp(stepsReached)
-  const lecture = useApp((s) => s.lecture)
-  const listed = placeInPath(useApp((s) => (s.authored ? '' : (s.document?.id ?? ''))))
-  const path = lecture ? { index: lecture.index, length: lecture.lessons.length } : listed
   const steps = Array.from({ length }, (_, i) => i + 1)
   return (
     <p className="step-count step-progress">
@@ -30,13 +27,19 @@ export function Progress(): ReactElement {
           <i key={step} data-reached={step <= reached} />
         ))}
       </span>
-      <span className="aside">{label}</span>{' '}
-      {path ? (
-        <span className="lecture-place">
-          Lesson {path.index + 1} of {path.length}
-          {lecture?.title ? ` in ${lecture.title}` : ''}
-        </span>
-      ) : null}
+      <span className="aside">{label}</span> <LecturePlace />
     </p>
   )
+}
+
+export function LecturePlace(): ReactElement | null {
+  const lecture = useApp((s) => s.lecture)
+  const listed = placeInPath(useApp((s) => (s.authored ? '' : (s.document?.id ?? ''))))
+  const path = lecture ? { index: lecture.index, length: lecture.lessons.length } : listed
+  return path ? (
+    <span className="lecture-place">
+      Lesson {path.index + 1} of {path.length}
+      {lecture?.title ? ` in ${lecture.title}` : ''}
+    </span>
+  ) : null
 }

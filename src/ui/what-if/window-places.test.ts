@@ -137,7 +137,7 @@ test('a narrow window keeps its edges at its events, and has its number outside'
 })
 
 test('a window without a case marks each instant that was tried, between that stretch’s events', async () => {
-  const changes = { parameters: { algorithm: 'central', entries: '1' }, seed: 22 }
+  const changes = { parameters: { algorithm: 'central', entries: '1' }, seed: 23 }
   const { bands, diagram } = await laneOf('mutual-exclusion', changes, 'S')
   expect(bands.some(({ window }) => window.points.length > 1)).toBe(true)
   for (const { window, triedXs } of bands) {

@@ -36,7 +36,8 @@ function describeSharedFile(lesson: Lesson): void {
   )) {
     const { type, entity, host } = record
     const call = calls.get(entity)
-    if (call && type === 'fileServerCalled') call.isLocal = false
+    // A copy that only had to be validated is still served from the cache.
+    if (call && type === 'fileServerCalled' && record.call !== 'validate') call.isLocal = false
     if (type === 'fileServerCalled' || !isShared(record)) continue
     if (type === 'fileCallBegun') {
       calls.set(entity, { newest, isLocal: true })
@@ -117,17 +118,28 @@ function describeCalls(lesson: Lesson): void {
     if (reader) lesson.mark(record, reader, 'partition heals')
 }
 
-function describeServerTime(lesson: Lesson): void {
+interface TimeSample {
+  readonly index: number
+  readonly elapsed: number
+  readonly busy: number
+}
+
+/** The time since the benchmark began, and the server's processor time in it, at each call. */
+function serverTimes(lesson: Lesson): TimeSample[] {
   const phases = lesson.records('benchmarkPhase')
   const start = phases[0]?.time ?? Number.POSITIVE_INFINITY
   const load = new ServerLoad(lesson.setup, start)
-  const samples: { index: number; elapsed: number; busy: number }[] = []
+  const samples: TimeSample[] = []
   for (const record of lesson.records(...LOAD_KINDS, 'fileServerCalled', 'benchmarkPhase')) {
     const { index, time } = record
     if (record.type !== 'fileServerCalled' && record.type !== 'benchmarkPhase') load.add(record)
     else if (time >= start)
       samples.push({ index, elapsed: time - start, busy: load.totals.processor })
   }
+  return samples
+}
+
+function describeServerTime(lesson: Lesson, samples: readonly TimeSample[]): void {
   lesson.figure('server-time', (now) => {
     const { elapsed = 0, busy = 0 } = now.past(samples, 1)[0] ?? {}
     return {
@@ -220,7 +232,7 @@ function describeBenchmark(lesson: Lesson): void {
 }
 
 /** The benchmark's workstations in two rows, with the server between them. */
-function describeSharing(lesson: Lesson): void {
+function describeSharing(lesson: Lesson, samples: readonly TimeSample[]): void {
   const phases = lesson.records('benchmarkPhase')
   const hosts = [...new Set(phases.map(({ host }) => host))].sort(
     (a, b) => a.length - b.length || (a < b ? -1 : 1),
@@ -234,7 +246,7 @@ function describeSharing(lesson: Lesson): void {
   const ends = phases.filter(({ phase }) => phase === 'done')
   lesson.figure('sharing', (now) => ({
     type: 'graph',
-    title: `After ${Math.round(Math.max(0, now.time - start) / 1e9)} s: ${now.past(ends).length} of ${hosts.length} have finished`,
+    title: `After ${Math.round(Math.max(0, now.time - start) / 1e9)} s: ${now.past(ends).length} of ${hosts.length} done, server busy ${Math.round((now.past(samples, 1)[0]?.busy ?? 0) / 1e9)} s`,
     nodes: [
       {
         id: 'Server',
@@ -280,6 +292,7 @@ export function describeLesson(lesson: Lesson): void {
   describeCallbacks(lesson)
   describeCalls(lesson)
   describeBenchmark(lesson)
-  describeServerTime(lesson)
-  describeSharing(lesson)
+  const samples = serverTimes(lesson)
+  describeServerTime(lesson, samples)
+  describeSharing(lesson, samples)
 }

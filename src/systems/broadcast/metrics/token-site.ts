@@ -2,6 +2,7 @@
 
 import { countOf, defineMetrics, meanDuration } from '../../../metrics/reducers.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'
+import type { EntityId } from '../../../trace/record.ts'
 import { BY_GROUP } from '../records.ts'
 
 export const TOKEN_SITE_METRICS = defineMetrics({
@@ -19,6 +20,14 @@ export const TOKEN_SITE_METRICS = defineMetrics({
       })
     }),
   ),
+
+  /** The number of sites, crashed or not, that delivered the message that the fewest delivered. */
+  fewestDeliveries: metricPerInstance(BY_GROUP, 'mean', (context) => {
+    const sites = new Map<string, Set<EntityId>>()
+    context.on('broadcast', ({ message }) => void sites.set(message, new Set()))
+    context.on('logged', ({ message, entity }) => void sites.get(message)?.add(entity))
+    return () => (sites.size > 0 ? Math.min(...[...sites.values()].map(({ size }) => size)) : null)
+  }),
 
   /** Negative acknowledgements sent. */
   nacks: countOf(

@@ -228,8 +228,7 @@ function describeReads(lesson: Lesson, label: VersionLabel): void {
       lesson.status(record, host, text, failure ? 'loss' : 'plain')
       if (failure || !hasDirectory) lesson.mark(record, host, text, failure ? 'loss' : 'plain')
     } else if (type === 'versionReading' || reads.has(host)) pushTo(reads, host, record)
-    if (type === 'versionReading')
-      lesson.status(record, host, `reading ${label(version)}`, 'pending')
+    if (type === 'versionReading') lesson.status(record, host, 'reading', 'pending')
   }
   lesson.figure('parts', partsFigure(lesson, label))
 }

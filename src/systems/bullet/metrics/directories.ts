@@ -102,6 +102,26 @@ export const DIRECTORY_METRICS = defineMetrics({
     }
   }),
 
+  /** The editors whose edits lead to the last version of the first name, such as `E1, E2`; `none` if no disk is left. */
+  editsKept(context) {
+    const edits = new Map<number, { base: number; editor: string }>()
+    const isLost = allDisksLost(context)
+    let last = 0
+    context.on('basedOn', ({ entity, version, base }) => {
+      edits.set(version, { base, editor: context.nameOf(context.parentOf(entity)) })
+    })
+    context.on('nameLinked', ({ entry, version }) => {
+      if (entry === 1) last = version
+    })
+    return () => {
+      if (edits.size === 0) return null
+      const editors = new Set<string>()
+      for (let edit = edits.get(isLost() ? 0 : last); edit?.base; edit = edits.get(edit.base))
+        editors.add(edit.editor)
+      return [...editors].sort().join(', ') || 'none'
+    }
+  },
+
   /** Changes of a name that a server refused. */
   swapsRefused: countOf('swapRefused'),
   /** Intentions applied. */

@@ -26,6 +26,8 @@ function violatedConditions(context: FoldContext): () => string[] {
 export const metrics = metricsFor(['general'], {
   /** Orders sent by all generals, traitors included. */
   messagesSent: countOf('orderSent'),
+  /** Orders that their receivers rejected. */
+  ordersRejected: countOf('orderRejected'),
   /** Rounds of messages. */
   rounds: maxOf('orderRound', ({ round }) => round),
 

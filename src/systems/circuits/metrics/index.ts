@@ -57,6 +57,18 @@ export const metrics = metricsFor(['link-writer'], {
     return () => [...held.values()].reduce((sum, count) => sum + count, 0)
   },
 
+  /** When the writer's peer frees its last buffer; null if it never has one, or still holds one. */
+  buffersFreedMs(context) {
+    let isHolding = false
+    let freedMs: number | null = null
+    context.on('linkBuffers', ({ entity, buffers, time }) => {
+      if (programOf(context, entity)?.program === 'link-writer') return
+      if (isHolding && buffers === 0) freedMs = time / 1e6
+      isHolding = buffers > 0
+    })
+    return () => (isHolding ? null : freedMs)
+  },
+
   /** Packets that hold bytes of more than one write. */
   straddles: counting((context, add) => {
     const unsent = new Map<EntityId, number[]>()

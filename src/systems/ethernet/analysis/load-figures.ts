@@ -4,6 +4,7 @@ import { count, countWhile, NONE, Schedule } from '../../../analysis/api.ts'
 import { lastAttemptsOf } from './losses.ts'
 
 const SAMPLES = 80
+const MARKS_MAX = 5
 const ROWS_MAX = 6
 const STATIONS_DRAWN = 4
 
@@ -63,10 +64,20 @@ function goodputFigure(lesson: Lesson): FigureSource {
 
 function sharesFigure(lesson: Lesson, sent: readonly LessonRecord[]): FigureSource {
   const stations = byStation(lesson, sent)
-  return ({ time, until }) => ({
+  // With more stations, most marks would belong to neither line.
+  const abandoned = lesson
+    .records('frameDone')
+    .filter(({ outcome }) => outcome === 'abandoned' && stations.length === 2)
+    .map(({ index, time, host }) => ({
+      index,
+      at: time / 1e6,
+      label: host,
+      tone: 'loss' as const,
+    }))
+  return ({ time, until, past }) => ({
     type: 'plot',
     title: 'The stations with the most and the fewest frames sent',
-    x: { label: 'time (ms)', max: until / 1e6 },
+    x: { label: 'time (ms)', max: until / 1e6, markers: past(abandoned, MARKS_MAX) },
     y: { label: 'frames sent' },
     series: stations
       .toSorted(([, a], [, b]) => countUntil(b, time) - countUntil(a, time))

@@ -70,12 +70,16 @@ function describeJobs(lesson: Lesson, loads: Loads, schedule: Schedule): Sample[
   return samples
 }
 
-/** Each workstation shows how many of its jobs are unfinished. */
+/** Each workstation shows how many of its jobs are unfinished. If there are none, it shows whether its last one was rejected. */
 function describeUsers(lesson: Lesson): void {
   const open = new Map<number, { readonly owner: string; holder?: string }>()
+  const rejected = new Set<string>()
   const show = (record: LessonRecord, owner: string): void => {
+    if (record.type === 'jobSubmitted') rejected.delete(owner)
+    if (record.type === 'jobRefused') rejected.add(owner)
     const jobs = [...open.values()].filter((each) => each.owner === owner).length
-    if (record.type === 'jobRefused') lesson.status(record, owner, 'rejected', 'loss')
+    if (record.type === 'jobRefused' || (jobs === 0 && rejected.has(owner)))
+      lesson.status(record, owner, 'rejected', 'loss')
     else lesson.status(record, owner, count(jobs, 'job'), jobs > 0 ? 'pending' : 'plain')
   }
   const end = (record: LessonRecord, job: number): void => {

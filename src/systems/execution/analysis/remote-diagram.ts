@@ -64,8 +64,20 @@ function describeProgram(lesson: Lesson): void {
         text,
         type === 'programBegun' ? 'strong' : text === 'idle' ? 'plain' : 'pending',
       )
-  for (const record of lesson.records('environmentMade'))
-    lesson.mark(record, record.host, 'create process')
+  // The manager creates the process from the moment when it receives the request.
+  const requests = new Map<number, number>()
+  for (const record of lesson.records('received', 'environmentMade'))
+    if (record.type === 'received') requests.set(record.receiver, record.index)
+    else
+      lesson.span(requests.get(record.creator) ?? record, record, record.host, 'create process', {
+        tone: 'plain',
+      })
+  for (const record of lesson.records('lineShown'))
+    if (hostName(lesson.trace, record.writer) === record.host)
+      lesson.mark(record, record.host, 'print locally')
+  for (const record of lesson.records('change:text'))
+    if (record.name === 'outcome' && record.after === 'no answer')
+      lesson.mark(record, record.host, 'gives up', 'loss')
   for (const record of lesson.records('programExited'))
     if (record.status !== 'well') lesson.mark(record, record.host, 'exit with an error', 'loss')
   for (const record of lesson.records('openedFor'))

@@ -17,8 +17,7 @@ const REQUESTS: ByCode<string> = {
 function nameOf(packet: Packet): string | null | undefined {
   const name = REQUESTS[packet.request]
   if (!name) return undefined
-  // The server discards the replies to its announcement.
-  if (isTransferDetail(packet) || (name === 'RESTARTED' && packet.isReply)) return null
+  if (isTransferDetail(packet)) return null
   const [file, version] = [packet.value >> 16, packet.value & 0xffff]
   if (!packet.isReply) return file === 0 ? name : `${name} file ${file}`
   if (packet.code !== 'ok') return 'ERROR'

@@ -154,7 +154,8 @@ function slotsOf(lesson: Lesson, host: string, capacity: number): Slots {
       slots.admit(index, record.block)
       slots.change(index, record.block, type === 'blockDirty')
     }
-    if (capacity > 0) lesson.row(index, host, 'Blocks', slots.inOrder(), { stageOnly: true })
+    if (capacity > 0)
+      lesson.row(index, host, 'Blocks', slots.inOrder(), { stageOnly: true, capacity })
   }
   return slots
 }

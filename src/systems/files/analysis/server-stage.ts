@@ -88,10 +88,18 @@ function describeDiskState(lesson: Lesson): void {
       [{ text: `lacks ${saved?.host}’s write`, tone: 'loss' }],
       LASTING,
     )
-  for (const record of lesson.records('diskOpen', 'diskClose')) {
+  const prefetched = new Map<string, number>()
+  // Only the lesson with sequential readers teaches read-ahead.
+  const hasReaders = lesson.processes('file-reader').length > 0
+  for (const record of lesson.records('fetchedAhead', 'diskOpen', 'diskClose')) {
     const { host } = record
+    if (record.type === 'fetchedAhead') {
+      if (hasReaders) prefetched.set(host, record.block)
+      continue
+    }
     if (record.type === 'diskOpen') {
-      const text = record.access === 'write' ? 'writing' : 'reading'
+      const isAhead = prefetched.get(host) === record.block && prefetched.delete(host)
+      const text = record.access === 'write' ? 'writing' : isAhead ? 'read-ahead' : 'reading'
       lesson.row(record, host, 'Disk activity', [{ text, tone: 'strong' }], ON_STAGE)
       continue
     }

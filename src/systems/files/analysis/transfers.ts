@@ -76,14 +76,15 @@ export function describeDisks(
       const isAhead = prefetched.get(host) === record.block && prefetched.delete(host)
       const write = flushes.has(index) ? 'flush older block' : 'disk write'
       const reader = readers?.get(index)
-      const read = reader ? `read for ${reader}` : isAhead ? 'read-ahead' : 'disk read'
+      const own = isAhead ? 'read-ahead' : 'disk read'
+      const read = reader ? `${isAhead ? 'ahead' : 'read'} for ${reader}` : own
       disks.add(entity)
       lesson.span(
         record,
         lesson.trace.closeOf(index),
         entity,
         record.access === 'write' ? write : read,
-        { tone: isAhead ? 'group' : 'strong' },
+        { tone: isAhead ? 'group' : 'strong', ...(reader && { alias: `read for ${reader}` }) },
       )
     }
   }

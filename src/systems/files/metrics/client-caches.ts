@@ -20,4 +20,25 @@ export const CLIENT_CACHE_METRICS = defineMetrics({
   callbacksBroken: countOf('promiseBroken'),
   /** Successful opens. */
   filesOpened: countOf('fileOpened'),
+
+  /** `failed` if an open never succeeded, else `stale` if one missed an acknowledged store, else `current`. Null without opens. */
+  worstOpen(context) {
+    const acknowledged = new Map<number, number>()
+    const due = new Map<EntityId, number>()
+    let [begun, done, isStale] = [0, 0, false]
+    context.on('fileSaved', ({ file, version }) => void acknowledged.set(file, version))
+    context.on('fileOpening', ({ entity, file }) => {
+      begun++
+      due.set(entity, acknowledged.get(file) ?? 0)
+    })
+    context.on('fileOpened', ({ entity, version }) => {
+      done++
+      if (version < (due.get(entity) ?? 0)) isStale = true
+    })
+    return () => {
+      if (begun === 0) return null
+      if (done < begun) return 'failed'
+      return isStale ? 'stale' : 'current'
+    }
+  },
 })

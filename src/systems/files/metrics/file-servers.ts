@@ -75,4 +75,21 @@ export const FILE_SERVER_METRICS = defineMetrics({
   requestWireMs: gathered(wire, eachRequest),
 
   bytesLost,
+
+  /** What the saver reads back: `new` for what it wrote, `old` for other data, or `nothing`. Null without a saver. */
+  readBack(context) {
+    const savers = new Set<EntityId>()
+    let written: number | undefined
+    let found = 'nothing'
+    context.on('processCreated', ({ entity, program }) => {
+      if (program === 'file-saver') savers.add(entity)
+    })
+    context.on('writeBegun', ({ entity, digest }) => {
+      if (savers.has(entity)) written = digest
+    })
+    context.on('readDone', ({ entity, digest }) => {
+      if (savers.has(entity)) found = digest === written ? 'new' : 'old'
+    })
+    return () => (savers.size > 0 ? found : null)
+  },
 })

@@ -51,7 +51,7 @@ test('the founder’s list keeps the crashed members, and no table does', () => 
   ])
 })
 
-test('every reply of the burst has an arrow, and each overrun a cross', () => {
+test('every reply of the burst has an arrow, and each overrun a sign', () => {
   const { title, edges } = finalFigure(named(replyImplosion, 'burst'), describeQuery, 'replies')
   expect(title).toBe('Replies to A: 7 kept, 9 dropped')
   expect([edges.length, edges.filter(({ lost }) => lost).length]).toEqual([16, 9])

@@ -1,6 +1,6 @@
 /** A client's receive buffers in the Lesson view: a row on its card, and their occupancy to scale. */
 import type { Chip, EntityId, GanttBar, Lesson, LessonRecord } from '../../../analysis/api.ts'
-import { hostName } from '../../../analysis/api.ts'
+import { hostName, NONE } from '../../../analysis/api.ts'
 import type { HostSetup } from '../../../trace/setup.ts'
 
 const BUFFERS_DRAWN = 4
@@ -30,6 +30,22 @@ function describeContents(
     lesson.row(index, host.name, 'Dropped', [{ text: `${i + 1}`, tone: 'loss' }], {
       stageOnly: true,
     })
+}
+
+/** The kernel's work on each reply: it copies the frame out of its buffer, and then runs the protocol. */
+function kernelWork(lesson: Lesson, host: HostSetup): Bar[] {
+  const bars: Bar[] = []
+  let copy: LessonRecord<'burstOpen'> | undefined
+  for (const burst of lesson.records('burstOpen')) {
+    if (burst.entity !== host.processor) continue
+    if (burst.stage === 'from interface') copy = burst
+    const end = lesson.trace.closeOf(burst.index)
+    if (burst.stage !== 'protocol in' || !copy || end === NONE) continue
+    const to = lesson.trace.time(end)
+    bars.push({ index: copy.index, from: copy.time, to, label: '', tone: 'request' })
+    copy = undefined
+  }
+  return bars
 }
 
 function addOccupancyChart(
@@ -67,13 +83,18 @@ function addOccupancyChart(
   }
   describeContents(lesson, host, changes, buffers, overruns)
   const from = Math.max(0, (arrivals[0]?.time ?? 0) - MARGIN_NS)
+  const work = kernelWork(lesson, host)
+  // The axis counts from the query, as the metrics do.
+  const origin = lesson.records('sendOpen')[0]?.time ?? 0
   lesson.figure('buffers', (now) => ({
     type: 'gantt',
     title: `Whose reply occupies each of ${host.name}’s receive buffers`,
+    origin,
     from,
     to: Math.max(from, releases.at(-1) ?? now.until) + MARGIN_NS,
     rows: [
       ...buffers.map((bars, i) => ({ label: `Buffer ${i + 1}`, bars: now.past(bars) })),
+      { label: 'Kernel copies', bars: now.past(work) },
       { label: `Overruns: ${now.past(overruns).length}`, bars: now.past(overruns) },
     ],
   }))

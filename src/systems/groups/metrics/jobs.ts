@@ -66,6 +66,18 @@ export const JOB_METRICS = defineMetrics({
     return () => members.size
   },
 
+  /** A job is `orphaned` if a process survives although the operator has declared the job ended. */
+  jobState(context) {
+    const members = new Set<EntityId>()
+    let isDeclaredEnded = false
+    context.on('joined', ({ member }) => void members.add(member))
+    context.on('processDestroyed', ({ entity }) => void members.delete(entity))
+    context.on('jobEnded', () => {
+      isDeclaredEnded = true
+    })
+    return () => (members.size === 0 ? 'ended' : isDeclaredEnded ? 'orphaned' : 'running')
+  },
+
   /** From the Destroy of a group to the end of its last process, ms; null while one is alive. */
   stopMs: metricPerInstance(JOB, 'mean', (context) => {
     const members = new Set<EntityId>()

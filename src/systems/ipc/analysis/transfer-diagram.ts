@@ -110,6 +110,16 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
   return styles
 }
 
+/** The data packets that a server addresses to memory beyond the segment that it may write. */
+function strayPackets(lesson: Lesson): Set<EntityId> {
+  const grants = new Map(lesson.records('granted').map((each) => [each.entity, each]))
+  const stray = lesson.records('carried').filter(({ entity, address }) => {
+    const grant = grants.get(lesson.trace.parentOf(entity))
+    return grant?.rights === 'write' && address >= grant.start + grant.bytes
+  })
+  return new Set(stray.map(({ entity }) => entity))
+}
+
 export function describeLesson(lesson: Lesson): void {
   describeSegments(lesson)
   describeCalls(lesson, 'page-client', 'page-server')
@@ -128,10 +138,14 @@ export function describeLesson(lesson: Lesson): void {
       .filter(({ bytes }) => bytes > 0)
       .map(({ entity }) => entity),
   )
+  const stray = strayPackets(lesson)
   const load = Number(lesson.inputs?.parameters.pageBytes) > PACKET_BYTES ? '1 KB' : 'page'
   lesson.nameMessages(({ program, entity, type, code }) => {
     if (!CLIENTS.includes(program)) return undefined
-    if (program === 'page-client' && type === 'DATA') return { label: 'DATA', train: 'DATA' }
+    if (program === 'page-client' && type === 'DATA')
+      return stray.has(entity)
+        ? { label: 'DATA, wrong address', alias: 'DATA', train: 'DATA' }
+        : { label: 'DATA', train: 'DATA' }
     if (type === 'MOVE-FROM') return { label: type, tone: 'request' }
     if (type !== 'SEND' && type !== 'REPLY') return styles.get(entity)
     const name = code === 'ok' ? 'REPLY' : code.replace(/^(read|write|load) .*/, '$1').toUpperCase()

@@ -39,7 +39,7 @@ export function addMemoryFigure(lesson: Lesson): void {
 
 export function addSegmentFigure(lesson: Lesson): void {
   const grants = lesson.records('granted')
-  const closes = lesson.records('sendClose')
+  const changes = lesson.records('received', 'replied', 'sendClose')
   const writes = lesson.records('segmentWritten')
   lesson.figure('segment', (now) => {
     const [grant] = now.past(grants, 1)
@@ -50,7 +50,8 @@ export function addSegmentFigure(lesson: Lesson): void {
       write.start >= start && write.start + write.bytes <= start + bytes
     const isFull =
       rights === 'read' || written.some((each) => each.entity === entity && isInside(each))
-    const isOpen = now.past(closes, 1)[0]?.entity !== entity
+    const [change] = now.past(changes, 1)
+    const isOpen = change?.entity !== entity || change.type === 'received'
     const server = lesson.setup.hosts.find(({ name }) => name !== host)?.name
     const label = `${server} may ${rights === 'read' ? 'read' : 'write'}`
     const other: Chip = written.every(isInside)

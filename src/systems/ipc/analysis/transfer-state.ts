@@ -24,23 +24,36 @@ function describeFile(lesson: Lesson, server: string): void {
   }
 }
 
+/** Access ends when the server calls Reply. A restarted server that receives the request again regains it. */
+function describeAccess(lesson: Lesson): void {
+  let grant: LessonRecord<'granted'> | undefined
+  for (const record of lesson.records('granted', 'received', 'replied', 'sendClose')) {
+    if (record.type === 'granted') grant = record
+    if (!grant || grant.entity !== record.entity) continue
+    const access: Chip =
+      record.type === 'replied' || record.type === 'sendClose'
+        ? 'F has no access'
+        : { text: `F may ${grant.rights === 'read' ? 'read' : 'write'} the segment`, tone: 'muted' }
+    lesson.row(record, grant.host, 'Access', [access], ON_STAGE)
+  }
+}
+
 export function describePageState(lesson: Lesson): void {
   const [server] = lesson.processes('page-server')
   if (server === undefined) return
   let grant: LessonRecord<'granted'> | undefined
   let other = OTHER_DATA
   describeFile(lesson, hostName(lesson.trace, server))
-  for (const record of lesson.records('granted', 'segmentWritten', 'sendClose')) {
+  describeAccess(lesson)
+  for (const record of lesson.records('granted', 'segmentWritten')) {
     const show = (label: string, chip: Chip): void =>
       lesson.row(record, record.host, label, [chip], ON_STAGE)
     const page = pageOf(record)
     if (record.type === 'granted') {
       grant = record
-      const isFull = record.rights === 'read'
-      show('Buffer', isFull ? page : 'empty')
-      show('Access', { text: `F may ${isFull ? 'read' : 'write'} the segment`, tone: 'muted' })
-    } else if (record.type === 'sendClose') show('Access', 'F has no access')
-    else if (grant && record.start + record.bytes <= grant.start + grant.bytes) show('Buffer', page)
+      show('Buffer', record.rights === 'read' ? page : 'empty')
+    } else if (grant && record.start + record.bytes <= grant.start + grant.bytes)
+      show('Buffer', page)
     else other = OVERWRITTEN
     show('Beyond', other)
   }

@@ -15,6 +15,15 @@ export const RECOVERY_METRICS = defineMetrics({
     return () => most
   },
 
+  /** The balance in the last reply that an account's client received. */
+  returnedBalance(context) {
+    let balance: number | null = null
+    context.on('change:value', ({ entity, after }) => {
+      if (context.localName(entity) === 'balance seen') balance = Number(after)
+    })
+    return () => balance
+  },
+
   /** Duplicate packets that were filtered. */
   duplicatesSuppressed: countOf('duplicate', ({ time }, { warmUpNs }) => time >= warmUpNs),
 

@@ -100,6 +100,12 @@ function barsOf({ trace }: Lesson, frame: Frame, now: Now, stopped: number): Gan
   )
   until(timeOf('videoDecoded'), 'decoding', 'plain')
   until(Infinity, 'buffered', 'reply')
+  // The decoder spends its time even on a frame that has been missed.
+  const decoding = timeOf('videoDecoding')
+  if (deadline < decoding && decoding < Infinity) {
+    const to = Math.min(timeOf('videoDecoded'), stopped)
+    bars.push({ from: decoding, to, label: 'decoding', tone: 'plain', part: 'strip' })
+  }
   if (due) {
     const tone = due.outcome === 'played' ? 'strong' : 'loss'
     const to = Math.min(due.time + VIDEO_FRAME_NS, stopped)
@@ -153,7 +159,7 @@ export function describePlayout(lesson: Lesson): void {
   const decoders = lesson
     .records('videoDecoding')
     .slice(0, compilers.length > 0 ? 1 : 0)
-    .map(({ entity }) => ({ label: 'decoder', bars: runsOf(lesson, entity, 'decodes', 'request') }))
+    .map(({ entity }) => ({ label: 'decoder', bars: runsOf(lesson, entity, 'decodes', 'plain') }))
   lesson.figure('playout', (now) => {
     // With a long delay, follow the frames that are playing rather than the newest.
     const stopped = now.past(crashes)[0]?.time ?? Infinity

@@ -30,6 +30,25 @@ export const metrics = metricsFor(['cache-workload'], {
   /** The distance at which propagation would equal the rest of that call. */
   breakEvenKm: overLine((call, travel, nsPerMetre) => (call - travel) / nsPerMetre / 2000),
 
+  /** Where the first load after a store gets its value: memory, another cache or its own cache. */
+  readSourceState(context) {
+    const transactions = new Map<number, string>()
+    let hasStored = false
+    let source: string | null = null
+    context.on(
+      'busTransaction',
+      ({ entity, operation }) => void transactions.set(entity, operation),
+    )
+    context.on(['cpuStored', 'cpuLoaded'], ({ type, entity }) => {
+      const last = transactions.get(entity)
+      transactions.delete(entity)
+      if (type === 'cpuStored') hasStored = true
+      else if (hasStored)
+        source ??= last === 'Flush' ? 'another cache' : last ? 'memory' : 'its own cache'
+    })
+    return () => source
+  },
+
   /** Loads that missed the latest store. */
   staleReads: counting((context, add) => {
     const memory = new Map<string, number>()

@@ -37,7 +37,7 @@ function falseTimeouts(
 export const foundWhileUp: Checker = {
   id: 'found-while-up',
   kind: 'liveness',
-  label: 'names on a running server resolve',
+  label: 'a name resolves while its owner runs',
   says: 'A name can be opened while its server is running and reachable.',
   start(context, verdict) {
     const held = namesHeld(context)

@@ -30,6 +30,7 @@ function splitTests({ packets }: Lesson): ReadonlySet<EntityId> {
 
 function nameMessages(lesson: Lesson): void {
   const proposed = new Map<EntityId, number>()
+  const clerks = new Map<EntityId, string>()
   const served = servedExchanges(lesson)
   const tests = splitTests(lesson)
   const stopped = firstCutOff(
@@ -52,11 +53,17 @@ function nameMessages(lesson: Lesson): void {
     // Equal labels would be counted on one clerk's arrow.
     if (request === 'commit tree')
       return isReply ? 'COMMITTED' : `COMMIT ${lesson.trace.nameOf(from).replace(/\..*/, '')}`
-    if (request === 'test-and-set' && isReply)
-      return value === proposed.get(exchange) ? 'SET' : { label: 'TAKEN', tone: 'loss' }
+    if (request === 'test-and-set' && isReply) {
+      const clerk = clerks.get(exchange)
+      return value === proposed.get(exchange)
+        ? { label: `SET ${clerk}`, alias: 'SET' }
+        : { label: `TAKEN ${clerk}`, alias: 'TAKEN', tone: 'loss' }
+    }
     proposed.set(exchange, Number(text))
-    if (request === 'test-and-set')
-      return `TEST-AND-SET ${hostName(lesson.trace, served({ entity: from, index: sent }))}`
+    if (request === 'test-and-set') {
+      clerks.set(exchange, hostName(lesson.trace, served({ entity: from, index: sent })))
+      return `TEST-AND-SET ${clerks.get(exchange)}`
+    }
     if (isReply) return request === 'read leaf' ? `${value} sold` : null
     return request.endsWith('leaf')
       ? `${request.slice(0, -5).toUpperCase()} p${text.split(' ')[0]}`

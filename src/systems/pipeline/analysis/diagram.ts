@@ -158,6 +158,26 @@ function levelChip(items: number, capacity: number): Chip {
     : { text: `${items} of ${capacity}`, tone: 'plain' }
 }
 
+function describeCharts(lesson: Lesson, schedule: Schedule, lastRecord: number): void {
+  // A short stream is shown whole.
+  const inView = lastRecord <= 10 ? 50 : 18
+  lesson.figure(
+    'stages',
+    withIdleTime(schedule.figure('The record that each stage is working on', inView)),
+  )
+  const whole = withIdleTime(atFixedScale(schedule.figure('What each stage does over time', 200)))
+  const reboots = lesson.records('reboot')
+  lesson.figure('schedule', (now) => {
+    const chart = whole(now)
+    if (chart.type !== 'gantt') return chart
+    const markers = now
+      .past(reboots, 1)
+      .filter(({ time }) => time >= chart.from)
+      .map(({ time, host }) => ({ at: time, label: `${host} reboots`, tone: 'loss' as const }))
+    return markers.length > 0 ? { ...chart, markers } : chart
+  })
+}
+
 export function describeLesson(lesson: Lesson): void {
   lesson.work((work) => describeStreamWork(lesson, work))
   const stages = stagesOf(lesson)
@@ -195,30 +215,24 @@ export function describeLesson(lesson: Lesson): void {
           lesson.row(record, stage.host, bufferLabel(stage), [levelChip(items, capacity)])
       }
     const stage = stages.get(identity)
+    const isRestart = type === 'stageKnown' && stage?.state === 'stopped'
     const activity = stage && advance(stage, record, lastRecord)
     if (!stage || !activity) continue
     const [text, tone] = activity
     const totals = work.get(stage.name) ?? []
     if (type === 'recordPassed')
       totals.push({ index: record.index, ms: (totals.at(-1)?.ms ?? 0) + stage.serviceNs / 1e6 })
-    if (tone === 'plain') schedule.end(record, stage.name)
-    else schedule.begin(record, stage.name, text, tone)
+    if (tone !== 'plain') schedule.begin(record, stage.name, text, tone)
+    // A chart leaves the gap after a failure blank, so a restarted stage’s wait needs a bar.
+    else if (isRestart) schedule.begin(record, stage.name, 'idle', tone)
+    else schedule.end(record, stage.name)
     if (text === 'sending' && isHeldUp(record))
       schedule.begin(record, stage.name, 'blocked', 'pending')
     if (neighbours(stage).length > 1) lesson.row(record, stage.host, stage.name, [{ text, tone }])
     else lesson.status(record, stage.host, text.replace('#', 'record #'), tone)
   }
   describeMessages(lesson)
-  // A short stream is shown whole.
-  const inView = lastRecord <= 10 ? 50 : 18
-  lesson.figure(
-    'stages',
-    withIdleTime(schedule.figure('The record that each stage is working on', inView)),
-  )
-  lesson.figure(
-    'schedule',
-    withIdleTime(atFixedScale(schedule.figure('What each stage does over time', 200))),
-  )
+  describeCharts(lesson, schedule, lastRecord)
   describeStage(lesson, all)
   lesson.defaultFigure('stages')
   describeWork(lesson, work)

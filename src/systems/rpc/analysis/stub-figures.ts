@@ -106,6 +106,12 @@ function stackOf({ read, answered }: Call): readonly ShownField[] | undefined {
     : read
 }
 
+/** What the client stub has done last. */
+function clientStubWork({ procedure = '', sent, restored }: Call): string {
+  if (restored?.length === 3) return procedure.endsWith('x, x)') ? 'restores x' : 'restores x and y'
+  return restored ? 'unmarshals' : sent ? 'marshals' : ''
+}
+
 function stubsFigure(
   call: Call,
   packets: readonly Sending[],
@@ -116,8 +122,12 @@ function stubsFigure(
   const { procedure, before, sent, read, answered, restored, afterRemote, failure } = call
   const arrow = (when: unknown, from: string, to: string, label: string, tone: Tone): Edge[] =>
     when ? [{ from, to, label, tone }] : []
+  const work: Readonly<Record<string, string>> = {
+    'client stub': clientStubWork(call),
+    'server stub': answered ? 'marshals' : read ? 'unmarshals' : '',
+  }
   const stub = (label: string, when: unknown) =>
-    ({ label, note: notes[label] ?? '', tone: when ? 'group' : 'plain' }) as const
+    ({ label, note: notes[label] ?? work[label] ?? '', tone: when ? 'group' : 'plain' }) as const
   return {
     type: 'layers',
     title: 'The path of a remote procedure call',
@@ -214,7 +224,7 @@ function comparisonFigure(call: Call): Figure {
     const copy = { id: `copy ${name}`, label: `${name} = ${copies?.[i]?.value ?? '?'}` }
     const nodes: Graph['nodes'] = [
       { id: name, at: [2, 0.6 + i] },
-      { ...copy, tone: 'request', at: [2, 3.2 + i] },
+      { ...copy, tone: 'request', at: [2, 3.2 + i], hidden: !call.sent },
     ]
     const edges: Edge[] = [
       { from: name, to: local, label: 'refers to' },
@@ -222,7 +232,8 @@ function comparisonFigure(call: Call): Figure {
         ? { from: copy.id, to: remote, label: 'restore', tone: 'reply' }
         : { from: remote, to: copy.id, label: 'copy', tone: 'request' },
     ]
-    return { nodes, edges }
+    // The copies exist only once the stub has marshalled the arguments.
+    return { nodes, edges: call.sent ? edges : edges.slice(0, 1) }
   })
   return {
     type: 'graph',
@@ -235,7 +246,7 @@ function comparisonFigure(call: Call): Figure {
     edges: before.length > 0 ? parameters.flatMap(({ edges }) => edges) : [],
     captions: [
       { at: [1, 0], text: 'Local call, by reference' },
-      { at: [1, 2.6], text: 'Remote call, with copies' },
+      { at: [1, 2.6], text: call.sent ? 'Remote call, with copies' : 'Remote call' },
     ],
   }
 }
@@ -269,6 +280,7 @@ export function addStubFigures(lesson: Lesson): void {
     lesson.records('interfaceBound'),
     lesson.records('interfaceExported'),
   ]
+  const refusals = lesson.records('bindingRefused')
   lesson.figure('binding', (now) => {
     const [[bound], exported] = [now.past(bindings, 1), now.past(exports, 2)]
     const id = exported.at(-1)?.exporter
@@ -279,10 +291,20 @@ export function addStubFigures(lesson: Lesson): void {
     })
     const withId = (label = ''): string =>
       label.replace(/CALL\(.*\)/, `CALL, id ${bound?.exporter}`).replace(/^error.*/, 'error')
-    return {
-      ...figure,
-      arrows: (figure.arrows ?? []).map((edge) => ({ ...edge, label: withId(edge.label) })),
-    }
+    const { begun = now.prefix, failure } = latest(now)
+    const isRefused = now.past(refusals, 1).some(({ index }) => index > begun)
+    const arrows: Edge[] = (figure.arrows ?? []).map((edge) => ({
+      ...edge,
+      label: withId(edge.label),
+    }))
+    if (isRefused)
+      arrows.push(
+        { from: 'far', to: 'server stub', label: 'check', tone: 'request' },
+        { from: 'server stub', to: 'far', label: 'refuse', tone: 'loss' },
+      )
+    if (isRefused && failure)
+      arrows.push({ from: 'near', to: 'client stub', label: 'refusal', tone: 'loss' })
+    return { ...figure, arrows }
   })
   // The next call begins at the instant of a return, and has no bytes yet.
   const marshalled = calls.filter(({ sent }) => sent)

@@ -33,14 +33,16 @@ test('a write that a crash prevents is shown as having no effect', async () => {
   expect(cells.map(chipText)).toEqual(['70', 'still 100', '70'])
 })
 
+// A write has one bar while the disk finds the block, and another while it overwrites it.
 test.each([
-  [{}, ['torn', undefined]],
-  [{ cutAfter: 3 }, ['write', 'torn']],
-  [{ copies: 'concurrent' }, ['torn', 'torn']],
+  [{}, ['write,torn', '']],
+  [{ cutAfter: 3 }, ['write,', 'write,torn']],
+  [{ copies: 'concurrent' }, ['write,torn', 'write,torn']],
   [{ copies: 'concurrent', cutAfter: 0.5 }, ['write', 'write']],
 ])('with %j, the chart draws the two writes as %j', async (parameters, labels) => {
   const run = trial(stableStorage, { parameters })
   const [restart] = recordsOf(run.trace, ['reboot'])
   const { rows } = (await figureOf(run, 'accesses'))(restart.index)
-  expect(rows.map(({ bars }) => bars[0]?.label)).toEqual(labels)
+  const drawn = rows.map(({ bars }) => bars.slice(0, 2).map(({ label }) => label))
+  expect(drawn.map(String)).toEqual(labels)
 })

@@ -167,6 +167,9 @@ function describeChart(
   const length = first ? ACCESSES_SHOWN * (endOf(first) - first.time) : 1
   const origin = lesson.records('stablePutOpen')[1]?.time ?? 0
   const outages = lesson.records('crash', 'reboot')
+  const transfers = lesson
+    .records('change:diskState')
+    .filter(({ after }) => after === 'transferring')
   const tears = lesson.records('change:blockState').filter(({ after }) => after === 'torn')
   lesson.figure('accesses', ({ time, past }) => {
     const isTorn = (open: LessonRecord): boolean =>
@@ -177,15 +180,31 @@ function describeChart(
     const barsOf = (name: string) =>
       accesses
         .filter(({ lane, open }) => lane === name && from <= open.time && open.time < time)
-        .map(({ open, label, tone }) => ({
-          from: open.time,
-          to: endOf(open),
-          label: isTorn(open) ? 'torn' : label.replace(/ .*/, ''),
-          tone: isTorn(open) ? ('loss' as const) : tone,
-        }))
+        .flatMap(({ open, label, tone }) => {
+          const [begins, ends] = [open.time, endOf(open)]
+          if (!label.startsWith('write')) {
+            // A label that does not fit in its bar would stand beside it, perhaps where S is down.
+            const isCut = outages.some((each) => each.type === 'crash' && each.time === ends)
+            const brief = label.replace(/^read (?=.)| read$/, '')
+            return { from: begins, to: ends, label: isCut ? '' : brief, tone }
+          }
+          // A write changes the block only after the disk has found it.
+          const found = transfers.find(
+            (each) => each.entity === open.entity && each.index > open.index && each.time <= ends,
+          )?.time
+          const search = {
+            from: begins,
+            to: found ?? ends,
+            label: 'write',
+            tone: 'request' as const,
+          }
+          if (found === undefined || found >= time) return search
+          const last = isTorn(open) ? { label: 'torn', tone: 'loss' as const } : { label: '', tone }
+          return [search, { from: found, to: ends, ...last }]
+        })
     return {
       type: 'gantt',
-      title: `Disk accesses${hasChecksums(lesson) ? ' (bad: a read with a wrong checksum)' : ''}`,
+      title: 'Disk accesses (dark: the block changes; number: the value read)',
       origin: Math.min(origin, from),
       from,
       to: Math.max(time, from + length),

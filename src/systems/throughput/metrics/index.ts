@@ -31,6 +31,8 @@ function ofTransfers(
 export const metrics = metricsFor(['bulk-sender'], {
   /** File data delivered per pair of hosts, up to the last delivery. */
   throughputMbps: ofTransfers(({ bits, ns, pairs }) => (1000 * bits) / ns / pairs),
+  /** The bit rate of the network. */
+  bandwidthMbps: (context) => () => 1000 / context.setup.cable.bitNs,
   /** File data delivered by all pairs together. */
   aggregateMbps: ofTransfers(({ bits, ns }) => (1000 * bits) / ns),
   /** Share of that time in which the network carried whole frames. */

@@ -240,6 +240,8 @@ function describeOutcomes(lesson: Lesson): void {
     }
   }
   describeBranches(lesson, unreported)
+  for (const record of lesson.records('voted'))
+    if (record.vote === 'no') lesson.status(record, record.host, 'voted NO', 'loss')
 }
 
 export function describeLesson(lesson: Lesson): void {

@@ -158,6 +158,8 @@ export function describeLesson(lesson: Lesson): void {
   describeMessages(lesson)
   lesson.nameMessages(
     ({ type, code, request, text, value, exchange, isRetransmission, arrivals }) => {
+      // The unanswered probes are the reason for an abort, so each is drawn.
+      if (code === 'decision request' && type === 'SEND') return 'PROBE'
       if (isRetransmission && arrivals.every(({ lost }) => lost)) return null
       const server = servers.get(exchange) ?? -1
       if (code === 'acquire resource' && server >= 0) {

@@ -4,7 +4,7 @@ import { LogFailures } from './log-failures.ts'
 /** Transaction names are unique across coordinators. */
 export const oneDecision: Checker = {
   id: 'one-decision',
-  label: 'Agreement: no two sites decide differently',
+  label: 'No two machines decide differently',
   says: 'No two sites decide a transaction differently. Assumes that logs survive.',
   start(context, verdict) {
     const logs = new LogFailures(context)

@@ -1,5 +1,6 @@
 /** Labelled arrows between boxes. They curve around other boxes and around each other. */
 import { type Edge, EVERYONE } from '../../../analysis/lesson/figure.ts'
+import { drawFailure } from '../failures.ts'
 import {
   along,
   type Box,
@@ -165,6 +166,9 @@ const idOf = ({ edge: { from, to, live }, isBranch }: Route): string =>
     ? `message ${live.item.at} ${live.arrival.at}`
     : `edge ${from} ${to}${isBranch ? ' branch' : ''}`
 
+/** The message reached its receiver, so its sign touches the receiver's edge. */
+const isRefused = ({ live }: Edge): boolean => live?.state === 'refused'
+
 export function drawRoutes({ sketch, highlights, live }: Canvas, routes: readonly Route[]): void {
   for (const route of routes) {
     const { whole, owner } = route
@@ -201,6 +205,7 @@ export function drawRoutes({ sketch, highlights, live }: Canvas, routes: readonl
             stroke: 'loss',
             weight: 3,
           })
+      else if (isRefused(route.edge)) drawFailure(sketch, along(base, tip, 0.6), 'refused')
       else if (route.edge.lost) sketch.cross(base)
       else if (!undirected)
         sketch.path(
@@ -263,8 +268,10 @@ export function labelRoutes(
   return placed.every(Boolean)
 }
 
-const fateOf = ({ cut, lost, moving }: Edge): string =>
-  cut ? ' (cut off)' : lost ? ' (lost)' : moving ? ' (in transit)' : ''
+function fateOf(edge: Edge): string {
+  if (isRefused(edge)) return ' (refused)'
+  return edge.cut ? ' (cut off)' : edge.lost ? ' (lost)' : edge.moving ? ' (in transit)' : ''
+}
 
 export const describeRoutes = (
   routes: readonly Route[],

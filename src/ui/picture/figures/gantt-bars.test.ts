@@ -31,3 +31,10 @@ test('a narrow bar between two others has its label below, and never on a neighb
   expect(textsOf(bars, 60).map(({ box }) => box.y > 90)).toEqual([true])
   expect(textsOf(bars, 42)).toEqual([])
 })
+
+test('a bar that began before the chart has no outline at its left end', () => {
+  const sketch = new Sketch(CHART.width, CHART.height)
+  drawGanttBars({ sketch, scale: 1 }, [{ ...bar('', 0, 80), isCarried: true }], 60, CHART)
+  const outlines = sketch.shapes.filter(({ stroke }) => stroke)
+  expect(outlines.map(({ d }) => d)).toEqual([expect.stringMatching(/^M-5 60H.*H-5$/)])
+})

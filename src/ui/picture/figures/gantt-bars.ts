@@ -1,5 +1,6 @@
 /** The bars of a Gantt chart. A bar that is too short for its label has it above, below or beside itself. */
 import type { Tone } from '../../../analysis/lesson/figure.ts'
+import { drawOpenBar } from '../open-bar.ts'
 import {
   type Box,
   boxAround,
@@ -19,6 +20,8 @@ export interface PlacedBar {
   readonly label: string
   readonly tone: Tone
   readonly matches: readonly string[]
+  /** It began before the chart's axis does. */
+  readonly isCarried?: boolean
 }
 
 const TYPE = 14
@@ -69,7 +72,9 @@ export function drawGanttBars(
   pitch: number,
   chart: Box,
 ): void {
-  for (const { place, tone, matches } of bars) sketch.chip(place, '', tone, matches, 3)
+  for (const { place, tone, matches, isCarried } of bars)
+    if (isCarried) drawOpenBar(sketch, place, tone, matches, 3)
+    else sketch.chip(place, '', tone, matches, 3)
   const named = new Map<string, number>()
   const writeOutside = (bar: PlacedBar, mayCover: boolean): boolean => {
     const { place, label, tone } = bar

@@ -45,7 +45,8 @@ function drawTimeAxis(
   const labelOf = (tick: number): string =>
     `${origin > 0 && tick >= 0 ? '+' : ''}${tick / ns} ${unit}`
   drawXAxis(canvas, elapsed, bottom, labelOf)
-  if (time <= to) sketch.line([x(time), box.y], [x(time), bottom], { stroke: 'ink', weight: 2 })
+  if (from <= time && time <= to)
+    sketch.line([x(time), box.y], [x(time), bottom], { stroke: 'ink', weight: 2 })
   return x
 }
 
@@ -158,6 +159,7 @@ export function drawGantt(whole: Canvas, gantt: Gantt): void {
     return visible.map(({ from, to, label, alias = '', tone = 'strong', part }) => ({
       label: part === 'strip' ? '' : label,
       tone,
+      isCarried: from < gantt.from,
       matches: [label, alias].flatMap((each) => highlights.of(each, row.label)),
       place: {
         x: x(from),

@@ -8,6 +8,8 @@ export const SIGN = 10
 export const BRACKET = 9
 /** The room for the sign that events are left out. */
 export const BREAK = 20
+/** The least and the greatest width of a ribbon during which nothing else is drawn. */
+export const RIBBON = [8, 28] as const
 export const WIDEST_WAIT = 120
 /** Bars that overlap in time do so by at least this much. */
 export const OVERLAP = 12

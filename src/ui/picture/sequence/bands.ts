@@ -7,8 +7,18 @@ import type { Cycle } from '../../../analysis/lesson/model.ts'
 import { NONE } from '../../../trace/record.ts'
 import { boxAround, clamp } from '../sketch.ts'
 import { textWidth } from '../text.ts'
-import { BRACKET, BREAK, CLEARANCE, HEAD, OVERLAP, SIGN, WIDEST_WAIT } from './band-sizes.ts'
-import { afterSigns, ringOf } from './clearance.ts'
+import {
+  BRACKET,
+  BREAK,
+  CLEARANCE,
+  HEAD,
+  OVERLAP,
+  RIBBON,
+  SIGN,
+  WIDEST_WAIT,
+} from './band-sizes.ts'
+import { afterEnclosed, afterSigns, ringOf } from './clearance.ts'
+import { type Crossing, crossingOf, gapsPassed } from './crossing.ts'
 import {
   type Bracket,
   type Break,
@@ -25,12 +35,10 @@ import {
 import type { Entry, Gap, Group } from './groups.ts'
 import { arrivalTime, type Wait } from './timing.ts'
 
-interface Way {
-  readonly own: number
-  readonly gaps: readonly number[]
-  readonly farthest: number
+type Start = Pick<Slot, 'isAligned' | 'isCarried'>
+
+interface Way extends Crossing {
   readonly earliest: number
-  advance(gap: number): number
 }
 
 export class Bands {
@@ -82,10 +90,11 @@ export class Bands {
     this.x = Math.max(this.x, x)
     this.ticks.push({ at, x: this.x, reach: Math.max(reach, this.ticks.at(-1)?.reach ?? 0) })
   }
-  private add(entry: Entry, x: number, box?: Slot['box'], isAligned = false): void {
+  private add(entry: Entry, x: number, box?: Slot['box'], how: Start = {}): void {
     // Spreading the entry here is several times slower, and a layout makes thousands of slots.
     const { item, source, group, text } = entry
-    const slot = { item, source, group, text, x, box, isAligned, endXs: [], takenXs: [] }
+    const { isAligned = false, isCarried = false } = how
+    const slot = { item, source, group, text, x, box, isAligned, isCarried, endXs: [], takenXs: [] }
     this.slots.set(entry, slot)
     this.lastOf.set(entry.group, slot)
     this.latest = item
@@ -115,20 +124,37 @@ export class Bands {
       return
     }
     this.add(entry, x, boxAround([x + width / 2, this.grid.y(band)], width, height))
-    // Between close rows, a mark reaches into the gaps where the labels are.
-    const reach = this.grid.isCompact && this.grid.pitch < 2 * height - 4 ? [-1, 0, 1] : [0]
+    this.takeBeside(band, x + width + ring, height, entry.item.type !== 'span')
     if (entry.item.type === 'mark')
       this.marks.set(band, { time: this.grid.timeOf(entry.item.at), middle: x + width / 2 })
-    if (entry.item.type !== 'span')
-      for (const by of reach) this.take(Math.max(0, band + by), x + width + ring)
+    if (entry.item.type !== 'span') this.take(band, x + width + ring)
     else {
-      for (const by of this.isStrict ? reach : [])
-        if (by !== 0 && band + by >= 0) this.take(band + by, x + width)
       this.spanLabels.set(band, x + width)
       this.bars.set(band, entry.item)
       this.barStarts.push({ time: this.grid.timeOf(entry.item.at), x })
     }
     this.tick(entry.item.at, x, x + width)
+  }
+
+  /** A bar that began before the diagram does is drawn from the left edge, and takes no time there. */
+  carry(entry: Entry): void {
+    const { left, laneOf, y } = this.grid
+    const band = 2 * laneOf(entry.item.node)
+    const [width, height] = labelSize(entry, this.grid, this.style.size)
+    const x = this.spanLabels.get(band) ?? left
+    const box = boxAround([x + width / 2, y(band)], width, height)
+    this.add(entry, left, box, { isCarried: true })
+    this.takeBeside(band, x + width, height, false)
+    this.spanLabels.set(band, x + width)
+    this.bars.set(band, entry.item)
+    this.tick(entry.item.at, left, x + width)
+  }
+
+  /** Between close rows, a label on a lane reaches into the gaps where the other labels are. */
+  private takeBeside(band: number, x: number, height: number, isMark: boolean): void {
+    const isClose = this.grid.isCompact && this.grid.pitch < 2 * height - 4
+    if (isClose && (isMark || this.isStrict))
+      for (const gap of [band - 1, band + 1]) if (gap >= 0) this.take(gap, x)
   }
 
   /** A crash that ends the range follows all else, or the machine would seem to have been down during it. */
@@ -140,13 +166,7 @@ export class Bands {
 
   /** The gaps that a message crosses, how far it has advanced in each, and the first x at which it can leave. */
   private wayOf({ item }: Entry): Way {
-    const own = 2 * this.grid.laneOf(item.node)
-    const ends = item.arrivals.map(({ to }) => 2 * this.grid.laneOf(to))
-    const gaps: number[] = []
-    for (let gap = Math.min(own, ...ends) + 1; gap < Math.max(own, ...ends); gap += 2)
-      gaps.push(gap)
-    const farthest = Math.max(...ends.map((band) => Math.abs(band - own)))
-    const advance = (gap: number): number => (this.style.slant * Math.abs(gap - own)) / farthest
+    const { own, ends, gaps, farthest, advance } = crossingOf(item, this.grid, this.style.slant)
     const earliest = Math.max(
       this.x + this.step,
       this.free(own),
@@ -159,7 +179,7 @@ export class Bands {
         : 0,
       ...gaps.map((gap) => this.free(gap) - advance(gap) / 2),
     )
-    return { own, gaps, farthest, advance, earliest }
+    return { own, ends, gaps, farthest, advance, earliest }
   }
 
   private leave({ own, gaps, advance }: Way, x: number): void {
@@ -180,7 +200,7 @@ export class Bands {
     )
     for (const { entry, way, band, width, height, lead } of starts) {
       const box = boxAround([x - lead + width / 2, this.grid.y(band)], width, height)
-      this.add(entry, x, box, true)
+      this.add(entry, x, box, { isAligned: true })
       this.leave(way, x)
       if (entry.item.at >= (this.ticks.at(-1)?.at ?? 0))
         this.tick(entry.item.at, x, x + this.style.slant / 2)
@@ -261,16 +281,6 @@ export class Bands {
     )
   }
 
-  /** A span encloses the marks made during it, but not one made at the instant of its end. */
-  private enclosed(band: number, end: number): number {
-    const { timeOf, laneOf } = this.grid
-    const box = [...this.slots.values()].findLast(
-      ({ item }) =>
-        item.type === 'mark' && 2 * laneOf(item.node) === band && timeOf(item.at) < timeOf(end),
-    )?.box
-    return box ? box.x + box.width : 0
-  }
-
   /** A bar ends visibly after the start of every bar that began before that instant. */
   private overlapping(end: number): number {
     const latest = this.barStarts.findLast(({ time }) => time < this.grid.timeOf(end))
@@ -312,8 +322,10 @@ export class Bands {
     const padding = this.endedBySending.has(item) ? 0 : this.step
     const x = Math.max(
       this.x,
-      start + (isBar ? (box?.width ?? 0) + padding : this.style.slant),
-      band === 2 * this.grid.laneOf(item.node) ? this.enclosed(band, at) : this.headOn(band),
+      isBar ? (box ? box.x + box.width : start) + padding : start + this.style.slant,
+      band === 2 * this.grid.laneOf(item.node)
+        ? afterEnclosed(this.slots.values(), band, at, this.grid)
+        : this.headOn(band),
       isBar ? this.overlapping(at) : this.afterLastArrival(at),
       this.afterEarlier(arrivalTime(item, at, this.grid.timeOf), isBar),
       this.style.keepsClear ? afterSigns(this.slots.values(), item, arrival, this.grid) : 0,
@@ -324,28 +336,10 @@ export class Bands {
     // The next label stands before its arrow, where it would cover the end of this one.
     const side = Math.sign(2 * this.grid.laneOf(item.node) - band)
     if (this.grid.isCompact && side !== 0) this.take(band + side, x)
-    if (this.isStrict && side !== 0) this.takeGaps(item, arrival, start, x)
+    if (this.isStrict && side !== 0)
+      for (const [gap, reach] of gapsPassed(item, arrival, [start, x], this.grid))
+        this.take(gap, reach)
     this.tick(at, x)
-  }
-
-  /** An arrow that ends late passes its gaps later than was reserved for it, and a lost one ends in a sign. */
-  private takeGaps(item: Entry['item'], index: number, start: number, end: number): void {
-    const { grid } = this
-    const arrival = item.arrivals[index]
-    if (!arrival) return
-    const own = 2 * grid.laneOf(item.node)
-    const [from, to] = [grid.y(own), grid.endOf(item, arrival)]
-    const direction = Math.sign(to - from)
-    for (
-      let gap = own + direction;
-      (to - grid.y(gap - direction)) * direction > 0;
-      gap += 2 * direction
-    ) {
-      const isLast = (to - grid.y(gap + direction)) * direction <= 0
-      const part = (grid.y(gap) - from) / (to - from)
-      this.take(gap, isLast && arrival.lost ? end + SIGN : start + (end - start) * part)
-      if (isLast) return
-    }
   }
 
   endWait(entry: Entry, at: number, arrival: number): void {
@@ -355,6 +349,18 @@ export class Bands {
     const x = Math.max(this.x, after, this.headOn(band), (endXs[arrival] ?? 0) + 3 * HEAD)
     takenXs[arrival] = x
     this.take(band, x + HEAD)
+    this.tick(at, x)
+  }
+
+  /** The far edge of a ribbon has a place of its own, so that the ribbon reaches no further than its frames do. */
+  edgeOfRibbon(entry: Entry, at: number): void {
+    const { node, arrivals } = entry.item
+    const width = clamp(this.style.slant / 3, ...RIBBON)
+    const [arrived] = this.slots.get(entry)?.endXs ?? []
+    const isFirst = arrived === undefined
+    const band = 2 * this.grid.laneOf(isFirst ? node : (arrivals[0]?.to ?? node))
+    const x = Math.max(this.x + this.step, isFirst ? this.free(band) : arrived + width)
+    this.take(band, x + (isFirst ? width - CLEARANCE : HEAD))
     this.tick(at, x)
   }
 

@@ -1,4 +1,4 @@
-/** The room that a diagram gives to the rings of highlights and the signs of failures, if it has width to spare. */
+/** The room that the rings of highlights, the signs of failures and the marks within a bar need in a diagram. */
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { RING } from '../sketch.ts'
 import type { Grid, Slot, Style } from './grid.ts'
@@ -24,4 +24,19 @@ export function afterSigns(slots: Iterable<Slot>, item: Item, index: number, gri
     ),
   )
   return Math.max(0, ...xs.map((x) => x + SIGN_PITCH))
+}
+
+/** A span encloses the marks made during it, but not one made at the instant of its end. */
+export function afterEnclosed(
+  slots: Iterable<Slot>,
+  band: number,
+  end: number,
+  grid: Grid,
+): number {
+  const { timeOf, laneOf } = grid
+  const box = [...slots].findLast(
+    ({ item }) =>
+      item.type === 'mark' && 2 * laneOf(item.node) === band && timeOf(item.at) < timeOf(end),
+  )?.box
+  return box ? box.x + box.width : 0
 }

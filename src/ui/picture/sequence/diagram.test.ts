@@ -138,12 +138,12 @@ test('a forced write reaches to the doubt that follows it, and is dashed until i
   expect(boxesAt(begun, write.box)[0].dashed).toBe(true)
 })
 
-test('a partition from before the range begins visibly between the bars around it', async () => {
+test('a partition from before the range begins at the edge, visibly before the bar that follows it', async () => {
   const slides = await slidesOf(libraryDocument('raft-election'))
   const sketch = diagramsOf(slides.find(({ name }) => name === 'partition').runs).at(-1)
   const [old, next] = sketch.targets.filter(({ label }) => label.startsWith('leader'))
   const { box } = sketch.shapes.find(({ box }) => box?.y === 8)
-  expect(box.x - old.box.x).toBeGreaterThan(6)
+  expect(box.x).toBeCloseTo(old.box.x)
   expect(next.box.x - box.x).toBeGreaterThan(6)
 })
 

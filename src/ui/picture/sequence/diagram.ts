@@ -1,5 +1,6 @@
 /** The sequence diagram: lanes, phases, partitions and the playhead around the items in view. */
 
+import { writeEndOf } from '../../../analysis/lesson/lane-events.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { capital } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
@@ -12,7 +13,7 @@ import { fits, NOTE_TYPE, textWidth } from '../text.ts'
 import { withFixedRows } from './fixed-rows.ts'
 import { openingOf } from './gaps.ts'
 import type { Grid } from './grid.ts'
-import { drawHistoryControls } from './history-controls.ts'
+import { BUTTON_WIDTH, drawHistoryControls } from './history-controls.ts'
 import { drawItems } from './items.ts'
 import { type Lane, laneName } from './lanes.ts'
 import { FOOTER, type Layout, layoutOf, MARGIN } from './layout.ts'
@@ -22,7 +23,7 @@ import { playheadOf } from './playhead.ts'
 import { drawTimeAxis, timeText, xAtTime } from './time-axis.ts'
 import { timeScaleOfDiagram } from './time-scale.ts'
 import { drawRibbons, ribbonsOf } from './transfers.ts'
-import { drawWaits } from './waits.ts'
+import { drawWaits, endedWaits } from './waits.ts'
 import { writeBoxOf } from './writes.ts'
 
 interface Frame extends Layout {
@@ -108,6 +109,46 @@ function countEarlier({ model, show }: Moment, { slots, window, axis }: Layout):
   return (all ?? 0) - (shown ?? 0)
 }
 
+const NOT_TO_SCALE = 'Time is not to scale'
+
+/**
+ * Whether a reader would take lengths for durations: those of bars, beside each other or another run's, those of ribbons,
+ * or the distances beside a wait that states its own.
+ */
+function invitesComparison(
+  { model, peer }: Moment,
+  { axis, slots, waits = [], until, startTime = 0 }: Layout,
+): boolean {
+  if (axis) return false
+  if (waits.length > 0 || slots.some(({ item }) => item.outerFrame)) return true
+  const { trace, phases } = model
+  const bars = slots.filter(
+    ({ item }) =>
+      item.type === 'span' || (item.type === 'mark' && writeEndOf(trace, item.at) !== undefined),
+  )
+  const first = Math.max(0, countWhile(phases, ({ at }) => trace.time(at) <= startTime) - 1)
+  const bands = phases
+    .slice(
+      first,
+      countWhile(phases, ({ at }) => at < until),
+    )
+    .filter(({ text }) => text)
+  return Math.max(bars.length, bands.length) >= (peer ? 1 : 2)
+}
+
+/** The notes at the right end of the footer. Returns the x at which they begin. */
+function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): number {
+  const later = frame.until < moment.prefix && !frame.scroll ? 'later events ›' : ''
+  let right = sketch.width - MARGIN - (frame.scroll ? BUTTON_WIDTH + MARGIN : 0)
+  for (const text of [later, invitesComparison(moment, frame) ? NOT_TO_SCALE : ''].filter(
+    Boolean,
+  )) {
+    sketch.text([right, y], text, { size: 12, ink: 'ink-3', anchor: 'end' })
+    right -= textWidth(text, 12) + MARGIN
+  }
+  return right
+}
+
 function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
   const { window, until, slots } = frame
   const y = sketch.height - FOOTER / 2 - 2
@@ -118,8 +159,8 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
     earlier > 0 ? `The diagram begins after ${count(earlier, 'earlier event')}` : '',
     gaps.length > 0 ? 'The sign // marks events that are left out' : '',
     frame.axis ? '' : 'Events are in order, not to scale',
-    frame.waits?.some(({ at, repeats }) => at < moment.prefix && !repeats)
-      ? 'A shaded band gives the time between two events that are shown, and the machines may be busy during it'
+    endedWaits(frame, moment).some(({ repeats }) => !repeats)
+      ? 'A shaded band gives the time from one event that is shown to the next, or to the present, and the machines may be busy during it'
       : '',
     ribbonsOf(frame, moment.prefix).length > 0
       ? 'A ribbon beside an arrow is a message of several frames, from its first frame to its last'
@@ -132,8 +173,7 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
   ]
     .filter(Boolean)
     .map((note) => `${note}.`)
-  const later = until < moment.prefix && !frame.scroll ? 'later events ›' : ''
-  const room = sketch.width - 3 * MARGIN - FOOTNOTE_WIDTH - textWidth(later, 12)
+  const room = drawRemarks(sketch, moment, frame, y) - 2 * MARGIN - FOOTNOTE_WIDTH
   drawFootnote(sketch, [MARGIN + FOOTNOTE_WIDTH / 2, y], {
     entity: '/notes',
     label: 'footnotes',
@@ -141,11 +181,6 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
     printed: (frame.scroll?.earlier ? [] : notes)
       .filter((_, i) => textWidth(notes.slice(0, i + 1).join(' '), PRINTED_SIZE) <= room)
       .join(' '),
-  })
-  sketch.text([sketch.width - MARGIN, y], later, {
-    size: 12,
-    ink: 'ink-3',
-    anchor: 'end',
   })
   for (const { x, nodes } of gaps) drawBreak(sketch, frame, x, nodes)
   if (!window?.omitted) return
@@ -181,10 +216,11 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   const begun = moment.model.phases.filter(
     ({ at }) => at < Math.min(Math.max(1, moment.prefix), frame.until),
   )
-  const xOfChange = (record: number): number =>
-    !axis && record < (moment.range?.first ?? 0)
-      ? Math.min(xOf(frame, record), xBetween(frame, grid, record))
-      : xOf(frame, record)
+  const xOfChange = (record: number): number => {
+    if (axis || record >= (moment.range?.first ?? 0)) return xOf(frame, record)
+    const isCarried = grid.timeOf(record) < (frame.startTime ?? 0)
+    return isCarried ? grid.left : Math.min(xOf(frame, record), xBetween(frame, grid, record))
+  }
   // The bars that a page carries over are drawn from its left edge, and must not bring back the phase in which they began.
   const xOfPhase = (record: number): number =>
     record < (frame.scroll?.from ?? 0) ? grid.left : xOfChange(record)

@@ -42,6 +42,8 @@ export interface Slot extends Entry {
   readonly takenXs: number[]
   /** It begins together with messages from other lanes. */
   readonly isAligned?: boolean
+  /** It is a bar that began before the left edge, and is drawn from there. */
+  readonly isCarried?: boolean
   /** Of the label. */
   box?: Box | undefined
 }
@@ -74,6 +76,8 @@ export interface WaitBand extends Wait {
 }
 
 export interface Spacing {
+  /** The time at the left edge, if earlier events are left out. */
+  readonly startTime?: number | undefined
   readonly waits?: readonly WaitBand[]
   readonly breaks?: readonly Break[]
   readonly slots: readonly Slot[]

@@ -32,6 +32,8 @@ export interface Gap {
 }
 
 export interface Selection {
+  /** The time at the left edge. A bar that began earlier is carried over. */
+  readonly startTime?: number | undefined
   /** The time at which a step's range ends. */
   readonly endTime?: number | undefined
   readonly items: readonly Item[]

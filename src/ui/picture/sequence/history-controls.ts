@@ -8,7 +8,7 @@ import { FOOTER, type Layout, MARGIN } from './layout.ts'
 
 /** The distance in px that the user drags to scroll by one item. */
 export const PAN_PER_ITEM = 50
-const BUTTON_WIDTH = 70
+export const BUTTON_WIDTH = 70
 
 /** A fold opens from its count: that of a bracket, or the label of a burst. An outline shows that it is a button. */
 function addFolds(sketch: Sketch, { prefix }: Moment, { slots }: Layout): void {

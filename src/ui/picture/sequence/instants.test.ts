@@ -39,11 +39,11 @@ test('a bar runs into the crash or the restart that ends it', async () => {
 })
 
 test.each([
-  // FILE's frames fill most of the wait. STORE's take 23 ms of 141, and the server then writes to its disk.
-  ['answer to part', 'FILE', 0.8],
-  ['store', 'STORE', 0.15],
+  // The wait is the time in which FILE's frames travel. After STORE's last frame, the server writes to its disk.
+  ['answer to part', 'FILE', 1],
+  ['store', 'STORE', 0],
 ])(
-  'in “%s”, the ribbon covers the part of the wait in which its frames travel',
+  'in “%s”, the ribbon covers a wait only if its frames travel during it',
   async (name, label, share) => {
     const { layout, prefix, named } = await slideOf('whole-file-or-pages', name)
     const { corners } = ribbonsOf(layout, prefix).find(({ slot }) => slot.item.label === label)
@@ -51,8 +51,7 @@ test.each([
     const wait = layout.waits.at(-1)
     const covered =
       Math.min(wait.x + wait.width, Math.max(...xs)) - Math.max(wait.x, Math.min(...xs))
-    expect(covered / wait.width).toBeGreaterThan(share)
-    expect(covered / wait.width).toBeLessThan(share + 0.2)
+    expect(Math.max(0, covered) / wait.width).toBeCloseTo(share)
     const { at, outerFrame } = named(label).item
     const first = Math.min(at, outerFrame.sent)
     const labelsAt = (end: number) => ribbonsOf(layout, end).map(({ slot }) => slot.item.label)
@@ -96,4 +95,15 @@ test('the notes say that the bars of forced writes are not to scale', async () =
   expect(footnotesOf(sketch)).toContain(
     'Writes that take equally long may have bars of different lengths.',
   )
+})
+
+test('a chart has no cursor before its axis begins', async () => {
+  const cursorsIn = async (name: string) => {
+    const { runs } = (await slidesOf(libraryDocument('reply-implosion'))).find(
+      (each) => each.name === name,
+    )
+    const { shapes } = sceneOf(runs, undefined, { width: 870, height: 591 }).at(-1).sketch
+    return shapes.filter(({ d, stroke, weight }) => d && stroke === 'ink' && weight === 2).length
+  }
+  expect([await cursorsIn('short-delay'), await cursorsIn('taken')]).toEqual([0, 1])
 })

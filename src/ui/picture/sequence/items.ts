@@ -5,6 +5,7 @@ import type { Item } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
+import { drawOpenBar } from '../open-bar.ts'
 import { along, type Box, boxAround, centreOf, grown, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
@@ -139,6 +140,11 @@ function barOf({ grid, textSize, axis }: Layout, slot: Placed, right: number): B
   return { x: slot.x, y, width: Math.max(least, right - slot.x), height }
 }
 
+function drawBar(sketch: Sketch, { item, lit, ahead, isCarried }: Placed, bar: Box): void {
+  if (isCarried) drawOpenBar(sketch, bar, item.tone, ahead ? [] : lit, 8)
+  else sketch.chip(bar, '', item.tone, ahead ? [] : lit, 8)
+}
+
 function addTarget(sketch: Sketch, { model, prefix }: Moment, layout: Layout, each: Placed): void {
   const { item, source, group, box, rays, x } = each
   // A folded item stands for its latest repeat, and each arrow of a sheaf for itself.
@@ -225,8 +231,7 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
     const { item, lit, endXs, x, box } = slot
     const right = (item.end < prefix ? endXs[0] : undefined) ?? playhead
     const y = laneY(grid, item.node)
-    if (item.type === 'span')
-      sketch.chip(barOf(layout, slot, right), '', item.tone, slot.ahead ? [] : lit, 8)
+    if (item.type === 'span') drawBar(sketch, slot, barOf(layout, slot, right))
     else if (slot.write) sketch.chip(slot.write, '', item.tone, lit)
     else if (item.type === 'mark' && layout.axis)
       sketch.path(`M${x} ${y - 7}v14M${x} ${y}V${box ? centreOf(box)[1] : y}`, { stroke: 'ink-2' })

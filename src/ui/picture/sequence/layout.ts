@@ -31,7 +31,7 @@ import { arrangeLanes, laneName } from './lanes.ts'
 import { type Fit, fitRounds } from './rounds.ts'
 import { sandboxLayout } from './sandbox-layout.ts'
 import { AXIS_HEIGHT, spaceByTime, type TimeAxis } from './time-axis.ts'
-import { longWaits } from './timing.ts'
+import { longWaits, type Wait } from './timing.ts'
 import { chooseItems, openSpans } from './window.ts'
 
 export interface Layout extends Spacing {
@@ -164,6 +164,7 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
     waits: show.rounds ? [] : longWaits(model.trace, items, range),
     skips: between.some((item) => !before.includes(item)),
     until: range.prefix,
+    startTime: Math.min(range.from, ...earlier.map(({ at }) => model.trace.time(at))),
     endTime: show.rounds ? undefined : range.to,
     matchesOf: (item) => {
       if (!matches.has(item)) matches.set(item, highlights.ofItem(item, range.prefix))
@@ -172,21 +173,22 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
   }
 }
 
-/** A range that does not fit loses its minor waits, and is then folded. After that, its marks give way to its messages. */
+/** A range that does not fit loses its minor waits, and is then folded. After that, it keeps only its major waits, and then its marks give way. */
 function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
   return remembered(moment, size, ['fit', range], () => {
     const whole = selectionOf(moment, range)
     const { rounds } = moment.show
     if (rounds) return fitRounds(moment, rounds, whole, (items) => gridOf(moment, size, items))
     const grid = gridOf(moment, size, whole.items)
-    const waits = whole.waits?.filter(({ isMinor }) => !isMinor) ?? []
-    if (waits.length !== whole.waits?.length && whole.items.length <= MOST_ITEMS) {
+    const needed = whole.waits?.filter((wait) => !wait.isMinor || wait.isKept) ?? []
+    const major = needed.filter(({ isMinor, endTime }) => !isMinor && endTime === undefined)
+    if (needed.length !== whole.waits?.length && whole.items.length <= MOST_ITEMS) {
       const density = WITH_EVERY_WAIT.find((each) => fitsIn(whole, grid, each))
       if (density)
         return { selection: whole, grid, omitted: 0, density: filled(whole, grid, density) }
     }
     const keyOf = (item: Item): string => whole.matchesOf(item).join()
-    const fitted = (items: readonly Item[]): Fit | undefined => {
+    const fitted = (items: readonly Item[], waits: readonly Wait[]): Fit | undefined => {
       const omitted = whole.items.length - items.length
       for (const densities of [COMPRESSED, [FLOOR]])
         for (const fewest of [0, 4, 2]) {
@@ -201,7 +203,11 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
     }
     const isNeeded = (item: Item): boolean =>
       item.type !== 'mark' || item.tone === 'loss' || keyOf(item) !== ''
-    return fitted(whole.items) ?? fitted(whole.items.filter(isNeeded))
+    return (
+      (needed.length > major.length ? fitted(whole.items, needed) : undefined) ??
+      fitted(whole.items, major) ??
+      fitted(whole.items.filter(isNeeded), major)
+    )
   })
 }
 

@@ -1,5 +1,5 @@
 /** A message's label travels beside its arrowhead until the arrow has passed the label's own place. */
-import { type Box, boxAround, centreOf, clamp } from '../sketch.ts'
+import { type Box, boxAround, centreOf, clamp, type Point } from '../sketch.ts'
 import type { Ray } from './arrows.ts'
 
 /** From the tip to a label beside it. */
@@ -15,11 +15,16 @@ export function hasPassed({ line: [from, to], tip }: Ray, label: Box): boolean {
   return Math.round(flown) >= Math.floor(clamp(needed, 0, Math.abs(to[1] - from[1])))
 }
 
-/** Right of the tip, where nothing is drawn yet, and then left of it. Both stay between the two lanes. */
+/** Right of the tip, where nothing is drawn yet, then left of it, and then ahead of it. All stay between the two lanes. */
 export function placesAtTip({ line: [from, to], tip }: Ray, { width, height }: Box): Box[] {
   const down = Math.sign(to[1] - from[1])
   const margin = height / 2 + 2
   const y =
     from[1] + down * clamp(Math.abs(tip[1] - from[1]), margin, Math.abs(to[1] - from[1]) - margin)
-  return [1, -1].map((side) => boxAround([tip[0] + side * (width / 2 + GAP), y], width, height))
+  const beside = [1, -1].map((side): Point => [tip[0] + side * (width / 2 + GAP), y])
+  const ahead = tip[1] + down * (height / 2 + GAP)
+  const hasRoom = (to[1] - ahead) * down >= margin
+  return [...beside, ...(hasRoom ? [[tip[0], ahead] as const] : [])].map((centre) =>
+    boxAround(centre, width, height),
+  )
 }

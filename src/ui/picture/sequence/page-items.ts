@@ -67,6 +67,9 @@ export function pageItems(
   const page = { first: edge, prefix: until }
   return {
     items: drawn,
+    startTime: moment.model.trace.time(
+      drawn.find(({ type, at }) => type !== 'span' || at >= edge)?.at ?? edge,
+    ),
     waits: hasWaits ? waitsOnPage(moment.model.trace, drawn, page) : [],
     until,
     gaps: [],

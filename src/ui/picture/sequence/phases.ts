@@ -4,7 +4,7 @@ import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
-import type { Grid, Spacing } from './grid.ts'
+import type { Grid, Spacing, WaitBand } from './grid.ts'
 
 const MOST_PHASES = 24
 const GAP = 4
@@ -21,9 +21,10 @@ type Places = Pick<Spacing, 'ticks' | 'waits'>
  */
 export function xAmong({ ticks, waits }: Places, grid: Grid, record: number): number | undefined {
   const { timeOf } = grid
-  const wait = waits?.find(({ since, at }) => since < record && timeOf(record) < timeOf(at))
+  const endOf = ({ at, endTime }: WaitBand): number => endTime ?? timeOf(at)
+  const wait = waits?.find((each) => each.since < record && timeOf(record) < endOf(each))
   if (wait) {
-    const share = (timeOf(record) - timeOf(wait.since)) / (timeOf(wait.at) - timeOf(wait.since))
+    const share = (timeOf(record) - timeOf(wait.since)) / (endOf(wait) - timeOf(wait.since))
     return wait.x + share * (wait.width - GAP)
   }
   const passed = countWhile(ticks, ({ at }) => at < record)

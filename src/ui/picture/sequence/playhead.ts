@@ -23,6 +23,11 @@ export function playheadOf({ prefix, time }: Moment, layout: Layout): number {
   if (axis) return Math.min(xAtTime(axis, grid, time), grid.left + grid.width)
   const passed = countWhile(ticks, ({ at }) => at < prefix)
   const [last, next] = [ticks[passed - 1], ticks[passed]]
+  const wait = layout.waits?.find(({ since, endTime }) => endTime !== undefined && since < prefix)
+  if (wait?.endTime !== undefined) {
+    const since = grid.timeOf(wait.since)
+    return wait.x + clamp((time - since) / (wait.endTime - since), 0, 1) * wait.width
+  }
   if (last?.isClosing && !next) return last.x + SHORTEST_BAR
   if (!last || !next) return grid.left + (last ? width : 0) + CLEARANCE
   const [from, to] = [grid.timeOf(last.at), grid.timeOf(next.at)]

@@ -98,7 +98,7 @@ function barAtEdge(slot: Slot, left: number): Slot[] {
   const room = item.end === NONE ? Infinity : Math.max(left, ...endXs) - left
   if (slot.x < left && room < DENSITY.slant / 2) return []
   const label = box && room >= box.width ? { ...box, x: Math.max(left, box.x) } : undefined
-  return [{ ...slot, x: Math.max(left, slot.x), endXs, box: label }]
+  return [{ ...slot, x: Math.max(left, slot.x), isCarried: slot.x < left, endXs, box: label }]
 }
 
 /** Moves everything to the left, and leaves out what has passed the edge. An arrow keeps its start, and is clipped when it is drawn. */

@@ -6,7 +6,7 @@ import { Bands } from './bands.ts'
 import type { Grid, Slot, Spacing, Style } from './grid.ts'
 import type { Entry, Gap, Selection } from './groups.ts'
 import { reachOfPhases } from './phases.ts'
-import { simultaneousSends } from './timing.ts'
+import { farEdgeOf, simultaneousSends, type Wait } from './timing.ts'
 
 interface Happening {
   readonly at: number
@@ -17,11 +17,11 @@ interface Happening {
   place(bands: Bands): void
 }
 
-function happeningsOf(entry: Entry, until: number): Happening[] {
+function happeningsOf(entry: Entry, until: number, isCarried = false): Happening[] {
   const { type, at, end, arrivals } = entry.item
   const ends = type === 'span' ? (end < until ? [end] : []) : arrivals.map((each) => each.at)
   return [
-    { at, begins: entry, place: (bands) => bands.start(entry) },
+    { at, begins: entry, place: (bands) => (isCarried ? bands.carry(entry) : bands.start(entry)) },
     ...ends
       .map((each) => Math.max(at, each))
       .map(
@@ -37,6 +37,19 @@ function happeningsOf(entry: Entry, until: number): Happening[] {
         : [],
     ),
   ]
+}
+
+function ribbonEdgesOf(
+  entries: readonly Entry[],
+  until: number,
+  startTime: number,
+  grid: Grid,
+): Happening[] {
+  return entries.flatMap((entry) => {
+    const at = farEdgeOf(entry.item)
+    if (at === undefined || at >= until || grid.timeOf(at) < startTime) return []
+    return { at, isArrival: true, place: (bands) => bands.edgeOfRibbon(entry, at) }
+  })
 }
 
 function skipsOf(
@@ -86,17 +99,24 @@ function joinToPower(slots: readonly Slot[], { laneOf }: Grid): void {
 
 export function spaceByOrder(
   entries: readonly Entry[],
-  { until, gaps, waits = [], endTime }: Pick<Selection, 'until' | 'gaps' | 'waits' | 'endTime'>,
+  selection: Selection,
   grid: Grid,
   style: Style,
 ): Spacing {
+  const { until, gaps, waits = [], endTime } = selection
+  // The band of a wait gives the time since its beginning, which is therefore in the diagram.
+  const startTime = Math.min(
+    selection.startTime ?? 0,
+    ...waits.map(({ since }) => grid.timeOf(since)),
+  )
   const own = entries.flatMap((entry): Happening[] => {
-    const { power, at, end } = entry.item
+    const { type, power, at, end } = entry.item
     const isClosing = power === 'crash' && end >= until && grid.timeOf(at) === endTime
     return isClosing
       ? [{ at, place: (bands) => bands.closeWith(entry) }]
-      : happeningsOf(entry, until)
+      : happeningsOf(entry, until, type === 'span' && grid.timeOf(at) < startTime)
   })
+  if (!gaps) own.push(...ribbonEdgesOf(entries, until, startTime, grid))
   // An explanation numbers its events in order, so none of them begin together.
   const happenings = aligned(own, gaps ? [] : simultaneousSends(entries, grid))
   for (const cycle of new Set(entries.map(({ source }) => source.cycle))) {
@@ -112,7 +132,9 @@ export function spaceByOrder(
   const bands = new Bands(grid, style, gaps !== undefined)
   happenings.unshift(...skipsOf(entries, gaps ?? [], until, grid))
   // A wait that ends within a fold has no place.
-  for (const wait of waits.filter((each) => each.repeats || own.some(({ at }) => at === each.at)))
+  const hasPlace = (wait: Wait): boolean =>
+    !!wait.repeats || wait.endTime !== undefined || own.some(({ at }) => at === wait.at)
+  for (const wait of waits.filter(hasPlace))
     happenings.unshift({ at: wait.at - 0.5, place: (bands) => bands.wait(wait) })
   const rank = ({ isArrival }: Happening): number => (isArrival ? 0 : 1)
   happenings.sort((a, b) => byRecord(a, b) || rank(a) - rank(b))
@@ -121,6 +143,7 @@ export function spaceByOrder(
   const slots = [...bands.slots.values()]
   joinToPower(slots, grid)
   return {
+    startTime,
     slots,
     ticks,
     brackets,

@@ -98,7 +98,9 @@ function attempt(
     const isNumbered = entry.group.type === 'single' && trains.has(train) && label.startsWith(train)
     const text = (isNumbered && /^ (#?\d+)$/.exec(label.slice(train.length))?.[1]) || undefined
     if (train) trains.add(train)
-    return { ...entry, text, x: xOf(departureOf(trace, entry.item)), endXs: ends.map(xOf), takenXs }
+    const isCarried = type === 'span' && grid.timeOf(entry.item.at) < axis.from
+    const x = isCarried ? grid.left : xOf(departureOf(trace, entry.item))
+    return { ...entry, text, x, isCarried, endXs: ends.map(xOf), takenXs }
   })
   const rank = ({ item, group }: Slot): number =>
     (group.matches.length > 0 ? 0 : 2) + (item.type === 'message' ? 1 : 0)

@@ -21,6 +21,10 @@ export interface Wait {
   readonly text: string
   /** It is a small share of the time that is drawn, so a crowded diagram leaves it out. */
   readonly isMinor: boolean
+  /** It is as long as a timeout and comparable with a major wait, beside whose band it would seem to take no time. */
+  readonly isKept?: boolean
+  /** If it lasts until a range ends, the time of that end. No event follows it, and `at` is the range's prefix. */
+  readonly endTime?: number | undefined
   /** In a sandbox, a band may instead stand for events that repeat earlier ones. It then begins at `at`. */
   readonly repeats?: readonly Item[] | undefined
 }
@@ -29,6 +33,8 @@ export interface Wait {
 export const LONG = { ns: 20e6, transits: 10 }
 /** It also takes this share of all the time that is drawn, or is nearly as long as the usual timeout of 100 ms. */
 const NOTABLE = { share: 0.25, ns: 99e6 }
+/** A wait is comparable with one that is at most this many times as long. */
+const COMPARABLE = 2
 /** Replies, or the copies of a multicast, are simultaneous if they are at most this share of a transit time apart. */
 const SIMULTANEOUS = 0.05
 
@@ -51,10 +57,15 @@ function momentsOf({ type, at, end, node, arrivals }: Item): [at: number, lane: 
   return moments
 }
 
+/** When the first frame of a ribbon leaves, or when its last arrives. The arrow is the ribbon's other edge. */
+export const farEdgeOf = ({ at, outerFrame }: Item): number | undefined =>
+  outerFrame && (outerFrame.sent < at ? outerFrame.sent : outerFrame.at)
+
+/** With the time `to`, the wait from the last event to the end of the range counts too. */
 export function longWaits(
   trace: Trace,
   items: readonly Item[],
-  range: Pick<Range, 'first' | 'prefix'>,
+  range: Pick<Range, 'first' | 'prefix'> & Partial<Pick<Range, 'to'>>,
 ): Wait[] {
   const time = (record: number): number => trace.time(record)
   const transits = items
@@ -66,17 +77,24 @@ export function longWaits(
       type !== 'span' || at >= range.first || (power && end < range.prefix),
   )
   const typical = transits[transits.length >> 1] ?? 0
-  if (!first) return []
+  const start = first?.at ?? range.first
   const records = items
     .flatMap((item) => momentsOf(item).map(([at]) => at))
-    .filter((at) => first.at <= at && at < range.prefix)
+    .filter((at) => start <= at)
+    .concat(
+      items
+        .flatMap((item) => farEdgeOf(item) ?? [])
+        .filter((at) => at >= Math.min(start, range.first)),
+    )
+    .filter((at) => at < range.prefix)
     .sort((a, b) => a - b)
-  const total = time(records.at(-1) ?? first.at) - time(first.at)
+  const total = records.length > 0 ? time(records.at(-1) ?? start) - time(start) : 0
   const major = NOTABLE.share * total
-  const least = Math.max(LONG.ns, LONG.transits * typical, Math.min(major, NOTABLE.ns))
-  return records.flatMap((at, i) => {
-    const since = records[i - 1] ?? at
-    const duration = time(at) - time(since)
+  const least = Math.max(LONG.ns, LONG.transits * typical)
+  const pauses = records.flatMap((since, i) => {
+    const at = records[i + 1] ?? range.prefix
+    const endTime = at === range.prefix ? (range.to ?? time(since)) : undefined
+    const duration = (endTime ?? time(at)) - time(since)
     // A bar of work, such as a disk write, already shows where its own time goes.
     const isWork = (bar: Item): boolean =>
       bar.type === 'span' &&
@@ -85,8 +103,17 @@ export function longWaits(
       at <= bar.end &&
       bar.end !== NONE &&
       time(bar.end) - time(bar.at) <= 2 * duration
-    if (duration < least || items.some(isWork)) return []
-    return { since, at, text: shortTime(duration), isMinor: duration < major }
+    // A ribbon's last frame has no departure of its own in the picture, so a band before its arrival would seem to be its flight.
+    const endsRibbon = (item: Item): boolean => item.at < at && farEdgeOf(item) === at
+    const isShown = duration >= least && !items.some(isWork) && !items.some(endsRibbon)
+    return isShown ? { since, at, endTime, duration } : []
+  })
+  const shortest = Math.min(...pauses.map(({ duration }) => duration).filter((ns) => ns >= major))
+  return pauses.flatMap(({ duration, ...pause }) => {
+    const isMinor = duration < major
+    const [isComparable, isNotable] = [COMPARABLE * duration >= shortest, duration >= NOTABLE.ns]
+    if (!isComparable && !isNotable) return []
+    return { ...pause, text: shortTime(duration), isMinor, isKept: isComparable && isNotable }
   })
 }
 
@@ -100,9 +127,11 @@ export function waitsOnPage(
     const last = repeats[countWhile(repeats, (each) => each.at < range.prefix) - 1]
     return last ? { at, last } : []
   })
-  const drawn = [...items, ...folds.map(({ last }) => last)].map((item) =>
-    item.at < range.first ? { ...item, at: range.first } : item,
-  )
+  // A history has no room for the far edges of its ribbons, so no wait ends at one.
+  const drawn = [...items, ...folds.map(({ last }) => last)].map(({ outerFrame: _, ...item }) => ({
+    ...item,
+    at: Math.max(item.at, range.first),
+  }))
   return longWaits(trace, drawn, range).filter(
     ({ since, at, isMinor }) =>
       !isMinor && !folds.some((fold) => fold.at <= since && at <= fold.last.at),

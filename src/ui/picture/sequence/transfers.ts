@@ -11,13 +11,15 @@ const OPACITY = 0.22
 
 /** The x at which the outer frame leaves, and at which it arrives. By order, it has the slant of the arrow. */
 function outerEdgeOf(layout: Layout, { item, x, endXs }: Slot): Point | undefined {
-  const { axis, grid, width } = layout
+  const { axis, grid, width, ticks } = layout
   if (!item.outerFrame) return undefined
   const { sent, at } = item.outerFrame
   const xOf = (record: number): number =>
     axis
       ? xAtTime(axis, grid, grid.timeOf(record))
-      : (xAmong(layout, grid, record) ?? grid.left + width)
+      : (ticks.find((tick) => tick.at === record)?.x ??
+        xAmong(layout, grid, record) ??
+        grid.left + width)
   if (axis) return [xOf(sent), xOf(at)]
   const end = endXs[0] ?? x
   const shift = sent < item.at ? Math.min(0, xOf(sent) - x) : Math.max(0, xOf(at) - end)

@@ -41,10 +41,15 @@ function nameRepeats(sketch: Sketch, band: WaitBand, y: number, prefix: number):
   sketch.targets.push({ type: 'fold', entity: bandName(band.at), label, description, box })
 }
 
-/** A wait appears when it has ended. Returns a function that writes the durations, once the arrows are drawn. */
-export function drawWaits(sketch: Sketch, { model, prefix }: Moment, layout: Layout): () => void {
+/** A wait appears when it has ended. */
+export const endedWaits = ({ waits = [] }: Layout, { prefix, time }: Moment): WaitBand[] =>
+  waits.filter(({ at, endTime }) => (endTime === undefined ? at < prefix : endTime <= time))
+
+/** Returns a function that writes the durations, once the arrows are drawn. */
+export function drawWaits(sketch: Sketch, moment: Moment, layout: Layout): () => void {
+  const { model, prefix } = moment
   const { grid, slots, textSize } = layout
-  const waits = layout.waits?.filter(({ at }) => at < prefix) ?? []
+  const waits = endedWaits(layout, moment)
   const [top, bottom] = [grid.y(0) - OVERHANG, grid.y(2 * grid.all.length - 2) + OVERHANG]
   // A band slides with the events, under a number that no record has.
   const ofBand = ({ at, x }: WaitBand, draw: () => void): void =>

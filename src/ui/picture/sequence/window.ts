@@ -45,6 +45,17 @@ function causesOf(item: Item | undefined, recent: readonly Item[], depth = CAUSE
   return cause ? [cause, ...causesOf(cause, recent, depth - 1)] : []
 }
 
+/** A window begins after the last item that is left out before its first event, but not after a bar of its step. */
+function startTimeOf({ model, step }: Moment, items: readonly Item[]): number {
+  const { all } = model.items
+  const isEvent = ({ type, at }: Item): boolean => type !== 'span' || at >= (step?.from ?? NONE)
+  const event = items.find(isEvent) ?? items.at(-1)
+  if (!event) return 0
+  let first = countWhile(all, ({ at }) => at < event.at)
+  while (items.includes(all[first - 1] as Item)) first--
+  return model.trace.time((all[first] ?? event).at)
+}
+
 class Choice {
   items: readonly Item[] = []
   private readonly moment: Moment
@@ -58,7 +69,9 @@ class Choice {
   }
 
   selection(items = this.items): Selection {
-    return { items, until: this.until, matchesOf: (item) => matchesOf(this.moment, item) }
+    const { moment, until } = this
+    const startTime = startTimeOf(moment, items)
+    return { items, until, startTime, matchesOf: (item) => matchesOf(moment, item) }
   }
 
   private extended(more: readonly Item[], isWhole = true): Item[] {

@@ -13,6 +13,8 @@ export const LINE = 22
 const CELL = 29
 const LARGE_CELL = 42
 const GAP = 3
+/** The count of free places takes the room of this many cells. */
+const FREE_COUNT_CELLS = 2
 /** The height of a row of processes. A machine has one for the members of a group, and one for the others. */
 export const PROCESS_ROW = 56
 
@@ -106,10 +108,7 @@ function drawCell({ sketch, thing }: Drawing, box: Box, value: Value | undefined
 }
 
 /** If there are more values than cells, the first cell counts the earlier ones. */
-function cellsOf({
-  thing: { room = 1 },
-  state: { values, total },
-}: Drawing): (Value | undefined)[] {
+function cellsOf({ values, total }: State, room: number): (Value | undefined)[] {
   const isWhole = total <= Math.min(room, values.length)
   const kept = isWhole ? values : values.slice(-Math.max(1, room - 1))
   const counter: Value = { text: `+${total - kept.length}`, tone: 'muted', matches: [] }
@@ -117,18 +116,36 @@ function cellsOf({
   return Array.from({ length: room }, (_, i) => cells[i])
 }
 
+/** No cell stands for a place that the machine lacks, and the free places that have no cell are counted at the end. */
 function drawCells(drawing: Drawing): void {
+  const { sketch, thing, state } = drawing
   const { x, y, width, height } = afterLabel(drawing)
-  const cells = cellsOf(drawing)
-  const pitch = (width + GAP) / cells.length
-  for (const [i, value] of cells.entries())
-    drawCell(drawing, { x: x + i * pitch, y: y + 2, width: pitch - GAP, height: height - 4 }, value)
+  const { total, capacity = thing.room ?? 1 } = state
+  const room = Math.min(thing.room ?? 1, capacity)
+  const hasMore = capacity > Math.max(room, total) && room > FREE_COUNT_CELLS
+  const cells = cellsOf(state, hasMore ? room - FREE_COUNT_CELLS : room)
+  const pitch = (width + GAP) / room
+  const boxAt = (i: number, count = 1): Box => ({
+    x: x + i * pitch,
+    y: y + 2,
+    width: count * pitch - GAP,
+    height: height - 4,
+  })
+  for (const [i, value] of cells.entries()) drawCell(drawing, boxAt(i), value)
+  if (!hasMore) return
+  const rest = boxAt(cells.length, FREE_COUNT_CELLS)
+  sketch.text(centreOf(rest), `+${capacity - Math.max(total, cells.length)} free`, {
+    size: TYPE,
+    anchor: 'middle',
+    room: rest.width,
+    ink: quietInk(drawing),
+  })
 }
 
 function drawList(drawing: Drawing): void {
   const {
     sketch,
-    thing: { label = '', large },
+    thing: { label = '', large, room = 1 },
     box,
   } = drawing
   sketch.text([centreOf(box)[0], box.y + LINE / 2], label, {
@@ -138,7 +155,7 @@ function drawList(drawing: Drawing): void {
     room: box.width,
   })
   const top = box.y + (label ? LINE : 0) + 2
-  for (const [i, value] of cellsOf(drawing).entries())
+  for (const [i, value] of cellsOf(drawing.state, room).entries())
     drawCell(
       drawing,
       { ...box, y: top + i * cellHeight(large), height: cellHeight(large) - 4 },

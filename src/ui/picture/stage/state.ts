@@ -22,6 +22,8 @@ export interface State {
   /** The last few of `total`. */
   readonly values: readonly Value[]
   readonly total: number
+  /** How many values there can be, if the machine sets a limit. */
+  readonly capacity?: number | undefined
   /** How much of a timer or a task has passed, from 0 to 1. */
   readonly part?: number | undefined
 }
@@ -67,9 +69,9 @@ export function stateOf(
   const row = rowOf(node, name)
   if (row) {
     const state = latest(row.history, prefix)
-    return (
-      state && { values: state.chips.map(asValue), total: state.total, part: partOf(state, time) }
-    )
+    if (!state) return undefined
+    const { chips, total } = state
+    return { values: chips.map(asValue), total, capacity: row.capacity, part: partOf(state, time) }
   }
   if (name === 'status' || name === 'role') {
     const status = name === 'role' ? latest(node.roles, prefix) : view.status

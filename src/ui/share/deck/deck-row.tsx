@@ -1,5 +1,5 @@
 /** The buttons of Share that export a PowerPoint deck, and the progress of that export. */
-import { type ReactElement, useRef, useState } from 'react'
+import { type ReactElement, useEffect, useRef, useState } from 'react'
 import { Button } from '../../controls/button.tsx'
 import { showsMap } from '../../store/changes/what-if.ts'
 import { useAppStore } from '../../store/context.ts'
@@ -19,6 +19,10 @@ export function DeckRow({ page, tasks }: Props): ReactElement {
   const [hasCases, setCases] = useState(() => showsMap(getState()))
   const pressed = useRef<HTMLElement>(null)
   const bar = useRef<HTMLDivElement>(null)
+  const isExporting = progress !== null
+  useEffect(() => {
+    if (isExporting) bar.current?.scrollIntoView({ block: 'nearest' })
+  }, [isExporting])
   const end = (): void => {
     // Cancel is about to disappear, and must not take the focus with it.
     if (bar.current?.contains(document.activeElement)) pressed.current?.focus()

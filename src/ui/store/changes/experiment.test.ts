@@ -128,7 +128,7 @@ test('a fault plays through every step, slowly enough to read, and stops at the 
   expect(isAtResult(state())).toBe(true)
 })
 
-test('a presentation waits at the change, and the remote only pages through the experiment', async () => {
+test('a presentation waits at the change, and one press too many does not leave the experiment', async () => {
   store.setState({ presenting: true })
   await act(() => crash('P2'))
   const { steps } = explanationHere(state())
@@ -144,7 +144,7 @@ test('a presentation waits at the change, and the remote only pages through the 
   const { inputs } = state()
   await press(-1)
   expect([experimentStep(state()), state().inputs]).toEqual([steps[0], inputs])
-  for (const _ of [...steps, 'one too many']) await press()
+  for (const _ of [...steps.slice(1), 'one too many']) await press()
   expect([experimentStep(state()), state().inputs]).toEqual([steps.at(-1), inputs])
 })
 

@@ -8,6 +8,8 @@ export interface Turn {
   readonly direction: 1 | -1
   /** A direct turn comes from a program that counts its turns, so it may leave the user's changes. */
   readonly isDirect: boolean
+  /** When it was pressed, the screen said that this turn returns to the lesson. */
+  readonly isConfirmed?: boolean
 }
 
 /** A fault or an operation that the user has just added. */

@@ -22,6 +22,7 @@ import { returnToPage } from '../story/step-runs.ts'
 import type { Behaviour, Turn } from './behaviour.ts'
 import { type Bookmark, lastBookmark } from './bookmark.ts'
 import { changeRun } from './change-run.ts'
+import { reachEdge } from './edge.ts'
 import { returnTo } from './go.ts'
 import { leavePage } from './left-pages.ts'
 import { experimentHere, STORY } from './mode.ts'
@@ -98,12 +99,6 @@ export function holdsKeys(state: Store, { direction, isDirect }: Turn): boolean 
   return !isDirect && (direction < 0 || !isLectured)
 }
 
-export function announceEdge(store: StoreApi<Store>, direction: 1 | -1): void {
-  store.setState({
-    announcement: direction > 0 ? 'The end of your experiment.' : 'There is no earlier step.',
-  })
-}
-
 export const EXPERIMENT: Behaviour = {
   turn(store, turn) {
     const state = store.getState()
@@ -111,7 +106,7 @@ export const EXPERIMENT: Behaviour = {
     if (!isChangedHere(state)) return offeringReturn(store, () => STEPS.turn(store, turn))
     showText(store)
     if (pageExperiment(store, turn.direction)) return
-    if (holdsKeys(state, turn)) announceEdge(store, turn.direction)
+    if (holdsKeys(state, turn)) reachEdge(store, turn)
     else if (turn.direction > 0) leavePage(store, state.resume)
     else state.undo()
   },

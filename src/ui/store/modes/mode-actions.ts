@@ -10,11 +10,13 @@ import { typeAtCursor } from '../changes/typing.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
 import { hasClock, isPaused, setPaused } from '../playback/sandbox-clock.ts'
 import { whenReady } from '../runs/when-ready.ts'
+import { codeCoversPage } from '../scenario.ts'
 import { questionHere } from '../story/questions.ts'
 import { leaveAnswer, showAnswer } from './answer.ts'
 import type { Turn } from './behaviour.ts'
 import { behaviourOf } from './behaviours.ts'
 import { changeRun } from './change-run.ts'
+import { offersToLeave } from './edge.ts'
 import { LEFT_EXPERIMENT } from './experiment.ts'
 import { returnToLeftPage } from './left-pages.ts'
 import { closeMap, watchChoice } from './map.ts'
@@ -30,7 +32,8 @@ type ModeActions = Pick<AppActions, 'storyStep' | 'play' | 'undo' | 'resume' | '
 export function modeActions(store: StoreApi<Store>): ModeActions {
   const get = store.getState
   return {
-    storyStep: (direction, isDirect = false) => turnPage(store, { direction, isDirect }),
+    storyStep: (direction, isDirect = false) =>
+      turnPage(store, { direction, isDirect, isConfirmed: offersToLeave(get(), direction) }),
     play: (on = hasClock(get()) ? isPaused(get()) : !get().playing) =>
       on ? behaviourOf(get()).play(store) : pause(store),
     undo: () => behaviourOf(get()).undo(store),
@@ -77,6 +80,8 @@ function turnPage(store: StoreApi<Store>, turn: Turn): void {
   if (enlargement) enlarge(null)
   // A slide remote cannot reach Dismiss. A notice stays if it alone offers an action.
   if (run && notice && (!notice.action || notice.sentence === LEFT_EXPERIMENT)) notify(null)
+  // The class must not miss a caption or a question, so this press only brings the text back.
+  if (!turn.isDirect && codeCoversPage(store.getState())) return store.setState({ code: false })
   if (turn.direction > 0 && !turn.isDirect && skipMotion(store)) return
   // A press that waits for a run belongs to the mode in which its turn comes.
   whenReady(store, () => {

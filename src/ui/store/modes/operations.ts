@@ -21,7 +21,8 @@ import { mainInputs } from '../story/step-runs.ts'
 import { pageHere } from '../story/steps.ts'
 import type { Behaviour, Turn } from './behaviour.ts'
 import { changeRun } from './change-run.ts'
-import { announceEdge, holdsKeys, resumeStory } from './experiment.ts'
+import { reachEdge } from './edge.ts'
+import { holdsKeys, resumeStory } from './experiment.ts'
 import { returnTo } from './go.ts'
 import { leavePage } from './left-pages.ts'
 import { newExperiment, operationsMode } from './mode.ts'
@@ -80,10 +81,12 @@ export function leavesEmptySandbox(store: StoreApi<Store>, { direction, isDirect
 }
 
 /** Goes back to the user's previous action, or to the beginning. */
-function goBack(store: StoreApi<Store>): void {
+function goBack(store: StoreApi<Store>, turn: Turn): void {
   const state = store.getState()
   const earlier = state.inputs?.interventions.findLast(({ time }) => time < state.cursor.time)
-  jump(store, { time: earlier?.time ?? clockOf(state)?.readyNs ?? 0, ordinal: -1 })
+  const time = earlier?.time ?? clockOf(state)?.readyNs ?? 0
+  jump(store, { time, ordinal: -1 })
+  if (time >= state.cursor.time) reachEdge(store, turn)
 }
 
 /** Undo returns to the instant of the action, and leaves the clock running or paused. */
@@ -102,11 +105,11 @@ export const OPERATIONS: Behaviour = {
     const state = store.getState()
     if (leavesEmptySandbox(store, turn)) return
     showText(store)
-    if (turn.direction < 0) return turn.isDirect ? state.undo() : goBack(store)
+    if (turn.direction < 0) return turn.isDirect ? state.undo() : goBack(store, turn)
     const isSettled = state.cursor.time >= (clockOf(state)?.settledNs ?? 0) || !canAdvance(state)
     if (isSettled && !holdsKeys(state, turn)) leavePage(store, state.resume)
     else if (canAdvance(state)) skipToResult(store)
-    else announceEdge(store, 1)
+    else reachEdge(store, turn)
   },
   isAtEdge: (state, turn) =>
     holdsKeys(state, turn) &&

@@ -16,13 +16,14 @@ import {
   showResult,
 } from '../playback/experiment-playback.ts'
 import { endOf, finishApproach, jump } from '../playback/lesson-playback.ts'
-import { playLive, skipAhead } from '../playback/session-clock.ts'
+import { canSkip, playLive, skipAhead } from '../playback/session-clock.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { returnToPage } from '../story/step-runs.ts'
 import type { Behaviour } from './behaviour.ts'
 import { type Bookmark, lastBookmark } from './bookmark.ts'
 import { changeRun, undoBookmark } from './change-run.ts'
-import { announceEdge, EXPERIMENT } from './experiment.ts'
+import { reachEdge } from './edge.ts'
+import { EXPERIMENT } from './experiment.ts'
 import { go, returnTo } from './go.ts'
 import { experimentHere, placeOf } from './mode.ts'
 import { isEmptySandbox, isOpeningLine, leavesEmptySandbox, removeLastEntry } from './operations.ts'
@@ -158,14 +159,15 @@ export function undoInSession(store: StoreApi<Store>): void {
 
 export const SHELL: Behaviour = {
   // A press on a slide remote must not discard a typed session, so Next only skips ahead.
-  turn(store, { direction, isDirect }) {
+  turn(store, turn) {
+    const { direction, isDirect } = turn
     const state = store.getState()
     showText(store)
-    if (leavesEmptySandbox(store, { direction, isDirect }) || pageExperiment(store, direction))
-      return
-    if (direction < 0) return isDirect ? state.undo() : announceEdge(store, direction)
+    if (leavesEmptySandbox(store, turn) || pageExperiment(store, direction)) return
+    if (direction < 0) return isDirect ? state.undo() : reachEdge(store, turn)
     if (state.approach) finishApproach(store)
-    else if (!experimentHere(state)) skipAhead(store)
+    else if (!experimentHere(state) && canSkip(state)) skipAhead(store)
+    else reachEdge(store, turn)
   },
   isAtEdge: (state, { direction, isDirect }) =>
     direction > 0

@@ -1,5 +1,5 @@
 /**
- * How far the user has zoomed the page in this tab. A picture that always fitted its box would undo that zoom.
+ * How far the user has zoomed the page. A picture that always fitted its box would undo that zoom.
  * No browser reports it, but it changes the pixel ratio while the window keeps its width in device pixels.
  */
 import { recallZoom, rememberZoom, type Zoomed } from '../memory.ts'
@@ -10,7 +10,9 @@ const TOLERANCE = 0.02
 /** Moving to another screen changes the ratio too, but the window then keeps its width in CSS px. */
 export function zoomAfter(before: Zoomed, ratio: number, width: number): Zoomed {
   const isZoom = Math.abs((width * ratio) / (before.width * before.ratio) - 1) < TOLERANCE
-  return { zoom: isZoom ? (before.zoom * ratio) / before.ratio : before.zoom, ratio, width }
+  const zoom = isZoom ? (before.zoom * ratio) / before.ratio : before.zoom
+  // No screen has a ratio below 1, so a greater zoom has been reset while the site was closed.
+  return { zoom: Math.min(zoom, ratio), ratio, width }
 }
 
 let last: Zoomed | undefined

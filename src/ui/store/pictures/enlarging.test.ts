@@ -24,4 +24,5 @@ test('the browser’s zoom is told apart from another screen and from another wi
   expect(zoomAfter(zoomed, 2, 700).zoom).toBe(2)
   expect(zoomAfter(zoomed, 1, 1920).zoom).toBe(1)
   expect(zoomAfter(start, 2, 1920).zoom).toBe(1)
+  expect(zoomAfter(zoomed, 1, 1280).zoom).toBe(1)
 })

@@ -28,7 +28,6 @@ const STORED_REPLY = {
 }
 const BEGUN = { kind: 'benchmarkPhase' }
 /** Just after the last AFS-2 workstation has finished. */
-const DECIDED = { ms: 157_400 }
 
 export const lesson: Lesson = {
   runs: [
@@ -76,11 +75,11 @@ export const lesson: Lesson = {
       from: { ms: 13_900 },
       at: read(3),
       show: SHARERS,
-      text: 'The editor E closes the file, which stores version 1. S breaks R’s callback, which means that it notifies R, before it replies to E. R’s next open therefore fetches the new version. Unless a break is lost, an open sees the last closed version: **close-to-open consistency**.',
+      text: 'E edits the file. When it closes the file, it sends version 1 in a Store. Before S replies, it **breaks** the callback by notifying R. R’s next open therefore fetches the new version. Unless a break is lost, an open sees the last closed version: **close-to-open consistency**.',
       note: 'This is weaker than sharing a file on one machine, where a read sees the latest write at once. In AFS, other workstations see nothing of E’s writes until E closes the file, and a program that already has it open keeps the old version. If two workstations write the file at the same time, the last to close it replaces the other’s work. AFS’s behaviour is called **session semantics**.',
       highlight: ['BreakCallback', 'read v1'],
       ties: [
-        { sentence: 'S breaks', at: { kind: 'callbackBroken' }, highlight: ['S: Callbacks'] },
+        { sentence: 'Before S', at: { kind: 'callbackBroken' }, highlight: ['S: Callbacks'] },
         { sentence: 'R’s next', at: read(3), highlight: ['R: Version'] },
       ],
       keywords: { 'version 1': 'version 1', breaks: 'BreakCallback' },
@@ -91,7 +90,7 @@ export const lesson: Lesson = {
       from: { ms: 21_000 },
       at: { ms: 23_000 },
       show: { ...SHARERS, messages: ['Store', 'BreakCallback', 'Fetch', '*read v*'] },
-      text: 'E stores version 2 while a partition cuts R off. S will soon reply to E anyway, and retry the break every ten seconds.',
+      text: 'E stores version 2 while a partition cuts R off. The break does not arrive, but S will soon reply to E anyway.',
       note: 'S had to choose between making E wait until the partition healed and letting R read old data. It keeps the file available for writing, and gives up consistency for a while. An NFS client would have asked the server at this open, so it would have got no answer instead of a stale one.',
       keywords: { 'version 2': 'version 2' },
       ask: 'partition',
@@ -105,7 +104,7 @@ export const lesson: Lesson = {
       figure: 'calls',
       show: { cards: false },
       compare: { run: 'afs', from: DONE, at: DONE, highlight: ['Validate'] },
-      text: 'In the **Andrew benchmark**, a workstation copies, reads and compiles a source tree. Under NFS it calls the server {metric:serverCalls@nfs} times, and {metric:validationPercent@nfs} of those calls only validate. Under AFS-2 it makes {metric:serverCalls@afs} calls.',
+      text: 'In the **Andrew benchmark**, a workstation copies, reads and compiles a source tree. Under NFS it calls the server {metric:serverCalls@nfs} times, and over half of those calls only validate.\n\nUnder AFS-2 it makes {metric:serverCalls@afs} calls.',
       highlight: ['Validate'],
       suggestions: [{ label: 'Run AFS-1, which has no callbacks', set: { design: 'afs-1' } }],
     }),
@@ -116,7 +115,7 @@ export const lesson: Lesson = {
       figure: 'server-time',
       show: { cards: false },
       compare: { run: 'afs', from: BEGUN, at: DONE, highlight: ['Server busy'] },
-      text: 'With one workstation, NFS finishes first, because an AFS-2 client does more of the work itself, outside the kernel. But here the NFS client keeps the server busy for twice as long.',
+      text: 'With one workstation, NFS finishes first, because an AFS-2 client does more of the work itself, outside the kernel. An AFS-2 call also costs the server more. But AFS-2 makes so few calls that NFS keeps the server busy for twice as long.',
       highlight: ['Server busy'],
       suggestions: [FASTER],
     }),
@@ -127,7 +126,7 @@ export const lesson: Lesson = {
       show: { cards: false },
       compare: { place: 'right', run: 'afs-ten', from: BEGUN, at: UNDER_WAY },
       text: 'One workstation needed 45 s under NFS, of which the server worked for 8 s. Under AFS-2 it needed 54 s, of which the server worked for 4 s.',
-      note: 'Each new workstation brings its own processor, but they all share the server’s. If one client needs D seconds of the server’s time, N clients that start together cannot all finish in less than N × D seconds. For ten clients that is 80 s under NFS, and 40 s under AFS-2. The design that scales better is the one with the smaller D, even if it is slower for one client.',
+      note: 'Each new workstation brings its own processor, but they all share the server’s. If one client needs D seconds of the server’s time, N clients that start together cannot all finish in less than N × D seconds. For ten clients that is about 80 s under NFS, and 37 s under AFS-2. The design that scales better is the one with the smaller D, even if it is slower for one client.',
       ask: 'nfs',
       suggestions: [FASTER],
     }),
@@ -138,19 +137,19 @@ export const lesson: Lesson = {
       at: DONE,
       figures: ['plot:scaling'],
       show: { cards: false },
-      text: 'The plot shows the mean time that a workstation needs for the benchmark.\n\nNFS is faster for a few workstations, but each adds twice as much load to its server. From about four workstations on, AFS-2 is ahead.',
+      text: 'The plot shows the mean time that a workstation needs for the benchmark.\n\nNFS is faster for a few workstations, but an NFS client loads the server twice as much as an AFS-2 client. From about four workstations on, AFS-2 is ahead.',
     }),
   ],
   predictions: [
     {
       id: 'partition',
-      question:
-        'R opens the file once during the partition, and again 15 s after it heals. Which reads are stale?',
+      question: 'What happens when R opens the file during the partition?',
       run: 'partition',
       reveal: {
-        from: { ms: 29_900 },
+        historyFrom: { ms: 21_000 },
+        from: { ms: 23_000 },
         to: read(5),
-        show: { ...SHARERS, messages: ['BreakCallback', 'Fetch', '*read v*', '* heals'] },
+        show: { ...SHARERS, messages: ['Store', 'BreakCallback', 'Fetch', '*read v*', '* heals'] },
         highlight: ['stale read*', 'read v2'],
         ties: [
           { sentence: 'R still', at: read(4) },
@@ -159,50 +158,45 @@ export const lesson: Lesson = {
       },
       metric: 'staleReads',
       choices: [
-        answer('Only the first read', '=', 1),
+        answer('R reads the old version', '>', 0),
         answer(
-          'Both of the reads',
-          '>',
-          1,
-          'S has not given up: it retries the break every ten seconds, so one arrives before the second open.',
-        ),
-        answer(
-          'Neither of the reads',
+          'The open fails with an error',
           '=',
           0,
           'R does not notice the partition, because with a callback it sends nothing when it opens the file.',
         ),
       ],
       because:
-        'R still trusts its copy, although S has replied to E. After the partition heals, a retried break arrives, and R fetches version 2.',
+        'R still trusts its copy, although S has replied to E: the read is stale. After the partition heals, S repeats the break, and R fetches version 2.',
     },
     {
       id: 'nfs',
-      question: 'Ten workstations have started together. Which design finishes first?',
+      question: 'Ten workstations have started together. How long does each need under NFS?',
       run: 'nfs-ten',
       reveal: {
         from: UNDER_WAY,
-        to: DECIDED,
+        to: DONE,
         compare: { place: 'right', run: 'afs-ten', from: UNDER_WAY, at: DONE },
       },
-      metric: 'afsRatio',
+      metric: 'benchmarkSeconds',
+      unit: 's',
       choices: [
         answer(
-          'NFS is clearly ahead',
+          'About as long as one alone',
           '<',
-          0.92,
-          'Its lead came from less work at the client, but ten clients need 80 s of work from the one NFS server.',
+          60,
+          'Each has its own processor, but together they need 80 s of work from the one server.',
         ),
-        answerBetween(
-          'They finish about together',
-          0.92,
-          1.08,
-          'The NFS server needs 80 s for ten clients, while the AFS-2 server needs only 40 s, so its clients spend less time in its queue.',
+        answerBetween('About twice as long', 60, 200),
+        answer(
+          'About ten times as long',
+          '>',
+          200,
+          'Only the server’s 8 s must be done in turn, and the workstations do their own work in parallel.',
         ),
-        answer('AFS-2 is clearly ahead', '>', 1.08),
       ],
       because:
-        'The workstations work in parallel, but the server’s work adds up: ten times 8 s under NFS. All the AFS-2 workstations finish first.',
+        'The workstations work in parallel, but the server’s work adds up: ten times 8 s. NFS needs {metric:benchmarkSeconds} on average.\n\nThe AFS-2 clients wait less, and need {metric:benchmarkSeconds@afs-ten}.',
     },
   ],
   invariants: ['close-to-open', 'whole-contents'],

@@ -95,7 +95,7 @@ export const lesson: Lesson = {
       at: { ms: 685.3 },
       formerlyAt: [{ kind: 'homeUpdated' }],
       show: UPDATES,
-      text: 'The object has three pages again, and is unlocked. A takes a write lock, to add 1 to a counter in page 0. B wants to add 10, but the object is IN USE. A sends the changed page back in a PAGE OUT, and C raises the version to v2.',
+      text: 'The object has three pages again, B has mapped it too, and nobody holds a lock. A takes a write lock, to add 1 to a counter in page 0. B wants to add 10, but the object is IN USE. A sends the changed page back in a PAGE OUT, and C raises the version to v2.',
       ties: [
         { sentence: 'B wants', at: { ms: 622.9 }, highlight: ['Locks'] },
         { sentence: 'A sends', at: { kind: 'homeUpdated' }, highlight: ['C: Object'] },
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
       from: { ms: 685.3 },
       at: { ms: 940 },
       show: UPDATES,
-      text: 'A releases its lock. B retries and gets it. Its page fault fetches v2 of the page. B adds 10 and writes v3. Nobody tells A, whose resident page still says 1.',
+      text: 'A releases its lock. B retries and gets it. Its page fault fetches page 0 of v2. B adds 10 and writes v3. Nobody tells A, whose copy of page 0 still says 1.',
       ties: [
         {
           sentence: 'B retries',
@@ -132,7 +132,7 @@ export const lesson: Lesson = {
       from: { kind: 'mappingOpened', nth: -1 },
       at: { kind: 'mappedLoad', nth: -1 },
       show: LANES,
-      text: 'A locks the object again. The GRANT says v3, so A discards all its pages of the object. Its next load faults, and fetches the new counter.',
+      text: 'A locks the object again. The GRANT says v3. The version number covers the whole object, so A discards all three pages. Its next load faults, and fetches the new counter.',
       note: 'Why does C not tell A as soon as the object changes? It would have to remember every node that has a copy, and reach them all. Checking at lock time needs no such list and no extra message, because the version travels in the GRANT. While A holds the lock, nobody else can write, so its pages stay current. A program that reads without a lock has no such guarantee.',
       ties: [
         { sentence: 'The GRANT', at: { ms: 1191.75 }, highlight: ['discard stale'] },

@@ -106,7 +106,7 @@ export const lesson: Lesson = {
       historyFrom: { kind: 'numbered' },
       from: { ms: 23.4 },
       at: ROUND,
-      show: REPAIR,
+      show: only(...REPAIR.messages, 'R4: deliver *'),
       text: 'R1 keeps the messages that it has numbered. It resends #1 and everything after it. R4 delivers #1, and then the #2 that it has held back. It ignores the second copy of #2.',
       note: 'Losses are rare on a local network, so it is cheaper to report the few missing messages than to acknowledge all the others.\n\nThis has two costs. The sequencer must keep a message in its history buffer until it learns that every member has it. And the loss of the latest message leaves no gap, so the sequencer has to check on the members when the group falls silent.',
       ties: [
@@ -160,7 +160,7 @@ export const lesson: Lesson = {
       at: LAST_DELIVERY,
       text: 'R3 takes over again, and this time it has C1. Every survivor delivers C1 third, as R1 did.\n\nFor a message to survive r crashes, a sequencer waits for r ACKs. This r is the **resilience degree**.',
       note: 'After r ACKs, the message is on r + 1 machines, counting the sequencer. Any r crashes leave at least one copy. The survivors must also still be a majority in order to form a new view, so a group of four can go on after only one crash.\n\nThe price is paid on every message: the ACKs, the ACCEPT, and a later delivery.',
-      show: only('elected', 'deliver C1'),
+      show: only('elected', 'NEW VIEW', 'deliver C1'),
       ties: [{ sentence: 'Every survivor', at: delivers('R4', 'C1'), highlight: ['C1'] }],
       keywords: { C1: 'TENTATIVE * C1' },
       suggestions: [],

@@ -130,6 +130,7 @@ export const tokenSite = scenarioDocument({
     metric('nacks', 'Negative acknowledgements'),
     metric('reformations', 'Reformations'),
     metric('messagesLost', 'Delivered messages that a survivor lacks'),
+    metric('fewestDeliveries', 'Fewest sites that deliver a message'),
   ],
   figures: [
     referenceValue('framesPerBroadcast', 2, '', {

@@ -71,7 +71,7 @@ const OF_THE_CLIENTS: WrittenCase[] = [
     label: 'not saved',
     effect: 'fails',
     title: 'Only E1’s edit counts',
-    text: 'In this run E1 wins the race, so the **compare-and-swap** refuses E2’s file. It is up to the loser to retry, and E2 cannot. It holds no lock, so nobody waits for it.',
+    text: 'With two directory servers, E1 wins the race, so the **compare-and-swap** refuses E2’s file. It is up to the loser to retry, and E2 cannot. It holds no lock, so nobody waits for it.',
     domains: [anyFaultOf('E2', { after: SWAP_SENT })],
     when: [
       some('E2: save', { state: 'failed' }),
@@ -279,7 +279,7 @@ export const whatIf: WhatIf = {
       situation: 'The SWAP that would have won',
       label: 'the other wins',
       effect: 'succeeds',
-      title: 'E2 wins the race instead',
+      title: 'The lost SWAP lets E2 win the race',
       text: 'While E1 waits to resend, E2 swaps the name. E1’s SWAP still expects v1, so the **compare-and-swap** refuses it, and E1 repeats its edit on the new version. No update is lost.',
       domains: [lossOf('SWAP*', { from: ['E1'] })],
       when: [

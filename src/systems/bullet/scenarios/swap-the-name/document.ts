@@ -142,6 +142,7 @@ export const swapTheName = scenarioDocument({
   ],
   metrics: [
     metric('lostUpdates', 'Lost updates'),
+    metric('editsKept', 'Editors whose edits the named file contains'),
     metric('swapsRefused', 'Swap conflicts'),
     metric('rollForwards', 'Directory block updates'),
     metric('namesForked', 'Names that diverged'),

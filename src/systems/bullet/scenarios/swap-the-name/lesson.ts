@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       keywords: { SWAP: 'SWAP *' },
       highlight: ['SWAP *'],
     }),
-    step.withoutButtons('both-know', 'One disk write commits the swap', {
+    step.withoutButtons('both-know', 'A swap writes two disk blocks', {
       aliases: ['partner-first', 'commit-point', 'rolled'],
       run: 'one-editor',
       from: EDITED,
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
     {
       id: 'lost',
       question:
-        'Suppose that D1 sets the name for each in turn, without checking it. Which edits does the named file contain in the end?',
+        'Instead of SWAP, each sends a plain SET, which checks nothing. E2’s arrives first. Whose edit is in the named file in the end?',
       run: 'unconditional',
       reveal: {
         from: BOTH_EDITED,
@@ -139,20 +139,20 @@ export const lesson: Lesson = {
         ties: [{ sentence: 'Both', at: BOTH_ANSWERED }],
         keywords: { OK: 'OK' },
       },
-      metric: 'lostUpdates',
+      metric: 'editsKept',
       choices: [
-        answer('Only one of the two edits', '=', 1),
+        answer('Only E1’s edit', '=', 'E1'),
         answer(
           'Both of the edits',
           '=',
-          0,
+          'E1, E2',
           'D1 only changes which file the name refers to, and nothing merges the contents of two files.',
         ),
         answer(
-          'Neither of the edits',
-          '>',
-          1,
-          'The requests do not damage each other: each sets the name atomically to a complete file.',
+          'Only E2’s edit',
+          '=',
+          'E2',
+          'A file never changes, but a name can, and nothing tells D1 to refuse the second SET.',
         ),
       ],
       because:
@@ -179,7 +179,7 @@ export const lesson: Lesson = {
         answer('The new version, v2', '=', 'new'),
       ],
       because:
-        'Recovery finds the swap in the commit block and **redoes** it in the directory block. It then empties the commit block. The OK that E1 received stays true.',
+        'Recovery finds the swap in the commit block and **redoes** it in the directory block. It then empties the commit block. The first write committed the swap, so E1’s OK stays true.',
       reveal: {
         to: { kind: 'directoryMode', entity: 'D1.names#*' },
         ties: [

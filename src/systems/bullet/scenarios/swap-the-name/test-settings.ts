@@ -8,6 +8,7 @@ export const settings: TestSettings = {
   outage: [
     outage(['6s:wreck:D1/disk', '6s:wreck:D2/disk'], {
       lostUpdates: 4,
+      editsKept: { text: 'none' },
       swapsRefused: { notHealth: 'It covers what succeeded before the fault.' },
       rollForwards: { notHealth: 'It covers what succeeded before the fault.' },
       namesForked: 0,

@@ -66,6 +66,7 @@ export const document = scenarioDocument({
   metrics: [
     metric('messagesSent', 'Messages sent'),
     metric('rounds', 'Rounds'),
+    metric('ordersRejected', 'Orders rejected'),
     metric('agreementViolations', 'Conditions violated'),
     metric('violatedConditionState', 'Violated condition'),
   ],

@@ -148,7 +148,7 @@ export const lesson: Lesson = {
       from: START,
       at: ORDERED,
       ...ORDERS,
-      text: 'G1 is loyal again, and orders ATTACK. With **signed messages**, each general adds its signature to what it sends. Only valid orders count, and if they differ, a lieutenant retreats.',
+      text: 'G1 is loyal again, and orders ATTACK. With **signed messages**, each general adds its signature to what it sends. A lieutenant accepts an order only with valid signatures from G1 and from whoever relayed it. If the remaining orders differ, it retreats.',
       note: 'A signature lets G2 tell run 1 from run 2. A lying lieutenant cannot show a second order with G1’s signature. If G2 does see two different signed orders, G1 must be the traitor. Loyal lieutenants relay the signed orders to each other, so both then hold the same two orders, and both retreat.',
       suggestions: [],
       ask: 'signatures',
@@ -200,22 +200,23 @@ export const lesson: Lesson = {
     },
     {
       id: 'signatures',
-      question: 'G3 changes the order to RETREAT, signs it, and relays it. What does G2 do?',
+      question:
+        'G3 changes the order to RETREAT, signs it, and relays it. Which orders does G2 reject?',
       run: 'signed',
-      metric: 'violatedConditionState',
+      metric: 'ordersRejected',
       choices: [
-        answer('It attacks', '=', 'neither'),
+        answer('Only RETREAT', '=', 1),
         answer(
-          'It retreats',
+          'Neither of them',
           '=',
-          'validity',
+          0,
           'G3’s own signature is not enough: a valid order also needs G1’s, and G1 has never signed RETREAT.',
         ),
         answer(
-          'It waits for G1 to confirm',
-          '=',
-          'none',
-          'G2 needs no further message, because it can check all the signatures by itself.',
+          'Both of them',
+          '>',
+          1,
+          'Each order is checked by itself, and G1’s signature on ATTACK stays valid whatever G3 sends.',
         ),
       ],
       reveal: {
@@ -229,7 +230,7 @@ export const lesson: Lesson = {
         highlight: ['*bad signature', 'G2'],
       },
       because:
-        'G1’s signature fits only ATTACK, and G3 cannot forge one for RETREAT. So G2 rejects the message, although G3’s own signature is good. Only ATTACK remains. With signatures, three generals tolerate one traitor.',
+        'G1’s signature fits only ATTACK, and G3 cannot forge one for RETREAT. So G2 rejects the message, although G3’s own signature is good. Only ATTACK remains, and G2 obeys it. With signatures, three generals tolerate one traitor.',
     },
   ],
   invariants: ['interactive-consistency', 'generals-decide'],

@@ -7,6 +7,7 @@ export const settings: TestSettings = {
     outage(['1ms:crash:G3'], {
       messagesSent: 'lower',
       rounds: { notHealth: 'Rounds end on a timeout.' },
+      ordersRejected: { notHealth: 'A missing order is not rejected.' },
       agreementViolations: 1,
       violatedConditionState: { text: 'validity' },
     }),
@@ -14,6 +15,7 @@ export const settings: TestSettings = {
     outage(['0ms:cut:cable=40'], {
       messagesSent: { notHealth: 'A missing order is relayed as RETREAT.' },
       rounds: { notHealth: 'Rounds end on a timeout.' },
+      ordersRejected: { notHealth: 'A missing order is not rejected.' },
       agreementViolations: 1,
       violatedConditionState: { text: 'validity' },
     }),
@@ -49,6 +51,6 @@ export const settings: TestSettings = {
   ],
   otherAnswers: [
     { prediction: 'three', parameters: { n: 4 }, answer: /^Neither/ },
-    { prediction: 'signatures', parameters: { algorithm: 'om' }, answer: /retreats/ },
+    { prediction: 'signatures', parameters: { algorithm: 'om' }, answer: /^Neither/ },
   ],
 }

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   scale: { messages: 50 },
   otherAnswers: [
     { prediction: 'left', parameters: { serviceMs: 1 }, answer: /^Both get/ },
-    { prediction: 'associative', parameters: { addressing: 'functional' }, answer: /^Both/ },
+    { prediction: 'associative', parameters: { addressing: 'associative' }, answer: /^Neither/ },
   ],
   outage: [
     outage(['0ms:cut:cable=50'], {

@@ -55,6 +55,7 @@ export const circuitOrMessages = scenarioDocument({
     metric('framesPerRequest', 'Frames per write', ''),
     metric('transferMs', 'Time to the last read', 'ms'),
     metric('buffersHeld', 'Buffers held at the end', ''),
+    metric('buffersFreedMs', 'Time at which B frees its last buffer', 'ms'),
     metric('bytesCopied', 'Bytes copied', 'B'),
     metric('straddles', 'Packets that mix writes', ''),
     metric('setupMs', 'Set-up time', 'ms'),

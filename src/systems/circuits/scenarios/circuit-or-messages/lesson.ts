@@ -1,4 +1,4 @@
-import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
+import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { atLeast, below, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
@@ -142,10 +142,10 @@ export const lesson: Lesson = {
       compare: { run: 'call-on-circuit', from: START, at: END, place: 'below' },
       ask: 'frames',
     }),
-    step.withoutButtons('crash', 'A circuit is state on two machines', {
+    step.withoutButtons('crash', 'What if one end reboots?', {
       from: START,
       at: BEFORE_REBOOT,
-      text: 'In a remote login, B echoes a keystroke. It waits for the next, with no timeout.',
+      text: 'In a remote login, B has reserved eight buffers for the circuit. It echoes a keystroke, and waits for the next with no timeout.',
       note: 'A circuit is only a record in the memory of its two ends, and an idle one sends nothing. So a peer that has crashed and a user who is thinking look the same to B. B cannot simply discard every quiet circuit, because that would log out the thinking user. It can find out only by sending something, and seeing whether an answer comes.',
       show: { messages: [...PACKETS, 'restart'] },
       highlight: ['B: Reservation'],
@@ -200,26 +200,26 @@ export const lesson: Lesson = {
     },
     {
       id: 'half-open',
-      question: 'If A reboots, what happens to the eight buffers that B has reserved?',
+      question: 'A now reboots. When does B free those buffers?',
       run: 'half-open',
-      metric: 'buffersHeld',
+      metric: 'buffersFreedMs',
       choices: [
-        answer('B holds all of them forever', '>=', 8),
         answer(
-          'B frees them when A restarts',
-          '=',
-          0,
+          'When A restarts',
+          '<',
+          100,
           'B cannot see the restart, and A no longer knows that there is anyone to tell.',
         ),
-        answerBetween(
-          'B frees those that are empty',
-          1,
-          7,
-          'The buffers are reserved for the circuit whether or not they hold data, because A may send at any time.',
+        answer(
+          'When its packets go unanswered',
+          '>=',
+          100,
+          'B has nothing to send, so it never learns that nobody is listening.',
         ),
+        answer('Never', '=', 'none'),
       ],
       because:
-        'A has forgotten the circuit and will never send CLOSE. To B it looks merely idle, so it stays **half-open**.',
+        'A circuit is state on two machines. A has lost its half, and will never send CLOSE. To B the circuit looks merely idle, so it stays **half-open**.',
       reveal: {
         to: END,
         ties: [

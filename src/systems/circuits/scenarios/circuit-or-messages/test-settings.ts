@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   scale: { rounds: 10 },
   otherAnswers: [
     { prediction: 'frames', parameters: { transport: 'circuit' }, answer: /^Four/ },
-    { prediction: 'half-open', parameters: { keepalive: 'on' }, answer: /frees them/ },
+    { prediction: 'half-open', parameters: { keepalive: 'on' }, answer: /unanswered/ },
   ],
   outage: [
     outage(['0ms:crash:B'], {
@@ -13,6 +13,7 @@ export const settings: TestSettings = {
       transferMs: null,
       bytesCopied: 0,
       buffersHeld: 0,
+      buffersFreedMs: null,
       straddles: 0,
     }),
     {
@@ -24,6 +25,7 @@ export const settings: TestSettings = {
         buffersHeld: 0,
         bytesCopied: { notHealth: 'work done' },
         straddles: { notHealth: 'a property of the frames' },
+        buffersFreedMs: null,
         setupMs: { notHealth: 'set-up had finished' },
       },
     },

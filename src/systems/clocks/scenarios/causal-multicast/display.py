@@ -103,13 +103,18 @@ def queue_note(p):
     return (f"{p.id}’s hold-back queue: {held or 'empty'}", "timer" if held else "muted")
 
 
+def state_note(p, drawn):
+    """The order in which the reader has delivered, or its clock until it delivers something"""
+    order = drawn["notes"][0]
+    has_clock = WAIT_FOR_CAUSES and p.is_running()
+    return f"{p.id}’s clock: {vector(p.VT)}" if has_clock and not order[0] else order
+
+
 @figure
 def delivery():
     """The question and its reply"""
     drawn, p = vectors(), states(Process, crashed=True)[2]
-    state = drawn["notes"][0]
-    if not state[0] and WAIT_FOR_CAUSES and p.is_running():
-        state = f"P3’s clock: {vector(p.VT)}"
+    state = state_note(p, drawn)
     if has_delivered(P2, "reply") and not has_delivered(P3, "question"):
         # A label on the question's growing arrow would cover the reply's arrow.
         first = drawn["events"][0]
@@ -127,7 +132,8 @@ def consequences():
     for event in drawn["events"]:
         if (event["lane"], event["tone"]) == (P2, TONES["notice"]):
             event["label"] = None  # That clock also counts the news, which is not drawn.
-    notes = [queue_note(states(Process, crashed=True)[2])] + drawn["notes"]
+    p = states(Process, crashed=True)[2]
+    notes = [queue_note(p), state_note(p, drawn)]
     return vectors() if BY_HAND else {**drawn, "notes": notes}
 
 

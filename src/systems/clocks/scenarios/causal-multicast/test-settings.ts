@@ -34,6 +34,6 @@ export const settings: TestSettings = {
   ],
   otherAnswers: [
     { prediction: 'concurrent', parameters: {}, seed: 8, answer: /2,1,0/ },
-    { prediction: 'loss', parameters: { causes: 'off', fifo: 'off' }, answer: /^Both/ },
+    { prediction: 'loss', parameters: { causes: 'off', fifo: 'off' }, answer: /then the reply/ },
   ],
 }

@@ -115,7 +115,7 @@ export const lesson: Lesson = {
       from: { ms: 11 },
       at: END,
       ...alone('stamped-cones'),
-      text: 'A **vector clock** has one counter for each process. At each event, a process adds 1 to its own. A receiver first takes the larger value in each position. Now x happened before y exactly if their vectors differ and no entry of x exceeds that of y. Events a and j each lead in one entry: they are concurrent.',
+      text: 'A **vector clock** has one counter for each process. At each event, a process adds 1 to its own. A receiver first takes the larger value in each position. Now x happened before y exactly if x’s vector is smaller in some entry, and larger in none. Events a and j each lead in one entry: they are concurrent.',
       note: 'The entry for P1 in an event’s vector counts the events of P1 that are in its past, including the event itself if it is at P1. The vector thus describes the whole past, which one number cannot do. If each of two vectors leads in some entry, each event knows of something that the other does not, so neither can be in the other’s past.',
       ties: [
         { sentence: 'A receiver', at: received('P2'), highlight: ['f'] },

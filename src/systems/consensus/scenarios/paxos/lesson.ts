@@ -57,7 +57,7 @@ export const lesson: Lesson = {
       at: { ...DECIDES, nth: 2 },
       ...onStage('ACCEPT'),
       highlight: ['ACCEPT'],
-      text: 'There are two **proposers**: P1 wants X, and P2 wants Y. Each numbers its attempt with a **ballot**. The **acceptors** must choose one value: this is **consensus**.\n\nSuppose that one acceptor were enough. P1 decides X. P2 is cut off with A3, and decides Y. Paxos therefore requires a majority.',
+      text: 'There are two **proposers**: P1 wants X, and P2 wants Y. Each numbers its attempt with a **ballot**. The **acceptors** must choose one value: this is **consensus**.\n\nSuppose that one acceptor were enough: a **quorum** of 1. P1 decides X. P2 is cut off with A3, and decides Y. Paxos therefore requires a majority.',
       note: 'One fixed acceptor could take the first value that arrives, but its crash would stop everything. So would any crash if all acceptors had to agree. A majority can still answer when a minority is down, and no partition leaves a majority on both sides.\n\nA single round of voting is not enough, however, because the votes may split. Proposers must be able to try again, and the promises of the next step make that safe.',
       ties: [
         { sentence: 'P1 decides', at: DECIDES },
@@ -87,7 +87,7 @@ export const lesson: Lesson = {
       at: { ms: 11 },
       ...onStage('ACCEPT*', 'Accepted *'),
       highlight: ['ACCEPT', 'ACCEPTED(*'],
-      text: 'No promise has reported a value, so P1 sends its own X in ACCEPT. An acceptor accepts unless it has promised a higher ballot. X is **chosen** once a majority has accepted it in one ballot. P1 learns that from the ACCEPTED replies.',
+      text: 'No promise has reported a value, so P1 sends its own X in ACCEPT. An acceptor accepts unless it has promised a higher ballot. X is **chosen** once a majority has accepted it in one ballot. P1 learns that from the ACCEPTED replies, and decides X.',
       ties: [
         { sentence: 'An acceptor', at: handled('A3', 'accept') },
         { sentence: 'P1 learns', at: DECIDES },
@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       from: { ms: 18.5 },
       at: { ms: 23.3 },
       ...onStage('PREPARE', 'PROMISE', 'Accepted *'),
-      highlight: ['PROMISE'],
+      highlight: ['PREPARE', 'PROMISE'],
       text: 'Suppose that only A1 and A2 accepted X. P2, which wants Y, begins ballot 12. Its PREPARE to A1 is lost, but the PROMISE of A2 reports X. So P2 **adopts** X, and proposes it in place of Y.',
       ties: [
         { sentence: 'Its PREPARE', at: handled('P2', 'promise') },
@@ -169,7 +169,7 @@ export const lesson: Lesson = {
       at: { ms: 14 },
       show: { ...DUEL, messages: ['PREPARE', 'ACCEPT*', 'NACK', 'random wait', 'has learned*'] },
       highlight: ['random wait'],
-      text: 'This time P1 waits for a random time after its NACK. So P2 finishes undisturbed, and learns that Y is chosen.\n\nProgress is now likely, but not certain. No deterministic protocol can guarantee it if delays are unbounded and a machine may crash (the **FLP result**).',
+      text: 'This time P1 waits for a random time after its NACK. So P2 finishes undisturbed. A1 and A3 (not drawn) answer like A2, and P2 learns that Y is chosen.\n\nProgress is now likely, but not certain. No deterministic protocol can guarantee it if delays are unbounded and a machine may crash (the **FLP result**).',
       note: 'A proposer succeeds if a majority answers it for two round trips, and no higher ballot intervenes. Random waits make such a gap likely, but any single retry may collide again. The usual remedy is to elect a leader as the only proposer.\n\nThat does not escape the FLP result, because the election itself needs timeouts or randomness. If it goes wrong and two leaders appear, Paxos may stall, but it still chooses at most one value.',
       ties: [{ sentence: 'So P2', at: DECIDES }],
       keywords: { NACK: 'NACK' },

@@ -79,7 +79,7 @@ export const lesson: Lesson = {
       from: { ms: 240 },
       at: { ms: 356 },
       highlight: ['heartbeat*'],
-      show: LEADING,
+      show: { ...LEADING, axis: 'time' },
       text: 'The leader sends a heartbeat with its term every 75 ms. Each one refills a follower’s timer. So no timer runs out while the leader can be heard.',
       ties: [{ sentence: 'Each one', at: handled('S1', 'heartbeat', 2) }],
       keywords: { heartbeat: 'heartbeat*', timer: 'timeout' },

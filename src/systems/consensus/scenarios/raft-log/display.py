@@ -100,7 +100,7 @@ def log_row(s, shown, with_command=False):
 
 def slots(rows, shown, title=None):
     leading = ", ".join(f"{s.id} leads term {s.term}" for s in leaders()) or "no leader"
-    heading = "Not Raft, commit by counting" if BUG == "old-terms" else "Logs"
+    heading = "Commit by counting copies" if BUG == "old-terms" else "Logs"
     return {"type": "slots", "title": title or f"{heading}: {leading}", "rows": rows,
             "columns": [f"index {i}" for i in shown]}
 

@@ -41,7 +41,7 @@ export const lesson: Lesson = {
       formerlyAt: [{ ms: 61.5 }],
       ...onStage('write*', 'AppendEntries*', 'OK', 'Reply*'),
       highlight: ['OK', 'Reply*'],
-      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**, and turns dark. S1 applies it, and replies without waiting for S3. Its next message will tell the followers.',
+      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**, and turns dark. S1 applies it, and replies without waiting for S3. Its next message will tell the followers of the commit.',
       note: 'Any two majorities share a server. A later leader needs the votes of a majority, so at least one of its voters has stored this entry. Waiting for all the servers is therefore unnecessary, and would let one crash stop the service.\n\nA server applies only committed entries, because one that is not committed may still be replaced. Reads use the log too, so they are **linearizable**: each sees the latest completed write.',
       ties: [
         {
@@ -58,9 +58,9 @@ export const lesson: Lesson = {
       at: { ms: 138.9 },
       ...onStage('S1: AppendEntries*', 'RequestVote*'),
       highlight: ['AppendEntries*'],
-      text: 'Now S1 is cut off with C1. It goes on appending an entry of term 1 for each retry by C1, but commits none without a majority. S2 wins term 2 with the vote of S3. It commits other entries at indexes 2 and 3.',
+      text: 'Now S1 and C1 are cut off from the others. S1 goes on appending an entry of term 1 for each retry by C1, but commits none without a majority. S2 wins term 2 with the vote of S3. It commits other entries at indexes 2 and 3.',
       ties: [
-        { sentence: 'It goes', at: handled('S1', 'request', 2) },
+        { sentence: 'S1 goes', at: handled('S1', 'request', 2) },
         { sentence: 'S2 wins', at: elected('S2') },
         { sentence: 'It commits', at: { kind: 'messageSent', entity: 'S2/reply.2' } },
       ],
@@ -69,8 +69,9 @@ export const lesson: Lesson = {
     step('restriction', 'Who may lead next?', {
       from: { ms: 166 },
       at: { ms: 169.4 },
-      figures: ['topology'],
-      show: { machines: ['S1', 'S3'], messages: ['RequestVote*', 'YES', 'NO'] },
+      // The stage would show which entries are committed, which gives the answer away.
+      figures: ['ballots'],
+      show: { cards: false },
       text: 'S2 has crashed. S1 has been reconnected, learned of term 2, and stepped down. It times out first, and asks S3 for its vote. A server refuses a candidate whose log is less up to date than its own.',
       note: 'A voter compares the terms of the two logs’ last entries, and their lengths only if those terms are equal. It refuses a candidate whose log is behind its own. A long log proves little, since a leader that is cut off can append any number of entries that never commit. Because of this restriction, a new leader need not fetch missing entries from its followers.',
       suggestions: [],
@@ -82,7 +83,7 @@ export const lesson: Lesson = {
       at: { ms: 184.3 },
       ...REPAIR,
       highlight: ['term 2? no'],
-      text: 'Here the two logs are lined up, with the leader’s messages between them. Each names an entry that S1 must already have. The first, a heartbeat, asks whether index 3 has term 2. S1 says no. The leader steps back to index 2, which differs too. So it tries index 1.',
+      text: 'Here the two logs are lined up, with the leader’s messages between them. Each names an entry that S1 must already have, and may carry the next one. The first, a heartbeat, asks whether index\u00a03 has term\u00a02. S1 says no. The leader steps back to index\u00a02, which differs too. So it tries index\u00a01.',
       note: 'Why is it enough to compare one entry? A term has at most one leader, which creates at most one entry at each index. So the same index and term mean the same entry. A follower accepted that entry only after the one before it had matched, and so on back to the start. The logs are therefore equal up to that index. This is the **Log Matching** property.',
       ties: [
         { sentence: 'S1 says', at: { ms: 180.3 } },
@@ -118,12 +119,12 @@ export const lesson: Lesson = {
       ],
       keywords: { 'term 2': 'term 2', 'term 3': 'term 3' },
     }),
-    step('majority', 'Is a majority enough?', {
+    step('majority', 'An old entry reaches a majority', {
       from: { ms: 129 },
       at: { ms: 136 },
       ...TERMS,
       highlight: ['term 2'],
-      text: 'S1 returns, wins term 4, and copies its entry of term 2 to S3, but not yet to S4. Suppose that three copies, a majority, commit the entry. Only S1 has the next entry, of term 4.',
+      text: 'S1 returns, wins term\u00a04, and copies its entry of term\u00a02 to S3, but not yet to S4. Suppose that three copies, a majority, commit the entry. Only S1 has the next entry, of term\u00a04.',
       suggestions: [],
       ask: 'majority',
     }),
@@ -132,13 +133,13 @@ export const lesson: Lesson = {
       from: { ms: 135.5 },
       at: { ms: 139.3 },
       ...TERMS,
-      text: 'So a Raft leader counts copies only for entries of its own term. We return to term 4, where three copies now do not commit the entry of term 2. S1 copies a new entry of term 4 to a majority, which would now refuse to vote for S5. That entry commits, with all those before it.',
+      text: 'So a Raft leader counts copies only for entries of its own term. Three copies therefore do not commit the entry of term\u00a02, and S5 could still overwrite it. We return to term\u00a04, and this time S1 stays up. It copies its entry of term\u00a04 to a majority, which would now refuse to vote for S5. That entry commits, with all those before it.',
       note: 'Voters judge a log by its last term. Copying an old entry does not raise that term, so S2 and S3 would still vote for S5, whose log ends in term 3. Once a majority stores an entry of term 4, every election includes a voter that is ahead of S5.\n\nIn the paper, a new leader appends an empty entry at once, so that old entries need not wait for a client’s request.',
       ties: [
-        { sentence: 'S1 copies', at: { ms: 137.7 } },
+        { sentence: 'It copies', at: { ms: 137.7 } },
         { sentence: 'That entry', at: { ms: 139.2 }, highlight: ['term 4'] },
       ],
-      keywords: { 'term 2': 'S2: term 2', 'term 4': 'S2: term 4' },
+      keywords: { 'term\u00a02': 'S2: term 2', 'term\u00a04': 'S2: term 4' },
       suggestions: [],
       invariants: ['leader_completeness'],
     }),
@@ -167,7 +168,6 @@ export const lesson: Lesson = {
       reveal: {
         from: { ms: 169.4 },
         to: { ms: 179.1 },
-        highlight: ['YES', 'NO'],
         ties: [
           { sentence: 'S3 refuses', at: { ms: 171 } },
           { sentence: 'S3 then', at: elected('S3') },
@@ -180,7 +180,7 @@ export const lesson: Lesson = {
     {
       id: 'majority',
       question:
-        'S1 crashes. S5 returns, and is the first candidate of term 5. What does index 2 hold in the end?',
+        'S1 crashes. S5 returns, and is the first candidate of term\u00a05. What does index\u00a02 hold in the end?',
       run: 'overwritten',
       metric: 'secondTerm',
       choices: [
@@ -206,11 +206,11 @@ export const lesson: Lesson = {
           { sentence: 'S5 wins', at: { ms: 162.9 } },
           { sentence: 'It overwrites', at: OVERWRITTEN },
         ],
-        keywords: { 'term 3': 'term 3', lost: 'term 2 lost' },
+        keywords: { 'term\u00a03': 'term 3', lost: 'term 2 lost' },
         invariants: ['leader_completeness'],
       },
       because:
-        'S5 wins, because its log ends in term 3, and those of S2, S3 and S4 end in earlier terms. It overwrites index 2 everywhere, even at the restarted S1. A committed entry is lost, so this rule is unsafe.',
+        'S5 wins, because its log ends in term\u00a03, and those of S2, S3 and S4 end in earlier terms. It overwrites index\u00a02 everywhere, even at the restarted S1. A committed entry is lost, so this rule is unsafe.',
     },
   ],
   invariants: ['state_machine_safety', 'leader_completeness', 'linearizability', 'progress'],

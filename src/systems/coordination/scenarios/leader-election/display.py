@@ -159,6 +159,17 @@ def cost():
     return len(last_election())
 
 
+@metric
+def last_call():
+    """What made the winning bully send its last ELECTION"""
+    calls = [m for m in last_election() if m["name"] == "election"]
+    own = [m["sent"] for m in calls if str(m["sender"]) == winner()]
+    if IS_RING or not own:
+        return None
+    is_called = any(str(m["receiver"]) == winner() and m["ended"] == own[-1] for m in calls)
+    return "an ELECTION" if is_called else "a timeout"
+
+
 @observer(Process, Member, "start", "elect", "on_silence")
 def new_election(p, event):
     if p.electing:

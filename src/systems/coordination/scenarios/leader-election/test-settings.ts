@@ -5,7 +5,13 @@ export const settings: TestSettings = {
     {
       parameters: { algorithm: 'ring' },
       faults: ['1ms:crash:P3'],
-      expected: { leaders: 0, winner: null, cost: 'lower', messagesSent: 'lower' },
+      expected: {
+        leaders: 0,
+        winner: null,
+        cost: 'lower',
+        last_call: { notHealth: 'It describes only the bully algorithm.' },
+        messagesSent: 'lower',
+      },
     },
   ],
   causes: [
@@ -20,7 +26,7 @@ export const settings: TestSettings = {
     }),
   ],
   otherAnswers: [
-    { prediction: 'second-crash', parameters: { bug: 'no-retry' }, seed: 17, answer: /^None/ },
+    { prediction: 'second-crash', parameters: { bug: 'no-retry' }, seed: 17, answer: /^Never/ },
     { prediction: 'partition', parameters: { algorithm: 'ring' }, answer: /^One/ },
   ],
 }

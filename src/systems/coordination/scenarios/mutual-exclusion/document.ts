@@ -41,7 +41,12 @@ export const document = protocolDocument({
       metrics: ['cost'],
       ...BY_ALGORITHM,
     },
-    { id: 'handover', title: 'Synchronization delay', metrics: ['handover'], ...BY_ALGORITHM },
+    {
+      id: 'handover',
+      title: 'Synchronization delay, when five processes all compete',
+      metrics: ['handover'],
+      ...BY_ALGORITHM,
+    },
   ],
   ...lesson,
 })

@@ -90,10 +90,10 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 12 },
       formerlyAt: [{ ms: 18 }],
-      ...HISTORY,
-      text: 'The second algorithm has no server. Four processes pass one **token** around a ring. Only its holder may enter. When P2 leaves, it passes the token to P3. Waiting processes thus enter in the order of the ring, and an idle one passes the token on at once.',
+      show: { ...HISTORY.show, axis: 'time' },
+      text: 'The second algorithm has no server. Four processes pass one **token** around a ring. P1 is idle at first, so it passes the token on at once. Only the token’s holder may enter. When P2 leaves, it passes the token to P3. Waiting processes thus enter in the order of the ring.',
       ties: [
-        { sentence: 'Only its', at: handled('P2', 'token') },
+        { sentence: 'Only the', at: handled('P2', 'token') },
         { sentence: 'When P2', at: handled('P2', 'leave') },
       ],
       keywords: { token: 'TOKEN' },
@@ -104,7 +104,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 2.5 },
       ...MESSAGES,
-      text: 'In the third algorithm, a process needs a reply from **all** the others. P1 sends a REQUEST with the stamp 1.1: logical time 1, process 1. P2 asks independently, with 1.2. The lower stamp has priority.',
+      text: 'In the third algorithm, a process needs a reply from **all** the others. We return to three processes. P1 sends a REQUEST with the stamp 1.1: logical time 1, process 1. P2 asks independently, with 1.2. The lower stamp has priority.',
       ties: [
         { sentence: 'P1 sends', at: handled('P1', 'want') },
         { sentence: 'P2 asks', at: handled('P2', 'want') },
@@ -118,7 +118,7 @@ export const lesson: Lesson = {
       from: { ms: 2.5 },
       at: { ms: 6.5 },
       ...MESSAGES,
-      text: 'A process sends its REPLY at once, unless it is waiting or inside, and its own stamp is lower. P1 has the lower stamp, so it **defers** its reply to P2. With two replies, P1 enters. P2 lacks one, and waits.',
+      text: 'A process that is waiting or inside **defers** its REPLY if its own stamp is lower. Otherwise it replies at once. P1 has the lower stamp, so it owes P2 a reply. With two replies, P1 enters. P2 lacks one, and waits.',
       note: 'Suppose that two processes were inside together. Each would have had the other’s reply. If both asked before hearing from the other, they compared the same two stamps, and the one with the lower stamp deferred its reply. If one replied before it asked, its own stamp is the higher one, so the other defers. In both cases a reply is missing until one of them leaves.',
       highlight: ['REPLY'],
       ties: [
@@ -170,7 +170,7 @@ export const lesson: Lesson = {
       figures: ['plot:cost'],
       compare: { run: 'busy', at: LAST_EXIT, figures: ['plot:handover'], place: 'below' },
       show: { cards: false },
-      text: 'Here N = 5 busy processes compete. An entry costs 2(N − 1) messages with Ricart–Agrawala, three with the server, and just over one in this busy ring.\n\nThe **synchronization delay** runs from one exit to the next entry. It is one message time (2 ms) for Ricart–Agrawala, two with the server, and 1 to N in the ring.',
+      text: 'Here N = 5 busy processes compete. An entry costs 2(N − 1) messages with Ricart–Agrawala, three with the server, and just over one in this busy ring.\n\nThe **synchronization delay** runs from one exit to the next entry. It is one message time (2 ms) for Ricart–Agrawala, two with the server, and between one and N in the ring.',
       note: 'An entry in Ricart–Agrawala takes N − 1 requests and N − 1 replies, which makes 8 messages for five processes. The server needs three, whatever N is.\n\nThe server’s handover is slower, because a RELEASE must reach it before its GRANT can leave. A deferred reply goes straight to the next process. The ring is cheap only when it is busy, because the token circulates even if nobody wants it.',
     }),
     step('crash', 'An idle process crashes', {
@@ -240,7 +240,7 @@ export const lesson: Lesson = {
       ],
       reveal: { to: { ms: 12 }, highlight: ['P1: replies', 'P2: replies'] },
       because:
-        'Each needs a reply from P3, and cannot tell a crash from a deferred reply. Every process is now a point of failure.',
+        'Each needs a reply from P3, and cannot tell a crash from a deferred reply. The server was one point of failure; now every process is one.',
     },
   ],
   invariants: ['exclusion', 'served'],

@@ -172,6 +172,12 @@ export const lesson: Lesson = {
           'at B1',
           'The money raises B1’s current balance, but the recorded one was fixed when the snapshot began.',
         ),
+        answer(
+          'Nowhere, so it is missed',
+          '=',
+          'nowhere',
+          'B2 recorded its balance before it sent the $10, so that balance still includes the money.',
+        ),
       ],
       reveal: {
         to: handled('B1', 'transfer', 2),

@@ -6,7 +6,7 @@ const REACTIVATED = { kind: 'ejectActivated', nth: 2 }
 const BEFORE_CRASH = { ms: 2999 }
 const DELIVERY = { lanes: ['A', 'H1', 'H2', 'K'] }
 /** A node takes over only because a client invokes the mailbox there. */
-const REACTIVATION = ['A: READ *', 'timeout', 'PROBE', 'TAKE OVER', 'activate']
+const REACTIVATION = ['A: READ *', 'timeout', 'H2: CLAIM', 'PROBE', 'TAKE OVER', 'activate']
 const INVOKED = { kind: 'ejectInvoked' }
 const READ = { kind: 'ejectReturned', entity: 'A*', nth: -1 }
 
@@ -24,7 +24,7 @@ export const lesson: Lesson = {
       from: { ms: 250 },
       at: { ms: 250.9 },
       show: DELIVERY,
-      text: 'In Eden a mailbox is an object that can run on any node. So far it is **passive**: it lies empty on the disk of K, its **checksite**.\n\nA holds a **capability**, a name without a location. So A may hand the message m1 to any node, here H1.',
+      text: 'In Eden a mailbox is an object that can run on any node. So far it is **passive**: it lies empty on the disk of K, its **checksite**.\n\nThe client A holds a **capability**, a name without a location. So the client may hand the message m1 to any node, here H1.',
       highlight: ['A: Capability', 'DELIVER m1'],
       suggestions: [
         {
@@ -41,13 +41,13 @@ export const lesson: Lesson = {
       from: { ms: 250.9 },
       at: { kind: 'ejectReturned' },
       show: DELIVERY,
-      text: 'H1 does not have the mailbox, so it claims it from K, which all nodes here know. K records that H1 holds the mailbox, and sends the saved STATE. The mailbox is now **active** on H1, and keeps m1 in memory.',
+      text: 'H1 does not have the mailbox, so it sends a CLAIM to K. Every node here knows K. K records that H1 holds the mailbox, and sends the saved STATE. The mailbox is now **active** on H1, and keeps m1 in memory.',
       note: 'An object that nobody is using needs no memory and no process, only its state on a disk. A system can therefore hold far more objects than it could run at once. The client does nothing special to start one. Every claim goes through K, so two nodes that are invoked at the same moment do not both activate it.',
       ties: [
         { sentence: 'K records', at: { ms: 352.4 }, highlight: ['Holder'] },
         { sentence: 'The mailbox is', at: { kind: 'ejectChanged' }, highlight: ['H1: Memory'] },
       ],
-      keywords: { claims: 'CLAIM', STATE: 'STATE' },
+      keywords: { CLAIM: 'CLAIM', STATE: 'STATE' },
       highlight: ['CLAIM', 'STATE'],
     }),
     step('checkpoint', 'The object checkpoints itself', {
@@ -77,7 +77,7 @@ export const lesson: Lesson = {
       historyFrom: { ...INVOKED, nth: 2 },
       from: { ...INVOKED, nth: 3 },
       at: BEFORE_CRASH,
-      show: DELIVERY,
+      show: { ...DELIVERY, cards: false },
       text: 'A delivers a third message, m3, and gets OK.',
       keywords: { OK: 'OK' },
       highlight: ['DELIVER m3'],
@@ -92,11 +92,11 @@ export const lesson: Lesson = {
       run: 'every',
       from: BEFORE_CRASH,
       at: READ,
-      show: { ...DELIVERY, messages: [...REACTIVATION, 'CLAIM'] },
-      text: 'A tries H1 six times, and only the first try is drawn. Then it tries H2. K says that the mailbox is AT H1, but H2’s PROBE, also sent six times, goes unanswered too. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
+      show: { ...DELIVERY, messages: REACTIVATION },
+      text: 'With READ, the client asks how many messages there are. It tries H1 six times, and only the first try is drawn. Then it tries H2. H2 asks K, which says that the mailbox is AT H1. H2’s PROBE, also sent six times, goes unanswered too. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
       note: 'Recovery reuses activation: once H1 is presumed dead, the object is loaded from K’s disk, as it was the first time. Nothing happens until a client asks. Most of the delay is spent on timeouts, because a slow node and a dead one look alike. Shorter timeouts would recover sooner, but would more often replace a node that is alive.',
       ties: [
-        { sentence: 'K says', at: { ms: 3704 } },
+        { sentence: 'H2 asks', at: { ms: 3704 } },
         { sentence: 'So H2', at: REACTIVATED },
       ],
       keywords: { 'AT H1': 'AT H1', PROBE: 'PROBE', STATE: 'STATE' },
@@ -143,7 +143,7 @@ export const lesson: Lesson = {
           0,
           'The crash erases H1’s memory, but the checkpoint is on the disk of another machine, K.',
         ),
-        answer('Only m1 and m2', '=', 2),
+        answer('Two messages', '=', 2),
       ],
       because:
         'After two timeouts, the mailbox comes back on H2 from its last checkpoint. But m3 was only in H1’s memory, so it is lost although A received an OK.',
@@ -193,9 +193,9 @@ export const lesson: Lesson = {
       from: { ...INVOKED, nth: 2 },
       at: READ,
       show: { ...DELIVERY, messages: ['DELIVER *', 'CHECKPOINT', ...REACTIVATION] },
-      highlight: ['A: Capability'],
+      highlight: ['A: Capability', 'DELIVER m3'],
     },
-    text: 'An object’s name outlives any node that runs it, but its state survives only as far as its last **checkpoint**. To make an update durable, checkpoint before replying.',
+    text: 'An object’s name outlives any node that runs it, but its state survives only as far as its last **checkpoint**. Here m3 came after it, and is lost. To make an update durable, checkpoint before replying.',
     today: 'Virtual actors in Orleans, and Cloudflare’s Durable Objects.',
     omits: 'The model omits access rights, replicated checksites and threads within an object.',
     sources:

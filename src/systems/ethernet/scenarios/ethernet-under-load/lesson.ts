@@ -54,7 +54,7 @@ export const lesson: Lesson = {
     }),
     step('first-frame', 'Does Ethernet collapse?', {
       at: { ms: 0.41 },
-      text: 'A collision is over within 15 µs, and a long frame takes 1,200 µs. All 24 stations keep trying to send, and back off after every collision.',
+      text: 'All 24 stations keep trying to send long frames, which take 1,200 µs each. They may collide again after every frame.',
       note: 'Once a frame has reached every station without a collision, all the others defer, and the rest of it is safe. Time is lost only in the contention before it. If a frame takes time F and that contention takes C on average, frames fill F / (F + C) of the time. Even two whole slots of contention, about 100 µs, would leave 92% for frames of 1,200 µs.',
       ...CONTENTION,
       ask: 'useful',
@@ -79,7 +79,7 @@ export const lesson: Lesson = {
       at: { ms: 1000 },
       figures: ['shares'],
       show: { cards: false },
-      text: 'For about 200 ms at a time, one station sends hundreds of frames in a row while the other sends none.\n\nThe roles can change when the loser gives up its frame after 16 attempts, and starts afresh.',
+      text: 'For about 200 ms at a time, one station sends hundreds of frames in a row while the other sends none.\n\nThe roles can change when the loser gives up its frame after 16 attempts, and starts afresh. The dashed lines show who gives up, and when.',
       ties: [{ sentence: 'The roles', at: { kind: 'frameDone', where: { outcome: 'abandoned' } } }],
     }),
   ],
@@ -101,18 +101,18 @@ export const lesson: Lesson = {
       unit: 'Mb/s',
       choices: [
         answer(
-          'Less than 2 Mb/s',
+          'Less than 4 Mb/s',
           '<',
-          2,
+          4,
           'Many collisions need not waste much time, because the senders stop as soon as they detect one.',
         ),
         answerBetween(
-          'Between 2 and 7 Mb/s',
-          2,
-          7,
-          'That would need the contention to last more than a third as long as a frame, which is hundreds of microseconds.',
+          'Between 4 and 8 Mb/s',
+          4,
+          8,
+          'That would need the contention before a frame to last for hundreds of microseconds on average.',
         ),
-        answer('More than 7 Mb/s', '>', 7),
+        answer('More than 8 Mb/s', '>', 8),
       ],
       because:
         'Frames fill nearly all of the cable’s time, because a collision wastes only the start of a frame.\n\nIn the long run, backoff leaves only about three stations to contend for each frame. The useful data rate, or **goodput**, is {metric:goodputMbps}.',

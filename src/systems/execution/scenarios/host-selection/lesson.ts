@@ -109,7 +109,7 @@ export const lesson: Lesson = {
       from: ASKED,
       at: ASKED,
       ...STAGE,
-      text: 'A **run server** R picks the lowest load in its table, and that host must accept. The table changes only when R polls the hosts, every 5 s. Outdated entries are marked “!”.',
+      text: 'A **run server** R learns the hosts’ loads by polling them every 5 s. It picks the lowest load in its table, and that host must accept. Outdated entries are marked “!”.',
       note: 'The table is wrong in two ways. It lacks what the owners have done since the poll, and it lacks the effect of R’s own decisions. The second error is worse, because it sends every request to the same place.\n\nPolling more often costs more messages and only shortens the interval. Requests that arrive between two polls still see the same table.',
       ask: 'herd',
     }),
@@ -120,6 +120,7 @@ export const lesson: Lesson = {
       at: ALL_STARTED,
       ...STAGE,
       text: 'Now R adds 1 to a host’s entry for each program that it places there. H2 soon stops looking best. The five guests spread out. R still misses what the owners have started or stopped since its poll.',
+      note: 'Why use a table at all? Asking R takes one request and one reply, however many hosts there are. A multicast query interrupts every host, and draws an offer from each one that is lightly loaded. In return, R must poll the hosts even when nobody needs one.',
       ties: [
         { sentence: 'H2 soon', at: { kind: 'placementCounted' } },
         { sentence: 'The five', at: { ...ACCEPTED, nth: 5 }, highlight: ['guest'] },

@@ -186,7 +186,7 @@ export const lesson: Lesson = {
       run: 'crash',
       reveal: {
         from: { ms: 59_900 },
-        to: END,
+        to: { kind: 'jobRefused', nth: -1 },
         ties: [
           { sentence: 'Only R', at: { kind: 'jobRefused' } },
           { sentence: 'The jobs', at: { kind: 'jobFinished', nth: -1 } },

@@ -35,7 +35,7 @@ export const lesson: Lesson = {
       run: 'no-terminal',
       from: { kind: 'sendOpen', entity: 'U.shell/send2' },
       at: FIRST_LINE,
-      show: showing('EXEC*', 'READ', 'WRITE'),
+      show: showing('EXEC*', 'READ', 'print locally', 'WRITE'),
       text: 'The user at U runs the program **report** on the idle host G2. It reads a rate and a number from F, and multiplies them. But it was given no terminal, so it prints on G2’s. The user sees nothing.',
       ties: [
         { sentence: 'It reads', at: READ },
@@ -50,7 +50,7 @@ export const lesson: Lesson = {
       from: { kind: 'sendOpen', entity: 'U.shell/send2' },
       at: { kind: 'sendClose', entity: 'U.shell/send2' },
       show: { machines: MACHINES, messages: ['EXEC*', 'create process', 'LOAD', 'CODE*'] },
-      text: 'This time EXEC carries the **execution environment**: the user’s terminal, name server, input file and user ID. G2 creates a process with that environment. It loads the CODE from F, and starts the program.',
+      text: 'This time EXEC carries the whole **execution environment**: the user’s terminal, name server, input file and user ID. G2 creates a process with that environment. It loads the CODE from F, and starts the program.',
       note: 'A program’s code does not say whose terminal or whose files it means. On one machine, it inherits these from the shell that starts it. On another machine it has no such parent, so they must be passed explicitly. EXEC carries only references, such as the identifier of the terminal’s server. The terminal and the files stay where they are.',
       highlight: ['EXEC*'],
       ties: [
@@ -69,7 +69,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: FIRST_LINE,
       show: AT_WORK,
-      text: 'The program does all its I/O by messages. It asks U’s name server which file “rates” means. It reads the rate, 3, from that file on F, and then its input. It prints on U’s terminal, just as if it ran on U. This is **network transparency**.',
+      text: 'The program does all its I/O by messages. It asks U’s name server which file “rates” means. It reads the rate, 3, from that file on F, and then its input. It computes for 30 ms. It prints on U’s terminal, just as if it ran on U. This is **network transparency**.',
       note: 'A Send to a process looks the same whether that process is local or remote. If the terminal and the files are reached only through server processes, the program therefore needs no change to run elsewhere. A program that wrote directly to the screen’s memory could not be moved in this way. The price is a network round trip for each of these operations.',
       ties: [
         { sentence: 'It asks', at: RESOLVED, highlight: ['U: Names'] },
@@ -84,7 +84,7 @@ export const lesson: Lesson = {
       from: { kind: 'sendOpen', entity: 'U.shell/send2' },
       at: { kind: 'environmentMade' },
       show: showing('EXEC*', 'create process', 'G2’s rates', 'READ', 'PRINT', 'WRITE'),
-      text: 'This time the environment has everything except U’s name server. G2 runs one of its own. The user may read both rates files on F.',
+      text: 'This time the environment has everything except U’s name server. The user may read both rates files: U’s holds 3, and G2’s holds 8.',
       note: 'A short name such as “rates” has a meaning only in a **naming context**, just as a relative path name depends on the current directory. Falling back on the host’s context is worse than failing, because the results look plausible. The remedy is to pass the context along, or to use names that mean the same on every machine.',
       highlight: ['no name server'],
       ask: 'names',
@@ -94,7 +94,7 @@ export const lesson: Lesson = {
       aliases: ['dies-elsewhere', 'dies', 'told'],
       from: { kind: 'sendOpen', entity: 'U.shell/send3' },
       at: SECOND_LINE,
-      show: { machines: MACHINES, messages: ['WAIT', 'PRINT', 'WRITE'] },
+      show: { machines: MACHINES, messages: ['WAIT', 'PRINT', 'WRITE', 'gives up'] },
       text: 'The environment is complete again. U’s shell sends WAIT, to learn when the program exits. The program prints two of its four results, and writes them to F.',
       note: 'A local program and its user’s shell go down together when the machine crashes. Here one part fails while the others go on. U learns that G2 is silent, but not what the program did after its last PRINT. Running it again is safe only if its effects can be repeated, or if a transaction undoes the unfinished ones.',
       highlight: ['WAIT'],
@@ -105,7 +105,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'names',
-      question: 'The program opens “rates”. What happens?',
+      question: 'The first input is 12. What does U’s terminal show?',
       run: 'no-names',
       reveal: {
         from: BEGUN,
@@ -118,18 +118,18 @@ export const lesson: Lesson = {
       metric: 'outcomeState',
       choices: [
         answer(
-          'It reads U’s file, as before',
+          '36, as before',
           '=',
           'done, 4 lines',
           'The file is still on F, but only U’s name server knows that “rates” means that file.',
         ),
         answer(
-          'It stops with an error',
+          'An error message',
           '=',
           'not allowed, 0 lines',
           'That would be safer, but G2 has a name server of its own, in which the name “rates” also exists.',
         ),
-        answer('It reads another user’s file', '=', 'done, as a stranger, 4 lines'),
+        answer('96, without a warning', '=', 'done, as a stranger, 4 lines'),
       ],
       because:
         'The program falls back on G2’s name server, for which “rates” means the file of G2’s owner. It reports no error, but multiplies by 8 instead of 3.',
@@ -151,20 +151,20 @@ export const lesson: Lesson = {
       choices: [
         answer('An error, and half of the output', '=', 'no answer, 2 lines'),
         answer(
-          'An error, and no output on F',
+          'An error; the writes are undone',
           '=',
           'no answer, 0 lines',
           'The writes were not part of a transaction, so F keeps each one that it has received.',
         ),
         answer(
-          'A shell that waits forever',
+          'All four results, a little later',
           '=',
-          'waiting, 2 lines',
-          'U’s kernel keeps checking that G2 is alive while the WAIT is open, and reports an error when it stays silent.',
+          'done, 4 lines',
+          'The running program existed only in G2’s memory, and nothing starts it again on another host.',
         ),
       ],
       because:
-        'U repeats WAIT, gets no answer and gives up. Nothing undoes the two results on F. Transparency ends at such a **partial failure**.',
+        'U repeats WAIT, gets no answer and gives up. Nothing undoes the two results on F. G2 has failed while U and F go on: this is a **partial failure**.',
     },
   ],
   invariants: ['user-context', 'nothing-left', 'commands-finish'],

@@ -2,8 +2,8 @@ import { changes, lowers, outage, type TestSettings } from '../../../../testing/
 
 export const settings: TestSettings = {
   otherAnswers: [
-    { prediction: 'names', parameters: { place: 'here' }, answer: /^It reads U/ },
-    { prediction: 'crash', parameters: { programKB: 500 }, answer: /no output/ },
+    { prediction: 'names', parameters: { place: 'here' }, answer: /^36/ },
+    { prediction: 'crash', parameters: { programKB: 500 }, answer: /undone/ },
   ],
   outage: [
     outage(['200ms:crash:F'], {

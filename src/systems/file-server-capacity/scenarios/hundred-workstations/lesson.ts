@@ -44,7 +44,7 @@ export const lesson: Lesson = {
       from: { ms: 325 },
       at: ANSWERED,
       show: ONE_REQUEST,
-      text: 'The READ needs about 40 ms of the processor, to find the block and later to send it. It needs the disk for 19 ms, and its messages need the network for 4 ms. These are its **service demands**. When the DATA arrives, W3 starts its next think time. This loop is a **closed queueing network**.',
+      text: 'The READ needs the processor for about 40 ms in all, to find the block, send it and reply. It needs the disk for 19 ms. Its frames, spread over the green band, need the network for 4 ms. These are its **service demands**. When the DATA arrives, W3 starts its next think time. This loop is a **closed queueing network**.',
       highlight: ['READ', 'DATA'],
       ties: [
         { sentence: 'It needs', at: { kind: 'diskOpen', after: REQUESTED } },
@@ -55,7 +55,9 @@ export const lesson: Lesson = {
     step('utilization', 'Utilization = throughput × demand', {
       run: 'ten',
       from: { ms: 19000 },
-      at: END,
+      // At the end of the run, one request is on the cable, where the stage does not show it.
+      at: { ms: 19985 },
+      formerlyAt: [END],
       figure: 'utilization',
       text: 'Ten workstations make about 10 requests a second. Each resource is therefore busy for 10 times its demand in every second: the disk for 190 ms, or 19 %.\n\nThe resource with the largest demand is always the busiest: it is the **bottleneck**.',
       note: 'Throughput is the number of requests completed in a second, and utilization is the share of the time for which a resource is busy. The rule that connects them is called the utilization law.\n\nIt is only bookkeeping, so it holds however the requests arrive. Every request uses all three resources, so they all have the same throughput, and their utilizations stand in the same ratio as their demands.',
@@ -66,7 +68,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 200 },
       figure: 'utilization',
-      text: 'Now forty workstations start, so their requests will overlap. Each request needs about 40 ms of processor, 19 ms of disk and 4 ms of network.',
+      text: 'Now forty workstations will share the server. Each request needs about 40 ms of processor, 19 ms of disk and 4 ms of network.',
       note: 'No resource can be busy for more than 100 % of the time, so throughput cannot exceed 1 divided by its demand. That is 25 requests a second for the processor, 53 for the disk, and about 250 for the network. The lowest of these limits applies to the whole system.',
       ask: 'forty',
       suggestions: [FASTER_DISK, ONE_THREAD],
@@ -77,16 +79,16 @@ export const lesson: Lesson = {
       at: END,
       figures: ['throughput', 'plot:knee-response'],
       show: NO_CARDS,
-      text: 'Throughput has two bounds. At first, each workstation adds about one request a second. But the processor can serve only 25. The predicted curve stays under both bounds.\n\nThe bounds meet at the **knee**. Beyond it, more workstations mostly lengthen the queue, and so the response time.',
+      text: 'Throughput has two bounds. At first, each workstation adds about one request a second. But the processor can serve only 25. Queueing theory predicts a curve that stays under both bounds.\n\nThe bounds meet at the **knee**. Beyond it, more workstations mostly lengthen the queue, and so the response time.',
       note: 'Forty workstations share 25 requests a second, so each completes one every 40 ÷ 25 = 1.6 s. It thinks for about 1 s of that, and so waits for about 0.6 s.\n\nIn general, the response time is N ÷ X − Z, for N workstations, throughput X and think time Z. Once X has stopped growing, each further workstation adds the bottleneck’s demand, here 40 ms, to everyone’s response time.',
       keywords: { bounds: 'bounds' },
       suggestions: [{ label: 'Add a second server', set: { servers: 2 } }],
     }),
-    step('upgrade', 'Which upgrade helps?', {
+    step('upgrade', 'Does a faster disk help?', {
       from: { ms: 0 },
       at: { ms: 200 },
       figure: 'utilization',
-      text: 'A reply took {metric:responseMs@forty}. We start again with forty workstations, and give the server a disk that is twice as fast.',
+      text: 'With forty workstations, the mean response time was {metric:responseMs@forty}. We start again, and give the server a disk that is twice as fast.',
       ask: 'upgrade',
       suggestions: [{ label: 'Also make the workstations faster', set: { clientSpeedup: 2 } }],
     }),
@@ -192,7 +194,7 @@ export const lesson: Lesson = {
     title: 'The bottleneck sets the limit',
     picture: 'more',
     text: 'The largest service demand limits throughput. In a 1986 study of diskless workstations, that was the server’s processor, not the Ethernet.',
-    today: 'Capacity planning for any service starts with the same bottleneck analysis.',
+    today: 'Capacity planning still starts with the bottleneck.',
     omits: 'The model omits writes, caches and bursts of activity.',
     sources:
       'The service demands are fitted to those of Lazowska, Zahorjan, Cheriton and Zwaenepoel, “File access performance of diskless workstations” (1986), as reported in Flynn’s queueing model. The queues and the response times come from the simulation, and mean-value analysis (MVA) of the same demands predicts the throughput well, but overestimates the response time below saturation.',

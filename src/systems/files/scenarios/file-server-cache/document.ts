@@ -165,6 +165,7 @@ export const fileServerCache = scenarioDocument({
     metric('requestWireMs', 'Network time per request', 'ms'),
     metric('recoveryMs', 'Recovery time', 'ms'),
     metric('bytesLost', 'Acknowledged data lost', 'bytes'),
+    metric('readBack', 'Data that S reads back'),
   ],
   figures: [
     {

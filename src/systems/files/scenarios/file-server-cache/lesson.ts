@@ -7,6 +7,8 @@ const SAVING = { kind: 'writeBegun', entity: 'S.saver' }
 const SAVED = { kind: 'writeDone', entity: 'S.saver' }
 /** A delayed write is drawn up to here, so that both kinds of write have the same time scale. */
 const WRITE_THROUGH_ENDS = { ms: 9030 }
+/** S has read its block back, and F has finished reading the next one ahead. */
+const IDLE_AGAIN = { kind: 'diskClose', nth: -1 }
 const READ_BACK = { kind: 'readDone', entity: 'S.saver', after: SAVED }
 /** C1’s reads from the `first` to the `last`. Its 2nd and 10th are of the same block. */
 const reads = (first: number, last = first) =>
@@ -44,8 +46,8 @@ export const lesson: Lesson = {
     run('second-read', 'The second read of that block', { overrides: ONE_CLIENT }),
     run('tiny', 'A cache of 8 blocks', { overrides: { ...ONE_CLIENT, cacheKB: 32 } }),
     run('twelve', 'A cache of 12 blocks', { overrides: { ...ONE_CLIENT, cacheKB: 48 } }),
-    run('small', 'A cache of 512 KB', { overrides: TEN_CLIENTS }),
-    run('large', 'A cache of 1,024 KB', { overrides: { ...TEN_CLIENTS, cacheKB: 1024 } }),
+    run('small', 'A cache of 128 blocks', { overrides: TEN_CLIENTS }),
+    run('large', 'A cache of 256 blocks', { overrides: { ...TEN_CLIENTS, cacheKB: 1024 } }),
     run('through', 'Write-through', { overrides: { clients: 1 } }),
     run('delayed', 'Delayed write', { overrides: { clients: 1, writes: 'delayed' } }),
   ],
@@ -70,7 +72,7 @@ export const lesson: Lesson = {
       run: 'twelve',
       ...reads(10),
       show: toScale('C1'),
-      text: 'More misses have filled the cache, and C1 reads block 79 again. This is a **hit**: the disk stays idle, and the block moves to the most recently used end.',
+      text: 'More misses have filled the cache, and C1 reads block 79 again. This is a **hit**: the disk stays idle, and the block moves to the most recently used end. The time scale is now finer.',
       highlight: ['F: 79'],
       ties: [{ sentence: 'This is', at: { kind: 'cacheHit' }, highlight: ['hit'] }],
     }),
@@ -79,7 +81,7 @@ export const lesson: Lesson = {
       ...reads(2),
       show: { ...toScale('C1'), cards: false },
       compare: { run: 'second-read', ...reads(10), place: 'below' },
-      text: 'Here are the two reads of block 79 on one time scale. The miss takes 28 ms, most of it at the disk. The hit takes 10 ms.',
+      text: 'Here are the two reads of block 79 on one time scale. The coloured band is the block on its way to C1. The miss takes 28 ms, most of it at the disk. The hit takes 10 ms.',
       note: 'If nine reads in ten are hits, a read takes 0.9 × 10 ms + 0.1 × 28 ms = 11.8 ms on average. In general, the mean is h × (time of a hit) + (1 − h) × (time of a miss), where h is the fraction of hits.\n\nEven a hit takes 10 ms, because the request and the block must still cross the network, and both processors must handle them. Only a cache at the client could save that.',
     }),
     step.withoutButtons('evict', 'A full cache evicts a block', {
@@ -125,7 +127,7 @@ export const lesson: Lesson = {
       from: SAVING,
       at: SAVED,
       show: toScale('S'),
-      text: 'The cache has 128 blocks again, and of the ten clients only C1 is left, which both reads and writes. Another client, S, sends a WRITE. With **write-through**, F puts the block on its disk at once. Only then does it send the ACK, so the cache does not make writes faster.',
+      text: 'Now consider writes, with a cache of 128 blocks and two clients, C1 and S. The client S sends a WRITE. With **write-through**, F puts the block on its disk at once. Only then does it send the ACK, so the cache does not make writes faster.',
       highlight: ['disk write'],
       ties: [
         { sentence: 'With', at: { kind: 'diskOpen', after: SAVING } },
@@ -133,12 +135,12 @@ export const lesson: Lesson = {
       ],
       keywords: { WRITE: 'WRITE', ACK: 'ACK' },
     }),
-    step.withoutButtons('delayed-write', 'A delayed write does not wait', {
+    step.withoutButtons('delayed-write', 'A delayed write is acknowledged at once', {
       run: 'delayed',
       from: SAVING,
       at: WRITE_THROUGH_ENDS,
       show: toScale('S'),
-      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty** (starred): newer in memory than on disk. C1’s earlier writes have left other blocks dirty too. S gets its ACK after 10 ms instead of 30 ms.',
+      text: 'With a **delayed write**, F changes only its cache, and writes to disk up to 30 s later. Until then the block is **dirty**: newer than the disk’s copy. A star marks it. The other dirty blocks come from C1’s earlier writes. S gets its ACK after 10 ms instead of 30 ms.',
       note: 'Delayed write is also called **write-back**. Besides answering sooner, it can save disk work: a block that is written ten times while it is dirty goes to the disk once, and a temporary file may be deleted before it gets there at all. A reader still gets the newest data, because every read looks in the same cache first.',
       ties: [
         {
@@ -156,8 +158,9 @@ export const lesson: Lesson = {
       from: SAVED,
       at: { ms: 14_000 },
       show: { ...SAVER, cards: false },
-      text: 'F delays writes. It has acknowledged all of C1’s writes, and then one from S. Five seconds have passed since.',
-      note: 'S cannot repair this by retransmitting. It has its ACK, so it has no reason to think that anything is wrong. A shorter delay leaves fewer writes at risk, but a crash just after an ACK still loses that write. A program that must not lose its data therefore asks the server to write it to the disk, and waits. In Unix that call is fsync.\n\nThe disk is still reading at the end, because F reads the next block ahead.',
+      text: 'F delays writes. It acknowledged the WRITE from S five seconds ago, and the block is still dirty.',
+      note: 'S cannot repair this by retransmitting. It has its ACK, so it has no reason to think that anything is wrong. A shorter delay leaves fewer writes at risk, but a crash just after an ACK still loses that write. A program that must not lose its data therefore asks the server to write it to the disk, and waits. In Unix that call is fsync.\n\nBlock 547 is in the cache because F has read it ahead.',
+      formerlyAt: [READ_BACK],
       ask: 'lost',
       suggestions: [{ label: 'Flush within 2 s', set: { delaySeconds: 2 } }],
     }),
@@ -165,37 +168,42 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'doubled',
-      question: 'What happens to the hit ratio?',
+      question: 'What happens to the misses?',
       run: 'large',
-      reveal: { from: { ms: 2000 }, to: { ms: 8800 }, highlight: ['hit ratio'] },
+      reveal: {
+        from: { ms: 2000 },
+        to: { ms: 8800 },
+        figures: ['hit-ratio'],
+        highlight: ['hit ratio'],
+        compare: { run: 'small', from: { ms: 2000 }, at: { ms: 8800 }, place: 'right' },
+      },
       metric: 'cacheHitPercent',
       choices: [
-        answer('It stays below 90 %', '<', 90),
+        answer('Most of them remain', '<', 90),
         answerBetween(
-          'It rises to about 95 %',
+          'Half of them disappear',
           90,
           97,
           'The remaining misses are spread over 448 rarely used blocks, and most of those still do not fit.',
         ),
         answer(
-          'It rises to almost 100 %',
+          'Almost all of them disappear',
           '>',
           97,
           'That would need nearly all 512 blocks in the cache, and even then the first read of each is a miss.',
         ),
       ],
       because:
-        'The working set already fitted, so the curve is almost the same. The extra memory has not even filled. Even when full, it would lack most of the other blocks.',
+        'The working set already fitted, and the extra memory has not even filled, so the two curves are almost the same. The other blocks are rarely used, and even a full cache of 256 would lack most of them.',
       unit: '%',
     },
     {
       id: 'lost',
-      question:
-        'F crashes 5 s after its ACK to S, and reboots. Which acknowledged writes are lost?',
+      question: 'F now crashes and reboots. What does S get when it reads its block back?',
       run: 'delayed',
       reveal: {
         from: { ms: 14_000 },
-        to: READ_BACK,
+        to: IDLE_AGAIN,
         show: { ...SAVER, cards: true },
         highlight: ['* dirty blocks lost', 'old data'],
         ties: [
@@ -204,22 +212,21 @@ export const lesson: Lesson = {
         ],
         keywords: { ACK: 'ACK', 'old data': 'old data' },
       },
-      metric: 'bytesLost',
-      unit: 'bytes',
+      metric: 'readBack',
       choices: [
         answer(
-          'None of the writes',
+          'The data that it wrote',
           '=',
-          0,
+          'new',
           'With delayed writes, an ACK says only that the block is in F’s memory.',
         ),
-        answerBetween(
-          'Only the last write',
-          1,
-          4096,
-          'A new write does not push the earlier ones to the disk: each block may stay dirty for 30 s.',
+        answer('The data from before its write', '=', 'old'),
+        answer(
+          'An error: the block was lost',
+          '=',
+          'nothing',
+          'Only F’s memory recorded that the block was dirty, so after the reboot F does not know that anything is missing.',
         ),
-        answer('Many of the writes', '>', 4096),
       ],
       because:
         'Every dirty block is lost with F’s memory. S received an ACK, yet it reads back the old data. Write-through would have lost nothing.',
@@ -251,7 +258,7 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'Memory is fast, but only the disk is safe',
-    text: 'A cache that holds the working set avoids most disk reads. Delaying writes takes the disk out of writes too, but a crash then loses acknowledged data.',
+    text: 'A cache that holds the working set avoids most disk reads. With delayed writes, writers do not wait for the disk either, but a crash can lose acknowledged data.',
     picture: 'saved',
     today:
       'Linux keeps file blocks in its page cache, and fsync forces a file’s dirty blocks to disk.',

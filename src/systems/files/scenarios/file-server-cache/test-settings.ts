@@ -5,9 +5,9 @@ export const settings: TestSettings = {
     {
       prediction: 'doubled',
       parameters: { localityPercent: 100 },
-      answer: /almost/,
+      answer: /^Almost/,
     },
-    { prediction: 'lost', parameters: { cacheKB: 0 }, answer: /^None/ },
+    { prediction: 'lost', parameters: { cacheKB: 0 }, answer: /that it wrote/ },
   ],
   outage: [
     {
@@ -25,6 +25,7 @@ export const settings: TestSettings = {
         requestWireMs: null,
         recoveryMs: null,
         bytesLost: 0,
+        readBack: { text: 'nothing' },
       },
     },
     {
@@ -42,6 +43,7 @@ export const settings: TestSettings = {
         requestWireMs: { notHealth: 'the clients have finished' },
         recoveryMs: null,
         bytesLost: 208896,
+        readBack: { notHealth: 'S reads its block from F’s cache' },
       },
     },
   ],

@@ -16,7 +16,7 @@ const BOTH_READ = { witness: { kind: 'runEnd' }, figures: ['page-time'] }
 const READS = {
   lanes: ['W disk', 'D', 'F*'],
   axis: 'time',
-  messages: ['D: READ', 'disk read', 'read-ahead', 'read for N*'],
+  messages: ['D: READ', 'disk read', 'read-ahead', 'ahead for N*', 'read for N*'],
 } as const
 const REMOTE = { ...READS, lanes: ['D', 'F*'] }
 const WITHOUT_READ_AHEAD = { run: 'plain', from: START, at: remotePage(4), place: 'below' } as const
@@ -75,7 +75,7 @@ export const lesson: Lesson = {
       at: localPage(PAGES),
       figure: 'progress',
       note: 'Read-ahead saves W less than half a millisecond a page. Its requests do not cross the network, so its disk was hardly ever idle.',
-      text: 'Both go on to read 60 pages of a longer file, and both disks read ahead. D finishes first, although every page crosses the network. W needs almost twice as long with its own disk.',
+      text: 'Both read the first 60 pages of their files, and W now reads ahead too. D finishes first, although every page crosses the network. W needs almost twice as long with its own disk.',
       ties: [
         { sentence: 'D finishes', at: remotePage(PAGES), highlight: ['D: Pace'] },
         { sentence: 'W needs', at: localPage(PAGES), highlight: ['Pace'] },
@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       show: REMOTE,
       text: 'F serves one request at a time, and waits whenever its disk is reading. The leftmost read-ahead brings D’s page into memory. But D’s READ waits while F reads ahead for two other clients. The DATA is late because of this queue, not because of the network.',
       note: 'Every disk access takes the same time. The leftmost read-ahead looks shorter only because it began before the picture does.',
-      highlight: ['read for N*'],
+      highlight: ['ahead for N*'],
       ties: [{ sentence: 'The DATA', at: remotePage(20) }],
       keywords: { READ: 'READ', DATA: 'DATA' },
     }),
@@ -108,7 +108,7 @@ export const lesson: Lesson = {
     {
       id: 'page',
       question:
-        'The disk takes 20 ms per page, and the messages about 6 ms. How long does D now need per page?',
+        'The disk takes 20 ms per page, and the messages about 6 ms. How long does D need for each further page?',
       run: 'ahead',
       reveal: {
         historyFrom: START,
@@ -122,22 +122,22 @@ export const lesson: Lesson = {
       metric: 'pageMs',
       unit: 'ms',
       choices: [
-        answerBetween('Little more than the disk’s 20 ms', 10, 23.5),
+        answerBetween('Little more than the disk’s time', 10, 23.5),
         answer(
-          'Little more than the network’s 6 ms',
+          'Little more than the messages’ time',
           '<',
           10,
           'Read-ahead starts each disk access earlier, but the disk still delivers only one page every 20 ms.',
         ),
         answer(
-          'The sum of the two, about 26 ms',
+          'The sum of the two times',
           '>',
           23.5,
           'The times add up only if the disk waits for each READ, and now it works while the messages travel.',
         ),
       ],
       because:
-        'The disk now works while the messages travel, so its gaps almost close. A page takes 22 ms instead of 26 ms.',
+        'The disk now works while the messages travel, so its gaps almost close. A page takes 22 ms instead of 26 ms.',
     },
     {
       id: 'crossover',
@@ -169,7 +169,7 @@ export const lesson: Lesson = {
         answer('W is now clearly faster', '>', 1.15),
       ],
       because:
-        'W’s disk is slower, but it is not shared, and W finishes first. D falls behind, and speeds up only when the others stop.',
+        'W’s disk is slower, but it is not shared, and W finishes first. D falls behind, and speeds up only when the others stop, after about three seconds.',
     },
   ],
   invariants: ['not-faster-than-disk', 'file-requests-finish'],
@@ -183,7 +183,7 @@ export const lesson: Lesson = {
     outcome('Random reads cannot be read ahead', {
       when: [is('access', 'random'), NO_FAULT],
       ...BOTH_READ,
-      text: 'F cannot predict the next READ, so every miss costs disk time plus network time. D now needs {metric:pageMs} per page.',
+      text: 'F cannot predict the next READ, so a page costs disk time plus network time, unless it is read twice and is still in F’s memory. D now needs {metric:pageMs} per page.',
     }),
     outcome('The local disk is faster', {
       when: [metricIs('remoteToLocalRatio', '>', 1), NO_FAULT],

@@ -24,7 +24,7 @@ export const settings: TestSettings = {
     {
       prediction: 'page',
       parameters: { cache: 'warm' },
-      answer: /network’s 6 ms/,
+      answer: /messages’ time/,
     },
     {
       prediction: 'crossover',

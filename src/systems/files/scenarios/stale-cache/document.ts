@@ -137,6 +137,7 @@ export const staleCache = scenarioDocument({
     metric('openMs', 'Mean open time', 'ms'),
     metric('filesOpened', 'Opens'),
     metric('storeMs', 'Mean store time', 'ms'),
+    metric('worstOpen', 'Worst result of an open'),
   ],
   figures: [
     referenceValue.derived('validationFrames', 198, '', {

@@ -63,10 +63,10 @@ export const lesson: Lesson = {
       from: { ms: 1000 },
       at: { ...opened(1), entity: 'W1.user' },
       show: ALL_LANES,
-      text: 'We start again, with three workstations and a server that keeps track of copies. With each FETCH, F records a **callback**: a promise to tell that workstation when the file changes. A workstation trusts its copy while it holds a callback.',
+      text: 'We start again, with three workstations and a server that keeps track of copies. With each FETCH, F records a **callback**: a promise to tell that workstation when the file changes. While a workstation holds a callback, it opens its copy without asking F.',
       ties: [
         { sentence: 'With each', at: { kind: 'promiseGiven' }, highlight: ['F: Callback table'] },
-        { sentence: 'A workstation', at: openedByW3(1), highlight: ['W*: Promise'] },
+        { sentence: 'While a', at: openedByW3(1), highlight: ['W*: Promise'] },
       ],
       keywords: { FETCH: 'FETCH' },
     }),
@@ -75,7 +75,7 @@ export const lesson: Lesson = {
       from: SAVING,
       at: SAVED,
       show: ALL_LANES,
-      text: 'W1 stores version 1. F sends an **invalidation** to W2 and W3, which give up their callbacks and no longer trust their copies. Only after both have replied does F send its ACK to W1.',
+      text: 'W1 stores version 1, which F writes to its disk. F sends an **invalidation** to W2 and W3, which give up their callbacks and no longer trust their copies. Only after both have replied does F send its ACK to W1.',
       note: 'If F acknowledged first, W1’s user could tell a colleague that the new version was ready, and the colleague could still open the old one. By waiting, F ensures that an open that begins after the ACK sees the new version, provided that the invalidations get through. The price is that a store is as slow as the slowest workstation that holds a callback.',
       highlight: ['INVALIDATE'],
       ties: [
@@ -109,11 +109,12 @@ export const lesson: Lesson = {
         'restarted-silent-check-on-open',
         'saved-again',
       ],
-      historyFrom: { ms: 3200 },
-      from: { ms: 3900 },
-      at: { ms: 4900 },
+
+      from: { ms: 3200 },
+      at: { ms: 3899 },
+      formerlyAt: [{ ms: 4900 }],
       show: ALL_LANES,
-      text: 'All three workstations have version 1 and a callback when F crashes and restarts. F’s disk survives, but its memory does not.',
+      text: 'All three workstations now have version 1 and a callback. F is **stateful**: its memory holds a table of these callbacks.',
       note: 'A callback gives silence a meaning, and so anything else that causes silence misleads the workstation. F could keep the table on disk, but then each fetch would need a disk write. The alternative is to treat the table as something that can be lost, and to make sure that the workstations stop relying on it when it is.',
       keywords: { 'version 1': 'version 1' },
       ask: 'silent',
@@ -129,22 +130,22 @@ export const lesson: Lesson = {
       from: { ms: 3900 },
       at: { ms: 4900 },
       show: ALL_LANES,
-      text: 'This time F tells everyone that it has lost its callbacks. It multicasts RESTARTED, three times in case one is lost; the replies are not drawn. Each workstation drops its callback. The copy may well be current, but the workstation can no longer trust it.',
+      text: 'This time F tells everyone that it has lost its callbacks. It cannot tell who has missed the notice, so it multicasts RESTARTED three times. Each workstation drops its callback. The copy may well be current, but the workstation can no longer trust it.',
       note: 'A workstation that misses all three notices, for example during a partition, goes on trusting its copy. A **lease** closes this gap. It is a callback that expires after a fixed time. A restarted server waits for that time before it accepts a store, and by then every promise that it has forgotten has run out. This requires clocks that run at nearly the same rate.',
       highlight: ['not trusted'],
       ties: [
-        { sentence: 'It multicasts', at: { kind: 'packetOut', after: REBOOT } },
+        { sentence: 'It cannot', at: { kind: 'packetOut', after: REBOOT } },
         { sentence: 'Each', at: { kind: 'believes', entity: 'W3*', after: REBOOT } },
       ],
       keywords: { RESTARTED: 'RESTARTED' },
       suggestions: [],
     }),
-    step.withoutButtons('revalidated', 'A workstation that is unsure asks', {
+    step.withoutButtons('revalidated', 'After the restart, W2 must validate', {
       run: 'announced',
       from: { ...SAVING, nth: 2 },
       at: opened(3),
       show: ALL_LANES,
-      text: 'W1 stores version 2, and F has forgotten whom to tell. But W2 has no callback, so it must **validate** its copy: it asks F for the latest version number. It learns of version 2, and fetches it.',
+      text: 'W1 has checked its copy with F, and stores version 2. F has forgotten whom to tell. But W2 no longer knows whether its copy is current, so at its next open it must **validate** it: it asks F for the latest version number. It learns of version 2, and fetches it.',
       highlight: ['DATA v2'],
       ties: [
         { sentence: 'But W2', at: { kind: 'fileChecking', entity: 'W2.user' } },
@@ -158,7 +159,7 @@ export const lesson: Lesson = {
       ...THREE_OPENS,
       show: { lanes: ['F', 'W1'], cards: false },
       compare: { run: 'waiting', ...THREE_OPENS },
-      text: 'To compare the costs, let W1 open an unchanged file three times.\n\nAbove, the system has no callbacks, so W1 validates its copy at every open. That takes six messages.\n\nBelow, W1 has a callback, and sends none.',
+      text: 'To compare the costs, let W1 open an unchanged file three times.\n\nAbove, the system has no callbacks, so W1 validates its copy at every open. That takes six messages.\n\nBelow, W1 has a callback, and sends no message.',
       note: 'Validation costs two messages for each open, whether or not the file has changed. Callbacks cost two messages for each other holder when the file is stored, and an entry in the server’s memory for each copy. So callbacks win when a file is opened much more often than it is changed. If it changes between most opens, they save little or nothing.',
       highlight: ['VALIDATE'],
     }),
@@ -166,10 +167,12 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'silent',
-      question: 'W1 then stores version 2. What do W2 and W3 read at their next open?',
+      question:
+        'F crashes and restarts. W1 then stores version 2. What do W2 and W3 read at their next open?',
       run: 'silent',
       reveal: {
-        from: { ms: 4900 },
+        historyFrom: { ms: 3899 },
+        from: { ms: 3899 },
         to: { ms: 6500 },
         highlight: ['stale read*'],
         ties: [
@@ -177,19 +180,19 @@ export const lesson: Lesson = {
           { sentence: 'W2 and', at: openedByW3(3) },
         ],
       },
-      metric: 'staleReads',
+      metric: 'worstOpen',
       choices: [
-        answer('Both read version 1', '>', 1),
+        answer('Both read version 1', '=', 'stale'),
         answer(
-          'Only W2 reads version 1',
+          'Both get an error',
           '=',
-          1,
-          'W2 and W3 are in the same position: each has version 1 and believes that it holds a callback.',
+          'failed',
+          'W2 and W3 still trust their copies, so they ask F nothing, and do not notice its restart.',
         ),
         answer(
           'Both read version 2',
           '=',
-          0,
+          'current',
           'The file is on F’s disk, but the table of whom to notify was only in its memory.',
         ),
       ],
@@ -242,11 +245,10 @@ export const lesson: Lesson = {
   whatIf,
   notes,
   takeaway: {
-    title: 'Poll, or be called back',
+    title: 'Validate, or be called back',
     picture: 'told',
-    text: 'Either clients poll or the server calls back. With a callback, an open needs no message, but a crash can make the server forget its promises.',
-    today:
-      'NFSv4 delegations and SMB leases are callbacks. HTTP caches use a time to live and validation.',
+    text: 'Either clients validate their copies, or the server calls back. With a callback, an open needs no message, but a crash can make the server forget its promises.',
+    today: 'NFSv4 delegations are callbacks. HTTP caches use a time to live and validation.',
     omits: 'The model omits callback expiry, cache eviction and directories.',
     sources:
       'Callbacks follow the Andrew File System (Howard et al. 1988). The messages, the workload and the times are our own.',

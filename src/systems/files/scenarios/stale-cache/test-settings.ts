@@ -24,6 +24,7 @@ export const settings: TestSettings = {
       openMs: null,
       filesOpened: 0,
       storeMs: null,
+      worstOpen: { text: 'failed' },
     }),
     outage(['3s:wreck:F/disk'], {
       staleReads: 0,
@@ -32,6 +33,7 @@ export const settings: TestSettings = {
       openMs: 'higher',
       filesOpened: 'lower',
       storeMs: { notHealth: 'of the successful store' },
+      worstOpen: { text: 'failed' },
     }),
   ],
   causes: [

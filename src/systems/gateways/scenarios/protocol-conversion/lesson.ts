@@ -174,13 +174,13 @@ export const lesson: Lesson = {
           1,
           'S recognises only a retransmission of the same request from G2, and G2 has forgotten that request.',
         ),
+        answer('Twice: the request looks new', '=', 2),
         answer(
-          'Endlessly: each retry is reset',
+          'Three times: the PROBE counts too',
           '>',
           2,
-          'The RESET ends only the old connection; G1 opens a new one, which the rebooted G2 accepts.',
+          'A PROBE only asks G2 whether the connection still exists, and carries no request for S.',
         ),
-        answer('Twice: the request looks new', '=', 2),
       ],
       because:
         'The rebooted G2 sends a new REQUEST, so S sees no duplicate. For at most one execution, G1 must report an error instead of retrying.',

@@ -47,7 +47,7 @@ export const lesson: Lesson = {
       run: 'clean',
       from: START,
       at: { ms: 25 },
-      text: 'Client A multicasts an UPDATE that adds 1 to each replica’s counter x, and waits. This **group Send** returns OK with the first ACK. A’s kernel has no list of members, so it does not wait for the others.',
+      text: 'Client A multicasts an UPDATE that adds 1 to each replica’s counter x, and waits. This **group Send** returns OK with the first ACK. The other ACKs arrive later.',
       note: 'A process joins a group by telling only its own kernel, so joining and leaving are cheap. The price is that no machine knows how many replies to expect. The kernel could not tell a slow member from one that has left or crashed.\n\nOne reply is also all that many callers need, for example to find any server that offers a service.',
       ties: [{ sentence: 'This', at: RETURNED, highlight: ['A: Counted'] }],
       keywords: { UPDATE: 'UPDATE *', ACK: 'ACK' },
@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       run: 'lossy',
       from: START,
       at: TEN_DONE,
-      text: 'Now there are five replicas, and at each machine one frame in five is lost. Each UPDATE that a replica misses leaves its x one too low, and nothing repairs it. A sees only the top row: ten updates so far, all OK. Yet no replica has x\u00a0=\u00a010.',
+      text: 'Now there are five replicas, and at each machine, including A, one frame in five is lost. Each UPDATE that a replica misses leaves its x one too low, and nothing repairs it. A sees only the top row: ten updates so far, all OK. Yet no replica has x\u00a0=\u00a010.',
       note: 'Suppose that each frame is lost independently with probability 0.2. A replica then gets a given multicast with probability 0.8, and all five get it with probability 0.8⁵, which is only about one in three. But one completed exchange is enough for OK, and that is almost certain.\n\nA larger group therefore makes OK more likely, and makes it less likely that every member has the update.',
       figure: 'updates',
       ties: [
@@ -119,7 +119,7 @@ export const lesson: Lesson = {
         answer('It never sends #1 again', '<', 80),
       ],
       because:
-        'S1’s ACK ends the first Send, so A never retransmits. S3 applies UPDATE #2 and answers first, without noticing the gap. Its x stays too low: the replicas have **diverged**.',
+        'S1’s ACK ends the first Send, and A’s kernel has no list of members to check. S3 applies UPDATE #2 and answers first, without noticing the gap. Its x stays too low: the replicas have **diverged**.',
       reveal: {
         to: { ms: 60 },
         ties: [

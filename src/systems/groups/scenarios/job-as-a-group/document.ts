@@ -109,6 +109,7 @@ export const jobAsAGroup = scenarioDocument({
   ],
   metrics: [
     metric('processesAlive', 'Processes of the job alive at the end'),
+    metric('jobState', 'State of the job at the end'),
     metric('stopMs', 'Time from DESTROY to the last termination', 'ms'),
     metric('nodesExpanded', 'Steps of the search'),
     {

@@ -11,6 +11,7 @@ export const settings: TestSettings = {
       searchMs: null,
       boundFrames: { notHealth: 'work done' },
       processesAlive: 0,
+      jobState: { text: 'ended' },
       stopMs: null,
     }),
     outage(['0ms:lose:O.operator/end*/DESTROY.1@W1'], {
@@ -19,6 +20,7 @@ export const settings: TestSettings = {
       searchMs: { notHealth: 'the search is over' },
       boundFrames: { notHealth: 'work done' },
       processesAlive: 2,
+      jobState: { text: 'orphaned' },
       stopMs: null,
     }),
   ],

@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       run: 'lossy',
       from: START,
       at: END,
-      text: 'A sends four updates. Each time, the first three replicas that reply are counted. A ignores later replies, so it knows nothing about the other two. They may have applied the update (+1), or it may be lost.',
+      text: 'A sends four updates. Each time, the first three replicas that reply are counted. A ignores later replies, so it knows nothing about the other two. They may have applied the update (+1), or it may be lost. Here R2 and R4 get all four, but only by luck.',
       note: 'Each update has at least three copies, but that does not mean that any one replica has all the updates. A reader must therefore ask several replicas and combine what they know. Any three of the five include at least one of the three that acknowledged a given update, because 3 + 3 is more than 5. Quorum replication builds on this overlap.',
       figures: ['updates'],
       ties: [
@@ -112,7 +112,7 @@ export const lesson: Lesson = {
     step('resend', 'Is it safe to send again?', {
       from: START,
       at: TIMEOUT,
-      text: 'Now there are three replicas, which apply every request that their kernel delivers. R1 misses the update, so A gets two of the three ACKs that it needs. After a timeout, A’s program multicasts the same update in a new Send.',
+      text: 'Now there are three replicas, and only their kernels filter duplicates. R1 misses the update, so A gets two of the three ACKs that it needs. After a timeout, A’s program calls Send again with the same update.',
       note: 'An operation is idempotent if doing it twice has the same effect as doing it once. “Set x to 1” is idempotent, and “add 1” is not.\n\nWhoever repeats a request must also make the repeat recognisable. The kernel numbers its own retransmissions, but only the application knows that two Sends mean the same update. A replica that skips a repeat must still acknowledge it, since its first ACK may have been lost.',
       keywords: { ACKs: 'ACK', timeout: 'timeout' },
       ask: 'twice',
@@ -143,7 +143,7 @@ export const lesson: Lesson = {
     {
       id: 'twice',
       run: 'resent',
-      question: 'What is x at R1, R2 and R3 after the second Send?',
+      question: 'What is x at R1, R2 and R3 afterwards?',
       metric: 'duplicateUpdates',
       choices: [
         answer(
@@ -161,7 +161,7 @@ export const lesson: Lesson = {
         answerBetween('1, 2 and 2', 1, 2),
       ],
       because:
-        'To the kernels, a second Send is a new message, not a duplicate. R2 and R3 reach x\u00a0=\u00a02. Updates become **idempotent** if each has a number, and replicas skip repeats.',
+        'To the kernels, A’s second Send is a new message, not a duplicate. R2 and R3 reach x\u00a0=\u00a02. Updates become **idempotent** if each has a number, and replicas skip repeats.',
       reveal: {
         to: { ms: 90 },
         ties: [

@@ -53,7 +53,7 @@ export const lesson: Lesson = {
     }),
     step('compare', 'How much time does it save?', {
       ...ONE_SCALE,
-      text: 'With unicast, four round trips of 2.3 ms follow one another. With multicast, all members get the QUERY together. Each reply costs A’s CPU about 0.5 ms.',
+      text: 'With unicast, four round trips of 2.3 ms follow one another. In each, A’s CPU spends about 0.5 ms on the reply.',
       note: 'With n members, unicast takes n round trips. Multicast takes one round trip, plus the time that A needs for the other n − 1 replies. Both times grow with the group, but here a further member adds about 0.5 ms instead of 2.3 ms.\n\nEven the first reply reaches A’s program later than with unicast, because the other replies interrupt the CPU before the program can run.',
       at: QUERY,
       ask: 'time',
@@ -63,10 +63,10 @@ export const lesson: Lesson = {
       from: QUERY,
       at: ANSWERED,
       figures: ['processor-time'],
-      text: 'What does the multicast QUERY cost the others? A bystander’s interface filters it out in hardware, without interrupting the CPU. Only the members spend CPU time, to receive it and to reply.',
+      text: 'What does the multicast QUERY cost the seven other machines? A bystander’s interface filters it out in hardware, without interrupting the CPU. Of these seven, only the members spend CPU time, to receive it and to reply.',
       ties: [
         { sentence: 'A bystander', at: DELIVERED },
-        { sentence: 'Only the', at: FIRST_REPLY },
+        { sentence: 'Of these', at: FIRST_REPLY },
       ],
       keywords: { QUERY: 'QUERY', reply: 'REPLY' },
     }),
@@ -74,7 +74,7 @@ export const lesson: Lesson = {
       aliases: ['broadcast'],
       from: QUERY,
       at: QUERY,
-      text: 'Suppose that the interfaces have no filter, so that all seven accept A’s multicast.',
+      text: 'Suppose that the interfaces have no filter, and pass every multicast on to their kernels. The query still costs each member 1.8 ms of CPU time.',
       note: 'One discarded frame costs a bystander only {metric:bystanderCpuMs@unfiltered}. But every machine pays that for every multicast of every group, so the cost grows with the whole network instead of with the group.\n\nMany interfaces compare only a hash of the address. They let a few foreign frames through, so the kernel must check the group in any case.',
       figures: ['processor-time'],
       ask: 'bystander',
@@ -109,7 +109,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The round trips overlap, as they would if A sent four unicasts without waiting. But A’s one CPU must handle all four replies, which delays even the first.',
+        'The round trips overlap, as they would if A sent four unicasts without waiting. But A’s one CPU must first take in all four replies. Only then can its program collect them, 0.2 ms apart.',
       reveal: {
         to: ANSWERED,
         ties: [{ sentence: 'But A’s', at: FIRST_REPLY }],
@@ -119,7 +119,7 @@ export const lesson: Lesson = {
     {
       id: 'bystander',
       run: 'unfiltered',
-      question: 'What does the query cost each bystander?',
+      question: 'What does it cost each bystander?',
       metric: 'bystanderCpuMs',
       unit: 'ms',
       choices: [
@@ -129,20 +129,20 @@ export const lesson: Lesson = {
           0,
           'Without a filter, a machine finds out that the frame is not meant for it only after its CPU has read the frame.',
         ),
+        answerBetween('Some time, but less than half as much', 0.001, 0.9),
         answer(
-          'CPU time, and a frame to refuse the query',
+          'About as much as a member',
           '>',
-          0.8,
-          'A kernel without members stays silent, because members on other machines may still answer.',
+          0.9,
+          'A kernel without members wakes no process and sends no reply, and those make up most of a member’s cost.',
         ),
-        answerBetween('CPU time, but no frame', 0.001, 0.8),
       ],
       because:
-        'Each bystander’s kernel must copy the frame and read its header before it is discarded. Without filtering in hardware, a multicast costs as much as a broadcast.',
+        'Each bystander’s kernel must copy the frame and read its header before it can discard the frame. Without filtering in hardware, a multicast costs as much as a broadcast.',
       reveal: {
         to: ANSWERED,
         ties: [{ sentence: 'Each', at: DELIVERED }],
-        keywords: { discarded: 'discarded' },
+        keywords: { discard: 'discarded' },
       },
     },
   ],

@@ -97,10 +97,9 @@ export const lesson: Lesson = {
       suggestions: [],
     }),
     step('predict', 'What if a host crashes?', {
-      historyFrom: HELPER_PROBES,
       from: { ms: 1150 },
       at: { ms: 1390 },
-      show: { messages: PROBING },
+      show: { messages: ['PROBE', 'EXISTS', 'creates *'] },
       text: 'D has founded an unrelated group. Now suppose that B crashes, with two members on it.',
       highlight: ['B: Table'],
       ask: 'crash',
@@ -138,10 +137,10 @@ export const lesson: Lesson = {
       choices: [
         answer('No message of any kind', '=', 0),
         answer(
-          'One multicast with the new list',
+          'One multicast that reports the crash',
           '=',
           1,
-          'No kernel has a list of the whole group, so none could send a new one.',
+          'No other kernel watches B, and none has an entry for B’s members to remove.',
         ),
         answer(
           'Probes, to find out who is left',
@@ -162,35 +161,35 @@ export const lesson: Lesson = {
     {
       id: 'partition',
       run: 'partitioned',
-      question: 'How many groups have the identifier 256 afterwards?',
+      question: 'What happens to that identifier once the partition heals?',
       metric: 'groupsPerId',
       choices: [
         answer(
-          'None: the kernels withdraw it',
+          'Both groups must give it up',
           '=',
           0,
           'A kernel knows only its own table, so none of them can see that the identifier is used twice.',
         ),
         answer(
-          'One: D picks another identifier',
+          'Only A’s group keeps it',
           '=',
           1,
-          'D would try another identifier only if it heard EXISTS, but its PROBE cannot cross the partition.',
+          'D would try another identifier only if it heard EXISTS, and it does not probe again once it has created its group.',
         ),
-        answer('Two: D creates its group anyway', '>', 1),
+        answer('Both groups keep it', '>', 1),
       ],
       reveal: {
-        to: { ms: 1210 },
+        to: { ms: 1350 },
         ties: [
           {
-            sentence: 'It creates',
+            sentence: 'D hears',
             at: { kind: 'joined', where: { member: 'D.*' } },
             highlight: ['D: Table'],
           },
         ],
       },
       because:
-        'D hears no answer, just as if the identifier were free. It creates another group 256. Long random identifiers make this unlikely, but not impossible.',
+        'D hears no answer, and creates another group 256. No kernel checks again when the partition heals. Long random identifiers make such a clash unlikely, but not impossible.',
     },
   ],
   invariants: ['union-is-truth'],

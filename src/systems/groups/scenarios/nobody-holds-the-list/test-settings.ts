@@ -3,7 +3,7 @@ import { lowers, outage, raises, type TestSettings } from '../../../../testing/l
 export const settings: TestSettings = {
   otherAnswers: [
     { prediction: 'crash', parameters: { joinRate: 5 }, answer: /^Probes/ },
-    { prediction: 'partition', parameters: { numbers: 16_000 }, answer: /^One/ },
+    { prediction: 'partition', parameters: { numbers: 16_000 }, answer: /^Only/ },
   ],
   byHand: [
     { parameters: { group: 'restricted' }, faults: ['300ms:call:D:join', '400ms:call:B:exit'] },

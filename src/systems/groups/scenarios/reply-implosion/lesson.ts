@@ -32,7 +32,7 @@ export const lesson: Lesson = {
       run: 'burst',
       from: { ms: 3.95 },
       at: { ms: 4.2 },
-      text: 'The replies (dots) take turns on the Ethernet, at first one every 0.1 to 0.2 ms. Each waits in one of A’s two **receive buffers** until the kernel has copied it out. The kernel manages one every 0.5 ms. After two replies, both buffers are full.',
+      text: 'The replies, drawn as dots, take turns on the Ethernet, at first one every 0.1 to 0.2 ms. Each waits in one of A’s two **receive buffers** until the kernel has copied it out. The kernel manages one every 0.5 ms. After two replies, both buffers are full.',
       note: 'An Ethernet has no flow control: a sender waits until the cable is free, but not until the receiver is ready. A frame has to be stored as it arrives, so the interface needs a free buffer at that moment.\n\nA client of a single server does not meet this problem with short replies, because it has only one reply outstanding.',
       figure: 'buffers',
       ties: [
@@ -53,7 +53,7 @@ export const lesson: Lesson = {
       run: 'burst',
       from: { ms: 3.95 },
       at: COLLECTED,
-      text: 'The Ethernet carries all sixteen replies to A. A’s interface drops {metric:repliesLost} of them. This is **reply implosion**: the bottleneck is the receiver, not the network, and a larger group makes it worse.',
+      text: 'The Ethernet carries all sixteen replies to A. A’s interface drops {metric:repliesLost} of them. This is **reply implosion**: the bottleneck is the receiver, not the network, and a larger group loses more replies.',
       note: 'A can save only as many replies as its buffers hold, plus those that it copies out while the burst lasts. Most of this burst arrives within about 2 ms. In that time A copies out about four replies, and two more fit into its buffers.\n\nThe members cannot notice the loss, because their frames were transmitted without error. A’s kernel does not ask again, because the first reply has completed its Send.',
       figure: 'replies',
       show: { cards: false },
@@ -67,15 +67,14 @@ export const lesson: Lesson = {
       figure: 'buffers',
       ask: 'short-jitter',
     }),
-    step('end', 'What about a longer delay?', {
+    step('end', 'What does a longer delay cost?', {
       aliases: ['spread'],
       from: { kind: 'sendOpen' },
       at: QUERIED,
-      text: 'Now each member waits a random time of up to 30 ms before it replies.',
+      text: 'Without jitter, A’s program has the last surviving reply after about 7 ms. Now each member waits a random time of up to 30 ms.',
       note: 'A needs 16 × 0.5 = 8 ms to copy out sixteen replies, and its two buffers can hold only two of them meanwhile. So the jitter must spread them over nearly that time. In general, each member beyond the number of buffers adds the time for one reply.\n\nRandom times are not evenly spaced, so the range should be several times as long. Even then, three replies may happen to arrive together, and one of them is lost.',
       // The time axis of the buffers' figure would give the answer away.
-      figures: ['replies'],
-      show: { cards: false },
+      figures: ['topology'],
       ask: 'jitter',
     }),
   ],
@@ -88,26 +87,26 @@ export const lesson: Lesson = {
       unit: '%',
       choices: [
         answer(
-          'None: they arrive one at a time',
-          '=',
-          0,
+          'Three at most',
+          '<',
+          20,
           'The cable keeps frames from overlapping, but it does not make them wait until A has a free buffer.',
         ),
-        answerBetween(
-          'A few, at the start of the burst',
-          0.001,
-          35,
-          'The buffers are empty at the start. The losses begin once they are full, and go on while replies come faster than A removes them.',
+        answerBetween('About half of them', 20, 75),
+        answer(
+          'All the remaining fourteen',
+          '>',
+          75,
+          'The buffers do not stay full: the kernel frees one every 0.5 ms, and the next reply takes it.',
         ),
-        answer('About half of them, or more', '>', 35),
       ],
       because:
-        'A reply that finds both buffers full is dropped (ø): an **overrun**. That happens to {metric:repliesLost} replies, and nobody retransmits them.',
+        'A reply that finds both buffers full is dropped. This is an **overrun**. It happens to {metric:repliesLost} replies, and nobody retransmits them.',
       reveal: {
         to: COLLECTED,
         ties: [
           { sentence: 'A reply', at: OVERRUN },
-          { sentence: 'That happens', at: { ...OVERRUN, nth: -1 }, highlight: ['A: Dropped'] },
+          { sentence: 'It happens', at: { ...OVERRUN, nth: -1 }, highlight: ['A: Dropped'] },
         ],
         keywords: { dropped: 'A: Dropped' },
       },
@@ -120,18 +119,18 @@ export const lesson: Lesson = {
       unit: '%',
       choices: [
         answer(
-          'Few or none of them',
+          'Two at most',
           '<=',
-          20,
+          13,
           'Different sending times are not enough: the gaps must also be as long as A needs for a reply.',
         ),
-        answer('About half of them', '>', 40),
         answerBetween(
           'About a quarter of them',
-          20.001,
+          13.001,
           40,
           'In 3 ms A can copy out only six replies, and its buffers hold two more.',
         ),
+        answer('About half of them', '>', 40),
       ],
       because:
         'Sixteen replies in 3 ms are still about 0.2 ms apart, which is too fast for A. It drops {metric:repliesLost} of them.',
@@ -144,30 +143,29 @@ export const lesson: Lesson = {
     {
       id: 'jitter',
       run: 'jitter',
-      question: 'How long does A wait for the last reply?',
+      question: 'How long does A wait now, by comparison?',
       metric: 'allRepliesMs',
       unit: 'ms',
       choices: [
         answer(
-          'About 8 ms',
+          'About as long',
           '<',
           11,
-          'That is the time that A needs to copy sixteen replies, but it now spends most of its time waiting for them.',
+          'Copying all sixteen replies would take only 8 ms, but A now spends most of its time waiting for them.',
         ),
         answerBetween(
-          'About 15 ms',
+          'Two or three times as long',
           11,
-          22,
-          'That is the average delay, but A must wait for the longest of sixteen delays.',
+          24,
+          'That would fit the average delay of 15 ms, but A must wait for the longest of sixteen delays.',
         ),
-        answer('About 30 ms', '>', 22),
+        answer('Four or five times as long', '>', 24),
       ],
       because:
-        'Replies now arrive 2 ms apart on average, so a buffer is usually free. The overruns fall from {metric:repliesLost@burst} to {metric:repliesLost@jitter}, but the last reply comes after {metric:allRepliesMs@jitter}.',
+        'Replies now arrive 2 ms apart on average, so a buffer is usually free. The overruns fall from {metric:repliesLost@burst} to {metric:repliesLost@jitter}, but A has the last reply only after {metric:allRepliesMs@jitter}.',
       reveal: {
         to: COLLECTED,
         figures: ['buffers'],
-        show: { cards: true },
         ties: [
           { sentence: 'Replies now', at: { ...BUFFERED, nth: 2 } },
           { sentence: 'The overruns', at: COLLECTED, highlight: ['A: Dropped'] },
@@ -215,7 +213,7 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'Spread the replies, or lose them',
-    text: 'One multicast can trigger more replies than its sender can absorb. Buffers hold a burst and jitter spreads it, but whichever is used must grow with the group.',
+    text: 'One multicast can trigger more replies than its sender can absorb. Buffers hold a burst, and jitter spreads it. A larger group needs more buffers or a longer jitter.',
     picture: {
       run: 'burst',
       at: END,

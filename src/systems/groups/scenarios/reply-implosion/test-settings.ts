@@ -2,9 +2,9 @@ import { lowers, outage, raises, type TestSettings } from '../../../../testing/l
 
 export const settings: TestSettings = {
   otherAnswers: [
-    { prediction: 'lost', parameters: { nicBuffers: 16 }, answer: /^None/ },
-    { prediction: 'short-jitter', parameters: { replyJitterMs: 30 }, answer: /^Few/ },
-    { prediction: 'jitter', parameters: { replyJitterMs: 10 }, answer: /15 ms/ },
+    { prediction: 'lost', parameters: { nicBuffers: 16 }, answer: /^Three at most/ },
+    { prediction: 'short-jitter', parameters: { replyJitterMs: 30 }, answer: /^Two at most/ },
+    { prediction: 'jitter', parameters: { replyJitterMs: 10 }, answer: /^Two or three/ },
   ],
   outage: [
     outage(['0ms:cut:cable=15'], {

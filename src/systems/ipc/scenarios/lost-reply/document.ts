@@ -87,6 +87,7 @@ export const lostReply = scenarioDocument({
   ],
   metrics: [
     metric('executions', 'Executions of one request (maximum)'),
+    metric('returnedBalance', 'Balance that A was last told'),
     metric('duplicatesSuppressed', 'Duplicates filtered'),
     metric('retransmissions', 'Retransmissions'),
     metric('sendFailures', 'Failed calls'),

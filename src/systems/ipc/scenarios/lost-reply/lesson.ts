@@ -44,7 +44,7 @@ export const lesson: Lesson = {
     step('executed', 'The server executes the request', {
       from: CALLED,
       at: EXECUTED,
-      text: 'The request carries **sequence number** #1. S executes it, and the balance becomes 105.\n\nA will not know that until the reply arrives.',
+      text: 'The request carries **sequence number** #1. S executes it, and the balance becomes 105.\n\nA will not know that until the reply arrives. The count beside S is only for us to see; S does not keep it.',
       ties: [{ sentence: 'S executes it', at: EXECUTED, highlight: ['execute', 'S: Balance'] }],
       keywords: { request: 'ADD*' },
       run: 'unfiltered',
@@ -66,7 +66,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: LOST,
       at: ARRIVED_AGAIN,
-      text: 'A’s **timeout** expires {switch:retransmitMs} after it sent request #1, so A sends it again. S keeps no record of earlier requests.',
+      text: 'After {switch:retransmitMs} without a reply, the **timeout** expires, and A sends request #1 again. S keeps no record of earlier requests.',
       note: 'An operation is idempotent if executing it twice has the same effect as executing it once. Reading a block is idempotent, and so is writing given data to a given block. Appending to a file and adding to a balance are not.\n\nAt-least-once is a promise only about calls that return. If A finally gives up, its request may have been executed several times, once, or never.',
       keywords: { timeout: 'timeout', 'request #1': 'ADD*' },
       highlight: ['timeout'],
@@ -103,7 +103,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: ANSWERED,
       when: [is('operation', 'not')],
-      text: 'S sends its REPLY again. A receives it, and its call returns.\n\nA server that answers every duplicate with the saved reply provides **at-most-once** semantics.',
+      text: 'S sends another REPLY. A receives it, and its call returns.\n\nA server that answers every duplicate with the saved reply provides **at-most-once** semantics.',
       ties: [{ sentence: 'A receives', at: ANSWERED, highlight: ['A: Result', 'S: Balance'] }],
       keywords: { REPLY: 'REPLY*' },
       invariants: ['executed-at-most-once'],
@@ -119,8 +119,10 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: LOST,
       at: { kind: 'timerEnd', where: { outcome: 'fired' } },
-      text: 'S keeps its filter and the balance in memory. It crashes and restarts. A times out, and will send #1 again.',
+      text: 'S keeps its filter and the balance in memory. It crashes, and restarts with a balance of 100. A times out, and will send #1 again.',
       note: 'The right balance is an accident: the crash erased the first update together with the record of it. An effect that outlives a crash, such as a disk write or a payment, would have happened twice.\n\nWriting the filter to disk separately is not enough either. If S writes it before the update, a crash between the two loses the update. If S writes it afterwards, a crash between them lets the update be repeated.',
+      // S’s card would give the answer away.
+      show: { cards: false },
       highlight: ['crashed'],
       suggestions: [{ label: 'Keep the filter on disk', set: { duplicateTable: 'kept' } }],
       ask: 'rebooted',
@@ -130,7 +132,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: SENT_AGAIN,
       at: RETURNED,
-      text: 'Above, each request carries the **boot number** that S had when A first found it: A’s **binding**.\n\nS is now in boot 2, so it refuses the retransmission with a NACK.\n\nThe call fails. The request has not run twice, but A cannot tell whether it ran at all.',
+      text: 'S counts its boots. Above, A has learned this **boot number** by **binding** to S, and sends it with each request.\n\nS is now in boot 2, so it refuses the retransmission with a NACK.\n\nThe call fails. The request has not run twice, but A cannot tell whether it ran at all.',
       show: { cards: false },
       compare: {
         run: 'rebooted',
@@ -141,8 +143,8 @@ export const lesson: Lesson = {
       },
       note: 'The boot number counts S’s restarts, so it needs only one disk write for each of them. A request that carries an older number may have been executed before the crash, so S refuses it. This keeps at-most-once semantics without a disk write for each call.\n\nWhy is a failed call better? A now knows that the outcome is uncertain, and can check before it tries again. Without the refusal, it was told of success after two executions, which would have added 10 to a balance on disk.',
       ties: [
-        { sentence: 'S is now', at: ARRIVED_AGAIN },
-        { sentence: 'The call fails', at: RETURNED },
+        { sentence: 'S is now', at: ARRIVED_AGAIN, highlight: ['boot 2'] },
+        { sentence: 'The call fails', at: RETURNED, highlight: ['call fails'] },
       ],
       keywords: { retransmission: 'ADD*', 'call fails': 'call fails' },
       suggestions: [],
@@ -151,7 +153,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'unfiltered',
-      question: 'What does the second ADD 5 do to the balance?',
+      question: 'What result does A’s call return?',
       run: 'unfiltered',
       reveal: {
         to: RETURNED,
@@ -160,20 +162,20 @@ export const lesson: Lesson = {
         ],
         keywords: { retransmission: 'ADD*', 'executes it again': 'execute again' },
       },
-      metric: 'executions',
+      metric: 'returnedBalance',
       choices: [
         answer(
-          'It stays at 105',
+          '105',
           '=',
-          1,
+          105,
           'The sequence number helps only if S remembers which numbers it has already executed.',
         ),
-        answer('It rises to 110', '=', 2),
+        answer('110', '=', 110),
         answer(
-          'It keeps rising',
-          '>',
-          2,
-          'A retransmits only until a reply arrives, and the second reply is not lost.',
+          'An error',
+          '=',
+          'none',
+          'S cannot refuse the copy as a repeat, because it has no record of the first.',
         ),
       ],
       because:
@@ -181,10 +183,11 @@ export const lesson: Lesson = {
     },
     {
       id: 'rebooted',
-      question: 'Counting from the start, how often does S execute #1?',
+      question: 'What result does A’s call return this time?',
       run: 'rebooted',
       reveal: {
         to: RETURNED,
+        show: { cards: true },
         ties: [
           {
             sentence: 'The crash erased',
@@ -194,24 +197,24 @@ export const lesson: Lesson = {
         ],
         keywords: { 'executes #1 again': 'execute again' },
       },
-      metric: 'executions',
+      metric: 'returnedBalance',
       choices: [
+        answer('105', '=', 105),
         answer(
-          'Once: S recognizes the duplicate',
+          '110',
           '=',
-          1,
-          'The copy still carries #1, but the filter that remembered this number was in S’s memory.',
+          110,
+          'S does execute #1 twice, but the crash has also erased the first update.',
         ),
-        answer('Twice: the copy looks new', '=', 2),
         answer(
-          'Three times: the restart also repeats it',
+          'An error',
           '=',
-          3,
-          'S keeps no log from which to repeat its work, so it executes only the requests that arrive.',
+          'none',
+          'Nothing in the copy tells S that it was first sent before the crash, so S has no reason to refuse it.',
         ),
       ],
       because:
-        'The crash erased the filter, so S executes #1 again.\n\nThe balance is 105 only because the crash reset it. A balance on disk would be 110.',
+        'The crash erased the filter, so S executes #1 again.\n\nThe result is 105 only because the crash also reset the balance. A balance on disk would be 110.',
     },
   ],
   invariants: ['executed-at-most-once', 'requests-finish'],
@@ -273,7 +276,7 @@ export const lesson: Lesson = {
     },
     sources:
       'Retransmission and the duplicate filter follow the V kernel (Cheriton and Zwaenepoel 1983, section 3.2), which calls a filter entry an alien. The timer values are chosen for the lesson.',
-    text: 'Retransmission gives **at-least-once** semantics, which suits idempotent requests. A duplicate filter gives **at-most-once**, as long as it remembers. **Exactly-once** needs the filter entry and the update stored in one atomic step.',
+    text: 'Retransmission gives **at-least-once** semantics, which suits idempotent requests. A duplicate filter gives **at-most-once**, as long as it remembers. To keep that promise, a server that has lost its filter must refuse old requests. **Exactly-once** needs the filter entry and the update stored in one atomic step.',
     today:
       'Idempotency keys in payment APIs, the NFS reply cache, and Kafka’s idempotent producer.',
     omits:

@@ -2,8 +2,8 @@ import { lowers, outage, raises, type TestSettings } from '../../../../testing/l
 
 export const settings: TestSettings = {
   otherAnswers: [
-    { prediction: 'unfiltered', parameters: { duplicateTable: 'kept' }, answer: /stays/ },
-    { prediction: 'rebooted', parameters: { binding: 'checked' }, answer: /^Once/ },
+    { prediction: 'unfiltered', parameters: { duplicateTable: 'kept' }, answer: /^105/ },
+    { prediction: 'rebooted', parameters: { binding: 'checked' }, answer: /error/ },
   ],
   byHand: [{ faults: ['1ms:call:A:add 5', '2ms:lose:*/REPLY.1', '500ms:call:A:get'] }],
   outage: [
@@ -14,6 +14,7 @@ export const settings: TestSettings = {
       retransmissions: 'higher',
       sendFailures: 1,
       executions: 1,
+      returnedBalance: null,
     }),
   ],
   causes: [

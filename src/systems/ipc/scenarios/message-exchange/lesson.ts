@@ -108,7 +108,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'frames',
-      question: 'If none is lost, how many frames does an exchange need?',
+      question: 'If none is lost, how many frames does a reliable exchange need?',
       run: 'remote',
       reveal: {
         to: RETURNED,
@@ -120,15 +120,15 @@ export const lesson: Lesson = {
       },
       metric: 'framesSent',
       choices: [
-        answer('Two: the request and the reply', '=', 2),
+        answer('Two, with no separate acknowledgement', '=', 2),
         answer(
-          'Three: the reply is acknowledged',
+          'Three, including one acknowledgement',
           '=',
           3,
           'S need not learn that its reply arrived, because A asks again if it did not.',
         ),
         answer(
-          'Four: both are acknowledged',
+          'Four, including two acknowledgements',
           '=',
           4,
           'A separate acknowledgement would tell A nothing new, because S cannot reply to a request that it has not received.',
@@ -187,6 +187,12 @@ export const lesson: Lesson = {
           '=',
           'waiting',
           'The client can do nothing while it is blocked, but its kernel keeps running and can end the wait.',
+        ),
+        answer(
+          'Send returns an error at once',
+          '=',
+          'surely-not-executed',
+          'A crashed machine sends nothing, not even a refusal, so A’s kernel can only notice that no reply comes.',
         ),
         answer('Send returns an error later', '=', 'maybe-executed'),
         answer(

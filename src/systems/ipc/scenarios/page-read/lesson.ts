@@ -40,7 +40,7 @@ export const lesson: Lesson = {
     step('moves', 'The server moves the page', {
       from: { kind: 'received' },
       at: WRITTEN,
-      text: 'F calls **MoveTo**, which sends the page as DATA and returns only when F knows that it has arrived. Then F replies.',
+      text: 'F calls **MoveTo**, which sends the page as DATA. Any packet may be lost, and MoveTo must tell F whether it has succeeded.',
       highlight: ['DATA', 'W: Buffer'],
       ask: 'frames',
       historyFrom: CALLED,
@@ -51,7 +51,7 @@ export const lesson: Lesson = {
       run: 'read',
       ...ONE_CALL,
       highlight: ['REPLY + page'],
-      text: 'With **piggybacking**, the page travels in the same packet as the REPLY. If that packet is lost, W repeats its request, so no ACK is needed.\n\nTwo packets replace four, and a read takes **{metric:pageReadMs@read}** instead of {metric:pageReadMs@move}.',
+      text: 'A packet can hold a page as well as a message. With **piggybacking**, the page travels in the same packet as the REPLY. If that packet is lost, W repeats its request, so no ACK is needed.\n\nTwo packets replace four, and a read takes **{metric:pageReadMs@read}** instead of {metric:pageReadMs@move}.',
       note: 'The same 512 bytes cross the network in both designs. The saving comes from the two short packets that disappear. Each must be built, copied to an interface, and handled in an interrupt at the other end, however little it carries.\n\nOn a local network, this work takes longer than the transmission of a short packet, so the number of packets matters as well as the number of bytes.',
       compare: { run: 'move', ...ONE_CALL, place: 'below' },
       ties: [{ sentence: 'Two packets', at: RETURNED }],
@@ -62,7 +62,7 @@ export const lesson: Lesson = {
       run: 'write',
       ...ONE_CALL,
       highlight: ['WRITE + page'],
-      text: 'Above, the page travels in the WRITE request. Below, F must ask for it with MOVE-FROM, and W sends it as DATA.\n\nPiggybacking again saves a round trip: a write takes **{metric:pageWriteMs@write}** instead of {metric:pageWriteMs@fetch}.',
+      text: 'Above, the page travels in the WRITE request. Below, F must fetch it with **MoveFrom**, the opposite of MoveTo: it sends MOVE-FROM, and W answers with DATA.\n\nPiggybacking again saves a round trip: a write takes **{metric:pageWriteMs@write}** instead of {metric:pageWriteMs@fetch}.',
       compare: { run: 'fetch', ...ONE_CALL, place: 'below' },
       ties: [{ sentence: 'Piggybacking', at: RETURNED }],
       keywords: { WRITE: 'WRITE*' },
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'frames',
-      question: 'How many packets does the whole read take?',
+      question: 'If none is lost, how many packets does the whole read take?',
       run: 'move',
       reveal: {
         to: RETURNED,
@@ -114,6 +114,12 @@ export const lesson: Lesson = {
           'That counts READ, DATA and REPLY, but MoveTo cannot return until W has acknowledged the DATA.',
         ),
         answer('Four', '=', 4),
+        answer(
+          'Five',
+          '=',
+          5,
+          'The REPLY needs no ACK, because W repeats its request if the REPLY is lost.',
+        ),
         answer(
           'Six',
           '=',

@@ -15,7 +15,7 @@ export const notes: Notes = {
     {
       question: 'What if the reply that carries the page is lost?',
       answer:
-        'W’s kernel times out and sends the request again, and the page comes with the next reply. A read changes nothing at the server, so repeating it is harmless. The design makes the common case cheap, and pays for a rare loss with a timeout.',
+        'W’s kernel times out and sends the request again, and F’s kernel recognizes it as a duplicate and resends the stored reply with the page. The design makes the common case cheap, and pays for a rare loss with a timeout.',
       step: 'rides',
       suggestion: {
         label: 'Lose the first reply',

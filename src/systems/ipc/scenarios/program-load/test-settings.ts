@@ -10,7 +10,7 @@ export const settings: TestSettings = {
     {
       prediction: 'resent',
       parameters: { onError: 'selective' },
-      answer: /^Only/,
+      answer: /^Nine/,
     },
   ],
   outage: [

@@ -72,7 +72,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'free-wire',
-      question: 'How much of the call’s time does that save?',
+      question: 'How long does the whole call take there?',
       run: 'free-wire',
       reveal: {
         to: RETURNED,
@@ -84,18 +84,24 @@ export const lesson: Lesson = {
       unit: 'ms',
       choices: [
         answer(
-          'Nearly all of it',
+          'Almost no time',
           '<',
-          0.4,
+          0.35,
           'The packet spends only part of its time in the network; both processors work on it before and afterwards.',
         ),
         answerBetween(
-          'About half of it',
-          0.4,
-          0.9,
-          'The hardware is only one of three costs of a message, and at 200 µs it is the smallest.',
+          'About 0.5 ms',
+          0.35,
+          0.75,
+          'That is what remains of the request alone, and the reply costs as much again.',
         ),
-        answer('Less than a third', '>', 0.9),
+        answerBetween('About 1 ms', 0.751, 1.1),
+        answer(
+          'About 1.2 ms',
+          '>',
+          1.1,
+          'The call saves the hardware’s 200 µs twice, once for the request and once for the reply.',
+        ),
       ],
       because:
         'A faster network can save only the hardware’s share. Protocol and scheduling still take **{metric:nullRpcMs@free-wire}** of the original {metric:nullRpcMs@ethernet}.',

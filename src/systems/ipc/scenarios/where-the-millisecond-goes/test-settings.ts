@@ -5,7 +5,7 @@ export const settings: TestSettings = {
     {
       prediction: 'free-wire',
       parameters: { protocolMicros: 50, schedulingMicros: 50 },
-      answer: /^Nearly/,
+      answer: /^Almost/,
     },
   ],
   outage: [

@@ -111,18 +111,18 @@ export const lesson: Lesson = {
       unit: 'ms',
       choices: [
         answerBetween(
-          'Almost as long',
-          20.01,
+          'More than 10 ms',
+          10.01,
           1000,
           'The network and the file service were only a small part of the time; most of it was spent on relaying through Unix.',
         ),
         answerBetween(
-          'About half as long',
-          6.01,
-          20,
-          'The messages do not merely become cheaper: twelve of the fourteen disappear together with the daemons.',
+          'About 5 ms',
+          4.01,
+          10,
+          'That subtracts only the work in Unix, but the twelve local messages disappear too, together with the daemons.',
         ),
-        answerBetween('A tenth as long, or less', 0, 6),
+        answerBetween('About 2.5 ms', 0, 4),
       ],
       reveal: {
         to: DONE,

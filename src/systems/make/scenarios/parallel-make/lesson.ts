@@ -188,7 +188,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The finished m7.o is safe on F. When P2 stays silent, M gives m10.o to P3. Compiling is **idempotent**, so running a job again does no harm.',
+        'The finished m7.o is safe on F, but P2 never saved m10.o. When P2 stays silent, M gives that job to P3. Compiling is **idempotent**, so running a job again does no harm.',
     },
   ],
   invariants: ['prerequisites-first', 'same-output', 'make-finishes'],

@@ -104,7 +104,7 @@ export const lesson: Lesson = {
         ...ADDS,
         messages: ['freeze', 'PAGES', 'KERNEL STATE', 'TAKE OVER', 'resume', 'delete copy'],
       },
-      text: 'Old sends the last PAGES, and the kernel’s state of the processes. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy when New confirms that it is RUNNING.',
+      text: 'Old sends the last PAGES, and the kernel’s state of the processes. Moving that state takes most of the freeze. On TAKE OVER, New resumes the program, with the **same process identifiers**. Old deletes its copy when New confirms that it is RUNNING.',
       note: 'The order of these steps keeps two copies from running at once: Old freezes its copy before New may start. The kernel’s state includes the replies that it has stored to recognise duplicate requests. Without them, a request that C resends across the move could be counted twice.',
       highlight: ['TAKE OVER'],
       ties: [
@@ -146,7 +146,7 @@ export const lesson: Lesson = {
       at: { kind: 'roundBegun' },
       ...COPYING,
       text: 'Pre-copy froze the program for {metric:freezeMs@pre-copy}. **Stop-and-copy** freezes it first and sends each page only once, at about 300 KB per second.',
-      note: 'Stop-and-copy finishes the move sooner and sends less: {metric:copiedKB@stop-and-copy}, against {metric:copiedKB@pre-copy} with pre-copy. But its freeze, also called the **downtime**, grows with the size of the memory. With pre-copy, the last dirty pages take only {metric:finalCopyMs@pre-copy}. The rest of either freeze is a fixed cost, mostly for moving the kernel’s state.',
+      note: 'Stop-and-copy finishes the move sooner and sends less: {metric:copiedKB@stop-and-copy}, against {metric:copiedKB@pre-copy} with pre-copy. But its freeze, also called the **downtime**, grows with the size of the memory. With pre-copy, the last dirty pages take only {metric:finalCopyMs@pre-copy}. The rest of either freeze is a fixed cost, mostly for moving the kernel’s state.\n\nPre-copy’s first round takes longer than this copy of the same pages, because the running program uses part of Old’s processor.',
       ask: 'freeze',
       suggestions: [{ ...CRASH_FROZEN, at: { ms: 750 } }],
     }),

@@ -16,6 +16,7 @@ const delay = (frame: number, ms: number) => ({
 const JITTER = [delay(1, 15), delay(2, 70), delay(3, 30), delay(4, 10), delay(5, 75), delay(6, 30)]
 const due = (frame: number) => ({ kind: 'videoDue', where: { frame } })
 const SIX_PLAYED = { ms: 379 }
+const EIGHT_PLAYED = { ms: 459 }
 const filmAt = (first: number, last: number) => ({
   from: due(first),
   figures: ['frames'],
@@ -44,8 +45,8 @@ export const lesson: Lesson = {
       interventions: lose(4),
     }),
     run('compressed', 'Compressed video', {
-      overrides: { ...CLEAN, compressionRatio: 10, network: 'fddi' },
-      interventions: lose(11),
+      overrides: { ...CLEAN, compressionRatio: 10 },
+      interventions: lose(14),
     }),
     run('batch', 'Equal priorities', { overrides: { ...BUSY, realTimeClass: 'off' } }),
     run('priority', 'Real-time priority', { overrides: BUSY }),
@@ -57,11 +58,11 @@ export const lesson: Lesson = {
       from: { ms: 40 },
       at: { ms: 339 },
       show,
-      text: 'A camera sends a video frame every 40 ms. The viewer decodes each in 10 ms (white). It is then buffered, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is still on its way when it is due, and is missed. The same happens to #5, which needs 76 ms.',
+      text: 'A camera sends a video frame every 40 ms. The viewer decodes it in 10 ms (white), after a wait (dashed) if the decoder is busy. The frame is then buffered, and played 60 ms after its capture. But the time in transit varies: this is **jitter**. Frame #2 needs 71 ms, so it is still on its way when it is due, and is missed. So is #5, which needs 76 ms.',
       suggestions: [{ label: 'Wait only 30 ms before playing', set: { playoutMs: 30 } }],
       ties: [
         { sentence: 'But the', at: due(2) },
-        { sentence: 'The same', at: due(5) },
+        { sentence: 'So is', at: due(5) },
       ],
       keywords: { buffered: 'buffered', 'in transit': 'in transit', missed: 'missed' },
     }),
@@ -111,7 +112,7 @@ export const lesson: Lesson = {
       at: due(10),
       ...filmAt(1, 10),
       show,
-      text: 'We send a film of a ball over a faster network. Every tenth frame is a **key frame**, a whole picture. The others hold only the difference from the frame before.',
+      text: 'Now we send a compressed video of a ball. Every tenth frame is a **key frame**, a whole picture. The others hold only the difference from the frame before.',
       note: 'Successive frames are much alike, so a difference is far smaller than a picture. But compression removes the redundancy that made a loss harmless. The interval between key frames is a compromise: a long one saves bandwidth, and a short one ends the damage sooner.',
       ask: 'key',
       suggestions: [{ label: 'Send only key frames', set: { keyframeEvery: 1 } }],
@@ -122,7 +123,7 @@ export const lesson: Lesson = {
       from: { ms: 40 },
       at: SIX_PLAYED,
       show,
-      text: 'Back to the first video: every frame arrives promptly, but the decoder shares its processor with a compiler. The compiler is already running, and keeps the processor until its time slice ends, at about 210 ms. Only then can the decoder start, with the oldest frame. Three frames are missed.',
+      text: 'Back to the first video: every frame arrives promptly, but the decoder shares its processor with a compiler. The compiler is already running, and keeps the processor until its time slice ends, at about 210 ms. Only then can the decoder start, with the oldest frame. Three of these six are missed, and later time slices cost more frames.',
       highlight: ['missed'],
       suggestions: [{ label: 'Add a second processor', set: { processors: 2 } }],
       ties: [
@@ -164,13 +165,14 @@ export const lesson: Lesson = {
         answerBetween('#4 and the next few', 2, 30),
       ],
       because:
-        'The frames behind #4 arrive, but are held back: **head-of-line blocking**. The packet is resent too late for #4, #5 and #6, and even for #7.',
+        'The frames behind #4 arrive, but are held back: **head-of-line blocking**. The packet is resent too late for #4 to #6, and decoding them makes #7 late too. Playing resumes with #8.',
       reveal: {
-        to: SIX_PLAYED,
+        to: EIGHT_PLAYED,
         highlight: ['resent'],
         ties: [
           { sentence: 'The frames', at: due(4) },
           { sentence: 'The packet', at: { kind: 'videoResent' } },
+          { sentence: 'Playing', at: due(8) },
         ],
         keywords: { 'held back': 'held back', resent: 'resent' },
       },
@@ -178,10 +180,11 @@ export const lesson: Lesson = {
     {
       id: 'key',
       run: 'compressed',
-      question: 'Key frame #11 is lost and not resent. How many frames are spoiled?',
+      question: 'Frame #14 is lost and not resent. How many frames are spoiled?',
       metric: 'framesSpoiled',
       choices: [
-        answer('Ten frames', '=', 10),
+        answer('Seven frames', '=', 7),
+
         answer(
           'One frame',
           '=',
@@ -189,19 +192,19 @@ export const lesson: Lesson = {
           'The following frames arrive, but each describes only a change to a picture that the viewer does not have.',
         ),
         answer(
-          'All later frames',
+          'Ten frames',
           '=',
-          20,
-          'The next key frame is a whole picture, and depends on nothing before it.',
+          10,
+          'Frames #11 to #13 do not depend on #14, and neither does the next key frame, #21.',
         ),
       ],
       because:
-        'The next nine differences are applied to the wrong picture, leaving a ghost of the ball. Key frame #21 will repair it.',
+        'The next six differences are applied to the wrong picture, leaving a ghost of the ball. Key frame #21 will repair it.',
       reveal: {
         ...filmAt(10, 20),
         to: due(20),
         ties: [
-          { sentence: 'The next', at: due(12) },
+          { sentence: 'The next', at: due(15) },
           { sentence: 'Key frame', at: due(20), highlight: ['key 21'] },
         ],
       },
@@ -258,10 +261,15 @@ export const lesson: Lesson = {
     text: 'A playout buffer trades delay for steadiness. A retransmission that comes after the playout delay cannot save its frame. Skipping that frame does less harm than waiting, unless later frames depend on it.',
     picture: {
       run: 'skip',
-      at: SIX_PLAYED,
+      at: EIGHT_PLAYED,
       show,
       highlight: ['missed'],
-      compare: { run: 'reliable', at: SIX_PLAYED, place: 'below', highlight: ['missed'] },
+      compare: {
+        run: 'reliable',
+        at: EIGHT_PLAYED,
+        place: 'below',
+        highlight: ['missed', 'resent'],
+      },
     },
     today:
       'Video calls use RTP over UDP with a jitter buffer, and audio threads run at real-time priority.',

@@ -77,6 +77,7 @@ export const computerRoom = scenarioDocument({
     metric('busTransactions', 'Bus transactions'),
     metric('invalidations', 'Invalidations'),
     metric('staleReads', 'Stale reads'),
+    metric('readSourceState', 'Source of the first read after a write'),
     metric('rpcMs', 'Remote call', 'ms'),
     metric('propagationMs', 'Propagation, both ways', 'ms'),
     metric('breakEvenKm', 'Break-even distance', 'km'),

@@ -107,25 +107,25 @@ export const lesson: Lesson = {
     {
       id: 'flag',
       run: 'flag',
-      question: 'What does CPU 2 read from now on?',
-      metric: 'staleReads',
+      question: 'CPU 2 reads x again. Where does the value come from?',
+      metric: 'readSourceState',
       choices: [
-        answer('The new value, at once', '=', 0),
-        answerBetween(
-          'The old value once more',
-          1,
-          3,
-          'Cache 2 invalidated its copy before the write, and a miss is served by cache 1, not by the stale memory.',
+        answer(
+          'From memory, as it is now',
+          '=',
+          'memory',
+          'Memory still holds the old value, so the cache with the Modified copy must supply the new one.',
         ),
-        answerBetween(
-          'The old value forever',
-          4,
-          10_000,
-          'Memory does still hold the old value, but the cache with the Modified copy answers in its place.',
+        answer('From cache 1', '=', 'another cache'),
+        answer(
+          'From cache 2',
+          '=',
+          'its own cache',
+          'Cache 2 marked its copy Invalid when it saw the BusRdX, and a write does not send it the new value.',
         ),
       ],
       because:
-        'Its copy is Invalid, so the read misses. Cache 1 snoops the BusRd and supplies x with a Flush, which also updates memory. Both copies are now Shared.',
+        'Cache 2’s copy is Invalid, so the read misses. Cache 1 snoops the BusRd and supplies x with a Flush, which also updates memory. Both copies are now Shared.',
       reveal: {
         to: READ_AGAIN,
         ties: [{ sentence: 'Cache 1', at: READ_AGAIN, highlight: ['CPU 2'] }],

@@ -4,13 +4,14 @@ export const settings: TestSettings = {
   scale: { increments: 100 },
   otherAnswers: [
     { prediction: 'padding', parameters: { data: 'neighbours' }, answer: /^Some/ },
-    { prediction: 'flag', parameters: { coherence: 'off' }, answer: /forever/ },
+    { prediction: 'flag', parameters: { coherence: 'off' }, answer: /cache 2/ },
   ],
   outage: [
     outage(['1ms:crash:M1'], {
       busTransactions: 0,
       invalidations: 0,
       staleReads: { notHealth: 'counts wrong loads, and there are no loads' },
+      readSourceState: null,
       rpcMs: null,
       propagationMs: null,
       breakEvenKm: null,

@@ -11,7 +11,7 @@ const FAILED = { kind: 'nameOpened', where: { outcome: 'failed' } }
 const OPENING = ['LOOKUP *', 'OPEN *', 'NOT HERE', 'stale hint', 'open fails']
 const SERVERS = { lanes: ['C1', 'F*'], messages: OPENING }
 const WITH_N = {
-  lanes: ['C1', 'N', 'F1', 'F2'],
+  lanes: ['C1', 'N', 'F*'],
   messages: OPENING,
 }
 const NO_CACHE = { label: 'Turn off the name cache', set: { hints: 'off' } }
@@ -32,7 +32,7 @@ export const lesson: Lesson = {
       run: 'multicast',
       from: SOUGHT,
       at: FOUND,
-      text: 'Client C1 wants the file n0, whose name does not say where it is: **location transparency**. C1 multicasts LOOKUP to the group of file servers. F1 has n0 and answers FOUND; the others stay silent.',
+      text: 'Client C1 wants the file n0. The name does not say where the file is. This is **location transparency**. C1 multicasts LOOKUP, a single frame, to the group of file servers. F1 has n0 and answers FOUND; the others stay silent.',
       note: 'The server that stores a file is also the one that answers for its name. There is no separate table that could disagree with the servers, or be down while they are up.\n\nThe other servers stay silent because a group Send ends with its first reply. A quick “not here” would end it before the owner had answered. In return, a name that does not exist is discovered only by a timeout.',
       show: SERVERS,
       ties: [
@@ -55,11 +55,11 @@ export const lesson: Lesson = {
       ],
       keywords: { 'n0→F1': 'C1: Bindings', OPEN: 'OPEN *' },
     }),
-    step('moved', 'The name moves', {
+    step('moved', 'The file moves', {
       run: 'multicast',
       from: { kind: 'sendOpen', entity: 'O.mover/send1' },
       at: { kind: 'sendClose', entity: 'O.mover/send2' },
-      text: 'Operator O moves the files of F1 to F2. It tells F1 to RELEASE their names, and F2 to TAKE them. Nobody tells C1, whose entry for n0 still points to F1. That entry is now **stale**.',
+      text: 'Operator O moves F1’s files, including n0, to F2. It tells F1 to RELEASE their names, and F2 to TAKE them. Nobody tells C1, whose entry for n0 still points to F1. That entry is now **stale**.',
       show: { lanes: ['O', 'F*'], messages: ['RELEASE', 'TAKE'] },
       ties: [{ sentence: 'Nobody', at: MOVED, highlight: ['C1: Bindings'] }],
       keywords: { RELEASE: 'RELEASE', TAKE: 'TAKE', stale: 'C1: Bindings' },
@@ -69,7 +69,7 @@ export const lesson: Lesson = {
       aliases: ['old-hint'],
       from: { ...SOUGHT, after: MOVED },
       at: { kind: 'received', entity: 'C1.*', after: MOVED },
-      text: 'C1 trusts its old entry, and sends OPEN to F1. F1 checks every name, and keeps no record of where n0 went. A multicast counts as one frame.',
+      text: 'C1 trusts its old entry, and sends OPEN to F1. At each OPEN, F1 checks that it still has the file. It keeps no record of where n0 went.',
       note: 'The four frames are the wasted OPEN, its refusal, the LOOKUP and its answer. A correct hint saves the two frames of a lookup, and a stale one wastes two. Counted in frames, the cache therefore pays whenever more than half of its hints are right.\n\nThe check needs no message of its own, because the client has to contact the server anyway to open the file.',
       show: SERVERS,
       keywords: { OPEN: 'OPEN *' },
@@ -81,12 +81,12 @@ export const lesson: Lesson = {
       run: 'server',
       from: SOUGHT,
       at: OPENED,
-      text: 'We start again, with n0 on F1. Every file server has registered its names with a **name server**, N. C1 sends LOOKUP to N alone, which finds F1 in its table. C1 opens the file, and no other file server is interrupted.',
+      text: 'We start again, with n0 on F1. Every file server has registered its names with a **name server**, N. C1 never multicasts, but sends LOOKUP to N, whose table says that n0 is on F1. C1 opens the file, and no other file server is interrupted. But every move must now update N.',
       note: 'A multicast lookup interrupts every file server, so each server’s load grows with the lookups of the whole system. Such a lookup reaches only as far as the network carries multicasts.\n\nA name server spares the file servers and works across networks, but must handle every lookup itself. N’s table is a second copy of what the file servers know, so every move must update that table.',
       show: WITH_N,
       ties: [
         {
-          sentence: 'C1 sends',
+          sentence: 'C1 never',
           at: { kind: 'received', entity: 'C1.*' },
           highlight: ['N: Bindings'],
         },
@@ -108,7 +108,7 @@ export const lesson: Lesson = {
       at: { kind: 'received', entity: 'C1.*', after: MOVED_AGAIN },
       text: 'C1 has followed n0 to F2. Then N crashes, and n0 moves to F3.',
       note: 'The cache hides N’s crash for as long as the hints are right, so the failure shows only when a file moves or a client needs a new name.\n\nWith multicast, the same open succeeds, because it needs only the client and the file’s owner. Systems that use a name server usually replicate it, and must then keep its copies up to date.',
-      show: { ...WITH_N, lanes: ['C1', 'N', 'F*'] },
+      show: WITH_N,
       keywords: { crashes: 'crashed' },
       ask: 'central',
     }),
@@ -137,7 +137,7 @@ export const lesson: Lesson = {
           'Six',
           '>',
           4,
-          'That counts an answer from each of the three servers, but only the owner answers a LOOKUP.',
+          'Six is the total, which includes the usual two. A multicast is one frame, and only the owner answers it.',
         ),
       ],
       because:
@@ -159,10 +159,10 @@ export const lesson: Lesson = {
       choices: [
         answer('No: every further open fails', '>', 1),
         answer(
-          'Yes: it multicasts LOOKUP',
+          'Yes: the old owner passes the OPEN on',
           '=',
           0,
-          'In this design, C1 sends LOOKUP to N alone, and does not fall back on multicast.',
+          'A server keeps no record of where a file went, so only N could tell C1 the new owner.',
         ),
         answer(
           'Yes, after one open has failed',
@@ -172,7 +172,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'C1’s hint is stale, so it must ask N. Its LOOKUP is never answered. The file is intact on F3 but cannot be found: N is a **single point of failure**.',
+        'C1’s hint is stale, so it must ask N. Its LOOKUP is never answered, and each later open needs N too. The file is intact on F3 but cannot be found: N is a **single point of failure**.',
       reveal: {
         to: FAILED,
         ties: [
@@ -213,7 +213,7 @@ export const lesson: Lesson = {
     text: 'With multicast, a name can be resolved whenever its owner can be reached, so naming adds no single point of failure. Caching the answer as a hint, checked on use, makes multicasts rare.',
     picture: 'predict',
     today:
-      'On a local network, ARP broadcasts and mDNS multicasts. Across networks, DNS uses replicated name servers and caches.',
+      'On a local network, ARP broadcasts its queries, and mDNS multicasts them. Across networks, DNS uses replicated name servers and caches.',
     sources:
       'The scheme follows the decentralised naming of V (Cheriton and Mann), from memory. That a lookup waits for a slow server is our design choice.',
     omits: 'Names are flat, and a move does not survive a crash.',

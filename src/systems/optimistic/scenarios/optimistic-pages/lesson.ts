@@ -14,7 +14,7 @@ const WORK = {
   lanes: ['C*', 'F'],
   messages: ['READ *', 'WRITE *', 'COMMIT *', 'ABORT', 'conflict'],
 }
-const COMMITS = { lanes: ['F', 'B'], messages: ['COMMIT *', 'TEST-AND-SET *', 'SET', 'TAKEN'] }
+const COMMITS = { lanes: ['F', 'B'], messages: ['COMMIT *', 'TEST-AND-SET *', 'SET *', 'TAKEN *'] }
 
 export const lesson: Lesson = {
   runs: [
@@ -67,9 +67,9 @@ export const lesson: Lesson = {
       note: 'Every committed version has at most one successor, so the versions form a single chain, and that chain is the order of the transactions. The test and the set must be one indivisible request. If they were two, both clerks could find that v0 has no successor, and the second would then overwrite the first. The winner needs no validation, because nothing has committed since it began.',
       ties: [
         { sentence: 'For C1', at: { ms: 379.6 }, highlight: ['v1'] },
-        { sentence: 'For C2', at: { ms: 380.1 }, highlight: ['TAKEN'] },
+        { sentence: 'For C2', at: { ms: 380.1 }, highlight: ['TAKEN *'] },
       ],
-      keywords: { SET: 'SET', TAKEN: 'TAKEN' },
+      keywords: { SET: 'SET *', TAKEN: 'TAKEN *' },
       suggestions: [{ label: 'Split the test-and-set in two', set: { testAndSet: 'split' } }],
     }),
     step('validate', 'Validation compares reads with writes', {
@@ -94,7 +94,7 @@ export const lesson: Lesson = {
         { sentence: 'This time', at: { ms: 490.3 }, highlight: ['v2'] },
         { sentence: 'The newest', at: committed(2), highlight: ['Newest'] },
       ],
-      keywords: { SET: 'SET' },
+      keywords: { SET: 'SET *' },
     }),
     step.withoutButtons('sharing', 'Versions share their pages', {
       run: 'apart',

@@ -97,7 +97,7 @@ export const lesson: Lesson = {
     }),
     step('ask-faster', 'What if the other stages get faster?', {
       from: { ms: 0 },
-      at: { ms: 52 },
+      at: { ms: 12 },
       text: 'Read, check and print are now twice as fast. Before, 100 records took {metric:makespanMs@usual}.',
       ...STAGES,
       ask: 'makespan',

@@ -66,15 +66,15 @@ export const lesson: Lesson = {
       run: 'majority',
       from: { ms: 206 },
       at: COMMITTED,
-      ...WRITES,
+      ...onStage(...WRITES.show.messages, 'ACK'),
       text: 'A has looked up the current version, v0, and sends a WRITE of v1. Three replicas store it on their disks, and each acknowledges it. With W = 3, the write now **commits**. These three are its **write quorum**, while S4 and S5 keep v0.',
       note: 'A writer first asks a read quorum for its versions, and takes the highest plus one. So its version is higher than that of any committed write.\n\nThis is the price of quorums, compared with one server: five disks hold the file, a write takes two rounds of messages, and each round waits for the slowest replica that its quorum needs.',
-      highlight: ['WRITE v1'],
+      highlight: ['WRITE v1', 'ACK'],
       ties: [
         { sentence: 'Three replicas', at: { kind: 'copyStored' } },
         { sentence: 'With W', at: COMMITTED },
       ],
-      keywords: { WRITE: 'WRITE v1' },
+      keywords: { WRITE: 'WRITE v1', acknowledges: 'ACK' },
       suggestions: [{ label: 'Crash S3', action: 'crash', target: 'S3' }],
     }),
     step('they-meet', 'The read quorum overlaps the write quorum', {

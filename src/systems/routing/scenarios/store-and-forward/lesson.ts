@@ -29,7 +29,7 @@ export const lesson: Lesson = {
       run: 'stream',
       from: { ms: 0 },
       at: { ms: 2190 },
-      text: '**Gateways** join A’s network to B’s, which is network 2. No gateway has a map. In **distance-vector routing**, each tells its neighbours its distance to network 2, in ROUTES messages. GA takes the lowest offer, 3 from G1, and adds one: its distance is 4, via the **next hop** G1.',
+      text: '**Gateways** join A’s network to B’s, which is network 2. No gateway has a map. In **distance-vector routing**, each tells its neighbours its distance to network 2, in ROUTES messages. GA takes the lowest offer, G1’s 3, and adds one. Its distance is 4, and its **next hop** is G1.',
       note: 'Every path from GA begins with one of its neighbours. So its shortest distance is one more than the smallest of theirs, and it need not know the rest of the path. GB is attached to network 2, and the distances spread outwards from there, one line with each exchange. This is the **Bellman–Ford** algorithm. A table needs one entry per network, not per host.',
       figures: ['sequence'],
       show: { lanes: ['G*'], messages: ['ROUTES'] },

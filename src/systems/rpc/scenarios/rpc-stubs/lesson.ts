@@ -23,7 +23,7 @@ export const lesson: Lesson = {
     step('problem', 'The client calls a stub', {
       aliases: ['signature', 'bind'],
       at: { kind: 'rpcBegun' },
-      text: 'A program on A calls swapAdd, which swaps two integers and returns their sum. But the procedure is on S, which cannot read A’s memory.\n\nSo the program really calls a **client stub**: a local procedure with the same signature.',
+      text: 'The client, A, calls swapAdd, which swaps two integers and returns their sum. But the procedure is on S, which cannot read A’s memory.\n\nSo the client program really calls a **client stub**: a local procedure with the same signature.',
       note: 'The stubs are not written by hand. The programmer writes the procedure’s **signature**, which gives its name and the types of its arguments and result, in an **interface definition language**. A generator produces both stubs from that one description, so they agree on the layout of the message. Neither the caller nor the procedure needs to contain any networking code.',
       ...STUBS,
       highlight: ['client stub'],
@@ -68,9 +68,10 @@ export const lesson: Lesson = {
       keywords: { '16,777,216': 'big-endian*' },
     }),
     step('alias', 'Is it the same as a local call?', {
-      at: UNMARSHALLED,
+      at: { kind: 'rpcBegun' },
+      formerlyAt: [UNMARSHALLED],
       text: 'The caller passes x twice. In a local call, a and b are both x, so “b = a − b” sets x to 0.',
-      note: 'The procedure swaps without a temporary variable: a = a + b, then b = a − b, then a = a − b. If a and b are one variable, the second assignment subtracts it from itself.\n\nNeither result is a fault of the stubs. Copy-restore is sure to behave like passing by reference only if the procedure has no second way to reach the variable, and nobody else uses it during the call.',
+      note: 'The procedure swaps without a temporary variable: a = a + b, then b = a − b, then a = a − b. If a and b are one variable, the second assignment subtracts it from itself.\n\nThe stubs work as designed. Copy-restore is sure to behave like passing by reference only if the procedure has no second way to reach the variable, and nobody else uses it during the call.',
       figures: ['procedure', 'comparison'],
       show: { cards: false },
       ask: 'alias',
@@ -79,7 +80,7 @@ export const lesson: Lesson = {
       aliases: ['probe'],
       from: { kind: 'rpcBegun' },
       at: { ms: 40 },
-      text: 'First, A **binds**: it learns S’s **exporter id**, which every call carries. Then S reboots, forgets which calls it has executed, and takes a new id.',
+      text: 'We have skipped one step. At its first call, the stub **binds**: it learns S’s **exporter id**, which every CALL carries. Here S then reboots, forgets all calls, and takes a new id.',
       note: 'This call is new, so executing it would have done no harm. But S has lost its record of earlier calls, so it cannot tell a new call from a retransmission of one that it executed just before the crash. Refusing every call with the old id keeps **at-most-once** semantics. The caller can bind again, and it has learned that any state which S kept in memory for it is gone.',
       highlight: ['* stub'],
       suggestions: [{ label: 'Turn the binding check off', set: { bindingCheck: 'off' } }],
@@ -110,7 +111,7 @@ export const lesson: Lesson = {
         answer('It is 1, as before the call', '=', 'differs-from-local'),
       ],
       because:
-        'On S, a and b are separate copies, so the procedure swaps 1 with 1.\n\nThe stub restores 1. Copy-restore loses **aliasing**: two names for one variable.',
+        'On S, a and b are separate copies, so the procedure swaps 1 with 1.\n\nThe stub restores x to 1. With copy-restore, a and b are no longer **aliases**, two names for one variable.',
       reveal: {
         to: RETURNED,
         ties: [{ sentence: 'The stub', at: RETURNED, highlight: ['x = *'] }],
@@ -119,22 +120,22 @@ export const lesson: Lesson = {
     },
     {
       id: 'reboot',
-      question: 'A now sends its CALL. What does S do?',
+      question: 'A’s CALL must not run twice, and A should not be kept waiting. What should S do?',
       run: 'reboot',
       metric: 'remoteResultState',
       choices: [
         answer(
-          'It executes it, because the call is new',
+          'Execute the call',
           '=',
           'same-as-local',
           'The call is new, but S cannot know that, because the reboot has erased its record of earlier calls.',
         ),
-        answer('It refuses it, because it might be a repeat', '=', 'stale-binding'),
+        answer('Return an error', '=', 'stale-binding'),
         answer(
-          'It ignores it, as meant for another server',
+          'Stay silent',
           '=',
           'no-answer',
-          'S is running again, and silence would only make A keep retransmitting a call that cannot succeed.',
+          'That would be safe, but it would only make A keep retransmitting a call that cannot succeed.',
         ),
       ],
       because:

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   scale: { calls: 10 },
   otherAnswers: [
     { prediction: 'alias', parameters: { aliased: 'no' }, answer: /is 0/ },
-    { prediction: 'reboot', parameters: { bindingCheck: 'off' }, answer: /executes/ },
+    { prediction: 'reboot', parameters: { bindingCheck: 'off' }, answer: /^Execute/ },
   ],
   outage: [
     outage(['20ms:crash:S'], {

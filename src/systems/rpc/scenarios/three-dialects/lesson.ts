@@ -119,7 +119,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RETURNED,
       show: PAIR,
-      text: 'This client makes only one call, and it sends no ACK unless it is asked for one.',
+      text: 'This Birrell–Nelson client makes only one call, and then does other work.',
       note: 'The protocol is designed for calls that follow each other quickly, and makes that case the cheapest. It pays for the two extra packets only when the client pauses for longer than the server’s timeout, here 100 ms. The client already has its result by then, so they do not delay the call.',
       suggestions: [],
       ask: 'packets',
@@ -133,9 +133,11 @@ export const lesson: Lesson = {
     step('crash', 'What if the server crashes?', {
       from: CALLED,
       at: { kind: 'reboot' },
-      text: 'The Amoeba server executes a request, but its reply is lost. Then it reboots.',
+      text: 'The Amoeba server’s reply is lost, and then the server reboots. Its client waits for a whole second before it sends an ENQUIRE about the request.',
       note: 'An acknowledgement tells a machine what the other one has received, but the server keeps that knowledge in memory. After the reboot, it cannot distinguish a request that it executed from one that never arrived. Acknowledgements alone cannot guarantee exactly one execution. All three protocols give **at-most-once** semantics here: a call that returns was executed once, and one that fails was executed once or not at all.',
+      // The server’s card would give the answer away.
       show: {
+        cards: false,
         messages: [...CALLS, 'execute', 'restart', 'ENQUIRE', 'STALE', 'timeout'],
       },
       highlight: ['lost'],
@@ -177,23 +179,23 @@ export const lesson: Lesson = {
     },
     {
       id: 'crash',
-      question: 'After a second, the client asks about its request. How does the call end?',
+      question: 'What does the client learn?',
       run: 'reboot',
       metric: 'clientOutcomeState',
       choices: [
         answer(
-          'It returns the saved reply',
+          'The result, from the saved reply',
           '=',
           'executed',
           'The saved reply was only in the server’s memory, which the reboot has erased.',
         ),
         answer(
-          'It fails, and is known to be safe to repeat',
+          'That it can safely repeat the request',
           '=',
           'surely-not-executed',
           'The server has no record of the request, but after a reboot that does not show that it never executed it.',
         ),
-        answer('It fails, and its effect is unknown', '=', 'maybe-executed'),
+        answer('Nothing about whether the request ran', '=', 'maybe-executed'),
       ],
       because:
         'The saved reply is gone. The call names the server’s previous boot, so it is refused as STALE.\n\nA crash just before execution would look the same.',

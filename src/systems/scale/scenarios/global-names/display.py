@@ -189,6 +189,16 @@ def second_lookup():
 
 
 @metric
+def second_lookup_servers():
+    """Name servers asked for www.tech.edu"""
+    return len({
+        m["receiver"] for m in messages()
+        if m["name"] == "query" and m["fields"]["name"] == "www.tech.edu"
+        and m["receiver"] in nodes(Server)
+    })
+
+
+@metric
 def after_move():
     """First answer after the move"""
     late = [a for c in states(Client, crashed=True) for time, a in c.answers if time > MOVE_AT + 10]

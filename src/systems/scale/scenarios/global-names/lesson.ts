@@ -27,7 +27,7 @@ export const lesson: Lesson = {
       run: 'iterative',
       at: { ms: 0.5 },
       ...TREE,
-      text: 'A client wants the address of www.uni.edu. No server could hold all the names in the world. The names form a tree, which can be divided.\n\nEach server manages one **zone**. By **delegation**, the root leaves edu to a second server, and that one leaves uni.edu to a third.',
+      text: 'A client wants the address of www.uni.edu. No server could hold all the names in the world. The names form a tree, which can be divided.\n\nHere each server manages one part of it, a **zone**. The root **delegates** edu to a second server, which delegates uni.edu to a third.',
       note: 'Delegation divides authority as well as load. The university can add or change a name in its zone without asking anyone, and the name cannot clash with one elsewhere, because it ends in uni.edu. The parent stores only which server to ask. A domain is a whole subtree of names, and a zone is the part of it that has not been delegated further.',
       highlight: ['www.uni.edu'],
     }),
@@ -48,7 +48,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: answered(1),
       ...TREE,
-      text: 'In **recursive resolution**, the query travels down the tree. The answer comes back up the same way.\n\nBut the root must remember every open query, and the resolver learns no referrals. Real root servers refuse recursive queries.',
+      text: 'In **recursive resolution**, the query travels down the tree. The answer comes back up the same way.\n\nBut the root must remember every open query, and the resolver learns no referrals. So real root servers do not recurse: they send a referral.',
       note: 'Both methods take eight messages here, but they put the work in different places. An iterative server answers from its own zone, and can forget the query at once. A recursive one must wait for servers that it does not control. The root serves the whole world, so the waiting is left to the resolvers, each of which serves only its own clients.',
       ties: [
         { sentence: 'The answer', at: handled('edu', 'answer') },
@@ -80,8 +80,8 @@ export const lesson: Lesson = {
       from: { ms: 70 },
       at: { ms: 99 },
       ...TIMELINE,
-      text: 'The TTL bounds how long an old address is used. Once the entry has expired, the resolver asks uni again, and gets the new address.',
-      ties: [{ sentence: 'Once the', at: answered(5) }],
+      text: 'The TTL bounds how long an old address is used. At the first lookup after the entry has expired, the resolver asks uni again, and gets the new address.',
+      ties: [{ sentence: 'At the first', at: answered(5) }],
       keywords: { 'old address': '10.0.1.1, until*', 'new address': '10.0.1.9' },
       suggestions: [
         { label: 'Never expire an entry', set: { expiry: 'off' } },
@@ -105,22 +105,22 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'second',
-      question: 'Which server does the resolver ask first?',
+      question: 'Apart from the resolver, how many servers does this lookup visit?',
       run: 'iterative',
-      metric: 'second_lookup',
+      metric: 'second_lookup_servers',
       choices: [
         answer(
-          'root, where every name begins',
+          'One',
           '=',
-          'root',
-          'The first lookup left the referral to edu in the cache, so the root has nothing new to tell the resolver.',
-        ),
-        answer('edu, which delegates tech.edu', '=', 'edu'),
-        answer(
-          'tech, which manages tech.edu',
-          '=',
-          'tech',
+          1,
           'A name does not reveal which server manages it, and the resolver has not yet had a referral to tech.',
+        ),
+        answer('Two', '=', 2),
+        answer(
+          'Three',
+          '=',
+          3,
+          'The first lookup left the referral to edu in the cache, so the root has nothing new to tell the resolver.',
         ),
       ],
       reveal: {
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
         keywords: { referrals: 'REFERRAL' },
       },
       because:
-        'The resolver starts at the longest suffix that it has cached. It knows the server for edu, but not yet the one for tech.edu. Cached referrals keep almost all queries away from the top of the tree.',
+        'The resolver starts at the longest suffix that it has cached. It knows the server for edu, but not yet the one for tech.edu, so it asks edu and then tech. Cached referrals keep almost all queries away from the top of the tree.',
     },
     {
       id: 'move',
@@ -208,7 +208,7 @@ export const lesson: Lesson = {
   takeaway: {
     title: 'Delegate the names, and cache the answers',
     picture: 'iterative',
-    text: '**Delegation** spreads a worldwide name space over many owners, and **caching** spares its root. The price is answers that may be stale for one TTL, plus the time that they travel.',
+    text: '**Delegation** spreads a worldwide name space over many owners, and **caching** spares its root. The price is that an answer may be stale, for up to about one TTL.',
     today:
       'DNS works this way. Content delivery networks use short TTLs to steer clients between servers.',
     omits:

@@ -5,6 +5,7 @@ export const settings: TestSettings = {
     outage(['1ms:crash:root'], {
       answered: 0,
       second_lookup: null,
+      second_lookup_servers: 0,
       after_move: null,
       stale_answers: { notHealth: 'Without answers, none is stale.' },
       root_queries: 'higher',
@@ -26,7 +27,7 @@ export const settings: TestSettings = {
     }),
   ],
   otherAnswers: [
-    { prediction: 'second', parameters: { resolution: 'recursive' }, answer: /^root/ },
+    { prediction: 'second', parameters: { resolution: 'recursive' }, answer: /^Three/ },
     { prediction: 'move', parameters: { ttl: '0' }, answer: /^Neither/ },
   ],
 }

@@ -89,7 +89,7 @@ export const lesson: Lesson = {
     step.withoutButtons('guess', 'Can Mallory guess the check?', {
       from: sentBy('Mallory'),
       at: ATTACK_ENDS,
-      text: 'Suppose that the check has only 8 bits, and Mallory tries one value after another.',
+      text: 'Suppose that S keeps its secret R of 48 bits, but shortens the check to 8 bits. Mallory sends one guess after another.',
       note: 'Each further bit doubles the number of possible checks, and on average Mallory must try half of them. Here she sends every guess to S, so the server’s speed limits the search. She could also try values of R on her own machine, until F gives the check of her read-only capability. That search needs no messages and is far faster, so 48 bits would be too few today.',
       ...CHECK,
       highlight: ['check'],
@@ -160,13 +160,13 @@ export const lesson: Lesson = {
       metric: 'operationsRefused',
       choices: [
         answer(
-          'It refuses: she is not the owner',
+          'It refuses: the check was made for A',
           '=',
           1,
-          'A capability names no user, and S keeps no record of who should hold it.',
+          'The check depends only on R and the rights, and nothing in a capability names its holder.',
         ),
         answer(
-          'It refuses everyone from then on',
+          'It refuses, and revokes the capability',
           '>',
           1,
           'The copy has the same bits as the original, so S sees no sign of an attack.',

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   scale: { reads: 55 },
   otherAnswers: [
     { prediction: 'guess', parameters: { checkBits: 48 }, answer: /^Never/ },
-    { prediction: 'copy', parameters: { transfer: 'encrypted' }, answer: /not the owner/ },
+    { prediction: 'copy', parameters: { transfer: 'encrypted' }, answer: /made for A/ },
   ],
   outage: [
     outage(['0ms:crash:S'], {

@@ -16,6 +16,7 @@ const PAID = { kind: 'secureAccepted', entity: 'S.*' }
 const HEARD = { kind: 'overheard' }
 const TICKET_OPENED = { kind: 'conversationKey', entity: 'S.*' }
 const REPLAY = ['*CALL*', 'CHALLENGE*', '*RESPONSE*', 'restart', 'pay*', 'S: rejects*']
+const CRASHED = { kind: 'crash' }
 const ATTACK = { kind: 'attackTried' }
 const rejected = (reason: string) => ({ kind: 'secureRejected', where: { reason } })
 const ended = (outcome: string) => ({ kind: 'rpcEnded', where: { outcome } })
@@ -51,7 +52,7 @@ export const lesson: Lesson = {
       run: 'clear',
       from: CALLED,
       at: { ...PAID, nth: 2 },
-      text: 'A asks S to pay 10. Eve hears the CALL, like everyone on the cable. She sends a forged one in A’s name, with another number and amount, and S pays. S needs to know who wrote a call, and that it is new.',
+      text: 'A asks S to pay 10. Eve hears the CALL, like everyone on the cable. She sends a forged one in A’s name, with a higher call number and another amount, and S pays. S needs to know who wrote a call, and that it is new.',
       show: { ...PARTIES, machines: PARTIES.lanes },
       ties: [
         { sentence: 'Eve hears', at: HEARD, highlight: ['Eve: Hears'] },
@@ -63,8 +64,8 @@ export const lesson: Lesson = {
     step('key', 'A gets a key and a ticket', {
       from: { kind: 'transmitOpen', nth: 2 },
       at: KEY_KNOWN,
-      text: 'We start again, with encryption. A and S each share a secret key with the trusted key service K. A has sent K a **nonce**, a new random number. K returns a **conversation key**, and a **ticket** for S, which A cannot read. The reply repeats the nonce, so it cannot be an old reply that Eve recorded.',
-      note: 'Why use a key service? If every pair of machines shared a key in advance, 100 machines would need 4,950 keys. With K, each needs just one.\n\nK encrypts its reply with A’s key, so Eve cannot read it. The ticket holds A’s name and a second copy of the conversation key, encrypted with S’s key. A can pass it on but cannot alter it, so S never has to ask K.',
+      text: 'We start again, with encryption. A and S each share a secret key with K, a trusted key service. A’s request to K holds a **nonce**, a new random number. K returns a **conversation key**, and a **ticket** for S, which A cannot read. The reply repeats the nonce, so it cannot be an old reply that Eve recorded.',
+      note: 'Why use a key service? If every pair of machines shared a key in advance, 100 machines would need 4,950 keys. With K, each needs just one.\n\nK encrypts its reply with A’s key, so Eve cannot read it. The ticket holds A’s name and a second copy of the conversation key, encrypted with S’s key. A can pass it on but cannot alter it, so S never has to ask K. The reply and the ticket each have a checksum that exposes any change, which the figure leaves out.',
       figures: ['message'],
       ties: [{ sentence: 'K returns', at: KEY_KNOWN, highlight: ['A: Conversation'] }],
       keywords: { 'conversation key': 'conversation key', ticket: 'A: ticket' },
@@ -101,7 +102,7 @@ export const lesson: Lesson = {
       from: PAID,
       at: RETURNED,
       figures: ['message'],
-      text: 'Only K shares S’s key, so K made the ticket. S therefore knows **who** else has the conversation key: A.\n\nS’s new nonce comes back encrypted with that key, so A is calling **now**.',
+      text: 'Only K shares S’s key, so K made the ticket. S therefore knows **who** else has the conversation key: A.\n\nS’s new nonce comes back encrypted with that key, together with the number #1. So A is making call #1 **now**.',
       note: 'The ticket alone proves little, because it crosses the cable and Eve can copy it. She cannot read the key inside it, however. S chose its nonce only a moment ago, so no recording contains it, and only a holder of the conversation key can encrypt it. This is called **challenge-response authentication**. It fails if S accepts an answer to the same nonce twice in one conversation.',
       highlight: ['S’s nonce', 'name: A'],
       keywords: { ticket: 'A: ticket', 'conversation key': 'conversation key' },
@@ -131,7 +132,7 @@ export const lesson: Lesson = {
     step('reboot', 'Is the challenge needed?', {
       from: CALLED,
       at: ATTACK,
-      text: 'Suppose that each call carries the ticket, and S never challenges. S reboots.',
+      text: 'We start again. Suppose that each call carries the ticket, and S never challenges. After one payment, S reboots.',
       note: 'A sequence number shows that a call is new only to a server that remembers the previous number. After the reboot, everything in the recording is still genuine: the ticket, the ciphertext and the checksum. S could write each number to disk before it pays, but that would slow down every call. A challenge costs one round trip, and only when S does not know the conversation.',
       show: { ...PARTIES, messages: REPLAY },
       keywords: { ticket: 'A: ticket' },
@@ -140,13 +141,14 @@ export const lesson: Lesson = {
     }),
     step.withoutButtons('fresh', 'A challenge stops a replay after a reboot', {
       run: 'challenged',
+      historyFrom: CRASHED,
       from: ATTACK,
       at: END,
-      text: 'Again S has rebooted, and Eve replays CALL #1. In the upper run, S sends A a CHALLENGE with a new nonce. A has no call in progress, and does not answer. Eve answers, but she has no key to encrypt the nonce, so S rejects the call.\n\nIn the lower run, without a challenge, S pays again.',
+      text: 'Again S has rebooted, and Eve replays CALL #1. In the upper run, S sends a CHALLENGE with a new nonce to A, which has no call in progress and does not answer. Eve answers, but she has no key to encrypt the nonce, so S rejects the call.\n\nIn the lower run, without a challenge, S pays again.',
       note: 'A has the key, so why does it not answer? A response says that a particular call is in progress now, and A’s call ended long ago. If A answered every challenge regardless, Eve could use it to vouch for her recording.\n\nEve has also recorded A’s earlier RESPONSE, but that contains the old nonce, and S accepts only the new one.',
       figures: ['sequence'],
       show: { ...PARTIES, cards: false, messages: [...REPLAY, 'A: rejects*'] },
-      compare: { run: 'replayed', from: ATTACK, at: END, place: 'below' },
+      compare: { run: 'replayed', historyFrom: CRASHED, from: ATTACK, at: END, place: 'below' },
       ties: [{ sentence: 'Eve answers', at: { kind: 'secureRejected', entity: 'S.*' } }],
       keywords: { CHALLENGE: 'CHALLENGE*', rejects: 'S: rejects*' },
     }),
@@ -207,7 +209,7 @@ export const lesson: Lesson = {
         to: END,
         ties: [{ sentence: 'S pays', at: { ...PAID, nth: 2 }, highlight: ['S: Payments'] }],
         keywords: { 'pays again': 'pay 10 again' },
-        from: { kind: 'crash' },
+        from: CRASHED,
       },
     },
   ],

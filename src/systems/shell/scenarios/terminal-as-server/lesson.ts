@@ -4,6 +4,7 @@ import { notes } from './notes.ts'
 
 const FIRST_KEY = { kind: 'keyPressed' }
 const ENTER = { kind: 'keyPressed', nth: 40 }
+const ALIVE = { kind: 'sendClose', entity: 'W.terminal-probe1/query-process1' }
 const READ = { kind: 'lineConsumed' }
 const THREE_PROGRAMS = { hosts: 3, lines: 2 }
 const EDITOR = { cards: false, machines: ['W', 'L', 'E'] }
@@ -70,18 +71,28 @@ export const lesson: Lesson = {
       ties: [{ sentence: 'The', at: echoed(12), highlight: ['E: Input focus'] }],
       keywords: { 'line buffer': 'W: Line buffer', 'the editor': 'focus' },
     }),
+    step('alive', 'W checks on the reader', {
+      run: 'server',
+      from: echoed(16),
+      at: ALIVE,
+      ...STAGE,
+      text: 'The user finishes the line. The editor may have crashed since its request, so at Enter, W asks whether it is still ALIVE. Its host answers YES.',
+      highlight: ['ALIVE?', 'YES'],
+      ties: [
+        { sentence: 'The editor may', at: ENTER },
+        { sentence: 'Its host', at: ALIVE },
+      ],
+      keywords: { ALIVE: 'ALIVE?', YES: 'YES' },
+    }),
     step('line', 'One reply carries the line', {
       aliases: ['remote-end', 'frames'],
       run: 'server',
-      from: echoed(16),
+      from: ALIVE,
       at: READ,
       ...STAGE,
-      text: 'The user finishes the line. At Enter, W asks whether the editor is still alive. Then it answers the waiting request with the whole LINE.',
+      text: 'W now answers the waiting request with the whole LINE. The editor gets all the keys in this one message.',
       highlight: ['LINE'],
-      ties: [
-        { sentence: 'At Enter', at: ENTER },
-        { sentence: 'Then it', at: READ, highlight: ['E: Line read'] },
-      ],
+      ties: [{ sentence: 'The editor gets', at: READ, highlight: ['E: Line read'] }],
       keywords: { LINE: 'LINE' },
     }),
     step.withoutButtons('traffic', 'A line needs far fewer frames', {
@@ -132,20 +143,20 @@ export const lesson: Lesson = {
           'No key of this line has left W, and W checks that a program is alive before it hands a line over.',
         ),
         answer(
-          'It is lost, like all later lines',
+          'W holds all input until E is back',
           '>',
           1,
-          'The other programs get their input directly from W, so they do not depend on E.',
+          'W’s check ends in a timeout, and the other programs get their input directly from W, so they do not depend on E.',
         ),
         answer('W keeps it for another program', '=', 0),
       ],
       because:
-        'E does not answer W’s check (the cross), so W keeps the line. The user is already typing for the mailer, so the line goes there. That is a hazard: it was meant for the editor.',
+        'E does not answer ALIVE, so W keeps the line. The user is already typing for the mailer, so the line goes there. That is a hazard: it was meant for the editor.',
       reveal: {
         from: { ms: 2500 },
         to: READ,
         show: { messages: ['ALIVE?', 'LINE'] },
-        highlight: ['LINE'],
+        highlight: ['ALIVE?', 'LINE'],
         ties: [
           { sentence: 'E does', at: { kind: 'readerWithdrawn' }, highlight: ['W: Line buffer'] },
           { sentence: 'The user is', at: READ, highlight: ['M: Line read'] },

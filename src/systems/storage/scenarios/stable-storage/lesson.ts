@@ -26,7 +26,7 @@ export const lesson: Lesson = {
       from: SECOND_PUT,
       at: { kind: 'stablePutClose', nth: 2 },
       ...CHART,
-      text: '**Stable storage** keeps a block on two disks. Here StablePut changes a balance from 100 to 70. It writes disk 1, and **verifies** the block by reading it back. Only then does it write and verify disk 2.',
+      text: '**Stable storage** keeps a block on two disks. Its write operation, StablePut, here changes a balance from 100 to 70. It writes disk 1, and **verifies** the block by reading it back. Only then does it write and verify disk 2.',
       note: 'A disk can report success although it has written the block badly. If S did not check disk 1, it might start to overwrite disk 2 while that held the only good copy. So S reads the block back, and writes it again if it is wrong. One StablePut therefore takes at least four disk accesses: two writes and two reads.',
       ties: [
         { sentence: 'It writes', at: { ms: 326.2 }, highlight: ['S: Disk 1'] },
@@ -79,13 +79,13 @@ export const lesson: Lesson = {
         },
       ],
     }),
-    step('second-put', 'Why not write both at once?', {
+    step('second-put', 'Writing both disks at once', {
       aliases: ['at-once'],
       from: SECOND_PUT,
-      at: { ms: 324 },
+      at: { ms: 322 },
       ...CHART,
       text: 'To save time, S writes 70 to both disks at once.',
-      note: 'Two copies help only if one event cannot damage both. A crash interrupts every write that is in progress, so two simultaneous writes can fail together. The dangerous interval is short: a crash while the disks are still finding the block would leave both old copies intact. Stable storage waits for one access time longer, in order to have no such interval at all.',
+      note: 'Two copies help only if one event cannot damage both. A crash interrupts every write that is in progress, so two simultaneous writes can fail together. The dangerous interval is short: a crash while the disks are still finding the block would leave both old copies intact. Stable storage takes one access time longer, in order to have no such interval at all.',
       suggestions: [
         { label: 'Write one disk after the other', set: { copies: 'one-after-the-other' } },
       ],
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
     }),
     step('end', 'What if both copies are good?', {
       from: SECOND_PUT,
-      at: { ms: 324 },
+      at: { ms: 322 },
       ...CHART,
       text: 'S again writes one disk after the other, and will crash. Cleanup will find two good copies that differ. The blocks have no timestamps.',
       note: 'Either value would be atomic, because StablePut had not returned. What matters is that Cleanup makes the copies equal. Otherwise a reader would get 70 from disk 1 today, and 100 from disk 2 after disk 1 had decayed.\n\nWith this rule, the write takes effect at the moment when disk 1 has a complete new copy.',
@@ -118,11 +118,11 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'concurrent',
-      question: 'S crashes when each block is half written. What does recovery find?',
+      question: 'S crashes while both blocks are changing. What does recovery find?',
       run: 'at-once',
       reveal: {
         historyFrom: SECOND_PUT,
-        from: { ms: 324 },
+        from: { ms: 322 },
         to: { ms: 527.45 },
         ...CHART,
         highlight: [],
@@ -143,19 +143,19 @@ export const lesson: Lesson = {
           'new',
           'Neither write finished, and recovery cannot use any part of a block whose checksum is wrong.',
         ),
-        answer('No readable copy', '=', 'lost'),
+        answer('Neither of the values', '=', 'lost'),
       ],
       because:
         'One crash tears both copies, and even the old balance is lost. To survive such a crash, the copies must be written **one after the other**.',
     },
     {
       id: 'between',
-      question: 'Which copy must be the newer one?',
+      question: 'Can Cleanup tell which copy is newer?',
       run: 'between',
       reveal: {
         historyFrom: SECOND_PUT,
-        from: { ms: 324 },
-        to: { ms: 464 },
+        from: { ms: 322 },
+        to: { ms: 489.2 },
         ...CHART,
         ties: [
           { sentence: 'S crashed', at: CRASH, highlight: ['S: Disk 1'] },
@@ -165,14 +165,14 @@ export const lesson: Lesson = {
       metric: 'recoveredState',
       choices: [
         answer(
-          'The copy on disk 2',
+          'Yes, the one on disk 2',
           '=',
           'old',
           'Disk 2 is written last, so once it has the new value, disk 1 has it too, and the copies do not differ.',
         ),
-        answer('The copy on disk 1', '=', 'new'),
+        answer('Yes, the one on disk 1', '=', 'new'),
         answer(
-          'Cleanup cannot tell',
+          'No, it could be either',
           '=',
           'lost',
           'The contents do not show which is newer, but the fixed order of the two writes does.',

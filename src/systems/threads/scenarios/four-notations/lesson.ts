@@ -47,7 +47,7 @@ export const lesson: Lesson = {
       ...MONITOR,
       run: 'while',
       at: activity('take'),
-      text: 'Prod adds an item, and calls **Signal**. That does not hand over the lock: it only moves C1 to the entry queue. C2 is ahead in that queue, so it gets the lock and will take the item.',
+      text: 'Prod adds an item, and calls **Signal**. That does not hand over the lock: it only moves C1 to the entry queue. Prod releases the lock as it leaves. C2 is ahead of C1, so it gets the lock and will take the item.',
       ties: [
         { sentence: 'That does', at: activity('needs lock', 2), highlight: ['Signal(nonEmpty)'] },
         { sentence: 'C2 is', at: activity('take'), highlight: ['holds the lock: C2'] },
@@ -69,11 +69,15 @@ export const lesson: Lesson = {
       from: { ms: 7 },
       at: { ms: 9 },
       ...MONITOR,
-      text: 'With WHILE, C1 tests the buffer again when it gets the lock. It is empty, so C1 goes back to the nonEmpty queue.\n\nUnder these **Mesa semantics**, a signal says only that the condition was once true.',
+      text: 'With WHILE, C1 tests the buffer again when it gets the lock. The buffer is empty, so C1 goes back to the nonEmpty queue.\n\nUnder these **Mesa semantics**, a signal says only that the condition was once true.',
       note: 'In Hoare’s original monitors, Signal hands the lock directly to the waiting thread, so the condition still holds and IF is enough. But that forces extra context switches, and leaves the scheduler no choice of which thread to run. With Mesa semantics, the signaller simply goes on. The loop also makes a needless signal harmless, so a thread that is unsure may wake all the waiters.',
       highlight: ['WHILE empty*'],
       ties: [
-        { sentence: 'It is', at: activity('Wait(nonEmpty)', 2), highlight: ['nonEmpty queue: C1'] },
+        {
+          sentence: 'The buffer',
+          at: activity('Wait(nonEmpty)', 2),
+          highlight: ['nonEmpty queue: C1'],
+        },
       ],
       keywords: { C1: 'C1' },
     }),
@@ -82,7 +86,7 @@ export const lesson: Lesson = {
       run: 'semaphores',
       from: { ms: 0.32 },
       at: { ms: 6 },
-      text: 'A **semaphore** is a count with a queue. **P** lowers the count, or waits if it is 0. **V** wakes one waiting thread, or else raises the count. There are no items, so C1 waits. Prod claims one of the two free slots, and then takes the lock named mutex. C2 waits behind C1.',
+      text: 'A **semaphore** is a count with a queue. **P** lowers the count, or waits if it is 0. **V** wakes one waiting thread, or else raises the count. There are no items, so C1 waits. Prod claims one of the two free slots, and then takes mutex, which starts at 1 and so acts as a lock. C2 waits behind C1.',
       ties: [
         { sentence: 'There are', at: activity('P(items)') },
         { sentence: 'Prod claims', at: activity('put') },
@@ -105,8 +109,8 @@ export const lesson: Lesson = {
       from: { ms: 0.4 },
       run: 'rendezvous',
       at: { ms: 7 },
-      text: 'In Ada, one task owns the buffer, and needs no lock. C1 calls take, but the buffer is empty. Prod calls put, and the task accepts that call. Prod is blocked until this **rendezvous** ends. Now there is an item, so the task accepts C1’s call.',
-      note: 'The task accepts one call at a time, which gives mutual exclusion. A **guard**, such as “when not empty”, keeps a call queued until it can be served. Only the task changes the buffer, so nobody can take the item between the test and the call. The price is that every put and take needs another thread to run.',
+      text: 'In Ada, a thread is called a task. One task owns the buffer, and needs no lock. C1 calls take, but the **guard** “not empty” is false, so the call is queued. Prod calls put, and the owner accepts that call. Prod is blocked until this **rendezvous** ends. Now there is an item, so the owner accepts C1’s call.',
+      note: 'The task accepts one call at a time, which gives mutual exclusion. A guard keeps a call queued until it can be served. Only the task changes the buffer, so nobody can take the item between the test and the call. The price is that every put and take needs another thread to run.',
       ties: [
         { sentence: 'Prod calls', at: activity('put') },
         { sentence: 'Now there', at: activity('take'), highlight: ['in rendezvous: C1'] },
@@ -157,7 +161,7 @@ export const lesson: Lesson = {
     {
       id: 'semaphores',
       run: 'semaphores',
-      question: 'Can C1 find the buffer empty?',
+      question: 'Can C1 reach “remove item” while the buffer is empty?',
       metric: 'underflows',
       choices: [
         answer(

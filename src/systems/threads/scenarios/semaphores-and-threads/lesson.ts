@@ -51,7 +51,7 @@ export const lesson: Lesson = {
       ...SECTION,
       from: { ms: 22 },
       at: { ms: 23.17 },
-      text: 'Now two threads serve two clients, in turns of 1 ms. Thread 1 picks slot 0 for block b1. It is preempted before it can fill the slot and advance the shared index, “next”.',
+      text: 'Now two threads serve two clients with shorter requests, in turns of 1 ms. Thread 1 picks slot 0 for block b1. It is preempted before it can fill the slot and advance the shared index, “next”.',
       note: 'The update consists of several steps: read the index, fill that slot, and advance the index. It is correct only if no other update comes in between. The timer can preempt a thread between any two instructions, so the result depends on timing that the program does not control. Such an error may appear once in thousands of runs.',
       highlight: ['preempted'],
       ask: 'race',

@@ -61,7 +61,7 @@ export const lesson: Lesson = {
       aliases: ['ask-loss', 'layered', 'loss'],
       run: 'lean',
       at: delivered(4),
-      text: 'Now the network is a 10 Mb/s Ethernet, with 1 KB packets and no overlap. Above is our protocol so far, a lean one that rarely waits for an ACK.\n\nA layered one, below, also computes a checksum, and waits for an ACK after each packet. That extra work costs over a third of the throughput.',
+      text: 'Now the network is a 10 Mb/s Ethernet, with 1 KB packets and no overlap. Above is our protocol so far, a lean one that rarely waits for an ACK.\n\nA layered one, below, also computes a checksum, and must receive and handle an ACK after each packet. That extra work costs over a third of the throughput.',
       note: 'Waiting for an ACK after every packet is called **stop-and-wait**. Each ACK is itself a packet that the protocol code must handle, and no data moves meanwhile. The lean protocol sends up to 64 packets before it waits for one ACK, which is called a **blast**. That suits a local network, on which losses are rare.',
       ...STAGES,
       compare: {
@@ -87,23 +87,23 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'upgrade',
-      question: 'How much faster is the upper transfer?',
+      question: 'How fast is the upper transfer, compared with the lower?',
       run: 'fast-wire',
       metric: 'throughputMbps',
       choices: [
         answerBetween(
           'About ten times as fast',
-          16.001,
+          10.001,
           100,
           'That would hold only if a packet spent all of its time on the wire.',
         ),
         answerBetween(
-          'About three times as fast',
-          4.001,
-          16,
-          'That would need the wire to take about three quarters of the time before the change, but it takes only a fifth.',
+          'About twice as fast',
+          3.001,
+          10,
+          'That would need the wire to take more than half of the time before the change, but it takes only a fifth.',
         ),
-        answerBetween('Less than twice as fast', 0, 4),
+        answerBetween('About a quarter faster', 0, 3),
       ],
       because:
         'Only the time on the wire shrinks.\n\nThe 3 ms of **protocol overhead** remain, so the throughput rises by just a quarter.',
@@ -195,7 +195,7 @@ export const lesson: Lesson = {
     },
     sources:
       'The example with 10 KB packets at 100 Mb/s is from Mullender (1988). The costs of the lean and the layered protocol are fitted to the 5 and 3 Mb/s that he reports for a 10 Mb/s Ethernet.',
-    text: 'On a fast network, the work per packet in the hosts limits a transfer. Larger packets, leaner protocols and overlap help more than bandwidth.',
+    text: 'On a fast network, the work per packet in the hosts limits a transfer. Larger packets, leaner protocols and overlap gain more than a faster wire would.',
     today: 'Jumbo frames, segmentation offload, zero-copy I/O and RDMA.',
     omits:
       'The costs of both ends are charged to the sender. The layered protocol is stop-and-wait with fitted costs, not TCP. Real FDDI frames hold at most 4,500 bytes.',

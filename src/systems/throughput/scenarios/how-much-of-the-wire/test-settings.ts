@@ -14,6 +14,7 @@ export const settings: TestSettings = {
       speedupRatio: null,
       packetMs: null,
       packetsResent: 'higher',
+      bandwidthMbps: { notHealth: 'a property of the network' },
       packetDataBytes: { notHealth: 'a property of the frames' },
       tokenGapMaxMs: { notHealth: 'the ring still works' },
     }),

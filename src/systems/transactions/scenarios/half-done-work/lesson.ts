@@ -96,16 +96,16 @@ export const lesson: Lesson = {
       ties: [{ sentence: 'F only', at: WRITTEN, highlight: ['In memory'] }],
       keywords: { BEGIN: 'BEGIN' },
     }),
-    step('committed', 'One write commits them all', {
+    step('committed', 'The writes go to a journal first', {
       run: 'no-crash',
       historyFrom: BEGUN,
       from: { kind: 'change:value', entity: 'C.client/written', nth: -1 },
       at: { kind: 'workEnded' },
-      text: 'C sends COMMIT. F writes all the new values to a **journal**. It fits in one sector, which the disk writes atomically. This write is the **commit point**. Only afterwards will F update the files.',
+      text: 'C sends COMMIT. F writes all the new values to a **journal**. It fits in one sector, which the disk writes atomically. Then F replies OK, and only afterwards will it update the files.',
       note: 'The disk can change only one sector atomically, and the three values belong in three different places. So F first puts them all in one place. This is **write-ahead logging**: the record of a change must be on the disk before the change itself. If F touched a file first, a crash could leave that change on the disk with no record of the other two.',
       ties: [
         { sentence: 'F writes', at: COMMITTED, highlight: ['Journal'] },
-        { sentence: 'This write', at: { kind: 'workEnded' }, highlight: ['journal on disk'] },
+        { sentence: 'Then F', at: { kind: 'workEnded' }, highlight: ['journal on disk'] },
       ],
       keywords: { COMMIT: 'COMMIT' },
       suggestions: [CRASH_F, { label: 'Make the disk fail', action: 'wreck', target: 'F/disk' }],
@@ -180,12 +180,7 @@ export const lesson: Lesson = {
       metric: 'recoveredState',
       choices: [
         answer('X = 95 and Y = 105', '=', 'after'),
-        answer(
-          'X = 95 and Y = 100',
-          '=',
-          'debit-only',
-          'Recovery does not stop after one write: it applies everything that the journal holds.',
-        ),
+
         answer(
           'X = 100 and Y = 100',
           '=',
@@ -194,7 +189,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The journal write decides, not the reply. Recovery finds the transfer in the journal, and **redoes** its writes. C resends COMMIT, but F’s kernel has forgotten the call, and answers NACK.',
+        'The journal write decides the outcome, and is called the **commit point**. Recovery finds the transfer in the journal, and **redoes** its writes. C resends COMMIT, but F’s kernel has forgotten the call, and answers NACK.',
     },
   ],
   invariants: ['atomic-outcome', 'transaction-requests-finish'],

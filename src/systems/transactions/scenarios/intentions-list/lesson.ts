@@ -3,7 +3,6 @@ import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 
-const SECOND_CRASH = { kind: 'crash', nth: 2 }
 const FINISHED = { kind: 'transactionClose' }
 const LISTED = { kind: 'commitAsked' }
 const BEFORE = metricIs('recoveredState', '=', 'before')
@@ -97,27 +96,27 @@ export const lesson: Lesson = {
       ],
       keywords: { crashes: 'crashed' },
     }),
-    step('again', 'Recovery redoes the list', {
-      run: 'once',
+    step('again', 'F restarts', {
       from: CRASH,
-      at: FINISHED,
+      at: { kind: 'reboot' },
       ...WRITES,
-      text: 'F restarts, and finds the flag set. It cannot tell how far it had got, so it **redoes** the list from the first entry. The second entry restores the total. Only then does F clear the flag.',
+      formerlyAt: [FINISHED],
+      text: 'F restarts with an empty memory. It has the list and the flag, but cannot tell how far it had got.',
       note: 'F could record its progress after each entry, but that would be a separate write. A crash between an update and its progress record would still make F repeat that update.\n\nThe flag is cleared last because it is the only sign that work remains. It must be clear before the next transaction reuses the list, or recovery could apply entries that were never committed.',
-      ties: [
-        { sentence: 'It cannot', at: { ...APPLIED, nth: 2 }, highlight: ['redo A'] },
-        { sentence: 'The second', at: { ...APPLIED, nth: 3 }, highlight: ['redo B'] },
-        { sentence: 'Only then', at: FINISHED, highlight: ['clear flag'] },
-      ],
+      ask: 'twice',
     }),
     step.withoutButtons('crash-again', 'What if recovery crashes too?', {
+      run: 'twice',
       from: { ms: 1950 },
-      at: SECOND_CRASH,
+      at: FINISHED,
       ...WRITES,
-      text: 'F writes to A and crashes. During the redo it writes to A and crashes again.',
+      text: 'Suppose that F crashes again, just after it has redone A. The next recovery simply starts again. Writing A := 5 three times has the same effect as writing it once: redo is **idempotent**.',
+      ties: [
+        { sentence: 'The next', at: { kind: 'reboot', nth: 2 } },
+        { sentence: 'Writing', at: { ...APPLIED, nth: 3 } },
+      ],
       keywords: { crashes: 'crashed' },
-      highlight: ['*crash'],
-      ask: 'twice',
+      highlight: REVEAL.highlight,
     }),
     step('end', 'Why store the new value?', {
       from: { ms: 1509 },
@@ -163,12 +162,16 @@ export const lesson: Lesson = {
     },
     {
       id: 'twice',
-      question: 'What are the balances after the next recovery?',
-      run: 'twice',
+      question: 'What are the balances when recovery has finished?',
+      run: 'once',
       reveal: {
-        ...REVEAL,
-        from: SECOND_CRASH,
-        ties: [{ sentence: 'Writing', at: { ...APPLIED, nth: 3 } }],
+        from: { kind: 'reboot' },
+        to: FINISHED,
+        ties: [
+          { sentence: 'The flag', at: { ...APPLIED, nth: 2 }, highlight: ['redo A'] },
+          { sentence: 'The second', at: { ...APPLIED, nth: 3 }, highlight: ['redo B'] },
+          { sentence: 'Only then', at: FINISHED, highlight: ['clear flag'] },
+        ],
       },
       metric: 'recoveredState',
       choices: [
@@ -180,6 +183,12 @@ export const lesson: Lesson = {
           'The flag is still set, and a committed transaction is never undone, however often F crashes.',
         ),
         answer(
+          'A = 5, B = 15',
+          '=',
+          'half',
+          'F need not know how far it had got: the flag says that the whole list must be applied.',
+        ),
+        answer(
           'A is less than 5',
           '=',
           'wrong',
@@ -187,7 +196,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'Writing A := 5 three times has the same effect as writing it once. Redo is **idempotent**, so recovery can simply start again.',
+        'The flag is set, so F **redoes** the list from the first entry. The second entry restores the total. Only then does F clear the flag.',
     },
     {
       id: 'relative',

@@ -98,12 +98,12 @@ export const lesson: Lesson = {
       from: { ms: 290 },
       at: A_IS_FREE,
       show: PROBES,
-      text: 'This time W crashes before it commits. A, B and R1 each send a PROBE to their parent. B answers R1 that T1 is still UNDECIDED. A gets no answer in four tries, of which only the first is drawn. It has not voted, so it may **abort** T1, and free the window and the lock.',
+      text: 'This time W crashes before it commits. A, B and R1 each send a PROBE to their parent. B answers R1 that T1 is still UNDECIDED. A tries four times in 0.8 s, but gets no answer. It has not voted, so it may **abort** T1, and free the window and the lock.',
       note: 'A probe asks whether the transaction still exists, not whether the program is busy. A user can leave a window untouched for hours, and W’s manager will keep answering for it. A timeout on idle resources could not tell that user from a crashed one, and each server would need its own. Here one probe covers all the servers of a machine.',
       ties: [
         { sentence: 'A, B and', at: { ms: 2059 } },
         {
-          sentence: 'A gets',
+          sentence: 'A tries',
           at: { kind: 'resourceReleased', nth: 2 },
           highlight: ['A: Resources'],
         },

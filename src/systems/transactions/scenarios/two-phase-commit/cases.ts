@@ -30,7 +30,7 @@ const hasDecision = (id: string, situation: string, domain: Domain): WrittenCase
   label: 'commits',
   effect: 'succeeds',
   title: 'The transaction commits everywhere',
-  text: '{machine} has the decision, and its COMMIT record is safe on disk. If its ACK is missing, C resends COMMIT. Waiting for that ACK cannot change the outcome, but may delay participants that C has yet to tell.',
+  text: '{machine} has the decision, and its COMMIT record is safe on disk. If its ACK is missing, C resends COMMIT. That cannot change the outcome, but if C tells the participants in turn, it delays the rest.',
   domains: [domain],
   when: [COMMITS],
   highlight: ['{machine}: Log'],

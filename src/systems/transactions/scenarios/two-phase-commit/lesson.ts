@@ -63,7 +63,7 @@ export const lesson: Lesson = {
       run: 'commit',
       from: { ms: 50 },
       at: { ms: 58.2 },
-      text: 'Transaction T1 updates x at three **participants**. Each locks x, and keeps its update in memory. Its log, the two slots on its disk, is still empty.\n\nEither all three must commit, or none. The **coordinator** C decides for all.',
+      text: 'Transaction T1 updates x at three **participants**. Each locks x, and keeps its update in memory. The logs on their disks are still empty.\n\nEither all three must commit, or none. The **coordinator** C decides for all.',
       ties: [
         {
           sentence: 'Each locks',
@@ -83,7 +83,7 @@ export const lesson: Lesson = {
       run: 'commit',
       from: BEGUN,
       at: { ms: VOTED_MS },
-      text: 'C sends PREPARE. Each participant **forces** a PREPARED record to its log, so that it can commit even after a crash. Once that is on disk, it votes YES. A prepared participant is **in doubt**: it may no longer decide alone.',
+      text: 'C sends PREPARE. Each participant **forces** its update and a PREPARED record to its log, so that it can commit even after a crash. Once that is on disk, it votes YES. A prepared participant is **in doubt**: it may no longer decide alone.',
       note: 'A YES is a promise to commit if C says so, whatever happens in between. The PREPARED record holds the update, so the promise survives a crash. If a participant voted first and then crashed before the record reached its disk, the others could commit an update that it had lost.\n\nUntil it votes, a participant may still abort alone, for example after a timeout, because C cannot commit without its YES. In the diagram, a forced write is a bar, which turns dark once its record is on disk.',
       ties: [
         { sentence: 'Each participant', at: { kind: 'logForced' }, highlight: ['P*: Log'] },
@@ -113,8 +113,8 @@ export const lesson: Lesson = {
       historyFrom: BEGUN,
       from: C_COMMITS,
       at: FORGOTTEN,
-      text: 'C sends COMMIT. Each participant logs it, releases its lock and replies ACK. C logs END, and may forget T1. (A record is dashed until it is on disk.)\n\nThe whole protocol took {metric:messagesSent@commit} messages and {metric:forcedWrites@commit} forced writes.',
-      note: 'With N participants, a commit costs 4N messages and 2N + 1 forced writes: two at each participant, and one at C.\n\nThe ACKs do not affect the outcome. They tell C that nobody will ask about T1 again, so that it may forget it. END need not be forced: if it is lost, C merely sends COMMIT once more.',
+      text: 'C sends COMMIT. Each participant logs it, releases its lock and replies ACK. C logs END without forcing it, and may forget T1.\n\nThe whole protocol took {metric:messagesSent@commit} messages and {metric:forcedWrites@commit} forced writes.',
+      note: 'With N participants, a commit costs 4N messages and 2N + 1 forced writes: two at each participant, and one at C.\n\nThe ACKs do not affect the outcome. They tell C that nobody will ask about T1 again, so that it may forget it. A record is drawn dashed until it is on disk. END need not be forced: if it is lost, C merely sends COMMIT once more.',
       ties: [
         {
           sentence: 'Each participant',
@@ -146,7 +146,7 @@ export const lesson: Lesson = {
       aliases: ['dark', 'found'],
       historyFrom: BEGUN,
       from: { ms: 77.5 },
-      at: C_COMMITS,
+      at: { kind: 'crash' },
       text: 'This time all vote YES, and then P3 crashes. Only its log survives.',
       note: 'After a restart, a participant acts on its log alone. With no PREPARED record it has promised nothing, so it aborts. With PREPARED and a decision, it carries out that decision. With PREPARED alone it is in doubt, so it takes its locks again and asks C. While P3 is down, C resends COMMIT several times before it times out; the diagram leaves these copies out.',
       highlight: ['P3: Log'],
@@ -174,10 +174,10 @@ export const lesson: Lesson = {
       choices: [
         answer('It asks C, and then commits', '=', 'in-doubt-then-committed'),
         answer(
-          'It aborts: it logged no COMMIT',
+          'It asks C, and then aborts',
           '=',
           'in-doubt-then-aborted',
-          'P3 gave up the right to abort when it voted YES, and the others may have committed since.',
+          'C already had all three YES votes, so it committed without noticing the crash.',
         ),
         answer(
           'It commits at once: it voted YES',
@@ -187,8 +187,8 @@ export const lesson: Lesson = {
         ),
       ],
       reveal: {
-        historyFrom: C_COMMITS,
-        from: C_COMMITS,
+        historyFrom: { kind: 'crash' },
+        from: { kind: 'crash' },
         to: FORGOTTEN,
         ties: [
           {
@@ -201,7 +201,7 @@ export const lesson: Lesson = {
         keywords: { 'in doubt': 'in doubt', COMMITTED: 'COMMITTED' },
       },
       because:
-        'C’s COMMIT to P3 times out. P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
+        'C commits, but its COMMIT to P3 times out. P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
     },
     {
       id: 'blocking',
@@ -273,7 +273,7 @@ export const lesson: Lesson = {
     picture: { run: 'commit', from: BEGUN, at: FORGOTTEN, highlight: ['C: log COMMIT'] },
     text: 'Participants prepare and vote in phase 1, and one record in the coordinator’s log decides for all. The price is that a participant in doubt blocks while the coordinator is down.',
     today:
-      'XA transactions and PostgreSQL’s PREPARE TRANSACTION. Spanner replicates the coordinator so that one crash does not block it.',
+      'XA transactions and PostgreSQL’s PREPARE TRANSACTION. Spanner replicates the coordinator, so another replica can take over.',
     omits:
       'The model has no group commit, and no operator resolves a blocked transaction by hand. Presumed abort needs no ACK for an ABORT, but here every request has a reply, which the diagram leaves out.',
     sources:

@@ -2,7 +2,7 @@ import { changes, lowers, outage, type TestSettings } from '../../../../testing/
 
 export const settings: TestSettings = {
   otherAnswers: [
-    { prediction: 'restart', parameters: { noVotes: 1 }, answer: /^It aborts/ },
+    { prediction: 'restart', parameters: { noVotes: 1 }, answer: /then aborts/ },
     { prediction: 'blocking', parameters: { forceMs: 5 }, answer: /^They commit/ },
   ],
   byHand: [

@@ -54,7 +54,7 @@ export const lesson: Lesson = {
       from: OPENING,
       at: READ,
       show: withServer('A'),
-      text: 'In the **upload/download model**, the file moves to the client. C finds the file’s name in a DIRECTORY from the AFS server A. A second request brings the whole FILE into C’s cache, where the program reads it.',
+      text: 'In the **upload/download model**, the file moves to the client. If it is changed, it goes back when it is closed. C finds the file’s name in a DIRECTORY from the AFS server A. A second request brings the whole FILE into C’s cache, where the program reads it.',
       highlight: ['FILE'],
       ties: [
         { sentence: 'C finds', at: { kind: 'fileServerCalled', after: OPENING } },
@@ -70,7 +70,7 @@ export const lesson: Lesson = {
       figure: 'times',
       show: { cards: false },
       compare: { run: 'whole', from: READ_AGAIN, at: READ_AGAIN, highlight: ['Read again*'] },
-      text: 'The program reads the whole file twice. This page client has no cache, so it pays for a request per page, both times. The whole-file client fetches the file once, and its second read is a cache hit.',
+      text: 'The program reads the whole file twice. This page client has no cache, so both times it sends a request for each page, and each request costs the server 10 ms. The whole-file client fetches the file once, and its second read is a cache hit.',
       note: 'Each request costs the server 10 ms here, however little it carries. Four READs pay that cost four times, and one request for the whole file pays it once. The server’s processor is shared by all its clients, so fewer requests also mean that it can serve more of them. That was a main aim of AFS, the Andrew File System.',
     }),
     step.withoutButtons('one-page', 'Reading part of a file', {
@@ -154,25 +154,25 @@ export const lesson: Lesson = {
       unit: 'ms',
       choices: [
         answer(
-          'About half as long',
-          '<',
-          22,
-          'Whole-file transfer saves time by saving requests, and here both designs need two.',
-        ),
-        answerBetween(
           'About equally long',
-          22,
+          '<',
           60,
           'The number of requests is the same, but one of A’s replies carries 16 times as much data.',
         ),
-        answer('Several times as long', '>', 60),
+        answerBetween('A few times as long', 60, 300),
+        answer(
+          'About 16 times as long',
+          '>',
+          300,
+          'Only the time for the data grows with the size, and most of the time from P was the fixed cost of two requests.',
+        ),
       ],
       because:
         'A sends all 16 pages before the program sees its first byte, and 15 of them are never read. That takes {metric:readMs}, against {metric:readMs@part-pages} from P.',
     },
     {
       id: 'crash',
-      question: 'C writes the first half, and crashes before closing. What do the servers hold?',
+      question: 'C writes the first half, and crashes before closing. What do P and A hold?',
       run: 'crash',
       reveal: {
         figures: ['sequence'],
@@ -187,21 +187,21 @@ export const lesson: Lesson = {
       },
       metric: 'recoveredState',
       choices: [
-        answer('P has a mixture, and A the old file', '=', 'mixed-old-old'),
+        answer('P has a mixture, A the old file', '=', 'mixed-old-old'),
         answer(
-          'Both of them have the old file',
+          'P and A have the old file',
           '=',
           'old-old-old',
           'P does not wait for the close, and it keeps no old version to which it could return.',
         ),
         answer(
-          'Both of them have a mixture',
+          'P and A have a mixture',
           '=',
           'mixed-mixed-old',
           'For A’s file, the program works on the copy in C’s cache, and C sends nothing until it closes the file.',
         ),
         answer(
-          'Both of them have the new file',
+          'P and A have the new file',
           '=',
           'new-new-new',
           'C never wrote the second half, so no server can have it.',

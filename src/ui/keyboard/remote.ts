@@ -1,0 +1,42 @@
+/** What the keys of a slide remote do in Present, apart from turning pages. */
+
+import type { Store } from '../store/app-state.ts'
+
+/** Some slide remotes send arrow keys. */
+export const REMOTE_ARROWS: Readonly<Record<string, string>> = {
+  ArrowLeft: 'PageUp',
+  ArrowUp: 'PageUp',
+  ArrowRight: 'PageDown',
+  ArrowDown: 'PageDown',
+}
+
+const BLANKING: readonly string[] = ['b', '.']
+const TEXT_FIELD = 'input:not([readonly], [type="checkbox"]), select, textarea'
+
+/** After the class has scanned the QR code, the remote closes Share. Its next press turns the page. False for other keys. */
+export function pressInShare(state: Store, key: string, target: Element | null): boolean {
+  if (!state.presenting || state.dialog !== 'share') return false
+  const isTyping = Boolean(target?.closest?.(TEXT_FIELD))
+  const blanks = BLANKING.includes(key) && state.singleKeys && !isTyping
+  const turns = key.startsWith('Page') || (key in REMOTE_ARROWS && !isTyping)
+  // In the dialog's own window the browser handles Escape, and closes the large QR code first.
+  const escapes = key === 'Escape' && target?.ownerDocument !== document
+  if (!blanks && !turns && !escapes) return false
+  state.show(null)
+  if (blanks) state.setBlank(true)
+  return true
+}
+
+/** K is among them because Enter must then watch a case, and not press the control that was clicked last. */
+const RELEASING: readonly string[] = ['PageUp', 'PageDown', 'F5', 'Escape', 'k', ...BLANKING]
+
+/** After any key, the control that was clicked last would show the class its focus ring, and keep the bars in view. */
+export function releaseFocus({ presenting }: Store, key: string): void {
+  if (!presenting || !RELEASING.includes(REMOTE_ARROWS[key] ?? key)) return
+  // A dialog or a menu that the key has closed first gives the focus back to its opener.
+  queueMicrotask(() => {
+    const focused = document.activeElement as HTMLElement | null
+    // The lesson's title has the focus only to be read out.
+    if (!focused?.matches('h1')) focused?.blur()
+  })
+}

@@ -1,0 +1,51 @@
+// In Present a slide remote can leave an experiment and the Sandbox, but not by one press too many.
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { testPage } from '../../../testing/page.ts'
+import { cuesOf } from '../../presenter/cues.ts'
+import { pageHere } from '../story/steps.ts'
+import { offersToLeave } from './edge.ts'
+
+const crash = (s) => s.intervene({ time: s.cursor.time, action: 'crash', target: 'P2' })
+const call = (s) => s.intervene({ time: s.cursor.time, action: 'call', target: 'C', text: 'run' })
+const toSandbox = (s) => s.visit('sandbox')
+
+const DETOURS = {
+  experiment: ['two-phase-commit', [crash], (s) => s.notice.action.run()],
+  operations: ['two-phase-commit', [toSandbox, call], toSandbox],
+  shell: ['whole-system', [toSandbox], toSandbox],
+}
+
+test.each(Object.keys(DETOURS).flatMap((kind) => [1, -1].map((direction) => [kind, direction])))(
+  'the remote leaves the mode %s in direction %i for the step that was left, and nothing is lost',
+  async (kind, direction) => {
+    const [id, actions, comeBack] = DETOURS[kind]
+    const { state, act, open } = testPage()
+    await open(libraryDocument(id))
+    await act((s) => s.present(true))
+    await act((s) => s.storyStep(1))
+    const [page, { title }] = [pageHere(state()), cuesOf(state())]
+    for (const action of actions) await act(action)
+    const { interventions } = state().inputs
+    for (let i = 0; i < 10 && !offersToLeave(state(), direction); i++)
+      await act((s) => s.storyStep(direction))
+    expect([state().mode.kind, offersToLeave(state(), direction)]).toEqual([kind, true])
+    expect(cuesOf(state()).returnTitle).toBe(title)
+    await act((s) => s.storyStep(direction))
+    expect([state().mode.kind, pageHere(state())]).toEqual(['story', page])
+    await act(comeBack)
+    expect([state().mode.kind, state().inputs.interventions]).toEqual([kind, interventions])
+  },
+)
+
+test('the offer ends with Present, outside which keys never leave', async () => {
+  const { state, act, open } = testPage()
+  await open(libraryDocument('two-phase-commit'), { entersSandbox: true })
+  await act((s) => s.present(true))
+  await act((s) => s.storyStep(-1))
+  expect(offersToLeave(state(), -1)).toBe(true)
+  await act((s) => s.present(false))
+  expect(state().notice).toBeNull()
+  for (const direction of [-1, -1, 1, 1, 1]) await act((s) => s.storyStep(direction))
+  expect(state().mode.kind).toBe('operations')
+})

@@ -1,0 +1,42 @@
+/** What Next and Back do at either end of an experiment or a sandbox. */
+
+import type { StoreApi } from 'zustand/vanilla'
+import type { AppState, Store } from '../app-state.ts'
+import type { Turn } from './behaviour.ts'
+import { placeOf } from './mode.ts'
+
+const offerToLeave = (direction: 1 | -1): string =>
+  `Press ${direction > 0 ? 'Next' : 'Back'} again to return to the lesson.`
+
+/** Whether the screen says that a turn in this direction returns to the lesson. */
+export const offersToLeave = ({ notice }: AppState, direction: 1 | -1): boolean =>
+  notice?.sentence === offerToLeave(direction)
+
+/** The offer is withdrawn as soon as it may have become false. */
+function offer(store: StoreApi<Store>, direction: 1 | -1): void {
+  const { cursor, inputs, notify } = store.getState()
+  const notice = { sentence: offerToLeave(direction) }
+  notify(notice)
+  const stop = store.subscribe(() => {
+    const now = store.getState()
+    const isUnchanged = now.presenting && now.cursor === cursor && now.inputs === inputs
+    if (now.notice === notice && isUnchanged) return
+    stop()
+    if (now.notice === notice) notify(null)
+  })
+}
+
+/**
+ * One press too many never leaves. A slide remote cannot reach the buttons that do, so in Present that press offers the
+ * way back, and the next one takes it.
+ */
+export function reachEdge(store: StoreApi<Store>, { direction, isConfirmed }: Turn): void {
+  const state = store.getState()
+  if (!state.presenting || state.embed)
+    store.setState({
+      announcement: direction > 0 ? 'The end of your experiment.' : 'There is no earlier step.',
+    })
+  else if (!isConfirmed) offer(store, direction)
+  else if (placeOf(state) === 'sandbox') state.visit('lesson')
+  else state.resume()
+}
