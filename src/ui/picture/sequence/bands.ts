@@ -359,9 +359,17 @@ export class Bands {
     const [arrived] = this.slots.get(entry)?.endXs ?? []
     const isFirst = arrived === undefined
     const band = 2 * this.grid.laneOf(isFirst ? node : (arrivals[0]?.to ?? node))
-    const x = Math.max(this.x + this.step, isFirst ? this.free(band) : arrived + width)
+    const least = isFirst ? this.free(band) : arrived + Math.max(width, this.pastWait(entry))
+    const x = Math.max(this.x + this.step, least)
     this.take(band, x + (isFirst ? width - CLEARANCE : HEAD))
     this.tick(at, x)
+  }
+
+  /** How far right of its arrow a ribbon's last frame leaves, if it does so after a wait. Otherwise it would seem to fly during it. */
+  private pastWait(entry: Entry): number {
+    const [wait, slot] = [this.waits.at(-1), this.slots.get(entry)]
+    const sent = entry.item.outerFrame?.sent ?? 0
+    return wait && slot && wait.since < sent ? wait.x + wait.width - slot.x : 0
   }
 
   wait(wait: Wait): void {

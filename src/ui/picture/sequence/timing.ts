@@ -103,10 +103,7 @@ export function longWaits(
       at <= bar.end &&
       bar.end !== NONE &&
       time(bar.end) - time(bar.at) <= 2 * duration
-    // A ribbon's last frame has no departure of its own in the picture, so a band before its arrival would seem to be its flight.
-    const endsRibbon = (item: Item): boolean => item.at < at && farEdgeOf(item) === at
-    const isShown = duration >= least && !items.some(isWork) && !items.some(endsRibbon)
-    return isShown ? { since, at, endTime, duration } : []
+    return duration < least || items.some(isWork) ? [] : { since, at, endTime, duration }
   })
   const shortest = Math.min(...pauses.map(({ duration }) => duration).filter((ns) => ns >= major))
   return pauses.flatMap(({ duration, ...pause }) => {
