@@ -115,12 +115,11 @@ const NOT_TO_SCALE = 'Time is not to scale'
  * Whether a reader would take lengths for durations: those of bars, beside each other or another run's, those of ribbons,
  * or the distances beside a wait that states its own.
  */
-function invitesComparison(
-  { model, peer }: Moment,
-  { axis, slots, waits = [], until, startTime = 0 }: Layout,
-): boolean {
+function invitesComparison(moment: Moment, layout: Layout): boolean {
+  const { model, peer, prefix } = moment
+  const { axis, slots, until, startTime = 0 } = layout
   if (axis) return false
-  if (waits.length > 0 || slots.some(({ item }) => item.outerFrame)) return true
+  if (endedWaits(layout, moment).length > 0 || ribbonsOf(layout, prefix).length > 0) return true
   const { trace, phases } = model
   const bars = slots.filter(
     ({ item }) =>
