@@ -45,8 +45,8 @@ export const lesson: Lesson = {
       interventions: lose(4),
     }),
     run('compressed', 'Compressed video', {
-      overrides: { ...CLEAN, compressionRatio: 10 },
-      interventions: lose(14),
+      overrides: { ...CLEAN, compressionRatio: 10, network: 'fddi' },
+      interventions: lose(11),
     }),
     run('batch', 'Equal priorities', { overrides: { ...BUSY, realTimeClass: 'off' } }),
     run('priority', 'Real-time priority', { overrides: BUSY }),
@@ -112,7 +112,7 @@ export const lesson: Lesson = {
       at: due(10),
       ...filmAt(1, 10),
       show,
-      text: 'Now we send a compressed video of a ball. Every tenth frame is a **key frame**, a whole picture. The others hold only the difference from the frame before.',
+      text: 'Now we send a compressed video of a ball, over a faster network. Every tenth frame is a **key frame**, a whole picture. The others hold only the difference from the frame before.',
       note: 'Successive frames are much alike, so a difference is far smaller than a picture. But compression removes the redundancy that made a loss harmless. The interval between key frames is a compromise: a long one saves bandwidth, and a short one ends the damage sooner.',
       ask: 'key',
       suggestions: [{ label: 'Send only key frames', set: { keyframeEvery: 1 } }],
@@ -180,11 +180,10 @@ export const lesson: Lesson = {
     {
       id: 'key',
       run: 'compressed',
-      question: 'Frame #14 is lost and not resent. How many frames are spoiled?',
+      question: 'Key frame #11 is lost and not resent. How many frames are spoiled?',
       metric: 'framesSpoiled',
       choices: [
-        answer('Seven frames', '=', 7),
-
+        answer('Ten frames', '=', 10),
         answer(
           'One frame',
           '=',
@@ -192,19 +191,19 @@ export const lesson: Lesson = {
           'The following frames arrive, but each describes only a change to a picture that the viewer does not have.',
         ),
         answer(
-          'Ten frames',
+          'All later frames',
           '=',
-          10,
-          'Frames #11 to #13 do not depend on #14, and neither does the next key frame, #21.',
+          20,
+          'The next key frame is a whole picture, and depends on nothing before it.',
         ),
       ],
       because:
-        'The next six differences are applied to the wrong picture, leaving a ghost of the ball. Key frame #21 will repair it.',
+        'The next nine differences are applied to the wrong picture, leaving a ghost of the ball. Key frame #21 will repair it.',
       reveal: {
         ...filmAt(10, 20),
         to: due(20),
         ties: [
-          { sentence: 'The next', at: due(15) },
+          { sentence: 'The next', at: due(12) },
           { sentence: 'Key frame', at: due(20), highlight: ['key 21'] },
         ],
       },

@@ -4,7 +4,7 @@ export const settings: TestSettings = {
   scale: { frames: 500 },
   otherAnswers: [
     { prediction: 'reliable', parameters: { playoutMs: 300 }, answer: /^No frame/ },
-    { prediction: 'key', parameters: { keyframeEvery: 1 }, answer: /^One/ },
+    { prediction: 'key', parameters: { keyframeEvery: 11 }, answer: /^One/ },
   ],
   outage: [
     outage(['10ms:crash:A'], {
