@@ -269,8 +269,14 @@ test('each server’s doubt ends at its own place, after the last answer has arr
   const { shapes, lanes, tips } = pictureOf(model, 1700).diagram
   const ends = ['F1', 'F2', 'F3'].map((server) => {
     const { y } = lanes.find(({ name }) => name === server)
-    const onLane = shapes.filter(({ box }) => box && box.y < y && y < box.y + box.height)
-    return Math.max(...onLane.map(({ box }) => box.x + box.width))
+    // The doubt began before the diagram, so its bar is an outline whose top edge ends in a rounded corner.
+    const outlines = shapes.flatMap(({ d = '' }) => {
+      const [, top, edge, radius, bottom] = /^M\S+ (\S+)H(\S+)a(\S+) .*V(\S+)a/.exec(d) ?? []
+      return Number(top) < y && y < Number(bottom) + Number(radius)
+        ? Number(edge) + Number(radius)
+        : []
+    })
+    return Math.max(...outlines)
   })
   const answer = model.unfolded.all.findLast(({ label }) => label === 'ABORTED')
   const [arrival] = tips.get(answer.arrivals[0].at)

@@ -118,7 +118,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'concurrent',
-      question: 'S crashes while both blocks are changing. What does recovery find?',
+      question: 'S crashes when each block is half written. What does recovery find?',
       run: 'at-once',
       reveal: {
         historyFrom: SECOND_PUT,

@@ -48,7 +48,9 @@ testReasons(
 test('blocks without checksums are drawn without them', async () => {
   const { row, figure } = await shown('stable-storage', [], { checksums: 'off' })
   expect(row('S', 'Disk 1 checksum')).toEqual(['none'])
-  expect(figure('accesses').title).toBe('Disk accesses')
+  expect(figure('accesses').title).toBe(
+    'Disk accesses (dark: the block changes; number: the value read)',
+  )
 })
 
 test('the restart map finds the instants at which one crash tears both copies', async () => {
