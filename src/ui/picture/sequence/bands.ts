@@ -61,6 +61,8 @@ export class Bands {
   private readonly endedBySending = new Set<Entry['item'] | undefined>()
   private lastArrival = { time: 0, x: 0 }
   private latest: Entry['item'] | undefined
+  /** The last arrival of a ribbon's first frame. A wait begins after it, or the frame would seem to fly during the wait. */
+  private firstFrame = { at: 0, x: 0 }
   private opened = 0
   private x: number
 
@@ -361,6 +363,7 @@ export class Bands {
     const band = 2 * this.grid.laneOf(isFirst ? node : (arrivals[0]?.to ?? node))
     const least = isFirst ? this.free(band) : arrived + Math.max(width, this.pastWait(entry))
     const x = Math.max(this.x + this.step, least)
+    if (isFirst) this.firstFrame = { at: entry.item.outerFrame?.at ?? at, x: x + this.style.slant }
     this.take(band, x + (isFirst ? width - CLEARANCE : HEAD))
     this.tick(at, x)
   }
@@ -374,7 +377,7 @@ export class Bands {
 
   wait(wait: Wait): void {
     const { size, slant } = this.style
-    const x = this.right + CLEARANCE
+    const x = Math.max(this.right + CLEARANCE, this.firstFrame.at < wait.at ? this.firstFrame.x : 0)
     const width = Math.max(textWidth(wait.text, size - 1) + 6, Math.min(slant, WIDEST_WAIT))
     this.waits.push({ ...wait, x, width })
     this.x = x + width

@@ -33,7 +33,7 @@ test.each([
 )
 
 test('a bar runs into the crash or the restart that ends it', async () => {
-  const { named } = await slideOf('three-dialects', 'crash')
+  const { named } = await slideOf('three-dialects', 'answer to crash')
   expect(named('saved').endXs).toEqual([named('crashed').x])
   expect(named('crashed').endXs).toEqual([named('restart').x])
 })
@@ -56,6 +56,21 @@ test.each([
     const first = Math.min(at, outerFrame.sent)
     const labelsAt = (end: number) => ribbonsOf(layout, end).map(({ slot }) => slot.item.label)
     expect(labelsAt(first)).not.toContain(label)
+  },
+)
+
+test.each([
+  ['whole-file-or-pages', 'whole-file', 'FILE'],
+  ['andrew-or-nfs', 'partition', 'Store'],
+])(
+  'in %s, no single frame seems to fly during the wait within a ribbon',
+  async (id, name, label) => {
+    const { layout, prefix } = await slideOf(id, name)
+    const { corners } = ribbonsOf(layout, prefix).find(({ slot }) => slot.item.label === label)
+    const [, firstArrives, lastLeaves] = corners.map(([x]) => x).sort((a, b) => a - b)
+    const { x, width } = layout.waits[0]
+    expect(firstArrives).toBeLessThan(x + 0.5)
+    expect(lastLeaves).toBeGreaterThan(x + width - 0.5)
   },
 )
 
