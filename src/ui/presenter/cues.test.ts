@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { filled } from '../../analysis/placeholders.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { testPage } from '../../testing/page.ts'
+import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { questionHere, runAnswer } from '../store/story/questions.ts'
 import { figuresOfRun } from '../story/prose.tsx'
@@ -35,6 +36,17 @@ test.each(['two-phase-commit', 'lost-reply', 'ethernet-collision'])(
     expect(answers).toBe(state().document.story.filter(({ ask }) => ask).length)
   },
 )
+
+test('in an experiment it announces the next page, and then shows it', async () => {
+  const { state, act, open } = testPage()
+  await open(libraryDocument('two-phase-commit'))
+  await act((s) => s.present(true))
+  await act((s) => s.intervene({ time: s.cursor.time, action: 'crash', target: 'P2' }))
+  const { nextTitle, nextCaption } = cuesOf(state())
+  expect(nextTitle).toBe(explanationHere(state()).steps[experimentIndex(state()) + 1].title)
+  await act((s) => s.storyStep(1))
+  expect(cuesOf(state()).caption).toBe(`**${nextTitle}**\n\n${nextCaption}`)
+})
 
 test('in the Sandbox it shows no step’s note', async () => {
   const { state, open } = testPage()

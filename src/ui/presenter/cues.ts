@@ -6,6 +6,7 @@ import type { Prediction, ScenarioDocument, StoryStep } from '../../document/doc
 import { runOfStep, TAKEAWAY } from '../../document/pictures.ts'
 import { gallery } from '../loading/library.ts'
 import type { AppState } from '../store/app-state.ts'
+import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
 import { type Bookmark, lastBookmark } from '../store/modes/bookmark.ts'
 import {
   answerHere,
@@ -139,12 +140,29 @@ function returnTitle(state: OpenLesson): string {
     : titleOfPage(state.document, experimentHere(state)?.page)
 }
 
+/** The lecturer reads the page of an experiment, and learns its result before the class does. */
+function experimentCues(state: OpenLesson): Partial<Cues> {
+  if (placeOf(state) === 'sandbox') return {}
+  const [step, next] = explanationHere(state)?.steps.slice(experimentIndex(state)) ?? []
+  const figures = figuresOfRun(state)
+  return {
+    caption: step ? `**${step.title}**\n\n${fill(step.text, figures)}` : '',
+    nextTitle: next?.title ?? '',
+    nextCaption: fill(next?.text, figures),
+  }
+}
+
 export function cuesOf(appState: AppState): Cues {
   const { document, screen } = appState
   if (!document || screen !== 'scenario') return { ...NO_CUES, title: 'No lesson is open' }
   const state = { ...appState, document }
   if (!isOnPage(state))
-    return { ...NO_CUES, title: ELSEWHERE[placeOf(state)], returnTitle: returnTitle(state) }
+    return {
+      ...NO_CUES,
+      title: ELSEWHERE[placeOf(state)],
+      returnTitle: returnTitle(state),
+      ...experimentCues(state),
+    }
   if (isAtTakeaway(state))
     return {
       ...NO_CUES,
