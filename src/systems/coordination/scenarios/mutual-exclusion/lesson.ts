@@ -102,7 +102,8 @@ export const lesson: Lesson = {
     step('request', 'Ricart–Agrawala: ask everyone', {
       run: 'peers',
       from: { ms: 0 },
-      at: { ms: 2.5 },
+      at: { ms: 2.95 },
+      formerlyAt: [{ ms: 2.5 }],
       ...MESSAGES,
       text: 'In the third algorithm, a process needs a reply from **all** the others. We return to three processes. P1 sends a REQUEST with the stamp 1.1: logical time 1, process 1. P2 asks independently, with 1.2. The lower stamp has priority.',
       ties: [
@@ -115,7 +116,7 @@ export const lesson: Lesson = {
     step('defer', 'Two replies let P1 in', {
       run: 'peers',
       historyFrom: { ms: 0 },
-      from: { ms: 2.5 },
+      from: { ms: 2.95 },
       at: { ms: 6.5 },
       ...MESSAGES,
       text: 'A process that is waiting or inside **defers** its REPLY if its own stamp is lower. Otherwise it replies at once. P1 has the lower stamp, so it owes P2 a reply. With two replies, P1 enters. P2 lacks one, and waits.',

@@ -6,6 +6,7 @@ const END = { kind: 'runEnd' }
 const CALLED = { kind: 'sendOpen' }
 const RELEASED = { kind: 'replyReleased', nth: -1 }
 const CALLS = ['SEND', 'REQUEST', 'CALL', 'REPLY', 'RESULT', 'ACK', 'saved']
+const CRASH = ['REQUEST', 'REPLY', 'execute', 'restart', 'ENQUIRE', 'STALE', 'timeout']
 const PAIR = { messages: CALLS }
 const lose = (label: string, target: string) => ({
   label,
@@ -135,11 +136,8 @@ export const lesson: Lesson = {
       at: { kind: 'reboot' },
       text: 'The Amoeba server’s reply is lost, and then the server reboots. Its client waits for a whole second before it sends an ENQUIRE about the request.',
       note: 'An acknowledgement tells a machine what the other one has received, but the server keeps that knowledge in memory. After the reboot, it cannot distinguish a request that it executed from one that never arrived. Acknowledgements alone cannot guarantee exactly one execution. All three protocols give **at-most-once** semantics here: a call that returns was executed once, and one that fails was executed once or not at all.',
-      // The server’s card would give the answer away.
-      show: {
-        cards: false,
-        messages: [...CALLS, 'execute', 'restart', 'ENQUIRE', 'STALE', 'timeout'],
-      },
+      // The server’s card and the end of its saved reply would give the answer away.
+      show: { cards: false, messages: CRASH },
       highlight: ['lost'],
       suggestions: [],
       ask: 'crash',
@@ -201,6 +199,7 @@ export const lesson: Lesson = {
         'The saved reply is gone. The call names the server’s previous boot, so it is refused as STALE.\n\nA crash just before execution would look the same.',
       reveal: {
         to: RETURNED,
+        show: { cards: false, messages: [...CRASH, 'saved'] },
         ties: [{ sentence: 'The saved', at: RETURNED, highlight: ['STALE'] }],
         keywords: { STALE: 'STALE' },
       },
