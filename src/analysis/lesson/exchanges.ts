@@ -4,6 +4,7 @@ import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Item, LessonNode, Outage } from './model.ts'
+import { recordsOf } from './records.ts'
 import { byRecord, type Intervals, pushTo } from './sorted.ts'
 
 const exchangeOf = (trace: Trace, { entity }: Item): EntityId =>
@@ -54,8 +55,10 @@ export function withWaits(
   // An exchange may find its server first, or probe it later. Its last request is taken, unless the kernel answers only that.
   const requests = new Map<string, Item>()
   const answers = new Map(items.toReversed().map(({ at, request }) => [request, at]))
+  // A kernel keeps no request for a frozen process, so it is a later copy that is taken.
+  const dropped = new Set(recordsOf(trace, ['putOffFrozen']).map(({ entity }) => entity))
   for (const item of items)
-    for (const { to, at, lost } of isReply(item) ? [] : item.arrivals) {
+    for (const { to, at, lost } of isReply(item) || dropped.has(item.entity) ? [] : item.arrivals) {
       const key = `${exchangeOf(trace, item)} ${to.id}`
       const [take = -1, known] = [firstTakes.get(key), requests.get(key)]
       const isAnswered = (request: Item): boolean => (answers.get(request.at) ?? NONE) < take

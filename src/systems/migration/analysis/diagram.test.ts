@@ -4,6 +4,7 @@ import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
 import { figureOf } from '../../../testing/lesson-run.ts'
 import { trial } from '../../../testing/trial.ts'
+import { loadLessonModel } from '../../../ui/picture/load-model.ts'
 
 test('pages that were never sent, or that a crash has lost, are not drawn as copied', async () => {
   const run = trial(libraryDocument('process-migration'), {
@@ -27,4 +28,16 @@ test('after the destination crashes, the bar of copying lasts until the source g
   const { rows } = (await figureOf(run, 'timeline'))()
   expect(ended.time).toBeGreaterThan(1.5e9)
   expect(rows.find(({ label }) => label === 'Copying').bars.at(-1).to).toBe(ended.time)
+})
+
+test('a request that reaches a frozen process is not drawn as waiting for it', async () => {
+  const run = trial(libraryDocument('process-migration'), {
+    parameters: { addressSpaceKB: 256 },
+    interventions: [parseFault('1.79s:crash:New')],
+  })
+  const dropped = recordsOf(run.trace, ['putOffFrozen']).map(({ entity }) => entity)
+  const { unfolded } = await loadLessonModel(run)
+  const requests = unfolded.all.filter(({ entity }) => dropped.includes(entity))
+  expect(requests.length).toBeGreaterThan(1)
+  expect(requests.flatMap(({ arrivals }) => arrivals.filter(({ taken }) => taken))).toEqual([])
 })
