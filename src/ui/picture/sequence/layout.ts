@@ -173,6 +173,8 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
   }
 }
 
+const isKept = (wait: Wait): boolean => !wait.isMinor || !!wait.isKept
+
 /** A range that does not fit loses its minor waits, and is then folded. After that, it keeps only its major waits, and then its marks give way. */
 function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
   return remembered(moment, size, ['fit', range], () => {
@@ -180,9 +182,7 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
     const { rounds } = moment.show
     if (rounds) return fitRounds(moment, rounds, whole, (items) => gridOf(moment, size, items))
     const grid = gridOf(moment, size, whole.items)
-    const needed = whole.waits?.filter((wait) => !wait.isMinor || wait.isKept) ?? []
-    const major = needed.filter(({ isMinor, endTime }) => !isMinor && endTime === undefined)
-    if (needed.length !== whole.waits?.length && whole.items.length <= MOST_ITEMS) {
+    if (!whole.waits?.every(isKept) && whole.items.length <= MOST_ITEMS) {
       const density = WITH_EVERY_WAIT.find((each) => fitsIn(whole, grid, each))
       if (density)
         return { selection: whole, grid, omitted: 0, density: filled(whole, grid, density) }
@@ -203,11 +203,12 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
     }
     const isNeeded = (item: Item): boolean =>
       item.type !== 'mark' || item.tone === 'loss' || keyOf(item) !== ''
-    return (
-      (needed.length > major.length ? fitted(whole.items, needed) : undefined) ??
-      fitted(whole.items, major) ??
-      fitted(whole.items.filter(isNeeded), major)
-    )
+    const withWaits = (items: readonly Item[]): Fit | undefined => {
+      const kept = longWaits(moment.model.trace, items, range).filter(isKept)
+      const major = kept.filter(({ isMinor, endTime }) => !isMinor && endTime === undefined)
+      return (kept.length > major.length ? fitted(items, kept) : undefined) ?? fitted(items, major)
+    }
+    return withWaits(whole.items) ?? withWaits(whole.items.filter(isNeeded))
   })
 }
 

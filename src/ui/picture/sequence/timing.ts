@@ -77,18 +77,17 @@ export function longWaits(
       type !== 'span' || at >= range.first || (power && end < range.prefix),
   )
   const typical = transits[transits.length >> 1] ?? 0
-  const start = first?.at ?? range.first
+  const start = Math.min(first?.at ?? range.first, range.first)
   const records = items
-    .flatMap((item) => momentsOf(item).map(([at]) => at))
-    .filter((at) => start <= at)
-    .concat(
-      items
-        .flatMap((item) => farEdgeOf(item) ?? [])
-        .filter((at) => at >= Math.min(start, range.first)),
+    .flatMap((item) =>
+      momentsOf(item)
+        .map(([at]) => at)
+        .concat(farEdgeOf(item) ?? []),
     )
-    .filter((at) => at < range.prefix)
+    .filter((at) => start <= at && at < range.prefix)
     .sort((a, b) => a - b)
-  const total = records.length > 0 ? time(records.at(-1) ?? start) - time(start) : 0
+  const [earliest, latest = 0] = [records[0], records.at(-1)]
+  const total = earliest === undefined ? 0 : time(latest) - time(earliest)
   const major = NOTABLE.share * total
   const least = Math.max(LONG.ns, LONG.transits * typical)
   const pauses = records.flatMap((since, i) => {
