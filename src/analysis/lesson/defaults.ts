@@ -74,8 +74,15 @@ function hiddenMessage(packet: Packet, drawn: readonly Drawn[]): DraftItem {
   return messageOf(sent, from, arrivals, { ...arrowStyle(packet, style), dashed })
 }
 
+/** Frames that are further apart than a disk access are no single transfer. */
+const TRANSFER_GAP_NS = 20e6
+
 /** The data of a request follows it, and the data of a reply precedes it. `data` holds the exchange's hidden frames. */
-function outerFrameOf(packet: Packet, data: readonly Packet[]): Pick<MessageStyle, 'outerFrame'> {
+function outerFrameOf(
+  { trace }: Lesson,
+  packet: Packet,
+  data: readonly Packet[],
+): Pick<MessageStyle, 'outerFrame'> {
   const { type, from, sent, arrivals, isRetransmission } = packet
   const [arrival, ...others] = arrivals
   if (isRetransmission || !arrival || arrival.lost || others.length > 0) return {}
@@ -87,7 +94,14 @@ function outerFrameOf(packet: Packet, data: readonly Packet[]): Pick<MessageStyl
     type === 'SEND'
       ? frames.findLast((frame) => frame.sent > sent)
       : type === 'REPLY' && frames.find((frame) => frame.sent < sent)
-  return outerFrame ? { outerFrame } : {}
+  if (!outerFrame) return {}
+  const [first, last] = [Math.min(sent, outerFrame.sent), Math.max(sent, outerFrame.sent)]
+  const times = [sent, ...frames.map((frame) => frame.sent)]
+    .filter((at) => first <= at && at <= last)
+    .map((at) => trace.time(at))
+    .sort((a, b) => a - b)
+  const pauses = times.some((time, i) => time - (times[i - 1] ?? time) >= TRANSFER_GAP_NS)
+  return pauses ? {} : { outerFrame }
 }
 
 /** Returns the frames and exchanges that are shown. */
@@ -114,7 +128,7 @@ function addMessages(lesson: Lesson, draft: Draft): Set<EntityId> {
     if (packet.exchange !== NONE) pushTo(drawn, packet.exchange, [packet, style])
     lesson.message(packet.sent, packet.from, packet.arrivals, {
       ...arrowStyle(packet, style),
-      ...outerFrameOf(packet, hiddenData.get(packet.exchange) ?? []),
+      ...outerFrameOf(lesson, packet, hiddenData.get(packet.exchange) ?? []),
     })
   }
   for (const packet of lesson.packets) {

@@ -59,20 +59,19 @@ test.each([
   },
 )
 
-test.each([
-  ['whole-file-or-pages', 'whole-file', 'FILE'],
-  ['andrew-or-nfs', 'partition', 'Store'],
-])(
-  'in %s, no single frame seems to fly during the wait within a ribbon',
-  async (id, name, label) => {
-    const { layout, prefix } = await slideOf(id, name)
-    const { corners } = ribbonsOf(layout, prefix).find(({ slot }) => slot.item.label === label)
-    const [, firstArrives, lastLeaves] = corners.map(([x]) => x).sort((a, b) => a - b)
-    const { x, width } = layout.waits[0]
-    expect(firstArrives).toBeLessThan(x + 0.5)
-    expect(lastLeaves).toBeGreaterThan(x + width - 0.5)
-  },
-)
+test('no single frame seems to fly during the wait within a ribbon', async () => {
+  const { layout, prefix } = await slideOf('whole-file-or-pages', 'whole-file')
+  const { corners } = ribbonsOf(layout, prefix).find(({ slot }) => slot.item.label === 'FILE')
+  const [, firstArrives, lastLeaves] = corners.map(([x]) => x).sort((a, b) => a - b)
+  const { x, width } = layout.waits[0]
+  expect(firstArrives).toBeLessThan(x + 0.5)
+  expect(lastLeaves).toBeGreaterThan(x + width - 0.5)
+})
+
+test('a request whose data is fetched much later has no ribbon', async () => {
+  const { named } = await slideOf('andrew-or-nfs', 'partition')
+  expect(named('Store').item.outerFrame).toBeUndefined()
+})
 
 test('compared diagrams have the same x for the same time', async () => {
   const { diagrams } = await slideOf('message-exchange', 'returned')
