@@ -68,6 +68,9 @@ export function endingOf(
   if (effect === 'succeeds') return { result: 'ok', evidence: '' }
   if (effect === 'fails') return { result: 'failed', evidence: '' }
   if (effect === 'blocks') return { result: 'blocked', evidence: '' }
+  // A crash excuses an operation, but not the machines that are left waiting for it.
+  const abandoned = operationsOf(run).find(({ leavesWaiting }) => leavesWaiting)
+  if (abandoned) return { result: 'blocked', evidence: fateSentence(abandoned) }
   const operations = countedOperations(run, pairs)
   const waiting = operations.find(({ state }) => state === 'waiting')
   const unmetGoal = violationOf(run, 'liveness')

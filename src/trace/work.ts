@@ -40,6 +40,8 @@ export interface Fate {
   readonly isUnderWay?: boolean | undefined
   /** It fails because the system means to refuse it, as a firewall or admission control does. */
   readonly isRefused?: boolean | undefined
+  /** It has ended, but other machines still wait for its outcome when the run ends. */
+  readonly leavesWaiting?: boolean | undefined
   /** The records of the decisions that settle its fate, or that keep it waiting. */
   readonly restsOn?: readonly RecordIndex[] | undefined
 }

@@ -95,7 +95,8 @@ function interrupted(label: string, { transactions }: Command): Omit<Fate, 'rest
       : commits
         ? 'keeps what it has committed'
         : 'changes no file'
-  return failed(`interrupted; ${effect}`, `${label} is cut short, and ${effect}`)
+  const fate = failed(`interrupted; ${effect}`, `${label} is cut short, and ${effect}`)
+  return { ...fate, leavesWaiting: doubting.length > 0 }
 }
 
 /** Reads are routine, so only those on which a fate rests count as decisions. */

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../registry/catalogue.ts'
+import { explainedOnce } from '../testing/experiments.ts'
+import { endingOf } from './ending.ts'
+
+test('a crashed command that leaves servers in doubt blocks the run', async () => {
+  const run = await explainedOnce(libraryDocument('whole-system'), {
+    parameters: { fanOut: 'parallel' },
+    interventions: [
+      { time: 100e6, action: 'type', target: 'W2', text: 'rm util.c' },
+      { time: 170e6, action: 'crash', target: 'W2' },
+    ],
+  })
+  expect(endingOf(run, [])).toEqual({
+    result: 'blocked',
+    evidence: expect.stringContaining('in doubt'),
+  })
+})
