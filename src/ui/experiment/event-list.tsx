@@ -28,7 +28,7 @@ function Line({
   const count = isExact && repeats.length > 0 ? ` (${repeats.length + 1}\u00a0times)` : ''
   const origin = line.isRedirected
     ? 'A fault from the lesson now strikes here: '
-    : 'In the lesson: '
+    : 'Already scheduled: '
   const said = (at: RecordIndex, text: string): ReactNode =>
     onChoose ? (
       <button type="button" onClick={() => onChoose(at)}>
