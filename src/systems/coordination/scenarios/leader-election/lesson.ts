@@ -178,7 +178,7 @@ export const lesson: Lesson = {
         keywords: { timer: 'silence', COORDINATOR: 'COORDINATOR' },
       },
       because:
-        'When P1 times out, P3 answers its ELECTION with OK. P3 sends none itself, because its own election is under way. No process waits for ever: P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
+        'When P1 times out, P3 answers its ELECTION with OK. P3 sends no ELECTION itself, because its own election is under way. No process waits for ever: P3’s timer runs out, so it starts again. No higher process answers, and it sends COORDINATOR.',
     },
     {
       id: 'partition',

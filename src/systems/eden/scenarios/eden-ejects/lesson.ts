@@ -93,7 +93,7 @@ export const lesson: Lesson = {
       from: BEFORE_CRASH,
       at: READ,
       show: { ...DELIVERY, messages: REACTIVATION },
-      text: 'With READ, the client asks how many messages there are. It tries H1 six times, and only the first try is drawn. Then it tries H2. H2 asks K, which says that the mailbox is AT H1. H2’s PROBE, also sent six times, goes unanswered too. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
+      text: 'With READ, the client asks how many messages there are. It tries H1 six times, and only the first try is drawn. H1 is silent, so the client tries H2. H2 asks K, which says that the mailbox is AT H1. H2’s PROBE, also sent six times, goes unanswered too. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
       note: 'Recovery reuses activation: once H1 is presumed dead, the object is loaded from K’s disk, as it was the first time. Nothing happens until a client asks. Most of the delay is spent on timeouts, because a slow node and a dead one look alike. Shorter timeouts would recover sooner, but would more often replace a node that is alive.',
       ties: [
         { sentence: 'H2 asks', at: { ms: 3704 } },
