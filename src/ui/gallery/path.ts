@@ -37,6 +37,7 @@ export interface PlaceInPath {
   /** From 0. */
   readonly index: number
   readonly length: number
+  readonly isAfterClass: boolean
 }
 
 /** Null when no lecture is selected or the lesson is not part of it. */
@@ -44,7 +45,9 @@ export function placeInPath(id: string): PlaceInPath | null {
   const path = usePath.getState()
   const lessons = lessonsInPath()
   const index = lessons.indexOf(id)
-  return path && index >= 0 ? { title: path.title, index, length: lessons.length } : null
+  if (!path || index < 0) return null
+  const isAfterClass = path.afterClass.includes(id)
+  return { title: path.title, index, length: lessons.length, isAfterClass }
 }
 
 /** In the selected lecture if it has this lesson, otherwise in the whole course; null at the end. */

@@ -345,7 +345,7 @@ export function listenToWindow(store: StoreApi<Store>, target: Window): () => vo
       // A browser's autofill sends events that have no key.
       if (event.defaultPrevented || !event.key) return
       handle(store, event)
-      if (event.defaultPrevented) releaseFocus(store.getState(), keyOf(event))
+      if (event.defaultPrevented) releaseFocus(store.getState(), keyOf(event), target.document)
     }
     target.addEventListener('keydown', onKeyDown, { capture, signal: stop.signal })
   }

@@ -31,12 +31,12 @@ export function pressInShare(state: Store, key: string, target: Element | null):
 const RELEASING: readonly string[] = ['PageUp', 'PageDown', 'F5', 'Escape', 'k', ...BLANKING]
 
 /** After any key, the control that was clicked last would show the class its focus ring, and keep the bars in view. */
-export function releaseFocus({ presenting }: Store, key: string): void {
+export function releaseFocus({ presenting }: Store, key: string, pressedIn: Document): void {
   if (!presenting || !RELEASING.includes(REMOTE_ARROWS[key] ?? key)) return
   // A dialog or a menu that the key has closed first gives the focus back to its opener.
   queueMicrotask(() => {
-    const focused = document.activeElement as HTMLElement | null
     // The lesson's title has the focus only to be read out.
-    if (!focused?.matches('h1')) focused?.blur()
+    for (const { activeElement } of [document, pressedIn])
+      if (!activeElement?.matches('h1')) (activeElement as HTMLElement | null)?.blur()
   })
 }

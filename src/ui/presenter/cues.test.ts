@@ -1,15 +1,19 @@
 // What the presenter's window foretells must be what the class then sees.
 import { expect, test } from 'vitest'
 import { filled } from '../../analysis/placeholders.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
+import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { testPage } from '../../testing/page.ts'
+import { onlyInFull } from '../../testing/sweep-size.ts'
 import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { questionHere, runAnswer } from '../store/story/questions.ts'
 import { figuresOfRun } from '../story/prose.tsx'
 import { cuesOf } from './cues.ts'
 
-test.each(['two-phase-commit', 'lost-reply', 'ethernet-collision'])(
+// In commit-bill, an answer plays past the instant of the next step.
+const USUAL = ['two-phase-commit', 'lost-reply', 'ethernet-collision', 'commit-bill']
+
+test.each([...new Set([...USUAL, ...onlyInFull(library.map(({ id }) => id))])])(
   'each page of %s is the one that was announced',
   async (id) => {
     const { state, act, open } = testPage()
@@ -30,7 +34,9 @@ test.each(['two-phase-commit', 'lost-reply', 'ethernet-collision'])(
         expect(before.note).toBe(now.note)
       } else {
         expect(now.title).toBe(before.nextTitle)
-        if (!isAtTakeaway(state())) expect(now.caption).toBe(before.nextCaption)
+        // A caption that quotes a run is announced only once that run is known.
+        if (!isAtTakeaway(state()) && (USUAL.includes(id) || before.nextCaption))
+          expect(now.caption).toBe(before.nextCaption)
       }
     }
     expect(answers).toBe(state().document.story.filter(({ ask }) => ask).length)

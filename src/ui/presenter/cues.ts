@@ -4,10 +4,12 @@ import { valueWords } from '../../analysis/numbers.ts'
 import { type Figures, filled } from '../../analysis/placeholders.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
 import { runOfStep, TAKEAWAY } from '../../document/pictures.ts'
+import { placeInPath } from '../gallery/path.ts'
 import { gallery } from '../loading/library.ts'
 import type { AppState } from '../store/app-state.ts'
 import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
-import { type Bookmark, lastBookmark } from '../store/modes/bookmark.ts'
+import { mapChoice, mapLines } from '../store/changes/what-if.ts'
+import { type Bookmark, lastBookmark, questionBookmark } from '../store/modes/bookmark.ts'
 import {
   answerHere,
   experimentHere,
@@ -20,6 +22,7 @@ import { missingAnswerReason, questionHere, runAnswer } from '../store/story/que
 import { preparedRun } from '../store/story/step-runs.ts'
 import { adjacentStep, pageHere, storyOf } from '../store/story/steps.ts'
 import { figuresOfRun } from '../story/prose.tsx'
+import { textOf } from '../what-if/case-words.ts'
 
 /** Each field is text, so that the window is redrawn only when its words change. A part that is empty is not shown. */
 export interface Cues {
@@ -103,12 +106,19 @@ const takeawayTitle = ({ takeaway }: ScenarioDocument): string =>
 
 function nextLessonCues({ lecture, successor }: AppState): Partial<Cues> {
   const lesson = lecture?.lessons[lecture.index + 1] ?? gallery.find(({ id }) => id === successor)
-  return { nextTitle: lesson ? `The lesson “${lesson.title}”` : 'The lecture ends here.' }
+  if (!lesson) return { nextTitle: 'The lecture ends here.' }
+  const isHomework = !lecture && placeInPath(successor ?? '')?.isAfterClass
+  return {
+    nextTitle: `The lesson “${lesson.title}”`,
+    nextCaption: isHomework ? 'It is meant for after class.' : '',
+  }
 }
 
 function nextCues(state: OpenLesson, question: Prediction | null): Partial<Cues> {
   if (question && !answerHere(state)) return { nextTitle: 'The answer' }
-  const step = storyOf(state)[adjacentStep(state, 1) ?? -1]
+  // An answer may play past the instant of the next step, but Next goes on from its question.
+  const asked = { ...state, ...questionBookmark(state) }
+  const step = storyOf(state)[adjacentStep(asked, 1) ?? -1]
   if (step)
     return { nextTitle: step.title, nextCaption: fill(step.text, figuresOfStep(state, step)) }
   return { nextTitle: takeawayTitle(state.document) }
@@ -133,6 +143,7 @@ function titleOfBookmark(state: OpenLesson, bookmark: Bookmark): string {
 }
 
 function returnTitle(state: OpenLesson): string {
+  if (state.mode.kind === 'watch') return 'The “What if?” map'
   const bookmark =
     placeOf(state) !== 'lesson' && lastBookmark(state, (each) => placeOf(each) === 'lesson')
   return bookmark
@@ -142,7 +153,6 @@ function returnTitle(state: OpenLesson): string {
 
 /** The lecturer reads the page of an experiment, and learns its result before the class does. */
 function experimentCues(state: OpenLesson): Partial<Cues> {
-  if (placeOf(state) === 'sandbox') return {}
   const [step, next] = explanationHere(state)?.steps.slice(experimentIndex(state)) ?? []
   const figures = figuresOfRun(state)
   return {
@@ -150,6 +160,31 @@ function experimentCues(state: OpenLesson): Partial<Cues> {
     nextTitle: next?.title ?? '',
     nextCaption: fill(next?.text, figures),
   }
+}
+
+function mapCues(state: OpenLesson): Partial<Cues> {
+  const choice = mapChoice(state)
+  const next = mapLines(state)[choice?.line.number ?? 0]
+  const text = choice && fill(textOf(choice.window), figuresOfRun(state))
+  return {
+    caption: choice
+      ? `**${choice.line.number}. ${choice.line.heading}**\n\n${text}\n\nEnter plays this case.`
+      : '',
+    nextTitle: next ? `${next.number}. ${next.heading}` : '',
+  }
+}
+
+const SANDBOX_CUES: Partial<Cues> = {
+  caption: 'To leave it with the remote, press Back until it offers to return to the lesson.',
+}
+
+function detourCues(state: OpenLesson): Partial<Cues> {
+  if (placeOf(state) === 'sandbox') return SANDBOX_CUES
+  if (state.mode.kind === 'map') return mapCues(state)
+  const cues = experimentCues(state)
+  return state.mode.kind === 'watch'
+    ? { ...cues, title: 'The class sees a case being played' }
+    : cues
 }
 
 export function cuesOf(appState: AppState): Cues {
@@ -161,7 +196,7 @@ export function cuesOf(appState: AppState): Cues {
       ...NO_CUES,
       title: ELSEWHERE[placeOf(state)],
       returnTitle: returnTitle(state),
-      ...experimentCues(state),
+      ...detourCues(state),
     }
   if (isAtTakeaway(state))
     return {

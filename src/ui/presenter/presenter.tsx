@@ -8,7 +8,7 @@ import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { listenToWindow } from '../keyboard/keyboard.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isOnPage, placeOf } from '../store/modes/mode.ts'
+import { answerHere, isOnPage, placeOf } from '../store/modes/mode.ts'
 import { codeCoversPage } from '../store/scenario.ts'
 import { PlaceSwitch } from '../story/place-switch.tsx'
 import { LecturePlace } from '../story/progress.tsx'
@@ -99,7 +99,9 @@ function Paragraphs({ text }: { readonly text: string }): ReactElement[] {
 
 function Position(): ReactElement {
   const title = useApp((s) => s.document?.title)
-  const step = useApp((s) => (placeOf(s) === 'lesson' ? progressLabel(s) : ''))
+  const step = useApp((s) =>
+    placeOf(s) === 'lesson' || s.mode.kind === 'watch' ? progressLabel(s) : '',
+  )
   return (
     <>
       <h1>{title}</h1>
@@ -115,6 +117,7 @@ function ClassScreen(): ReactElement {
     if (s.blank) return 'The projected screen is blank. Any key brings it back.'
     if (s.dialog !== null) return 'A dialog covers the projected page.'
     if (codeCoversPage(s)) return 'The class sees the code. Next or Back shows the step again.'
+    if (!s.presenting) return 'Present has ended. Press P or the remote’s start button to go on.'
     return s.notice?.sentence ?? ''
   })
   return (
@@ -125,9 +128,10 @@ function ClassScreen(): ReactElement {
 }
 
 function Answer({ cues }: { readonly cues: Cues }): ReactElement | null {
+  const isRevealed = useApp((s) => answerHere(s) !== null)
   return cues.question ? (
     <section aria-label="The answer">
-      <h3>Question</h3>
+      <h3>{isRevealed ? 'Question, with its answer revealed' : 'Question'}</h3>
       <Paragraphs text={cues.question} />
       <p className="presenter-answer">
         Answer: <Bold text={cues.answer} />

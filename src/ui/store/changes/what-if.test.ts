@@ -7,6 +7,7 @@ import { signed } from '../../../share/signed.ts'
 import { testPage } from '../../../testing/page.ts'
 import { triesAsShown } from '../../../what-if/as-shown.ts'
 import { faultMapOf } from '../../../what-if/fault-map.ts'
+import { cuesOf } from '../../presenter/cues.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { chooseKind, chooseWindow } from '../modes/map.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
@@ -226,4 +227,17 @@ test('a link to a watched fault of the Sandbox keeps the Sandbox’s operations'
   await page.act((s) => s.openRun(readLink(linkOf(sender.state()), libraryDocument).opening))
   await page.act((s) => s.visit('sandbox'))
   expect(page.state().inputs.interventions).toEqual(interventions)
+})
+
+test('the presenter’s window follows the map’s cases, and tells a case that is played from the map', async () => {
+  const { state, act } = await opened('lost-reply')
+  const { nextTitle } = cuesOf(state())
+  expect(nextTitle).toMatch(/^1\. \w/)
+  await act((s) => s.storyStep(1))
+  expect(cuesOf(state()).caption).toContain(nextTitle)
+  await act((s) => s.watchChoice())
+  expect(cuesOf(state())).toMatchObject({
+    title: 'The class sees a case being played',
+    returnTitle: 'The “What if?” map',
+  })
 })
