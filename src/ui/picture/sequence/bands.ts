@@ -17,8 +17,8 @@ import {
   SIGN,
   WIDEST_WAIT,
 } from './band-sizes.ts'
-import { afterEnclosed, afterSigns, ringOf } from './clearance.ts'
-import { type Crossing, crossingOf, gapsPassed } from './crossing.ts'
+import { afterEnclosed, afterSigns, pastWait, ringOf } from './clearance.ts'
+import { crossingOf, gapsPassed, type Way } from './crossing.ts'
 import {
   type Bracket,
   type Break,
@@ -36,10 +36,6 @@ import type { Entry, Gap, Group } from './groups.ts'
 import { arrivalTime, type Wait } from './timing.ts'
 
 type Start = Pick<Slot, 'isAligned' | 'isCarried'>
-
-interface Way extends Crossing {
-  readonly earliest: number
-}
 
 export class Bands {
   readonly slots = new Map<Entry, Slot>()
@@ -361,18 +357,12 @@ export class Bands {
     const [arrived] = this.slots.get(entry)?.endXs ?? []
     const isFirst = arrived === undefined
     const band = 2 * this.grid.laneOf(isFirst ? node : (arrivals[0]?.to ?? node))
-    const least = isFirst ? this.free(band) : arrived + Math.max(width, this.pastWait(entry))
+    const shift = pastWait(this.slots.get(entry), this.waits.at(-1))
+    const least = isFirst ? this.free(band) : arrived + Math.max(width, shift)
     const x = Math.max(this.x + this.step, least)
     if (isFirst) this.firstFrame = { at: entry.item.outerFrame?.at ?? at, x: x + this.style.slant }
     this.take(band, x + (isFirst ? width - CLEARANCE : HEAD))
     this.tick(at, x)
-  }
-
-  /** How far right of its arrow a ribbon's last frame leaves, if it does so after a wait. Otherwise it would seem to fly during it. */
-  private pastWait(entry: Entry): number {
-    const [wait, slot] = [this.waits.at(-1), this.slots.get(entry)]
-    const sent = entry.item.outerFrame?.sent ?? 0
-    return wait && slot && wait.since < sent ? wait.x + wait.width - slot.x : 0
   }
 
   wait(wait: Wait): void {

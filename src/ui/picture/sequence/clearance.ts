@@ -1,7 +1,7 @@
 /** The room that the rings of highlights, the signs of failures and the marks within a bar need in a diagram. */
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { RING } from '../sketch.ts'
-import type { Grid, Slot, Style } from './grid.ts'
+import type { Grid, Slot, Style, WaitBand } from './grid.ts'
 import type { Entry } from './groups.ts'
 
 /** From the middle of one sign to that of the next. */
@@ -39,4 +39,10 @@ export function afterEnclosed(
       item.type === 'mark' && 2 * laneOf(item.node) === band && timeOf(item.at) < timeOf(end),
   )?.box
   return box ? box.x + box.width : 0
+}
+
+/** How far right of its arrow a ribbon's last frame leaves, if it does so after a wait. Otherwise it would seem to fly during it. */
+export function pastWait(slot: Slot | undefined, wait: WaitBand | undefined): number {
+  const sent = slot?.item.outerFrame?.sent ?? 0
+  return wait && slot && wait.since < sent ? wait.x + wait.width - slot.x : 0
 }

@@ -43,3 +43,8 @@ export function gapsPassed(
   }
   return passed
 }
+
+/** A crossing, with the first x at which its message can leave. */
+export interface Way extends Crossing {
+  readonly earliest: number
+}
