@@ -7,7 +7,12 @@ test('a lecture runs from its first lesson through those for after class, and en
   selectPath('recovery')
   expect(placeInPath('half-done-work')?.index).toBe(0)
   expect(nextLesson('intentions-list')?.id).toBe('file-server-cache')
-  expect(placeInPath('file-server-cache')).toEqual({ title: 'Crash recovery', index: 3, length: 4 })
+  expect(placeInPath('file-server-cache')).toEqual({
+    title: 'Crash recovery',
+    index: 3,
+    length: 4,
+    isAfterClass: true,
+  })
   expect(nextLesson('file-server-cache')).toBeNull()
 })
 
