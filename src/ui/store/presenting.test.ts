@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { testPage } from '../../testing/page.ts'
+import { openSuccessor } from './modes/left-pages.ts'
 import { isAnswerShown, questionHere } from './story/questions.ts'
 
 test.each([
@@ -16,3 +17,14 @@ test.each([
   await act(interrupt)
   expect([state().playing, isAnswerShown(state())]).toEqual([false, true])
 })
+
+test.each(['wire', 'timeline'])(
+  'the next lesson opens on its diagram after the %s',
+  async (tab) => {
+    const { state, act, open } = testPage()
+    await open(libraryDocument('ethernet-collision'))
+    await act((s) => s.setTab(tab))
+    await act((s) => openSuccessor({ ...s, successor: 'lost-reply' }))
+    expect([state().document.id, state().tab]).toEqual(['lost-reply', 'diagram'])
+  },
+)

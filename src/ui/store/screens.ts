@@ -83,7 +83,7 @@ function open(store: StoreApi<Store>, find: FindScenario, id: string): void {
     return notify({ sentence: `There is no scenario “${id}”. Choose one below.` })
   }
   const start = (document: ScenarioDocument): void =>
-    openRun({ document, authored: false, inputs: defaultInputs(document) })
+    openRun({ document, authored: false, inputs: defaultInputs(document), tab: 'diagram' })
   if (!(found instanceof Promise)) return start(found)
   const { screen, document: before } = store.getState()
   // The user may have navigated away meanwhile.
