@@ -86,6 +86,18 @@ test('neither leaving full screen nor closing the window ends Present', async ({
   expect(await secondsIn(await opened)).toBeGreaterThanOrEqual(before)
 })
 
+test('a notice is projected only if there is no presenter’s window', async ({ app, page }) => {
+  const presenter = await present(app)
+  await presenter.locator('[data-suggestion]').first().click()
+  await app.settled()
+  await button(presenter, 'Resume the story').click()
+  await expect(presenter.locator('.notice').getByRole('button')).toHaveCount(2)
+  await expect(page.locator('.notice')).toHaveCount(0)
+  const sentence = await presenter.locator('.notice p').innerText()
+  await presenter.close({ runBeforeUnload: true })
+  await expect(page.locator('.notice p')).toHaveText(sentence)
+})
+
 test('a blocked window is reported', async ({ app, page }) => {
   await app.openLesson(lesson.id)
   await page.evaluate(() => {

@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { Home } from './chrome/home.tsx'
-import { NoticeBar } from './chrome/notice.tsx'
+import { NoticeBar, notifiesPresenter } from './chrome/notice.tsx'
 import { Gallery } from './gallery/gallery.tsx'
 import { DialogFailure, LoadFailure } from './loading/boundary.tsx'
 import { part } from './loading/part.tsx'
@@ -53,12 +53,13 @@ function Page(): ReactElement {
   const dialog = useApp((s) => s.dialog)
   const blank = useApp((s) => s.blank && s.presenting)
   const presenterWindow = useApp((s) => s.presenterWindow)
+  const hasPrivateNotices = useApp(notifiesPresenter)
   useTheme()
   useTitle()
   return (
     <>
       <Screen />
-      <NoticeBar />
+      {hasPrivateNotices ? null : <NoticeBar />}
       <Spoken />
       {dialog === null ? null : <Dialogs />}
       {presenterWindow ? <Presenter target={presenterWindow} /> : null}

@@ -1,7 +1,12 @@
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { needsUpdate, UpdateNotice } from '../loading/update-offer.tsx'
+import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+
+/** A notice is meant for the lecturer, so it is projected only if there is no presenter's window. */
+export const notifiesPresenter = ({ presenting, presenterWindow }: AppState): boolean =>
+  presenting && presenterWindow !== null
 
 /** One sentence to the reader, with a way on. */
 export function NoticeBar(): ReactElement {

@@ -4,6 +4,7 @@ import { type ReactElement, useEffect, useLayoutEffect, useRef, useState } from 
 import { createPortal } from 'react-dom'
 import { create } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
+import { NoticeBar, notifiesPresenter } from '../chrome/notice.tsx'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { listenToWindow } from '../keyboard/keyboard.ts'
@@ -47,6 +48,7 @@ export function Presenter({ target }: { readonly target: Window }): ReactElement
 
 function Page({ target }: { readonly target: Window }): ReactElement {
   const cues = useApp(useShallow(cuesOf))
+  const hasNotices = useApp(notifiesPresenter)
   const isOpen = useApp((s) => s.screen === 'scenario' && s.document !== null)
   return (
     <main className="presenter">
@@ -54,7 +56,10 @@ function Page({ target }: { readonly target: Window }): ReactElement {
         {isOpen ? <Position /> : <h1>One Machine</h1>}
         <ElapsedTime target={target} />
       </header>
-      <ClassScreen />
+      <div>
+        <ClassScreen />
+        {hasNotices ? <NoticeBar /> : null}
+      </div>
       {/* The key starts each page at its top. */}
       <Columns cues={cues} key={cues.title} />
       {isOpen ? <Suggestions /> : null}
@@ -118,7 +123,7 @@ function ClassScreen(): ReactElement {
     if (s.dialog !== null) return 'A dialog covers the projected page.'
     if (codeCoversPage(s)) return 'The class sees the code. Next or Back shows the step again.'
     if (!s.presenting) return 'Present has ended. Press P or the remote’s start button to go on.'
-    return s.notice?.sentence ?? ''
+    return ''
   })
   return (
     <p className="presenter-status" role="status">
