@@ -113,7 +113,22 @@ test('Present shows the QR code, and the remote puts it away', async ({ app, pag
   await app.openLesson(lesson.id)
   await page.keyboard.press('p')
   await app.more('Share, with a QR code')
-  await expect(page.getByRole('img', { name: 'The link as a QR code' }).first()).toBeVisible()
+  const code = page.getByRole('img', { name: 'The link as a QR code' })
+  for (const [width, height] of [
+    [1920, 1080],
+    [1024, 768],
+    [1280, 720],
+  ]) {
+    await page.setViewportSize({ width, height })
+    for (const part of [
+      code,
+      page.getByText('only on this computer'),
+      button(page, 'Address and exports'),
+    ])
+      await expect(part).toBeInViewport({ ratio: 0.99 })
+    expect((await code.boundingBox()).height).toBeGreaterThan(0.7 * height)
+  }
+  await expect(page.getByRole('dialog').getByRole('button')).toHaveCount(2)
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await expect(app.story).toContainText('Step 1 of')
@@ -156,6 +171,7 @@ test('after More was used, the bars fade and Enter watches a case', async ({ app
   const top = async (name) => (await button(page, name).boundingBox()).y
   expect(await top(/^More/)).toBeCloseTo(await top('Exit'), 0)
   await app.more('Share, with a QR code')
+  await button(page, 'Address and exports').click()
   await button(page, 'Show a large QR code').click()
   const warning = page.locator(':popover-open').getByText('only on this computer')
   await expect(warning).toBeInViewport({ ratio: 0.99 })
@@ -184,6 +200,7 @@ test('the progress of an export is in view on a small projector', async ({ app, 
   await page.setViewportSize({ width: 1024, height: 768 })
   await app.openLesson(lesson.id)
   for (const key of 'ps') await page.keyboard.press(key)
+  await button(page, 'Address and exports').click()
   await button(page, 'Slides of the whole lecture').click()
   await expect(button(page, 'Cancel')).toBeInViewport({ ratio: 0.99 })
   await button(page, 'Cancel').click()

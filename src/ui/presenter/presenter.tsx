@@ -120,6 +120,8 @@ function Position(): ReactElement {
 function ClassScreen(): ReactElement {
   const words = useApp((s) => {
     if (s.blank) return 'The projected screen is blank. Any key brings it back.'
+    if (s.dialog === 'share' && s.presenting)
+      return 'The class sees Share. The remote’s next press closes it.'
     if (s.dialog !== null) return 'A dialog covers the projected page.'
     if (codeCoversPage(s)) return 'The class sees the code. Next or Back shows the step again.'
     if (!s.presenting) return 'Present has ended. Press P or the remote’s start button to go on.'

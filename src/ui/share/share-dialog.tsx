@@ -16,6 +16,7 @@ import { mainInputs } from '../store/story/step-runs.ts'
 import { iframeCode, pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
 import { Exports } from './exports.tsx'
 import { fromStart } from './from-start.ts'
+import { ProjectedCode } from './projected-code.tsx'
 import { LARGE_QR_MAX_LENGTH, ShareCode } from './qr-code.tsx'
 import '../controls/fields.css'
 import './share.css'
@@ -59,6 +60,16 @@ export function ShareDialog(): ReactElement {
   const url = page + link
   const faults = state.inputs?.interventions ?? []
   const fits = fitsLink(faults)
+  const [isForClass, setForClass] = useState(state.presenting)
+  // If no code can open this run, the whole dialog says why.
+  if (isForClass && fits && decoded.ok && url.length <= LARGE_QR_MAX_LENGTH)
+    return (
+      <ProjectedCode
+        url={url}
+        warning={WARNINGS[reachOf(page)]}
+        onMore={() => setForClass(false)}
+      />
+    )
   return (
     <Dialog title="Share this instant" wide>
       <div className="share-link">

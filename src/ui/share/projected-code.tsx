@@ -1,0 +1,30 @@
+/** What the class sees of Share in Present: a QR code that can be scanned from the back row. */
+
+import type { ReactElement } from 'react'
+import { Button } from '../controls/button.tsx'
+import { Dialog } from '../dialogs/dialog.tsx'
+import { QrCode } from './qr-code.tsx'
+
+interface Props {
+  readonly url: string
+  /** Says who cannot open the link. */
+  readonly warning: string
+  /** Shows the rest of Share. */
+  readonly onMore: () => void
+}
+
+export function ProjectedCode({ url, warning, onMore }: Props): ReactElement {
+  return (
+    <Dialog title="Open this on your own device" wide>
+      <div className="projected-code">
+        <QrCode url={url} />
+        <div>
+          <p className="share-warning">{warning}</p>
+          <Button look="line" onClick={onMore}>
+            Address and exports…
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  )
+}
