@@ -4,6 +4,7 @@ import { valueWords } from '../../analysis/numbers.ts'
 import { type Figures, filled } from '../../analysis/placeholders.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
 import { runOfStep, TAKEAWAY } from '../../document/pictures.ts'
+import { numbered } from '../../what-if/results/window-list.ts'
 import { placeInPath } from '../gallery/path.ts'
 import { gallery } from '../loading/library.ts'
 import type { AppState } from '../store/app-state.ts'
@@ -168,9 +169,9 @@ function mapCues(state: OpenLesson): Partial<Cues> {
   const text = choice && fill(textOf(choice.window), figuresOfRun(state))
   return {
     caption: choice
-      ? `**${choice.line.number}. ${choice.line.heading}**\n\n${text}\n\nEnter plays this case.`
+      ? `**${numbered(choice.line, choice.line.heading)}**\n\n${text}\n\nEnter plays this case.`
       : '',
-    nextTitle: next ? `${next.number}. ${next.heading}` : '',
+    nextTitle: next ? numbered(next, next.heading) : '',
   }
 }
 

@@ -7,6 +7,7 @@ import {
   instantsNote,
   lineText,
   type MapLine,
+  numbered,
   RESULT_WORDS,
 } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
@@ -108,7 +109,7 @@ function Line({
         }}
       >
         <LineNumber line={line} />
-        <span className="aside">{line.number}. </span>
+        <span className="aside">{numbered(line, '')}</span>
         <span className="map-heading">
           {line.heading} <small>({RESULT_WORDS[line.result]})</small>
         </span>

@@ -3,7 +3,12 @@
 import type { ReactElement } from 'react'
 import { moment } from '../../analysis/numbers.ts'
 import type { EndResult } from '../../experiment/ending.ts'
-import { isOfOneInstant, type MapLine, RESULT_WORDS } from '../../what-if/results/window-list.ts'
+import {
+  isOfOneInstant,
+  type MapLine,
+  numbered,
+  RESULT_WORDS,
+} from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
 import { centreOf, grown, type Point } from '../picture/sketch.ts'
 import { FONT, textWidth } from '../picture/text.ts'
@@ -64,7 +69,7 @@ function Badge({ line, at, isOnBand }: BadgeProps): ReactElement {
         fontWeight={700}
         letterSpacing={line.number > 9 ? -1 : undefined}
       >
-        {line.number}
+        {line.isProvisional ? '' : line.number}
       </text>
     </g>
   )
@@ -155,7 +160,7 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
         onClick={() => onChoose?.(window)}
       >
         <title>
-          {`${line.number}. ${window.outcome.title} (${RESULT_WORDS[line.result]}) ${triedAt(window)}`.trim()}
+          {`${numbered(line, window.outcome.title)} (${RESULT_WORDS[line.result]}) ${triedAt(window)}`.trim()}
         </title>
         {window.point.message ? <Badge line={line} at={centreOf(box)} /> : <Band {...placed} />}
       </g>

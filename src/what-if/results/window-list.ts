@@ -19,6 +19,8 @@ export interface MapProgress {
 
 export interface MapLine {
   readonly number: number
+  /** While faults are being tried, a new line may still come before this one, so its number is not shown. */
+  readonly isProvisional: boolean
   readonly key: string
   /** The case's situation, or else what is wrong in the first window, or its headline. */
   readonly heading: string
@@ -43,9 +45,13 @@ export const untoldWrong = ({ result, evidence }: FaultOutcome): string =>
 const headlineOf = (outcome: FaultOutcome): string =>
   untoldWrong(outcome) || (outcome.heading ?? outcome.title)
 
+/** Puts the line's number, once it is known, before words about the line. */
+export const numbered = ({ number, isProvisional }: MapLine, words: string): string =>
+  isProvisional ? words : `${number}. ${words}`
+
 /** A line as one text, for a screen reader and for the key of a saved map. */
-export const lineText = ({ number, heading, result }: MapLine): string =>
-  `${number}. ${heading} (${RESULT_WORDS[result]})`
+export const lineText = (line: MapLine): string =>
+  numbered(line, `${line.heading} (${RESULT_WORDS[line.result]})`)
 
 /** A case is written for its whole window, and a loss has only one instant. Any other sentence comes from one run. */
 export const isOfOneInstant = ({ point, outcome }: MapWindow): boolean =>
@@ -72,6 +78,7 @@ export function linesOf(cases: readonly WrittenCase[], progress: MapProgress): M
     const fromNs = Math.min(...members.map((each) => each.fromNs))
     return { key, members, index: index < 0 ? cases.length : index, fromNs }
   })
+  const isProvisional = progress.expected !== null
   return groups
     .sort((a, b) => a.index - b.index || a.fromNs - b.fromNs)
     .map(({ key, members, index }, i) => {
@@ -82,6 +89,6 @@ export function linesOf(cases: readonly WrittenCase[], progress: MapProgress): M
       const isTold = written && (result !== 'wrong' || written.effect === 'harms')
       const label = isTold ? written.label : RESULT_WORDS[result]
       const heading = written?.situation ?? headlineOf(outcome)
-      return { number: i + 1, key, heading, label, result, windows: members }
+      return { number: i + 1, isProvisional, key, heading, label, result, windows: members }
     })
 }

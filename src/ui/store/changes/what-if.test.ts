@@ -7,6 +7,7 @@ import { signed } from '../../../share/signed.ts'
 import { testPage } from '../../../testing/page.ts'
 import { triesAsShown } from '../../../what-if/as-shown.ts'
 import { faultMapOf } from '../../../what-if/fault-map.ts'
+import { lineText } from '../../../what-if/results/window-list.ts'
 import { cuesOf } from '../../presenter/cues.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { chooseKind, chooseWindow } from '../modes/map.ts'
@@ -240,4 +241,13 @@ test('the presenter’s window follows the map’s cases, and tells a case that 
     title: 'The class sees a case being played',
     returnTitle: 'The “What if?” map',
   })
+})
+
+test('no case shows a number while the map fills in, because it may still change', async () => {
+  const { store, state } = await opened('two-phase-commit')
+  const texts = () => [...mapLines(state()).map(lineText), cuesOf(state()).nextTitle]
+  const finished = texts()
+  for (const text of finished) expect(text).toMatch(/^\d+\. /)
+  store.setState({ faultMap: { ...state().faultMap, expected: 300 } })
+  expect(texts()).toEqual(finished.map((text) => text.replace(/^\d+\. /, '')))
 })
