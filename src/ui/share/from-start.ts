@@ -16,6 +16,7 @@ import type { Opening } from '../store/app-state.ts'
 import { mainOf } from '../store/links/link.ts'
 import { openedRun } from '../store/links/opening.ts'
 import { openedPage } from '../store/story/pages.ts'
+import { forStudents } from './for-students.ts'
 
 /** Keeps the settings of the main run, but not the user's faults, which may be a solution. */
 export function fromStart(
@@ -23,7 +24,7 @@ export function fromStart(
   document: ScenarioDocument,
   main: LinkState['main'],
 ): LinkState {
-  const { page, isExact, step, answer, fingerprint, ...ofRun } = link
+  const { page, isExact, step, answer, fingerprint, ...ofRun } = forStudents(link)
   const { main: _, selectedIn, record, experiment, why, ...kept } = ofRun
   const start = {
     ...kept,

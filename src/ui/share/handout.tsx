@@ -16,6 +16,7 @@ import { questionHere, runAnswer } from '../store/story/questions.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { reachOf } from './addresses.ts'
+import { forStudents } from './for-students.ts'
 import { HandoutMap } from './handout-map.tsx'
 import { NotesAfter, NotesBefore } from './handout-notes.tsx'
 import { type HandoutStep, handoutSteps } from './handout-steps.ts'
@@ -67,7 +68,7 @@ export async function printHandout(
     holder.remove()
     queueMicrotask(() => root.unmount())
   })
-  const url = page + linkOf(lesson.start)
+  const url = page + linkOf(forStudents(lesson.start))
   flushSync(() => root.render(<Handout lesson={lesson} parts={parts} maps={maps} url={url} />))
   print()
 }

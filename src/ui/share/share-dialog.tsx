@@ -15,6 +15,7 @@ import { isAtTakeaway } from '../store/modes/mode.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
 import { iframeCode, pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
 import { Exports } from './exports.tsx'
+import { forStudents } from './for-students.ts'
 import { fromStart } from './from-start.ts'
 import { ProjectedCode } from './projected-code.tsx'
 import { LARGE_QR_MAX_LENGTH, ShareCode } from './qr-code.tsx'
@@ -49,7 +50,7 @@ export function ShareDialog(): ReactElement {
   const { getState } = useAppStore()
   const document = useApp((s) => s.document)
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit may load after the dialog has opened
-  const state = useMemo(() => forHandingIn(getState()), [getState, document])
+  const state = useMemo(() => forStudents(forHandingIn(getState())), [getState, document])
   // A teacher who has previewed a lesson to its end wants students to begin it.
   const [isFromStart, setFromStart] = useState(isAtTakeaway(state) && state.annotation !== null)
   const link = useMemo(() => (isFromStart ? startLink(state) : linkOf(state)), [isFromStart, state])

@@ -15,6 +15,7 @@ import { mainInputs } from '../../store/story/step-runs.ts'
 import { stepHere } from '../../store/story/steps.ts'
 import { inksHere } from '../../story/caption.tsx'
 import { figuresOfRun } from '../../story/prose.tsx'
+import { forStudents } from '../for-students.ts'
 import type { WalkedLesson } from '../walk-lesson.ts'
 import { markedParagraph, type Paragraph, plainParagraph, type Slide } from './slide.ts'
 import { drawDiagram } from './slide-picture.tsx'
@@ -170,7 +171,7 @@ function takeawaySlide(state: AppState): Content | null {
 /** `page` is the address of the site, to which each slide's link is added. */
 export function lessonSlides({ start, steps, end }: WalkedLesson, page: string): Slide[] {
   const at = (state: AppState, content: Content | null): Slide[] =>
-    content ? [{ ...content, url: page + linkOf(state) }] : []
+    content ? [{ ...content, url: page + linkOf(forStudents(state)) }] : []
   return [
     ...at(start, titleSlide(start)),
     ...steps.flatMap(({ state, answer }) => {

@@ -1,7 +1,11 @@
 import { expect, test, vi } from 'vitest'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
+import { decodeLink } from '../../../share/link.ts'
 import { trial } from '../../../testing/trial.ts'
+import { forStudents } from '../../share/for-students.ts'
+import { forLecture } from '../../share/from-start.ts'
+import { linkOf, readLink } from '../links/link.ts'
 import { finishDraft, startAnnotating } from './annotating.ts'
 import '../links/own-document.ts'
 import { Runs } from '../runs/runs.ts'
@@ -86,4 +90,17 @@ test('a challenge refuses a fault that it forbids', () => {
   expect(store.getState().notice.sentence).toMatch(/does not allow you to/)
   store.getState().intervene({ time: 1e6, action: 'crash', target: 'C' })
   expect(store.getState().inputs.interventions).toHaveLength(1)
+})
+
+test('students get a challenge without the steps that its author’s address keeps', async () => {
+  const lesson = { steps: [asking('aborted', 'committed')], takeaway: 'Crash C.' }
+  const store = drafting({ ...lesson, ...reaching('in-doubt') })
+  expect(finishDraft(store)).toBe(true)
+  const state = store.getState()
+  const own = decodeLink(linkOf(state)).state
+  expect(own.annotation).toMatchObject(lesson)
+  const { opening } = await readLink(linkOf(forStudents(state)), libraryDocument)
+  expect(opening.document).toEqual(state.document)
+  for (const { annotation } of [opening, forLecture(own, opening)])
+    expect(annotation).toEqual({ ...own.annotation, steps: [], takeaway: '' })
 })
