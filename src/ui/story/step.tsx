@@ -22,6 +22,7 @@ import { Prose } from './prose.tsx'
 import { Takeaway } from './takeaway.tsx'
 import './controls.css'
 import './story.css'
+import './question.css'
 
 /** On the way to a later page the cursor passes other steps, whose text must not flash by. */
 const awaitsLaterPage = ({ awaitedPage, pinned }: AppState): boolean =>
