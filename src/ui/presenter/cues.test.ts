@@ -7,6 +7,7 @@ import { onlyInFull } from '../../testing/sweep-size.ts'
 import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { questionHere, runAnswer } from '../store/story/questions.ts'
+import { pageHere, storyOf } from '../store/story/steps.ts'
 import { figuresOfRun } from '../story/prose.tsx'
 import { cuesOf } from './cues.ts'
 
@@ -35,7 +36,9 @@ test.each([...new Set([...USUAL, ...onlyInFull(library.map(({ id }) => id))])])(
       } else {
         expect(now.title).toBe(before.nextTitle)
         // A caption that quotes a run is announced only once that run is known.
-        if (!isAtTakeaway(state()) && (USUAL.includes(id) || before.nextCaption))
+        const step = storyOf(state()).find((each) => each.id === pageHere(state()))
+        const mayBeUnknown = !USUAL.includes(id) && step?.text.includes('{metric:')
+        if (!isAtTakeaway(state()) && (before.nextCaption || !mayBeUnknown))
           expect(now.caption).toBe(before.nextCaption)
       }
     }
