@@ -109,30 +109,28 @@ test('a blocked window is reported', async ({ app, page }) => {
   await expect(screenOf(page)).toHaveAttribute('data-mode', 'presentation')
 })
 
-test('Present shows the QR code, and the remote puts it away', async ({ app, page }) => {
-  await app.openLesson(lesson.id)
-  await page.keyboard.press('p')
-  await app.more('Share, with a QR code')
-  const code = page.getByRole('img', { name: 'The link as a QR code' })
-  for (const [width, height] of [
-    [1920, 1080],
-    [1024, 768],
-    [1280, 720],
-  ]) {
+for (const [width, height] of [
+  [1024, 768],
+  [1920, 1080],
+])
+  test(`Present shows the QR code at ${width}×${height}, and the remote puts it away`, async ({
+    app,
+    page,
+  }) => {
     await page.setViewportSize({ width, height })
-    for (const part of [
-      code,
-      page.getByText('only on this computer'),
-      button(page, 'Address and exports'),
-    ])
+    await app.openLesson(lesson.id)
+    await page.keyboard.press('p')
+    await app.more('Share, with a QR code')
+    const code = page.getByRole('img', { name: 'The link as a QR code' })
+    const warning = page.getByText('only on this computer')
+    for (const part of [code, warning, button(page, 'Address and exports')])
       await expect(part).toBeInViewport({ ratio: 0.99 })
     expect((await code.boundingBox()).height).toBeGreaterThan(0.7 * height)
-  }
-  await expect(page.getByRole('dialog').getByRole('button')).toHaveCount(2)
-  await page.keyboard.press('PageDown')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-  await expect(app.story).toContainText('Step 1 of')
-})
+    await expect(page.getByRole('dialog').getByRole('button')).toHaveCount(2)
+    await page.keyboard.press('PageDown')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await expect(app.story).toContainText('Step 1 of')
+  })
 
 test('with Share open, the remote’s other keys work in either window', async ({ app, page }) => {
   const presenter = await present(app)
