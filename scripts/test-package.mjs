@@ -95,11 +95,16 @@ async function play(browser, url, { id, revision, title }, json) {
   const panel = page.locator('[data-lesson-step][data-settled="true"]')
   await expect(panel).toBeVisible()
   await page.keyboard.press('PageDown')
-  // The address carries the fingerprint of the step's run, which need not be the default one.
-  await expect(page).toHaveURL(/print=/)
-  const address = page.url()
-  const replayed = json('run', '--link', address).fingerprint
-  assert(address.includes(`print=${replayed.replace('·', '.')}`), `${address} gives ${replayed}`)
+  await expect(panel).toBeVisible()
+  // The link names the page, whose run need not be the default one.
+  await page.keyboard.press('s')
+  const shared = await page.getByLabel('The link', { exact: true }).inputValue()
+  await page.keyboard.press('Escape')
+  for (const name of ['More', 'Results and state'])
+    await page.getByRole('button', { name, exact: true }).click()
+  const replayed = json('run', '--link', shared).fingerprint
+  await expect(page.getByLabel('Run checksum'), shared).toContainText(replayed)
+  await page.keyboard.press('Escape')
   for (let presses = 0; (await panel.getAttribute('data-last')) !== 'true'; presses++) {
     assert(presses < 200, `${id} never reaches its last step`)
     await page.keyboard.press('PageDown')
