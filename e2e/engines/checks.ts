@@ -116,6 +116,45 @@ const FLOW = {
     })
     assert.deepEqual(gaps, [0, 0])
   },
+  async presenter(browser, url) {
+    const [first, second] = activeSteps(lesson)
+    await visit(browser, url + linkTo(lesson))
+    await find(browser, '[data-settled=true] h2', first.title)
+    await browser.evaluate(() => {
+      // The drivers attach to one window, so the second is reached through the first.
+      const { open } = window
+      window.open = (...args) => (window.second = open(...args))
+    })
+    for (const key of 'pn') await browser.press(key)
+    const shows = (title) =>
+      until(`“${title}” in the presenter’s window`, () =>
+        browser.evaluate(
+          (title) => window.second?.document.querySelector('h2')?.textContent === title,
+          title,
+        ),
+      )
+    await shows(first.title)
+    const layout = await browser.evaluate(() => {
+      const { document } = window.second
+      document.querySelector('footer > .solid').click()
+      return window.second.getComputedStyle(document.querySelector('main')).display
+    })
+    assert.equal(layout, 'grid')
+    await shows(second.title)
+    await browser.evaluate(() => window.second.close())
+    await find(browser, '[data-mode=presentation] h2', second.title)
+  },
+  async deck(browser) {
+    await browser.evaluate(() => {
+      HTMLAnchorElement.prototype.click = function () {
+        window.saved = this.download
+      }
+    })
+    await browser.press('s')
+    await click(browser, '.projected-code button', 'Address and exports')
+    await click(browser, 'button', 'Slides of this lesson')
+    assert.match(await until('the deck', () => browser.evaluate(() => window.saved)), /\.pptx$/)
+  },
   async syllabus(browser, url) {
     await visit(browser, `${url}#syllabus`)
     await click(browser, 'a[href*=".paxos@"]')
