@@ -125,7 +125,8 @@ const FLOW = {
       const { open } = window
       window.open = (...args) => (window.second = open(...args))
     })
-    for (const key of 'pn') await browser.press(key)
+    // The tab is still presenting.
+    await browser.press('n')
     const shows = (title) =>
       until(`“${title}” in the presenter’s window`, () =>
         browser.evaluate(
