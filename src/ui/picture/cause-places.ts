@@ -19,7 +19,7 @@ export const CAUSE_RADIUS = 11
 /** The first places around a box are beside it, and the later ones at its corners or farther away. */
 const SIDES = 4
 /** Beyond this many radii, a number no longer seems to belong to its event. */
-const NEAR = 4
+const NEAR = 3.5
 /** The places along a row, in steps from an instant. */
 const ROW_STEPS = [0, -1, 1, -2, 2, 3, 4]
 const TOUCHING_STEPS = [0, -0.4, 0.4, -0.8, 0.8]
@@ -253,11 +253,17 @@ function isOnOtherLane({ lanes }: Sketch, box: Box, [, y]: Point, radius: number
   return lanes.some((lane) => Math.abs(lane.y - y) < least)
 }
 
-/** Whether a place is nearest to the row of the cause's machine, and has not moved on from an instant past later arrows. */
-function isTrueOf({ rows }: Sketch, { machine }: CauseMark, box: Box, [x, y]: Point): boolean {
+/** Whether a place is nearest to the row on which the cause is drawn, and has not moved on from an instant past later arrows. */
+function isTrueOf({ rows, tips }: Sketch, cause: CauseMark, box: Box, [x, y]: Point): boolean {
   if (box.width === 0 && x > box.x + 1.5 * CAUSE_RADIUS) return false
-  const least = Math.min(...rows.map((row) => Math.abs(row.y - y)))
-  return !machine || rows.some((row) => row.machine === machine && Math.abs(row.y - y) === least)
+  const machinesAt = (level: number): (string | undefined)[] => {
+    const least = Math.min(...rows.map((row) => Math.abs(row.y - level)))
+    return rows.filter((row) => Math.abs(row.y - level) === least).map((row) => row.machine)
+  }
+  // A loss belongs to its sender, but its cross stands at the other end of the arrow.
+  const tip = tips.get(cause.records[0] ?? -1)
+  const own = [cause.machine, ...(tip && distanceTo(box, tip) === 0 ? machinesAt(tip[1]) : [])]
+  return !cause.machine || machinesAt(y).some((machine) => own.includes(machine))
 }
 
 export function placeCauses(

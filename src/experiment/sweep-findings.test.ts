@@ -1,0 +1,26 @@
+// Experiments in which `npm run sweep:experiments` has found a fault. Each must pass the whole audit.
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../registry/catalogue.ts'
+import { decodeLink } from '../share/link.ts'
+import { examine } from '../testing/experiment-sweep/examine.ts'
+import { linkedPlan } from '../testing/experiment-sweep/plans.ts'
+import { problemsOf } from '../testing/experiment-sweep/problems.ts'
+
+test.each([
+  [
+    'a loss in a session has its number',
+    '#s=1p.whole-system@2!do=635.625126ms:lose:W1.coordinator/send6/SEND.1!t=1543466624!step=write!experiment=3.ln2a2v',
+  ],
+  [
+    'four numbers stay near one sign',
+    '#s=1p.first-reply@4~lossPercent=0~members=3~serviceSpreadMs=20!do=0ns:lose:A.client/send1/SEND.1@S1!do=0ns:lose:A.client/send1/SEND.1@S2!do=0ns:lose:A.client/send1/SEND.1@S3!do=2.70983ms:isolate:A!seed=5!t=604641980!step=sent!experiment=3.ckij6j',
+  ],
+  [
+    'a number stays near its event, although it is then out of order',
+    '#s=1p.two-phase-commit@3~fanOut=parallel~noVotes=1!do=60.408735ms:lose:C.coordinator-call2/send1/SEND.1!do=60.854871ms:lose:C.coordinator-call1/send1/REPLY.1!t=180900691!step=aborted!experiment=4.83215c',
+  ],
+])('%s', async (_, link) => {
+  const { state } = decodeLink(link)
+  const document = libraryDocument(state.inputs.scenario)
+  expect(problemsOf(await examine(document, await linkedPlan(document, state)))).toEqual([])
+})
