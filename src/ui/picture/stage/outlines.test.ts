@@ -40,3 +40,11 @@ test('a break is drawn where the signals end', async () => {
   }
   expect((await xOf(1250)) - (await xOf(500))).toBeGreaterThan(50)
 })
+
+test('the separate outlines of one side name each other', async () => {
+  const { model } = await sandboxRun(libraryDocument('paxos'), ['1ms:isolate:A1,A3'])
+  const cursor = { time: 2e6, ordinal: -1 }
+  const [{ sketch }] = sceneOf([{ model, cursor }], { to: cursor }, { width: 1006, height: 600 })
+  const captions = sketch.shapes.flatMap(({ text }) => (text?.startsWith('cut off') ? text : []))
+  expect(captions).toEqual(['cut off with A3', 'cut off with A1'])
+})

@@ -155,6 +155,13 @@ export function partBeforeCut(
   return undefined
 }
 
+/** A side may need several outlines. Each then names the rest, or its machines would seem unable to reach them. */
+function cutOffWords(cluster: readonly PlacedMachine[], side: readonly PlacedMachine[]): string {
+  const [other, ...more] = side.filter((each) => !cluster.includes(each))
+  if (!other) return 'cut off'
+  return `cut off with ${more.length > 0 ? `${more.length + 1} others` : other.node.name}`
+}
+
 /** A partition breaks the cable if that separates its sides. Otherwise it encloses the smaller side. */
 export function drawPartitions(
   sketch: Sketch,
@@ -182,7 +189,12 @@ export function drawPartitions(
       : clusters(layout, smaller).map((cluster) => {
           const box = outlineOf(cluster)
           sketch.rect(box, { stroke: 'loss', weight: 3, dashed: true }, 16)
-          return drawCaption(sketch, box, isBreak ? 'cut off' : ONLY_FRAMES_BLOCKED, signs)
+          return drawCaption(
+            sketch,
+            box,
+            isBreak ? cutOffWords(cluster, smaller) : ONLY_FRAMES_BLOCKED,
+            signs,
+          )
         })
     const sides = [smaller, larger].map((side) => side.map(({ node }) => node.name).join(', '))
     for (const box of places.slice(0, 1)) {
