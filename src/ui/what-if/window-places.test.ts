@@ -211,3 +211,12 @@ test('the bands end with the page’s time, before a message that arrives later'
     expect(box.x + box.width).toBeGreaterThanOrEqual(Math.max(...timely))
   }
 })
+
+test('bars that begin at one instant begin at one place', async () => {
+  const document = libraryDocument('raft-election')
+  const { model } = (await faultMapOf(document, defaultInputs(document), 'crash')).baseline
+  const size = { width: 1200, height: 700 }
+  const { slots } = mapDiagram(momentOfMap(model, 'crash'), size, { start: 0 }).layout
+  const xs = slots.filter(({ item }) => item.label === 'follower, term 0').map(({ x }) => x)
+  expect(xs).toEqual(Array(5).fill(xs[0]))
+})

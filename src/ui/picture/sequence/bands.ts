@@ -102,9 +102,11 @@ export class Bands {
     return Math.max(this.free(band), (this.spanLabels.get(band) ?? 0) + CLEARANCE)
   }
 
-  /** A crash or a restart happens at one instant on all the lanes of its machine. */
-  private earliest({ power, node, at }: Entry['item']): number {
-    if (!power) return this.x + this.step
+  /** Bars of one instant begin together. So does a crash or a restart, on all the lanes of its machine. */
+  private earliest({ type, power, node, at }: Entry['item']): number {
+    const { time, x } = this.barStarts.at(-1) ?? {}
+    const isTogether = type === 'span' && time === this.grid.timeOf(at) && x === this.x
+    if (!power) return this.x + (isTogether ? 0 : this.step)
     if (this.latest?.power && this.latest.at === at) return this.x
     const edges = this.grid.all.map((lane, i) =>
       lane.some(({ host }) => host === node.host) ? this.freeOfLabels(2 * i) : 0,
