@@ -1,7 +1,7 @@
 /** Rows of cells, with outlines above them and pointers and captions below. */
 import type { CellRange, Chip, Slots } from '../../../analysis/lesson/figure.ts'
 import { type Box, boxAround, centreOf, clamp, type Point } from '../sketch.ts'
-import { widest } from '../text.ts'
+import { textWidth, widest } from '../text.ts'
 import {
   type Content,
   captionBox,
@@ -27,6 +27,8 @@ const GAP = 7
 const POINTER = 16
 /** Room for a short name, and for “crashed” under it. */
 const STEADY_LABEL = 58
+/** A longer legend shrinks by itself, so that the cells stay legible. */
+const WIDEST_LEGEND = 400
 const FRAME_HEADING = LINE + 12
 
 interface Columns {
@@ -211,9 +213,14 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
   const header = headings.length > 0 ? LINE + 2 : 0
   const height = header + (frame ? FRAME_HEADING : 0) + sum(lines.map((line) => line.height))
   const notes = lines.flatMap(({ above, below }) => [...above, ...below])
+  const legendWidth = Math.min(textWidth(slots.legend ?? '', NOTE), WIDEST_LEGEND)
   if (
     canvas.lacks(
-      Math.max(labelWidth + count * least, ...notes.map(({ text }) => captionWidth(text))),
+      Math.max(
+        labelWidth + count * least,
+        legendWidth,
+        ...notes.map(({ text }) => captionWidth(text)),
+      ),
       height + canvas.box.height - box.height,
     )
   )
