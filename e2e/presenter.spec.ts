@@ -98,6 +98,22 @@ test('a notice is projected only if there is no presenter’s window', async ({ 
   await expect(page.locator('.notice p')).toHaveText(sentence)
 })
 
+test('the keys of the presenter’s window operate the projected menu', async ({ app, page }) => {
+  const presenter = await present(app)
+  const menu = page.locator('.action-menu')
+  await presenter.keyboard.press('x')
+  await expect(presenter.getByText('A menu is open')).toBeVisible()
+  await presenter.keyboard.press('Escape')
+  await expect(menu).toHaveCount(0)
+  await expect(screenOf(page)).toHaveAttribute('data-mode', 'presentation')
+  await presenter.keyboard.press('x')
+  await expect(button(menu, /^C /)).toBeFocused()
+  for (const key of ['ArrowDown', 'Enter']) await presenter.keyboard.press(key)
+  await expect(button(menu, /^Crash/).first()).toBeFocused()
+  await presenter.keyboard.press('Enter')
+  await expect(page).toHaveURL(/:crash:P1/)
+})
+
 test('a blocked window is reported', async ({ app, page }) => {
   await app.openLesson(lesson.id)
   await page.evaluate(() => {

@@ -12,7 +12,7 @@ import { hasWire, runOf } from '../store/runs/on-screen.ts'
 import { pressToEnlarge, toggleEnlargement } from './enlarging-keys.ts'
 import { characterOf } from './key-character.ts'
 import { pressInMap } from './map-keys.ts'
-import { pressInShare, REMOTE_ARROWS, releaseFocus } from './remote.ts'
+import { passToMenu, pressInShare, REMOTE_ARROWS, releaseFocus } from './remote.ts'
 
 interface Key {
   /** As `KeyboardEvent.key` gives them, `Shift+` before where it matters; letters small. */
@@ -344,6 +344,8 @@ export function listenToWindow(store: StoreApi<Store>, target: Window): () => vo
     const onKeyDown = (event: KeyboardEvent): void => {
       // A browser's autofill sends events that have no key.
       if (event.defaultPrevented || !event.key) return
+      if (!capture && !isBrowserShortcut(event) && passToMenu(store.getState(), event))
+        return event.preventDefault()
       handle(store, event)
       if (event.defaultPrevented) releaseFocus(store.getState(), keyOf(event), target.document)
     }

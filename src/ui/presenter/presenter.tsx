@@ -123,6 +123,7 @@ function ClassScreen(): ReactElement {
     if (s.dialog === 'share' && s.presenting)
       return 'The class sees Share. The remote’s next press closes it.'
     if (s.dialog !== null) return 'A dialog covers the projected page.'
+    if (s.menu) return 'A menu is open on the projected page. Choose with ↑, ↓ and Enter.'
     if (codeCoversPage(s)) return 'The class sees the code. Next or Back shows the step again.'
     if (!s.presenting) return 'Present has ended. Press P or the remote’s start button to go on.'
     return ''
