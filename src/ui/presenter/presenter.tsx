@@ -8,6 +8,7 @@ import { NoticeBar, notifiesPresenter } from '../chrome/notice.tsx'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { listenToWindow } from '../keyboard/keyboard.ts'
+import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { answerHere, isOnPage, placeOf } from '../store/modes/mode.ts'
 import { codeCoversPage } from '../store/scenario.ts'
@@ -126,7 +127,7 @@ function ClassScreen(): ReactElement {
     if (s.menu) return 'A menu is open on the projected page. Choose with ↑, ↓ and Enter.'
     if (codeCoversPage(s)) return 'The class sees the code. Next or Back shows the step again.'
     if (!s.presenting) return 'Present has ended. Press P or the remote’s start button to go on.'
-    return ''
+    return isMapping(s) ? 'The map is still filling in, so further cases may appear.' : ''
   })
   return (
     <p className="presenter-status" role="status">
