@@ -96,7 +96,9 @@ function answerCues(state: OpenLesson, question: Prediction): Partial<Cues> {
     reason: fill(question.because, figuresOfAnswer(state, question)),
     feedback: question.choices
       .flatMap((choice, i) =>
-        choice !== right && choice.feedback ? `**Why not ${i + 1}?** ${choice.feedback}` : [],
+        choice !== right && choice.feedback
+          ? `**Why not ${i + 1}** (${choice.text})? ${choice.feedback}`
+          : [],
       )
       .join('\n\n'),
   }
