@@ -199,7 +199,7 @@ test('after More was used, the bars fade and Enter watches a case', async ({ app
   await expect(page).toHaveURL(/!watch=/)
 })
 
-test('a resting pointer marks no choice', async ({ app, page }) => {
+test('a resting pointer marks no choice and no machine', async ({ app, page }) => {
   await app.openLesson(lesson.id)
   await app.playTo(stepOf('participant-failure').title)
   await page.keyboard.press('p')
@@ -208,6 +208,11 @@ test('a resting pointer marks no choice', async ({ app, page }) => {
   const usual = await choices.last().evaluate((each) => getComputedStyle(each).borderColor)
   await expect(screenOf(page)).toHaveAttribute('data-pointing', 'false')
   await expect(choices.first()).toHaveCSS('border-color', usual)
+  const machine = page.locator('[data-machine="P1"] > rect').first()
+  const stroke = await machine.evaluate((each) => getComputedStyle(each).stroke)
+  await machine.hover()
+  await expect(screenOf(page)).toHaveAttribute('data-pointing', 'false')
+  await expect(machine).toHaveCSS('stroke', stroke)
 })
 
 test('the progress of an export is in view on a small projector', async ({ app, page }) => {
