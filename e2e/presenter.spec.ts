@@ -223,4 +223,5 @@ test('the progress of an export is in view on a small projector', async ({ app, 
   await button(page, 'Slides of the whole lecture').click()
   await expect(button(page, 'Cancel')).toBeInViewport({ ratio: 0.99 })
   await button(page, 'Cancel').click()
+  await expect(page.getByText('The export was cancelled.')).toBeInViewport({ ratio: 0.9 })
 })
