@@ -19,6 +19,10 @@ test.each([
     'a number stays near its event, although it is then out of order',
     '#s=1p.two-phase-commit@3~fanOut=parallel~noVotes=1!do=60.408735ms:lose:C.coordinator-call2/send1/SEND.1!do=60.854871ms:lose:C.coordinator-call1/send1/REPLY.1!t=180900691!step=aborted!experiment=4.83215c',
   ],
+  [
+    'a crash does not prolong a trip that has ended',
+    '#s=1p.nested-transactions@2~end=abort~failure=none!do=600ms:crash:B!do=805.485773ms:reboot:B!t=805485773!step=end!experiment=2.uq503f',
+  ],
 ])('%s', async (_, link) => {
   const { state } = decodeLink(link)
   const document = libraryDocument(state.inputs.scenario)

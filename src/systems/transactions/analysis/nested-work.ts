@@ -152,7 +152,10 @@ export function describeTripWork(lesson: Lesson, work: WorkDraft): void {
   for (const [i, { start, attempts, end }] of trips.entries()) {
     const events = transactions.get(attempts.at(-1) ?? '') ?? []
     const fate = tripFate(events, trips.length > 1 ? `Trip ${i + 1}` : 'The trip', attempts.length)
-    const settled = events.findLast((each) => each.type === 'change:branchState')
+    // A later crash erases a site's memory of the abort, which does not reopen the trip.
+    const settled = events.findLast(
+      (each) => each.type === 'change:branchState' && each.before !== 'aborted',
+    )
     const last = Math.max(
       ...[start, settled, end ?? stopOf(lesson, start.entity)].map((each) => each?.index ?? 0),
     )
