@@ -23,6 +23,14 @@ test.each([
     'a crash does not prolong a trip that has ended',
     '#s=1p.nested-transactions@2~end=abort~failure=none!do=600ms:crash:B!do=805.485773ms:reboot:B!t=805485773!step=end!experiment=2.uq503f',
   ],
+  [
+    'a long number fits on a server',
+    '#s=1p.primary-backup@2~byHand=on!do=200ms:call:C1:write$20-842715947!do=201ms:call:C1:read!t=206483000!experiment=2.21uq34',
+  ],
+  [
+    'the value “nothing” fits on an acceptor',
+    '#s=1p.paxos@1~adopt=always!do=0ns:lose:P1/accept.1@A3!do=0ns:lose:P2/prepare.1@A1!do=0ns:lose:P2/accept.1@A1!seed=6!t=10229000!step=overlap!experiment=2.96tj45',
+  ],
 ])('%s', async (_, link) => {
   const { state } = decodeLink(link)
   const document = libraryDocument(state.inputs.scenario)

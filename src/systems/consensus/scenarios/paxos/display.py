@@ -68,7 +68,8 @@ on_stage(Acceptor, promised=lambda a: (a.promised, "request") if a.promised else
 stage("graph", share=0.55, machines=[
     proposer_at("P1", 0.21, "left"),
     proposer_at("P2", 0.79, "right"),
-    {"names": ["A*"], "at": [[i, 1] for i in range(N)], "shape": "server", "width": 156,
+    {"names": ["A*"], "at": [[i, 1] for i in range(N)], "shape": "server",
+     "width": 176 if ADOPT == "always" else 156,  # That variant proposes a whole word.
      "sets": "majorities",
      "inside": [{"state": row, "as": "cells", "label": row} for row in ("promised", "accepted")]},
 ])

@@ -89,7 +89,7 @@ class Proposer(Node):
             earlier = [each for each in self.promises.values() if each]
             if earlier and ADOPT in ("highest", "always"):
                 highest, self.value = max(earlier)
-                self.because(f"adopts {self.value}",
+                self.because(f"adopts {named(self.value)}",
                              f"that is the value of the highest ballot reported ({highest})")
             elif not earlier and ADOPT != "always":
                 self.because(f"proposes {named(self.value)}",
@@ -103,7 +103,8 @@ class Proposer(Node):
         if ballot == self.ballot and self.phase == "phase 2":
             self.votes.add(sender)
             if len(self.votes) >= QUORUM:
-                self.because(f"decides {value}", f"a quorum ({listed(self.votes)}) has accepted it")
+                self.because(f"decides {named(value)}",
+                             f"a quorum ({listed(self.votes)}) has accepted it")
                 self.phase = "decided"
                 self.cancel_timer("propose")
                 self.mark(f"decides {value}")

@@ -90,7 +90,8 @@ def newest_write(events, end):
 
 
 def servers_at(names, places, side, width):
-    return {"names": names, "at": places, "side": side, "shape": "server", "width": 86,
+    return {"names": names, "at": places, "side": side, "shape": "server",
+            "width": 104 if BY_HAND else 86,  # A user may write a long number.
             "inside": [{"state": "x", "label": "x =", "large": True}],
             "outside": [{"state": "status", "large": True, "width": width},
                         {"state": "view", "label": "view", "width": width}]}
