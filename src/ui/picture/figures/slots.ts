@@ -172,6 +172,11 @@ function widestCell(rows: readonly Row[]): number {
   return Math.max(widest(texts, TEXT) + 10, widest(notes, NOTE) + 6)
 }
 
+function widestWords(notes: readonly Note[], legend = ''): number {
+  const legendWidth = Math.min(textWidth(legend, NOTE), WIDEST_LEGEND)
+  return Math.max(legendWidth, ...notes.map(({ text }) => captionWidth(text)))
+}
+
 /** Draws the legend at the foot of the figure, and returns the room above it. */
 function aboveLegend({ sketch, box }: Canvas, legend: string | undefined): Box {
   if (!legend) return box
@@ -213,18 +218,8 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
   const header = headings.length > 0 ? LINE + 2 : 0
   const height = header + (frame ? FRAME_HEADING : 0) + sum(lines.map((line) => line.height))
   const notes = lines.flatMap(({ above, below }) => [...above, ...below])
-  const legendWidth = Math.min(textWidth(slots.legend ?? '', NOTE), WIDEST_LEGEND)
-  if (
-    canvas.lacks(
-      Math.max(
-        labelWidth + count * least,
-        legendWidth,
-        ...notes.map(({ text }) => captionWidth(text)),
-      ),
-      height + canvas.box.height - box.height,
-    )
-  )
-    return
+  const width = Math.max(labelWidth + count * least, widestWords(notes, slots.legend))
+  if (canvas.lacks(width, height + canvas.box.height - box.height)) return
   const spare = clamp((box.height - height) / (lines.length + 1), 0, 14)
   let y = box.y + (box.height - height - spare * (lines.length - 1)) / 2 + header
   headings.slice(0, count).forEach((text, i) => {
