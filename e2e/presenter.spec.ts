@@ -101,6 +101,9 @@ test('a notice is projected only if there is no presenter’s window', async ({ 
 test('the keys of the presenter’s window operate the projected menu', async ({ app, page }) => {
   const presenter = await present(app)
   const menu = page.locator('.action-menu')
+  // After a click, the browser draws no focus ring of its own.
+  await app.story.getByRole('heading').first().click()
+  await expect(screenOf(page)).toHaveAttribute('data-pointing', 'false')
   await presenter.keyboard.press('x')
   await expect(presenter.getByText('A menu is open')).toBeVisible()
   await presenter.keyboard.press('Escape')
@@ -108,7 +111,10 @@ test('the keys of the presenter’s window operate the projected menu', async ({
   await expect(screenOf(page)).toHaveAttribute('data-mode', 'presentation')
   await presenter.keyboard.press('x')
   await expect(button(menu, /^C /)).toBeFocused()
-  for (const key of ['ArrowDown', 'Enter']) await presenter.keyboard.press(key)
+  await presenter.keyboard.press('ArrowDown')
+  await expect(button(menu, /^P1 /)).toHaveCSS('outline-style', 'solid')
+  await expect(button(menu, /^C /)).toHaveCSS('outline-style', 'none')
+  await presenter.keyboard.press('Enter')
   await expect(button(menu, /^Crash/).first()).toBeFocused()
   await presenter.keyboard.press('Enter')
   await expect(page).toHaveURL(/:crash:P1/)

@@ -14,6 +14,17 @@ const BESIDE: readonly Placement[] = ['right-start', 'left-start', 'bottom', 'to
 /** The arrow keys pass over the buttons of the header, which have keys of their own. */
 const ITEMS = 'button:not(header button)'
 
+/** A browser shows no focus in an inactive window, as the projected one is while the presenter's has the keys. */
+function markCurrent(item: Element): void {
+  item.closest('.popup')?.querySelector('[data-current]')?.removeAttribute('data-current')
+  if (item.matches(ITEMS)) item.setAttribute('data-current', '')
+}
+
+function focusOn(item: HTMLElement | null | undefined, options?: FocusOptions): void {
+  item?.focus(options)
+  if (item) markCurrent(item)
+}
+
 interface Props {
   readonly anchor: DOMRect
   readonly label: string
@@ -34,7 +45,7 @@ export function Popup(props: Props): ReactElement {
   const list = useListNavigation(context, {
     listRef,
     activeIndex: null,
-    onNavigate: (index) => listRef.current[index ?? -1]?.focus(),
+    onNavigate: (index) => focusOn(listRef.current[index ?? -1]),
     loop: true,
     // A choice that has no effect is read out with its reason.
     disabledIndices: [],
@@ -54,7 +65,7 @@ export function Popup(props: Props): ReactElement {
     const element = refs.floating.current
     const first =
       focus.map((each) => element?.querySelector<HTMLElement>(each)).find(Boolean) ?? element
-    first?.focus({ preventScroll: true })
+    focusOn(first, { preventScroll: true })
   }, [refs, page])
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     const target = event.target as HTMLElement
@@ -79,7 +90,7 @@ export function Popup(props: Props): ReactElement {
       className={`popup ${className}`}
       style={floatingStyles}
       tabIndex={-1}
-      {...getFloatingProps({ onKeyDown, onBlur })}
+      {...getFloatingProps({ onKeyDown, onBlur, onFocus: ({ target }) => markCurrent(target) })}
     >
       {children}
     </div>

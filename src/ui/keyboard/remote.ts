@@ -27,13 +27,12 @@ export function pressInShare(state: Store, key: string, target: Element | null):
   return true
 }
 
-/** The menu opens on the projected page, so it gets the keys of the presenter's window too. False if it has no use for one. */
+/** The menu opens on the projected page, so it gets the keys of the presenter's window too. False if the key is not passed on. */
 export function passToMenu({ menu, blank }: Store, event: KeyboardEvent): boolean {
   const focused = document.activeElement
   if (!menu || blank || event.view === window || !focused?.closest('.action-menu')) return false
   // A copy of a key reaches the menu's handlers, but the browser presses no button for it.
   if (focused instanceof HTMLButtonElement && [' ', 'Enter'].includes(event.key)) focused.click()
-  else if (event.key === 'Tab') return false
   else {
     const { key, code, shiftKey } = event
     const copy = { key, code, shiftKey, view: window, bubbles: true, cancelable: true }
