@@ -116,6 +116,7 @@ test('the keys of the presenter’s window operate the projected menu', async ({
   await expect(button(menu, /^C /)).toHaveCSS('outline-style', 'none')
   await presenter.keyboard.press('Enter')
   await expect(button(menu, /^Crash/).first()).toBeFocused()
+  expect(await screenOf(page).getAttribute('data-pointing')).toBe('false')
   await presenter.keyboard.press('Enter')
   await expect(page).toHaveURL(/:crash:P1/)
 })

@@ -23,14 +23,16 @@ export function usePointerActivity(isWatched: boolean): boolean {
   useEffect(() => {
     if (!isWatched) return undefined
     let timer: number | undefined
-    const wake = (): void => {
+    const wake = ({ type, detail }: UIEvent): void => {
+      // A key that presses a button also sends a click.
+      if (type === 'click' && detail === 0) return
       setActive(true)
       clearTimeout(timer)
       timer = window.setTimeout(() => setActive(false), IDLE_MS)
     }
     const stop = new AbortController()
     // A tap counts once it is over, so that it cannot press a control that it has just revealed.
-    for (const type of ['pointermove', 'click'])
+    for (const type of ['pointermove', 'click'] as const)
       addEventListener(type, wake, { capture: true, signal: stop.signal })
     return () => {
       stop.abort()
