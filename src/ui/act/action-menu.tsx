@@ -103,6 +103,8 @@ function OpenMenu({ frame, ...props }: Props & { readonly frame: HTMLElement }):
   const back = (): void => (isMore ? setExpanded(null) : show(undefined))
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     const key = keyOf(event.nativeEvent)
+    // In Present, a slide remote blanks the screen with this key.
+    if (key === '.' && state.presenting) return
     if (subject && SELECTION_KEYS.includes(key)) return showDetails(store, menu.details ?? subject)
     const button = event.currentTarget.querySelector<HTMLElement>(
       `[aria-keyshortcuts="${CSS.escape(key)}"]`,
