@@ -11,6 +11,9 @@ const LINE_HEIGHT = 1.2
 export const PARAGRAPH_GAP = 0.5
 export const LIST_INDENT = 1.75
 
+/** The library's slide master puts this part of a line between any two paragraphs. */
+const MASTER_GAP = 0.2
+
 /** Text that would be smaller than this continues on another slide. */
 const SMALLEST_LEGIBLE = 12
 const SMALLEST = 6
@@ -42,7 +45,8 @@ export function heightOf(paragraphs: readonly Paragraph[], size: number, width: 
   return paragraphs.reduce((height, paragraph, i) => {
     const own = sizeOf(paragraph, size)
     const gap = hasGapAfter(paragraph, paragraphs[i + 1]) ? PARAGRAPH_GAP * size : 0
-    return height + countLines(paragraph, own, width) * LINE_HEIGHT * own + gap
+    const lines = countLines(paragraph, own, width) + (i > 0 ? MASTER_GAP : 0)
+    return height + lines * LINE_HEIGHT * own + gap
   }, 0)
 }
 
