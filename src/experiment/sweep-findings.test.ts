@@ -31,6 +31,14 @@ test.each([
     'the value “nothing” fits on an acceptor',
     '#s=1p.paxos@1~adopt=always!do=0ns:lose:P1/accept.1@A3!do=0ns:lose:P2/prepare.1@A1!do=0ns:lose:P2/accept.1@A1!seed=6!t=10229000!step=overlap!experiment=2.96tj45',
   ],
+  [
+    'a mark between close rows has its number',
+    '#s=1p.whole-system@2!do=8.9s:crash:L1!do=8.9s:isolate:F1!t=9344063499!step=behind!experiment=2.fl912j',
+  ],
+  [
+    'two numbers stay near one cross',
+    '#s=1p.primary-backup@2~reads=local!do=25ms:isolate:S1,C2!do=93.441999ms:lose:S1/reply.2!do=93.441999ms:lose:S1/reply.2!seed=2283!t=113681000!step=local!experiment=3.qutd4h',
+  ],
 ])('%s', async (_, link) => {
   const { state } = decodeLink(link)
   const document = libraryDocument(state.inputs.scenario)

@@ -158,6 +158,11 @@ function candidatesAround(box: Box, radius: number): Point[] {
       [right, top],
       [left, bottom],
       [right, bottom],
+      // Between close rows, a small shift clears the label of an arrow that leaves beside the box.
+      ...[right, left].flatMap((each): Point[] => [
+        [each, y - radius / 2],
+        [each, y + radius / 2],
+      ]),
       // A wide label has further places along its edges.
       ...(box.width > 4 * radius ? [x, box.x + box.width - radius] : []).flatMap(
         (each): Point[] => [
