@@ -39,6 +39,10 @@ test.each([
     'two numbers stay near one cross',
     '#s=1p.primary-backup@2~reads=local!do=25ms:isolate:S1,C2!do=93.441999ms:lose:S1/reply.2!do=93.441999ms:lose:S1/reply.2!seed=2283!t=113681000!step=local!experiment=3.qutd4h',
   ],
+  [
+    'the label of a message in flight keeps off another arrow',
+    '#s=1p.primary-backup@2!do=25ms:isolate:S1,C2!do=67.664999ms:lose:S3/installed.1!do=68.265ms:reboot:C1!seed=2283!t=243838000!step=split!experiment=2.i6ee40',
+  ],
 ])('%s', async (_, link) => {
   const { state } = decodeLink(link)
   const document = libraryDocument(state.inputs.scenario)

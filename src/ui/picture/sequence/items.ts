@@ -31,7 +31,7 @@ import {
 } from './grid.ts'
 import { isFree, touches } from './labels.ts'
 import type { Layout } from './layout.ts'
-import { hasPassed, placesAtTip } from './moving-label.ts'
+import { hasPassed, placesAtStart, placesAtTip } from './moving-label.ts'
 import { writeBoxOf } from './writes.ts'
 
 /** A label this near to the start of its arrow needs no leader. */
@@ -171,7 +171,7 @@ function addTarget(sketch: Sketch, { model, prefix }: Moment, layout: Layout, ea
   })
 }
 
-/** Where a label stands now. Without room beside its arrowhead, it keeps the place that is reserved for it. */
+/** Where a label stands now. Without room beside its arrowhead, it keeps its reserved place, unless another arrow is there. */
 function labelPlace(
   placed: Placed,
   shown: readonly Placed[],
@@ -191,7 +191,9 @@ function labelPlace(
         overlap(place, boxAround(tip, 12, 12)) ||
         (crosses([from, tip], centreOf(place)[1]) && touches(place, [from, tip])),
     )
-  return rays.flatMap((ray) => placesAtTip(ray, box)).find(isClear) ?? box
+  const atTip = rays.flatMap((ray) => placesAtTip(ray, box))
+  const atStart = grid.isCompact ? [] : rays.flatMap((ray) => placesAtStart(ray, box))
+  return [...atTip, box, ...atStart].find(isClear) ?? box
 }
 
 const breakBoxesOf = ({ breaks = [], grid }: Layout): Box[] =>

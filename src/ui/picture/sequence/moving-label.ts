@@ -28,3 +28,9 @@ export function placesAtTip({ line: [from, to], tip }: Ray, { width, height }: B
     boxAround(centre, width, height),
   )
 }
+
+/** At the arrow's start, across the sender's lane and clear of a bar on it. */
+export function placesAtStart({ line: [from, to] }: Ray, { width, height }: Box): Box[] {
+  const y = from[1] - Math.sign(to[1] - from[1]) * (height + GAP / 2)
+  return [0, 1, -1].map((side) => boxAround([from[0] + (side * width) / 4, y], width, height))
+}
