@@ -151,7 +151,8 @@ export function addActions(
       store.setState({ menu: null })
     // A zoomed diagram returns to the cursor when that moves, but not while a link is opened.
     const hasMoved = compareCursors(state.cursor, before.cursor) !== 0 && state.run === before.run
-    if (hasMoved && state.diagramZoom === before.diagramZoom) returnToCursor(store)
+    if (hasMoved && !before.awaitedPage && state.diagramZoom === before.diagramZoom)
+      returnToCursor(store)
   })
   restoreOtherPictures(store)
   keepClockRunning(store)

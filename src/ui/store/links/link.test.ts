@@ -201,6 +201,14 @@ test('a link keeps a cursor that is a record away from a step of the same run', 
   expect(opened.cursor).toEqual(sent.cursor)
 })
 
+test('a link to a page keeps the zoom of its Diagram', async () => {
+  const diagramZoom = { zoom: 1.25, pan: 200 }
+  const [, opened] = await sharedAfter('two-phase-commit', ({ store }) =>
+    store.setState({ diagramZoom }),
+  )
+  expect(opened.diagramZoom).toEqual(diagramZoom)
+})
+
 test('a link keeps the event whose concurrent events are shown', async () => {
   const [, opened] = await sharedAfter('lamport-clocks', ({ store }) =>
     store.setState({ chosenEvent: 'b' }),
