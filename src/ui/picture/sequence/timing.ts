@@ -162,12 +162,14 @@ export function simultaneousSends(entries: readonly Entry[], grid: Grid): Entry[
     const isInTheWay = ({ item }: Entry): boolean =>
       item !== earlier.item &&
       momentsOf(item).some(([record, lane]) => isPassed(record) && laneOf(lane) === laneOf(node))
+    const isLeftBehind = (entry: Entry): boolean =>
+      isReply(entry.item) && isPassed(entry.item.at) && !(isReply(earlier.item) && isAlone(entry))
     return (
       isSimultaneous(earlier, later) &&
       earlier.source.cycle === later.source.cycle &&
       !isPassed(end) &&
-      // Passing a reply would put two replies of one instant side by side, but at different places.
-      (isReply(earlier.item) || !entries.some(({ item }) => isReply(item) && isPassed(item.at))) &&
+      // Passing a reply that cannot join would put two replies of one instant side by side, but at different places.
+      !entries.some(isLeftBehind) &&
       !phases.some((phase) => isPassed(phase.at)) &&
       !entries.some(isInTheWay)
     )
