@@ -152,7 +152,16 @@ function simultaneousRepliesAreAligned({ model: { trace }, layout, drawn }: Diag
         ({ at, to }) => to === a.node && a.at < at && at <= b.at,
       ),
     )
-    return isSimultaneous && !isInterrupted && earlier.x !== later.x
+    // The sends of a shared lane stand one after another, so only the first of them can be aligned.
+    const isTaken = drawn
+      .slice(0, i)
+      .some(
+        ({ item, x }) =>
+          x === earlier.x &&
+          isReply(item) &&
+          layout.grid.laneOf(item.node) === layout.grid.laneOf(b.node),
+      )
+    return isSimultaneous && !isInterrupted && !isTaken && earlier.x !== later.x
       ? `${a.node.name} and ${b.node.name} send ${b.label} at one instant, but not in the picture`
       : []
   })
