@@ -206,7 +206,13 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
     const withWaits = (items: readonly Item[]): Fit | undefined => {
       const kept = longWaits(moment.model.trace, items, range).filter(isKept)
       const major = kept.filter(({ isMinor, endTime }) => !isMinor && endTime === undefined)
-      return (kept.length > major.length ? fitted(items, kept) : undefined) ?? fitted(items, major)
+      // A minor wait that began before the range is the first to give way.
+      const own = kept.filter(({ isMinor, since }) => !isMinor || since >= range.first)
+      return (
+        (kept.length > own.length ? fitted(items, kept) : undefined) ??
+        (own.length > major.length ? fitted(items, own) : undefined) ??
+        fitted(items, major)
+      )
     }
     return withWaits(whole.items) ?? withWaits(whole.items.filter(isNeeded))
   })
