@@ -19,6 +19,8 @@ import { testPage } from '../page.ts'
 const SCREENS = { laptop: { width: 1006, height: 638 }, phone: { width: 390, height: 350 } }
 const SHARES = [0.15, 0.4, 0.65, 0.9]
 const MOST_PRESSES = 40
+/** A lane is one straight line. The outline of a growing bar may have the same colour. */
+const STRAIGHT = /^M[\d. ]+L[\d. ]+$/
 
 const isDiagram = ({ name }: Panel): boolean => name.endsWith('Sequence diagram')
 
@@ -28,7 +30,9 @@ function placesIn(panels: readonly Panel[]): [what: string, where: string][] {
     const { x, y, scale, sketch } = panel
     if (!isDiagram(panel)) return [[`panel ${i}`, `${x} ${y}`]]
     const lanes = sketch.shapes.flatMap((shape) =>
-      shape.type === 'path' && shape.stroke === 'line-strong' ? shape.d : [],
+      shape.type === 'path' && shape.stroke === 'line-strong' && STRAIGHT.test(shape.d)
+        ? shape.d
+        : [],
     )
     const starts = new Map<number, number>()
     for (const { record, x } of sketch.events.values())
