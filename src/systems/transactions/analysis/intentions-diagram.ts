@@ -72,9 +72,11 @@ function historyOf(lesson: Lesson, host: string): DiskHistory {
   return history
 }
 
-/** A user's writes need not keep the total. */
-const totalOf = ({ packets }: Lesson): string[] =>
-  packets.some(({ text }) => text.includes('=')) ? [] : ['Total']
+const TOTAL_ROW = { durable: true, stageOnly: true }
+
+/** A user's writes need not keep the total, so it is shown only until the first of them is sent. */
+const firstWriteOf = ({ packets }: Lesson): number | undefined =>
+  packets.find(({ text }) => text.includes('='))?.sent
 
 /** The pages of the row that has changed. A page reads as its first good copy. */
 function chipsOfRow(
@@ -100,7 +102,7 @@ function describePages(lesson: Lesson): void {
   const history = historyOf(lesson, first)
   const accounts = new Set<string>()
   const flags: FlagState[] = []
-  const totals = totalOf(lesson)
+  const firstWrite = firstWriteOf(lesson)
   let opening = 0
   const rows: { index: number; label: string; cells: Chip[] }[] = []
   const hosts = new Map<string, Map<string, Map<EntityId, BlockChange>>>()
@@ -140,9 +142,10 @@ function describePages(lesson: Lesson): void {
       tone: total === opening ? 'plain' : 'loss',
     }
     history.set(change.since, 'Total', sum)
-    for (const label of totals)
-      lesson.row(change.since, first, label, [sum], { durable: true, stageOnly: true })
+    if (change.since < (firstWrite ?? Infinity))
+      lesson.row(change.since, first, 'Total', [sum], TOTAL_ROW)
   }
+  if (firstWrite !== undefined) lesson.row(firstWrite, first, 'Total', [], TOTAL_ROW)
   lesson.work((work) => describeWork(lesson, work, flags))
   lesson.figure('pages', ({ past }) => ({
     type: 'slots',
@@ -152,7 +155,7 @@ function describePages(lesson: Lesson): void {
       cells: past(rows).findLast((row) => row.label === label)?.cells ?? [],
     })),
   }))
-  const columns = ['List', 'Flag', ...accounts, ...totals]
+  const columns = ['List', 'Flag', ...accounts, ...(firstWrite === undefined ? ['Total'] : [])]
   lesson.figure('history', history.figure('Stable storage after each write', columns))
   lesson.figure(
     'writes',
