@@ -125,17 +125,19 @@ function goesBack(trace: Trace, frame: EntityId): boolean {
   return sender !== NONE && sender !== trace.within(trace.parentOf(frame), EntityType.host)
 }
 
-/** `S1’s frame` if the station sends only one, otherwise `S1’s frame 3`. */
-function loadName(trace: Trace, frame: EntityId, number: string): string {
+/** `S1’s frame` if the station has only one before the record `prefix`, otherwise `S1’s frame 3`. */
+function loadName(trace: Trace, frame: EntityId, number: string, prefix: number): string {
   const siblings = trace.childrenOf(trace.parentOf(frame))
-  const alone = number === '1' && !siblings.some((other) => trace.localName(other) === 'frame2')
+  const isSecond = (other: EntityId): boolean =>
+    trace.localName(other) === 'frame2' && (trace.recordsOf(other)[0] ?? 0) < prefix
+  const alone = number === '1' && !siblings.some(isSecond)
   return `${hostName(trace, frame)}’s frame${alone ? '' : ` ${number}`}`
 }
 
-function frameParts(trace: Trace, frame: EntityId): [name: string, copy?: string] {
+function frameParts(trace: Trace, frame: EntityId, prefix = NONE): [name: string, copy?: string] {
   const local = trace.localName(frame)
   const load = /^frame(\d+)$/.exec(local)
-  if (load) return [loadName(trace, frame, load[1] as string)]
+  if (load) return [loadName(trace, frame, load[1] as string, prefix)]
   const kind = local.replace(/\.\d+$/, '')
   const [first = NONE] = trace.recordsOf(frame)
   if (first !== NONE && trace.kind(first) === Kind.messageSent)
@@ -150,9 +152,9 @@ function frameParts(trace: Trace, frame: EntityId): [name: string, copy?: string
 }
 
 /** `SEND 3`, `SEND 3, copy 2`, `M7’s REPLY 3`. */
-export function frameShort(trace: Trace, entity: EntityId): string {
+export function frameShort(trace: Trace, entity: EntityId, prefix = NONE): string {
   const frame = trace.within(entity, EntityType.frame)
-  return frame === NONE ? 'a frame' : frameParts(trace, frame).join(', ')
+  return frame === NONE ? 'a frame' : frameParts(trace, frame, prefix).join(', ')
 }
 
 /** `SEND 3 from A’s client`, `REPLY 3 to A’s client, copy 2`. */

@@ -64,7 +64,7 @@ const itemsByFrame = cached(
 )
 
 /** A transmission has the label and colour of its arrow, if the diagram draws one. */
-export function transmissionLook(model: LessonModel, open: RecordIndex): Look {
+export function transmissionLook(model: LessonModel, open: RecordIndex, prefix = NONE): Look {
   const { trace } = model
   const entity = trace.within(trace.entity(open), EntityType.frame)
   const tone = isAnswer(packetType(trace, entity)) ? 'reply' : 'request'
@@ -78,7 +78,7 @@ export function transmissionLook(model: LessonModel, open: RecordIndex): Look {
       ? messagesOf(model).overlapping(open, open, NONE).find(isTransfer)
       : undefined)
   if (item) return { label: item.label, tone: item.tone, entity }
-  return { label: frameShort(trace, entity), tone, entity }
+  return { label: frameShort(trace, entity, prefix), tone, entity }
 }
 
 function networkTracks(model: LessonModel): Track[] {
@@ -94,7 +94,7 @@ function networkTracks(model: LessonModel): Track[] {
       networks.length > 1 ? name : { bus: 'Ethernet', ring: 'Ring', line: 'Line' }[kind],
       (opens.get(entity) ?? []).map((at) => ({ at, end: trace.closeOf(at) })),
       ({ at, end }, prefix) => {
-        const look = transmissionLook(model, at)
+        const look = transmissionLook(model, at, prefix)
         const outcome = end < prefix ? trace.field(end, 'transmitClose', 'outcome') : 'whole'
         if (outcome === 'whole') return look
         return { ...look, label: outcome === 'jammed' ? 'collision' : outcome, tone: 'loss' }
