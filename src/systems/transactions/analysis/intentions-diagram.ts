@@ -155,7 +155,8 @@ function describePages(lesson: Lesson): void {
       cells: past(rows).findLast((row) => row.label === label)?.cells ?? [],
     })),
   }))
-  const columns = ['List', 'Flag', ...accounts, ...(firstWrite === undefined ? ['Total'] : [])]
+  const totals = firstWrite === undefined ? ['Total'] : []
+  const columns = ['List', 'Flag', ...accounts, ...totals]
   lesson.figure('history', history.figure('Stable storage after each write', columns))
   lesson.figure(
     'writes',
