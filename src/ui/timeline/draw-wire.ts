@@ -56,7 +56,7 @@ function drawSignals(
   const drawn = signals
     .map((signal) => ({
       ...signal,
-      ...transmissionLook(whole, signal.open),
+      ...transmissionLook(whole, signal.open, plot.moment.prefix),
       path: signal.polygons.map((polygon) => outlineOf(plot, y, polygon)).join(''),
     }))
     .filter(({ path }) => path !== '')
