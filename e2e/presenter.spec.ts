@@ -121,6 +121,18 @@ test('the keys of the presenter’s window operate the projected menu', async ({
   await expect(page).toHaveURL(/:crash:P1/)
 })
 
+test('the remote leaves a menu’s field', async ({ app, page }) => {
+  await app.openLesson('paxos')
+  const menu = page.locator('.action-menu')
+  for (const key of 'px') await page.keyboard.press(key)
+  await button(menu, /^A1/).click()
+  await button(menu, 'More faults').click()
+  await menu.locator('input').first().click()
+  await page.keyboard.press('PageDown')
+  await expect(menu).toHaveCount(0)
+  await expect(app.story).toContainText('Step 2 of')
+})
+
 test('a blocked window is reported', async ({ app, page }) => {
   await app.openLesson(lesson.id)
   await page.evaluate(() => {

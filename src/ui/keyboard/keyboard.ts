@@ -269,6 +269,8 @@ function isTaken(target: Element | null, key: string): boolean {
   if (!target?.closest) return false
   // The editor's text is in a shadow root, whose events seem to come from its host.
   if (target.closest('dialog') || target.shadowRoot?.activeElement) return true
+  // A slide remote must get out of a menu, even from one of its fields.
+  if (key.startsWith('Page') && target.closest('.action-menu')) return false
   const field = target.closest('input, select, textarea, [contenteditable]')
   if (field instanceof HTMLInputElement && field.type === 'radio') return key.startsWith('Arrow')
   if (field instanceof HTMLInputElement && field.type === 'range')
