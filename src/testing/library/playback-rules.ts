@@ -34,6 +34,7 @@ function placesIn(panels: readonly Panel[]): [what: string, where: string][] {
         ? shape.d
         : [],
     )
+    if (lanes.length === 0) throw new Error('No lane was found in a diagram.')
     const starts = new Map<number, number>()
     for (const { record, x } of sketch.events.values())
       starts.set(record, Math.min(x, starts.get(record) ?? x))
