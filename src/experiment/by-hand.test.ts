@@ -47,9 +47,9 @@ test.each([
     'paxos',
     [...BLUE, '8.193ms:crash:P1', '8.193ms:crash:A3', '8.193ms:call:P2:propose red'],
     {},
-    /P2 adopts blue/,
+    /P2 adopts “blue”/,
   ],
-  ['paxos', [...BLUE, '47.138ms:call:P2:propose red'], {}, /P2 adopts blue/],
+  ['paxos', [...BLUE, '47.138ms:call:P2:propose red'], {}, /P2 adopts “blue”/],
   ['raft-log', MINORITY, { servers: 5 }, /becomes leader, because/],
   [
     'raft-log',
