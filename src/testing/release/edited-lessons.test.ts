@@ -43,9 +43,13 @@ test('the command opens them as the page does', async () => {
 
 test('every release since 1.0.0 has its editions stored', () => {
   const since = RELEASES.slice(RELEASES.indexOf('fbbbe1bb'))
-  for (const { release, document } of corpus('scenarios'))
-    if (since.includes(release) && document && hasEditions(document))
-      expect(editionsOf(document.id).map(editionOf), release).toContain(editionOf(document))
+  // Unpacking is slow in a worker with a large heap, so each lesson is unpacked only once.
+  const stored = new Map()
+  for (const { release, document } of corpus('scenarios')) {
+    if (!since.includes(release) || !document || !hasEditions(document)) continue
+    if (!stored.has(document.id)) stored.set(document.id, editionsOf(document.id).map(editionOf))
+    expect(stored.get(document.id), release).toContain(editionOf(document))
+  }
 })
 
 test('a draft of an edited lesson keeps its picture and metrics', () => {
