@@ -3,6 +3,7 @@ import { machineTracks } from '../../analysis/timeline/machine-tracks.ts'
 import { coverageOf } from '../../analysis/timeline/track.ts'
 import { tapEventsOf } from '../../analysis/wire/tap-events.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { parseFault } from '../../search/mutants.ts'
 import { slidesOf } from '../../testing/library/slides.ts'
 import { exchange, records, room, trial } from '../../testing/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
@@ -158,6 +159,23 @@ test('the wire marks where two signals meet, and where their senders detect it',
     timeRange: { from: 0, to: 14_000 },
   })
   expect(texts).toEqual(expect.arrayContaining(['collision at 500 m', 'collision detected']))
+})
+
+test('the wire numbers a station’s first frame only once there is a second', async () => {
+  const run = trial(libraryDocument('ethernet-collision'), {
+    parameters: { byHand: 'on' },
+    interventions: ['0ms:call:S1:send', '2ms:call:S1:send'].map(parseFault),
+  })
+  const namesAt = async (time) => {
+    const { described } = await drawn(run, {
+      tab: 'wire',
+      time,
+      timeRange: { from: 0, to: 200_000 },
+    })
+    return [...new Set(described.match(/S1’s frame( \d)?/g))]
+  }
+  expect(await namesAt(1e6)).toEqual(['S1’s frame'])
+  expect(await namesAt(3e6)).toEqual(['S1’s frame 1'])
 })
 
 test.each([
