@@ -133,6 +133,21 @@ test('the remote leaves a menu’s field', async ({ app, page }) => {
   await expect(app.story).toContainText('Step 2 of')
 })
 
+test('a remote that sends arrow keys leaves a menu’s checkbox', async ({ app, page }) => {
+  await app.openLesson('paxos')
+  const menu = page.locator('.action-menu')
+  for (const key of 'px') await page.keyboard.press(key)
+  await button(menu, /^A1/).click()
+  await button(menu, 'More faults').click()
+  const checkbox = menu.getByRole('checkbox', { name: 'A2' })
+  await checkbox.check()
+  await page.keyboard.press('Space')
+  await expect(checkbox).not.toBeChecked()
+  await page.keyboard.press('ArrowRight')
+  await expect(menu).toHaveCount(0)
+  await expect(app.story).toContainText('Step 2 of')
+})
+
 test('a blocked window is reported', async ({ app, page }) => {
   await app.openLesson(lesson.id)
   await page.evaluate(() => {

@@ -12,7 +12,13 @@ import { hasWire, runOf } from '../store/runs/on-screen.ts'
 import { pressToEnlarge, toggleEnlargement } from './enlarging-keys.ts'
 import { characterOf } from './key-character.ts'
 import { pressInMap } from './map-keys.ts'
-import { passToMenu, pressInShare, REMOTE_ARROWS, releaseFocus } from './remote.ts'
+import {
+  bypassesCheckbox,
+  passToMenu,
+  pressInShare,
+  REMOTE_ARROWS,
+  releaseFocus,
+} from './remote.ts'
 
 interface Key {
   /** As `KeyboardEvent.key` gives them, `Shift+` before where it matters; letters small. */
@@ -301,7 +307,8 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
     state.setBlank(false)
     return event.preventDefault()
   }
-  if (isTaken(event.target as Element | null, key)) return
+  const target = event.target as Element | null
+  if (isTaken(target, key) && !bypassesCheckbox(state, key, target)) return
   if (!entry.always && !state.singleKeys) return
   const isPage = ['t', '?'].includes(key)
   if (state.screen !== 'scenario' && !isPage) return

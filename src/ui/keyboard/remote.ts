@@ -13,6 +13,16 @@ export const REMOTE_ARROWS: Readonly<Record<string, string>> = {
 const BLANKING: readonly string[] = ['b', '.']
 const TEXT_FIELD = 'input:not([readonly], [type="checkbox"]), select, textarea'
 
+/** A checkbox has no use for the remote's keys, so in Present it does not keep them. */
+export function bypassesCheckbox(
+  { presenting }: Store,
+  key: string,
+  target: Element | null,
+): boolean {
+  const isRemoteKey = key.startsWith('Page') || key in REMOTE_ARROWS || BLANKING.includes(key)
+  return presenting && isRemoteKey && Boolean(target?.matches?.('[type="checkbox"]'))
+}
+
 /** After the class has scanned the QR code, the remote closes Share. Its next press turns the page. False for other keys. */
 export function pressInShare(state: Store, key: string, target: Element | null): boolean {
   if (!state.presenting || state.dialog !== 'share') return false
