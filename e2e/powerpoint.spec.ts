@@ -126,7 +126,7 @@ test('a teacher’s lecture is exported with its cases, after a cancelled attemp
   await expect(page.getByText('The export was cancelled.')).toBeVisible()
   await expect(button).toBeFocused()
 
-  await page.getByLabel('Written cases of the map').check()
+  await page.getByRole('group', { name: 'PowerPoint' }).getByLabel('“What if?” cases').check()
   const [contents, experiment, challenge, next, ...later] = slidesOf(
     await exportDeck(page, 'the whole lecture'),
   )

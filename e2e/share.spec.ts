@@ -84,7 +84,9 @@ test('the handout of the map has every case, and prints on white in the dark the
   for (const key of 'tk') await page.keyboard.press(key)
   await expect(page.locator('.map-drawing')).toBeVisible()
   await page.keyboard.press('s')
-  await expect(page.getByLabel('“What if?” cases')).toBeChecked()
+  await expect(
+    page.getByRole('group', { name: 'Handout' }).getByLabel('“What if?” cases'),
+  ).toBeChecked()
   await page.getByLabel('Notes', { exact: true }).uncheck()
   await click(page, 'Print without answers')
   await expect(page.getByText('It has no cases, because')).toBeVisible()

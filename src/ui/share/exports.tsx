@@ -66,7 +66,7 @@ export function Exports({ page }: { readonly page: string }): ReactElement {
         {button('Save as PNG', save('png'))}
       </div>
       <DeckRow page={page} tasks={tasks} />
-      <div className="row">
+      <div className="row" role="group" aria-label="Handout">
         <h3>Handout</h3>
         {button('Print without answers', print(false))}
         {button('Print with answers', print(true))}

@@ -68,7 +68,7 @@ export function DeckRow({ page, tasks }: Props): ReactElement {
               checked={hasCases}
               onChange={({ target }) => setCases(target.checked)}
             />
-            Written cases of the map
+            “What if?” cases
           </label>
         ) : null}
         {reachOf(page) === 'computer' ? (
