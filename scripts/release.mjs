@@ -31,7 +31,12 @@ const standIn = join(root, 'src/testing/release/record/vite-modules.ts')
 const entry = await bundle(
   'src/testing/release/record/record.ts',
   ['src'],
-  [{ name: 'vite-modules', resolveId: (id) => (/^virtual:|\?worker/.test(id) ? standIn : null) }],
+  [
+    {
+      name: 'vite-modules',
+      resolveId: (id) => (/^virtual:|^vitest$|\?worker/.test(id) ? standIn : null),
+    },
+  ],
 )
 console.log(`Recording ${version}. This takes some minutes.`)
 await (await import(pathToFileURL(entry).href)).record(git('rev-parse', '--short=8', 'HEAD'))

@@ -185,7 +185,7 @@ const forNode = (entry) => ({
   input: join(root, entry),
   platform: 'node',
   // Installed packages stay where they are: some look for their own files beside themselves.
-  external: (id) => !/^(\.|virtual:)/.test(id) && !isAbsolute(id),
+  external: (id) => !/^(\.|virtual:|vitest$)/.test(id) && !isAbsolute(id),
   tsconfig: false,
   plugins: [rawImports],
 })

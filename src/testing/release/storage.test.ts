@@ -5,6 +5,7 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { known } from '../../runner/known.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { readPreference, wasPresenting } from '../../ui/store/memory.ts'
+import { readProgress } from '../../ui/store/progress.ts'
 import { createAppStore } from '../../ui/store/store.ts'
 import { corpus } from './corpus.ts'
 
@@ -48,3 +49,11 @@ test.each(corpus('work'))('drafts and lecture %# of $release open whole', async 
   for (const { link } of contents.lessons)
     expect((await readLink(link.join(''), libraryDocument)).sentence).toBeUndefined()
 })
+
+test.each(corpus('work').filter(({ progress }) => progress))(
+  'the progress that $release stored is read',
+  (entry) => {
+    restore(entry)
+    expect(readProgress()).toEqual(entry.progress)
+  },
+)

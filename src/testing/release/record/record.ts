@@ -19,6 +19,7 @@ import { renewEditions } from './editions.ts'
 import { recordClassLists, recordLinks } from './links.ts'
 import { recordOutcomes } from './outcomes.ts'
 import { recordPages } from './pages.ts'
+import { recordScreens } from './screens.ts'
 import { recordTeacherSteps } from './teacher-steps.ts'
 import { recordWork } from './work.ts'
 
@@ -78,6 +79,7 @@ const COMMANDS = [
   ['run', 'two-phase-commit', '--at', '90ms:crash:C', '--explain'],
   ['run', 'raft-election', '--at', '100ms:disconnect:S1@S2', '--at', '100ms:drift:S3=-10%'],
   ['check', 'repair-at-most-once', '--workers', '1'],
+  ['what-if', 'lost-reply', '--fault', 'crash'],
 ]
 
 async function commands() {
@@ -95,6 +97,7 @@ async function commands() {
 export async function record(release: string): Promise<void> {
   const files = {
     work: await recordWork(),
+    screens: await recordScreens(),
     links: [...(await recordLinks()), ...byHandLinks()],
     pages: library.flatMap(recordPages),
     edited: recordEdited(),

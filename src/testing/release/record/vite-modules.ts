@@ -1,4 +1,6 @@
-/** Stands for the modules that Vite gives the page: `virtual:library`, and the worker's address. */
+/** Stands for the modules that Vite gives the page: `virtual:library`, and the worker's address. It also stands for Vitest. */
+import { setImmediate } from 'node:timers/promises'
+import { spyOn } from '@vitest/spy'
 import { documents as all, gallery } from '../../../registry/catalogue.ts'
 
 export const cards = gallery
@@ -7,3 +9,6 @@ export const documents = Object.fromEntries(
   all.map((document) => [document.id, async () => ({ default: document })]),
 )
 export default ''
+
+/** In a bundle, a dynamic import settles before the next task. */
+export const vi = { spyOn, dynamicImportSettled: (): Promise<void> => setImmediate() }

@@ -4,6 +4,7 @@ import { newProtocol } from '../../../document/templates/new-protocol.ts'
 import { exercises, libraryDocument } from '../../../registry/catalogue.ts'
 import { encodeLink } from '../../../share/link.ts'
 import { USUAL_VIEW } from '../../../share/state.ts'
+import { readProgress, rememberStep } from '../../../ui/store/progress.ts'
 import { TEMPLATES } from '../../fixtures/templates.ts'
 
 function stubStorage(name: string): Record<string, string> {
@@ -40,5 +41,10 @@ export async function recordWork() {
   const loadable = drafts.filter(({ name }) => !name.startsWith('Unfinished')).map(({ id }) => id)
   const current = useDrafts.getState().current.id
   const lecture = useLecture.getState().contents
-  return [{ drafts, current, loadable, lecture, localStorage, sessionStorage }]
+  rememberStep('lost-reply', null)
+  rememberStep(lesson.id, lesson.story[2].id)
+  const progress = readProgress()
+  // A copy, because the pages that are recorded later write to the same storage.
+  const stored = structuredClone({ localStorage, sessionStorage })
+  return [{ drafts, current, loadable, lecture, progress, ...stored }]
 }
