@@ -1,5 +1,5 @@
 /** A sandbox whose buttons have been pressed in turn until it holds as many actions as a link can. */
-import { askedIn } from '../analysis/lesson/operation-rows.ts'
+import { askedIn } from '../analysis/sandbox/operation-rows.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { LIMITS } from '../document/limits.ts'

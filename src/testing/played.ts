@@ -1,7 +1,8 @@
 /** What the Sandbox of a scenario shows at the end of some actions. */
-import { eventLinesOf } from '../analysis/lesson/event-lines.ts'
+
 import { type Figure, nowAt } from '../analysis/lesson/figure.ts'
-import { askedIn, rowOf } from '../analysis/lesson/operation-rows.ts'
+import { eventLinesOf } from '../analysis/sandbox/event-lines.ts'
+import { askedIn, rowOf } from '../analysis/sandbox/operation-rows.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { parseFault } from '../search/mutants.ts'
 import { explainedOnce } from './experiments.ts'

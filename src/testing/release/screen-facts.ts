@@ -1,5 +1,5 @@
 /** What a link puts on the screen, in terms that outlast changes to wording and drawing. */
-import { askedIn } from '../../analysis/lesson/operation-rows.ts'
+import { askedIn } from '../../analysis/sandbox/operation-rows.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { lessonModelOf } from '../../ui/picture/load-model.ts'
 import type { AppState } from '../../ui/store/app-state.ts'

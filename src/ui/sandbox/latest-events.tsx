@@ -1,7 +1,7 @@
 /** The latest few events of a sandbox with their reasons, and the whole list behind one press. */
 import { type ReactElement, useState } from 'react'
-import { type EventLine, eventLinesOf } from '../../analysis/lesson/event-lines.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { type EventLine, eventLinesOf } from '../../analysis/sandbox/event-lines.ts'
 import { readyNs } from '../../document/by-hand.ts'
 import { countBelow, countWhile } from '../../trace/search.ts'
 import { Bold } from '../controls/bold.tsx'

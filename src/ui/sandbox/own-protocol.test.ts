@@ -1,6 +1,6 @@
 // A student's protocol gets a sandbox from `@operation` alone.
 import { expect, test } from 'vitest'
-import { askedIn, rowOf } from '../../analysis/lesson/operation-rows.ts'
+import { askedIn, rowOf } from '../../analysis/sandbox/operation-rows.ts'
 import { editedCopy } from '../../share/edited-lesson.ts'
 import { testPage } from '../../testing/page.ts'
 import { trial } from '../../testing/trial.ts'

@@ -1,6 +1,6 @@
 // Every sandbox of operations is played with its own buttons.
 import { describe, expect, test } from 'vitest'
-import { askedIn } from '../../analysis/lesson/operation-rows.ts'
+import { askedIn } from '../../analysis/sandbox/operation-rows.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { scenarios } from '../../registry/generated/scenarios.ts'
 import { testPage } from '../../testing/page.ts'

@@ -1,6 +1,6 @@
 // An exercise must stay quick to set up while the clock is paused.
 import { expect, test } from 'vitest'
-import { askedIn, rowOf } from '../../analysis/lesson/operation-rows.ts'
+import { askedIn, rowOf } from '../../analysis/sandbox/operation-rows.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { testPage } from '../../testing/page.ts'
 import { lessonModelOf } from '../picture/load-model.ts'

@@ -1,16 +1,16 @@
 /** The user's operations at the instant on screen, and the actions that are still to come. */
 
 import { type ReactElement, useLayoutEffect, useMemo, useRef } from 'react'
-import { actionWords } from '../../analysis/lesson/event-lines.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { machineNamer } from '../../analysis/lesson/work.ts'
+import { moment } from '../../analysis/numbers.ts'
+import { actionWords } from '../../analysis/sandbox/event-lines.ts'
 import {
   type Asked,
   askedIn,
   type OperationRow,
   rowOf,
-} from '../../analysis/lesson/operation-rows.ts'
-import { machineNamer } from '../../analysis/lesson/work.ts'
-import { moment } from '../../analysis/numbers.ts'
+} from '../../analysis/sandbox/operation-rows.ts'
 import { HELD_US, isCall } from '../../trace/calls.ts'
 import { type Intervention, written } from '../../trace/run-inputs.ts'
 import { NS_PER_US } from '../../trace/time-units.ts'

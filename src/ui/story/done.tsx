@@ -2,8 +2,8 @@
 
 import type { ReactElement } from 'react'
 import { actWords } from '../../analysis/describe-intervention.ts'
-import { actionWords } from '../../analysis/lesson/event-lines.ts'
 import { moment } from '../../analysis/numbers.ts'
+import { actionWords } from '../../analysis/sandbox/event-lines.ts'
 import { isCall } from '../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import { faultLine } from '../../trace/typed-faults.ts'

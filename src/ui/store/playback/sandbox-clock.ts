@@ -2,9 +2,9 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { askedIn } from '../../../analysis/lesson/operation-rows.ts'
-import { type Pace, paceOf } from '../../../analysis/lesson/pace.ts'
 import { LONG_WAIT_NS, waitsAt } from '../../../analysis/lesson/waiting.ts'
+import { askedIn } from '../../../analysis/sandbox/operation-rows.ts'
+import { type Pace, paceOf } from '../../../analysis/sandbox/pace.ts'
 import { readyNs } from '../../../document/by-hand.ts'
 import { LIMITS } from '../../../document/limits.ts'
 import type { Cursor } from '../../../trace/cursor.ts'

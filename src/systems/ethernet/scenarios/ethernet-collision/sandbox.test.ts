@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { nowAt } from '../../../../analysis/lesson/figure.ts'
-import { paceOf } from '../../../../analysis/lesson/pace.ts'
+import { paceOf } from '../../../../analysis/sandbox/pace.ts'
 import { sandboxRun } from '../../../../testing/sandbox-run.ts'
 import { ethernetCollision } from './document.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paceOf } from '../../../../analysis/lesson/pace.ts'
+import { paceOf } from '../../../../analysis/sandbox/pace.ts'
 import { sandboxRun } from '../../../../testing/sandbox-run.ts'
 import { twoPhaseCommit } from './document.ts'
 

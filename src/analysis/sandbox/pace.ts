@@ -5,10 +5,10 @@ import { groupBy } from '../../trace/group-by.ts'
 import { NONE } from '../../trace/record.ts'
 import { countWhile } from '../../trace/search.ts'
 import { NS_PER_MS, NS_PER_US } from '../../trace/time-units.ts'
+import type { Item, LessonModel } from '../lesson/model.ts'
+import { indexesOf } from '../lesson/records.ts'
+import { LONG_WAIT_NS } from '../lesson/waiting.ts'
 import { acrossNs } from '../signal.ts'
-import type { Item, LessonModel } from './model.ts'
-import { indexesOf } from './records.ts'
-import { LONG_WAIT_NS } from './waiting.ts'
 
 export interface Pace {
   secondsAt(ns: number): number

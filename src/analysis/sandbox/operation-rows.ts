@@ -3,8 +3,8 @@ import { isCall } from '../../trace/calls.ts'
 import { NONE } from '../../trace/record.ts'
 import { type Intervention, written } from '../../trace/run-inputs.ts'
 import type { Operation } from '../../trace/work.ts'
-import type { LessonModel } from './model.ts'
-import { machineName, machineNamer } from './work.ts'
+import type { LessonModel } from '../lesson/model.ts'
+import { machineName, machineNamer } from '../lesson/work.ts'
 
 export interface OperationRow {
   readonly label: string
