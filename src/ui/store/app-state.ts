@@ -17,6 +17,7 @@ import type { MapProgress } from '../../what-if/results/window-list.ts'
 import type { Enlargement } from '../picture/enlargement.ts'
 import type { ActionMenu } from './action-menu.ts'
 import type { AppActions } from './app-actions.ts'
+import type { FieldsWith } from './fields.ts'
 import type { Theme } from './first-theme.ts'
 import type { Bookmark } from './modes/bookmark.ts'
 import type { Mode } from './modes/mode.ts'
@@ -99,6 +100,7 @@ export interface Source {
   readonly authored: boolean
 }
 
+/** Each field also has a row in `fields.ts`. */
 export interface AppState {
   readonly screen: Screen
   /** The query of the lab's address, which selects what the lab shows. */
@@ -245,19 +247,7 @@ export interface Notice {
 /** Finds a library document: a promise while it is loading, and undefined for an unknown id. */
 export type FindScenario = (id: string) => ScenarioDocument | Promise<ScenarioDocument> | undefined
 
-export type Viewpoint = Pick<
-  AppState,
-  | 'pane'
-  | 'listsSuggestions'
-  | 'figure'
-  | 'topic'
-  | 'chosenEvent'
-  | 'layer'
-  | 'diagramZoom'
-  | 'timeRange'
-  | 'unfolded'
-  | 'whatIf'
->
+export type Viewpoint = FieldsWith<'link', 'view'>
 
 /** A scenario and the state in which to open it. */
 export interface Opening

@@ -3,8 +3,8 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { TAKEAWAY } from '../../../document/pictures.ts'
 import { linkFingerprint, runsDiffer } from '../../../share/same-run.ts'
-import type { AppState, FindScenario, Store, Viewpoint } from '../app-state.ts'
-import { USUAL_VIEWPOINT } from '../initial-state.ts'
+import type { AppState, FindScenario, Store } from '../app-state.ts'
+import { LINKED_FIELDS } from '../fields.ts'
 import { rememberUnwritten, takeUnwritten } from '../memory.ts'
 import { updateExperiment } from '../modes/go.ts'
 import { answerHere, experimentHere, placeOf } from '../modes/mode.ts'
@@ -300,26 +300,5 @@ function hasMoved(state: AppState, before: AppState): boolean {
 }
 
 function hasLinkChanged(state: AppState, before: AppState): boolean {
-  const keys = [
-    'screen',
-    'labQuery',
-    'document',
-    'annotation',
-    'challenge',
-    'inputs',
-    'cursor',
-    'pinned',
-    'awaitedPage',
-    'mode',
-    'changes',
-    'selection',
-    'tab',
-    'code',
-    'other',
-    'run',
-    'pendingOther',
-    'approach',
-    ...(Object.keys(USUAL_VIEWPOINT) as (keyof Viewpoint)[]),
-  ] as const
-  return keys.some((key) => state[key] !== before[key])
+  return LINKED_FIELDS.some((key) => state[key] !== before[key])
 }

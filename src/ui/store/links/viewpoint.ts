@@ -2,7 +2,7 @@
 
 import type { LinkState, LinkView } from '../../../share/state.ts'
 import type { AppState, Viewpoint } from '../app-state.ts'
-import { USUAL_VIEWPOINT } from '../initial-state.ts'
+import { fieldsWith } from '../fields.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { unfoldedInLink } from '../pictures/history-fold.ts'
 
@@ -28,7 +28,7 @@ export function linkedViewpoint(state: AppState): Omit<LinkView, 'compare'> {
 export function viewpointOf({ view, why }: LinkState): Viewpoint {
   const { tab, isToScale, code, compare, pane = 'story', ...chosen } = view
   return {
-    ...USUAL_VIEWPOINT,
+    ...fieldsWith('link', 'view'),
     ...chosen,
     // The list of suggestions was once a pane of its own, and keeps that name in links.
     ...(pane === 'try' ? { listsSuggestions: true } : { pane }),

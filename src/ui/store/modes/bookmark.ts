@@ -1,21 +1,13 @@
 /** A bookmark holds a mode with its run's inputs, its cursor and its view. It holds no trace, because a run can be made again. */
 import type { AppState } from '../app-state.ts'
+import { type FieldsWith, fieldsWith } from '../fields.ts'
 import { answerHere } from './mode.ts'
 
-type Scenario = Pick<
-  AppState,
-  'document' | 'authored' | 'annotation' | 'base' | 'challenge' | 'lecture' | 'answers'
->
-
-type Position = Pick<AppState, 'mode' | 'back' | 'inputs' | 'named' | 'main' | 'changes'> &
-  Pick<AppState, 'cursor' | 'pinned' | 'storySteps' | 'backgroundResults'> &
-  Pick<AppState, 'figure' | 'topic' | 'chosenEvent' | 'timeRange' | 'unfolded'>
-
-export interface Bookmark extends Position {
+export interface Bookmark extends FieldsWith<'bookmark', 'position'> {
   /** It is restored only if another scenario has been opened since. */
-  readonly scenario: Scenario
+  readonly scenario: FieldsWith<'bookmark', 'scenario'>
   /** It is restored only on the way into or out of the Sandbox, which opens a tab of its own. */
-  readonly tab: AppState['tab']
+  readonly sandbox: FieldsWith<'bookmark', 'sandbox'>
   /** The run that this one was compared with. */
   readonly compared: AppState['inputs']
   /** The page to which Next led from here, if it left the lesson or an experiment. Back on that page returns. */
@@ -25,18 +17,15 @@ export interface Bookmark extends Position {
 }
 
 export function bookmarkOf(state: AppState): Bookmark {
-  const { document, authored, annotation, base, challenge, lecture, answers } = state
-  const { mode, back, named, main, changes, pinned, storySteps, approach } = state
-  // Refused parameters have no run to return to.
-  const { inputs } = (state.refused !== null && state.run) || state
-  const { backgroundResults, figure, topic, chosenEvent, timeRange, unfolded } = state
+  const { approach } = state
   return {
-    scenario: { document, authored, annotation, base, challenge, lecture, answers },
-    ...{ mode, back, inputs, named, main, changes, pinned, storySteps, backgroundResults },
-    ...{ figure, topic, chosenEvent, timeRange, unfolded },
+    ...fieldsWith('bookmark', 'position', state),
+    scenario: fieldsWith('bookmark', 'scenario', state),
+    sandbox: fieldsWith('bookmark', 'sandbox', state),
+    // Refused parameters have no run to return to.
+    inputs: ((state.refused !== null && state.run) || state).inputs,
     // A step's text holds only at the step, so one that is still being played is marked at its end.
     cursor: typeof approach?.storyStep === 'number' ? approach.to : state.cursor,
-    tab: state.tab,
     compared: state.other?.inputs ?? null,
   }
 }

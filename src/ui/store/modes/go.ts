@@ -6,6 +6,7 @@ import { bindDocument } from '../../../document/bind.ts'
 import { runKey } from '../../../document/pictures.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { stepPlaces } from '../changes/values.ts'
+import { resetFor } from '../fields.ts'
 import { NEW_SCENARIO } from '../initial-state.ts'
 import { heldAfter } from '../runs/held.ts'
 import { isRunComplete, withoutComparison } from '../runs/on-screen.ts'
@@ -18,9 +19,6 @@ import { type Experiment, placeOf, type RunMode, runModeOf } from './mode.ts'
 
 /** A mode, and whatever changes with it. One that names a document opens that scenario afresh. */
 export type Destination = Pick<AppState, 'mode'> & Partial<AppState>
-
-/** What no transition carries over. */
-const STOPPED = { menu: null, approach: null, playing: false, openQuestion: null } as const
 
 /** Keeps the run that is left, so that a return need not simulate it again. */
 function withRunOnScreen(before: AppState, prepared: AppState['prepared']): AppState['prepared'] {
@@ -63,7 +61,7 @@ export function go(store: StoreApi<Store>, to: Destination, then?: () => void): 
   const isLeft = !opens && to.mode.kind !== before.mode.kind
   const wanted: AppState = {
     ...before,
-    ...STOPPED,
+    ...resetFor('transition'),
     held: heldAfter(before),
     ...(isLeft && { bookmarks: withBookmark(before.bookmarks, bookmarkOf(before)) }),
     ...(isOtherRun && { ...withoutComparison(before), needed: null, whyAnswer: undefined }),
@@ -93,7 +91,7 @@ export function returnTo(
   along: Partial<AppState> = {},
 ): void {
   const state = store.getState()
-  const { scenario, compared, tab, ledTo: _ledTo, companions = [], ...position } = bookmark
+  const { scenario, compared, sandbox, ledTo: _ledTo, companions = [], ...position } = bookmark
   const isElsewhere =
     isLeftPage(bookmark) &&
     (scenario.document !== state.document || scenario.lecture !== state.lecture)
@@ -104,7 +102,7 @@ export function returnTo(
     ...(isElsewhere && { ...scenario, bookmarks: [...others.filter(isLeftPage), ...companions] }),
     ...(isSwap && { bookmarks: withBookmark(others, bookmarkOf(state)) }),
     ...position,
-    ...((placeOf(bookmark) === 'sandbox') !== (placeOf(state) === 'sandbox') && { tab }),
+    ...((placeOf(bookmark) === 'sandbox') !== (placeOf(state) === 'sandbox') && sandbox),
     selection: null,
     other: null,
     comparisonCandidate: null,

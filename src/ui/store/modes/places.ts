@@ -4,6 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { hasSandbox } from '../../../document/by-hand.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { offersMap } from '../changes/what-if.ts'
+import { resetFor } from '../fields.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
 import { whenReady } from '../runs/when-ready.ts'
 import { hasStory } from '../scenario.ts'
@@ -16,11 +17,7 @@ import { type Place, placeOf } from './mode.ts'
 import { beginOperations } from './operations.ts'
 import { beginShell, offersShell } from './shell.ts'
 
-/** What a change of place closes. */
-const ARRIVAL = { pane: 'story', selection: null, notice: null, listsSuggestions: false } as const
-
-/** A new sandbox does not take the view that was chosen for the lesson's run. */
-const NEW_VIEW = { figure: null, topic: null, chosenEvent: null, timeRange: null, unfolded: [] }
+const ARRIVAL = resetFor('place')
 
 /** The places that a scenario has. A challenge or a draft has only its own. */
 export function placesHere(state: AppState): Place[] {
@@ -39,7 +36,7 @@ export const mayVisit = (state: AppState, place: Place): boolean =>
 
 function beginSandbox(store: StoreApi<Store>, back: AppState['back']): void {
   const state = store.getState()
-  const along = { ...ARRIVAL, ...NEW_VIEW, back, waiting: state.waiting }
+  const along = { ...ARRIVAL, ...resetFor('sandbox'), back, waiting: state.waiting }
   if (offersShell(state)) beginShell(store, along)
   else beginOperations(store, along)
 }

@@ -9,6 +9,7 @@ import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import type { AppState, RunView, Store } from '../app-state.ts'
 import { explanationHere } from '../changes/experiment.ts'
 import { hasTyped } from '../changes/faults.ts'
+import { resetFor } from '../fields.ts'
 import {
   canPageExperiment,
   pageExperiment,
@@ -30,7 +31,7 @@ import { isEmptySandbox, isOpeningLine, leavesEmptySandbox, removeLastEntry } fr
 import { modeWith, sessionExperiment } from './recognise.ts'
 import { showText } from './story.ts'
 
-const CLEARED = { selection: null, topic: null, figure: null, notice: null } as const
+const CLEARED = resetFor('scene')
 
 export const offersShell = ({ document }: AppState): boolean =>
   document !== null && runsShell(document)

@@ -11,6 +11,7 @@ import { lessonModelOf } from '../../picture/load-model.ts'
 import type { Store } from '../app-state.ts'
 import { experimentIndex, explanationHere, isAtResult, isRevealed } from '../changes/experiment.ts'
 import { userFaults } from '../changes/faults.ts'
+import { resetFor } from '../fields.ts'
 import { updateExperiment } from '../modes/go.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { returnToPage } from '../story/step-runs.ts'
@@ -37,7 +38,7 @@ export function showExperimentStep(store: StoreApi<Store>, index: number, motion
   const { to, first } = step.picture
   const from = first && compareCursors(cursor, first) < 0 ? first : cursor
   updateExperiment(store, { step: index, isRevealed: false })
-  store.setState({ figure: null, topic: null })
+  store.setState(resetFor('page'))
   if (motion === 'jump') return jump(store, to)
   if (!playsOn) return playTo(store, to, null, from)
   const next = {
@@ -158,7 +159,7 @@ export function showResult(store: StoreApi<Store>, from?: Cursor): boolean {
   const to = from && compareCursors(from, stop) > 0 ? from : stop
   const step = steps.findLastIndex(({ picture }) => compareCursors(picture.to, to) <= 0)
   updateExperiment(store, { step })
-  store.setState({ figure: null, topic: null })
+  store.setState(resetFor('page'))
   playTo(store, to, null, from ?? to)
   return true
 }

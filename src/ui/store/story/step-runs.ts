@@ -19,6 +19,7 @@ import { placeholderParts } from '../../../trace/placeholder.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { Approach, AppState, RunView, Store } from '../app-state.ts'
 import { isSameRun, takesChanges, withValues } from '../changes/values.ts'
+import { resetFor } from '../fields.ts'
 import { storyInputs } from '../modes/bookmark.ts'
 import { go } from '../modes/go.ts'
 import { answerHere, experimentHere, isAtTakeaway, STORY } from '../modes/mode.ts'
@@ -148,7 +149,7 @@ function inRun(
 function inRunOfStep(store: StoreApi<Store>, index: number, move: (step: StoryStep) => void): void {
   const { document } = store.getState()
   const step = storyOf(store.getState())[index]
-  store.setState({ figure: null, topic: null, chosenEvent: null })
+  store.setState(resetFor('page'))
   if (document && step) inRun(store, runOfStep(document, step), () => move(step), step)
 }
 
