@@ -95,8 +95,6 @@ function engineFlags(): string[] {
   return Object.entries({
     'min-semi-space-size': 64,
     'max-semi-space-size': 64,
-    // A worker keeps the modules of hundreds of files, which brings it near the default limit of 4 GB.
-    'max-old-space-size': 8192,
     'max-inlined-bytecode-size-cumulative': 150,
     'interrupt-budget': 400_000,
   }).flatMap(([name, value]) => (known.includes(`--${name} (`) ? [`--${name}=${value}`] : []))

@@ -1,4 +1,12 @@
-// A store loads the code that builds its models by itself. A file's environment must not be torn down meanwhile.
 import { afterAll, vi } from 'vitest'
+import { fileCleanups } from './file-cleanups.ts'
 
-afterAll(() => vi.dynamicImportSettled(), 120_000)
+afterAll(async () => {
+  // A store loads the code that builds its models by itself. A file's environment must not be torn down meanwhile.
+  await vi.dynamicImportSettled()
+  // Vitest keeps the arguments of every spy's calls, even after it has restored the method.
+  vi.clearAllMocks()
+  vi.restoreAllMocks()
+  for (const cleanUp of fileCleanups) cleanUp()
+  fileCleanups.clear()
+}, 120_000)

@@ -1,7 +1,7 @@
 /** A run with everything in hand, for tests: the whole trace, the setup and the summary. */
 import type { ScenarioDocument } from '../document/document.ts'
 import { defaultInputs, type RunOptions, runScenario } from '../runner/run.ts'
-import type { RecordingLevel } from '../trace/record.ts'
+import type { Chunk, RecordingLevel } from '../trace/record.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import { Trace } from '../trace/trace.ts'
@@ -12,13 +12,18 @@ export interface Trial {
   readonly summary: RunSummary
 }
 
-export function trial(
+/** A run as a worker sends it. */
+export interface Recording extends Omit<Trial, 'trace'> {
+  readonly chunks: readonly Chunk[]
+}
+
+export function recordRun(
   document: ScenarioDocument,
   inputs: Partial<RunInputs> = {},
   level: RecordingLevel = 'everything',
   options: Partial<RunOptions> = {},
-): Trial {
-  const trace = new Trace()
+): Recording {
+  const chunks: Chunk[] = []
   let setup: RunSetup | undefined
   const full = { ...defaultInputs(document), ...inputs }
   const summary = runScenario(
@@ -29,11 +34,19 @@ export function trial(
       setup: (given) => {
         setup = given
       },
-      chunk: (chunk) => trace.append(chunk),
+      chunk: (chunk) => chunks.push(chunk),
     },
   )
-  return { trace, setup: setup as RunSetup, summary }
+  return { chunks, setup: setup as RunSetup, summary }
 }
+
+export function trialOf({ chunks, setup, summary }: Recording): Trial {
+  const trace = new Trace()
+  for (const chunk of chunks) trace.append(chunk)
+  return { trace, setup, summary }
+}
+
+export const trial = (...args: Parameters<typeof recordRun>): Trial => trialOf(recordRun(...args))
 
 type Host = Partial<ScenarioDocument['hosts'][number]> & {
   readonly name: string

@@ -4,10 +4,11 @@ import { planPlot, plotRequests } from '../../lab/plot-plan.ts'
 import { plainRun } from '../../lab/run-request.ts'
 import { runRequests } from '../../runner/run-requests.ts'
 import { derivedMetrics } from '../../search/derive.ts'
+import type { RecordingLevel } from '../../trace/record.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSummary } from '../../trace/setup.ts'
 import { sweepFigure } from '../../ui/picture/figures/sweep-figure.ts'
-import { type Trial, trial } from '../trial.ts'
+import { type Recording, recordRun, type Trial, trial, trialOf } from '../trial.ts'
 
 let latest = { id: '', byDocument: new WeakMap<ScenarioDocument, Map<string, unknown>>() }
 
@@ -20,7 +21,7 @@ function resultsOf(document: ScenarioDocument): Map<string, unknown> {
 function keyOf(document: ScenarioDocument, inputs: Partial<RunInputs>, what: string): string {
   const { parameters = {}, seed = document.seed ?? 1, interventions = [] } = inputs
   const faults = interventions.map((each) => Object.entries(each).sort())
-  return JSON.stringify([what, plainRun(document, parameters), seed, faults])
+  return JSON.stringify([what, plainRun(document, parameters), seed, faults, inputs.horizonNs])
 }
 
 /** `what` names the kind of result. */
@@ -38,8 +39,30 @@ export function cached<T>(
 const recorded = (document: ScenarioDocument, inputs: Partial<RunInputs>) =>
   resultsOf(document).get(keyOf(document, inputs, 'trace')) as Trial | undefined
 
+function cachedRecording(
+  document: ScenarioDocument,
+  inputs: Partial<RunInputs>,
+  level: RecordingLevel = 'everything',
+): Recording {
+  return cached(document, inputs, level, () => recordRun(document, inputs, level))
+}
+
 export function cachedTrial(document: ScenarioDocument, inputs: Partial<RunInputs> = {}): Trial {
-  return cached(document, inputs, 'trace', () => trial(document, inputs))
+  return cached(document, inputs, 'trace', () => trialOf(cachedRecording(document, inputs)))
+}
+
+/** A session makes a longer run with each action, so keeping them all would take quadratic memory. */
+const MOST_KEPT_ACTIONS = 3
+
+/** The run that a page asks its worker for. */
+export function pageRecording(
+  document: ScenarioDocument,
+  inputs: RunInputs,
+  level: RecordingLevel,
+): Recording {
+  const isKnown = resultsOf(document).has(keyOf(document, inputs, level))
+  const isKept = isKnown || inputs.interventions.length <= MOST_KEPT_ACTIONS
+  return (isKept ? cachedRecording : recordRun)(document, inputs, level)
 }
 
 /** The first `eventsMax` events of a run. */

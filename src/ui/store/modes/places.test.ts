@@ -163,7 +163,7 @@ test('the picture is held until the changed run is explained', async () => {
 test('a run that fails leaves the old one on screen, and the page names the cause', async () => {
   const page = await opened('two-phase-commit')
   const [link, step] = [page.link(), pageHere(page.state())]
-  vi.mocked(SimulationClient.prototype.run).mockImplementationOnce((_, listener) => {
+  vi.spyOn(SimulationClient.prototype, 'run').mockImplementationOnce((_, listener) => {
     queueMicrotask(() => listener.failed('the run has too many events'))
     return () => undefined
   })
