@@ -99,9 +99,7 @@ async function workersMegabytes(session: CDPSession): Promise<number> {
 
 async function sample(browser: Browser, link: string): Promise<Sample> {
   const page = await open(browser, link)
-  const session = await page.context().newCDPSession(page)
-  const pageMegabytes = await megabytes((method) => session.send(method))
-  const workerMegabytes = await workersMegabytes(session)
+  const [pageMegabytes, workerMegabytes] = await memoryOf(page)
   const cpuTime = await cpuClock(page)
   const before = await cpuTime()
   const ms = await write(page)
@@ -109,6 +107,36 @@ async function sample(browser: Browser, link: string): Promise<Sample> {
   const againMs = await write(page)
   await page.close()
   return { ms, cpuMs, againMs, pageMegabytes, workerMegabytes }
+}
+
+/** The memory of the page and of its workers, after a garbage collection. */
+async function memoryOf(page: Page): Promise<[page: number, workers: number]> {
+  const session = await page.context().newCDPSession(page)
+  return [await megabytes((method) => session.send(method)), await workersMegabytes(session)]
+}
+
+/** Presses the button with the clock running, because only then does Undo hold what playback has left behind. */
+async function memoryAfterPlaying(browser: Browser, site: string): Promise<void> {
+  const page = await open(browser, site + linkAfter(0, 0))
+  await page.getByRole('button', { name: /^Play$/ }).click()
+  for (let i = 0; i < LIMITS.actions; i++) {
+    await write(page)
+    // With a skip after every write, the Sandbox would reach its fifteen minutes first.
+    if (i % 2 === 0) await page.getByRole('button', { name: 'Skip ahead' }).dispatchEvent('click')
+    await page.evaluate(() => new Promise(requestAnimationFrame))
+  }
+  await page.getByRole('button', { name: 'Pause' }).click()
+  await page.waitForTimeout(READING_MS)
+  await page.getByText(`x = ${LIMITS.actions + 1}`).waitFor()
+  const [played, link] = [await memoryOf(page), page.url()]
+  await page.close()
+  const reopened = await open(browser, link)
+  const linked = await memoryOf(reopened)
+  await reopened.close()
+  const listed = (sizes: readonly number[]): string => `${sizes.map(Math.round).join(', ')} MB`
+  row(`Page and worker after ${LIMITS.actions} writes with the clock running`, listed(played))
+  row('Page and worker when that run is opened from its link', listed(linked))
+  limitedRatio('Memory of the played page against the linked one', played[0] / linked[0], 3)
 }
 
 /** The intervals between the frames of a running Sandbox, during which its horizon is extended. */
@@ -155,5 +183,6 @@ export default async function bench(): Promise<void> {
     const frames = await framesWhileExtending(browser, extending)
     const [usual, longest] = [median(frames), Math.max(...frames)].map(Math.round)
     row('Median and longest frame while the horizon is extended', `${usual}, ${longest} ms`)
+    await memoryAfterPlaying(browser, site)
   })
 }

@@ -79,19 +79,23 @@ export async function retimed(
   return placed
 }
 
-/** The run in which each list of entries was made. A slider may change a value again before they are placed. */
-const madeIn = new WeakMap<readonly Intervention[], LessonModel>()
+/** The run in which the latest entries were made. A slider may change a value again before they are placed. */
+const madeIn = new WeakMap<
+  StoreApi<Store>,
+  { entries: readonly Intervention[]; model: LessonModel }
+>()
 
 /** Call this before a parameter changes, and its result afterwards. */
 export function watchOrder(store: StoreApi<Store>): () => void {
   const { run, document } = store.getState()
   const shown = lessonModelOf(run)
-  if (run && shown && !madeIn.has(run.inputs.interventions))
-    madeIn.set(run.inputs.interventions, shown)
+  if (run && shown && madeIn.get(store)?.entries !== run.inputs.interventions)
+    madeIn.set(store, { entries: run.inputs.interventions, model: shown })
   return () =>
     afterRun(store, async () => {
       const { inputs, refused } = store.getState()
-      const old = inputs && madeIn.get(inputs.interventions)
+      const made = madeIn.get(store)
+      const old = made?.entries === inputs?.interventions ? made?.model : undefined
       if (!document || !inputs || !old || refused !== null) return
       const isCurrent = (): boolean => store.getState().inputs === inputs
       const simulate = async (needed: RunInputs): Promise<LessonModel | null> => {

@@ -67,19 +67,22 @@ export function setPaused(store: StoreApi<Store>, isPaused: boolean): void {
   store.setState((state) => ({ playing: !isPaused && !state.held && canAdvance(state) }))
 }
 
-/** A cursor counts whole nanoseconds, which a slow clock may not pass in one frame. */
-const exactSeconds = new WeakMap<Cursor, { clock: Clock; seconds: number }>()
+/**
+ * A cursor counts whole nanoseconds, which a slow clock may not pass in one frame. The key is the clock, because the
+ * bookmarks of Undo hold cursors, and must not keep their runs alive.
+ */
+const exactSeconds = new WeakMap<Clock, { cursor: Cursor; seconds: number }>()
 
 export function advanceClock(store: StoreApi<Store>, realSeconds: number): void {
   const state = store.getState()
   const clock = clockOf(state)
   if (!clock) return
-  const exact = exactSeconds.get(state.cursor)
-  const before = exact?.clock === clock ? exact.seconds : clock.secondsAt(state.cursor.time)
+  const exact = exactSeconds.get(clock)
+  const before = exact?.cursor === state.cursor ? exact.seconds : clock.secondsAt(state.cursor.time)
   const seconds = before + realSeconds * state.rate
   const reached = Math.min(clock.stopNs, Math.floor(clock.timeAt(seconds)))
   const cursor = { time: Math.max(state.cursor.time, reached), ordinal: -1 }
-  exactSeconds.set(cursor, { clock, seconds })
+  exactSeconds.set(clock, { cursor, seconds })
   store.setState({ cursor, playing: cursor.time < clock.stopNs })
 }
 
