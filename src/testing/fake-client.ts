@@ -2,6 +2,8 @@
  * Simulates the workers' runs in this process. The methods are replaced on the class, because the exports create their own
  * clients. They are no spies, because a spy would keep every listener, and with it the store and all its runs.
  */
+import { BadInput } from '../engine/assert.ts'
+import { runScenario } from '../runner/run.ts'
 import { type RunJob, type RunListener, SimulationClient } from '../worker/client.ts'
 import { fileCleanups } from './file-cleanups.ts'
 import { cachedDerivedMetrics, pageRecording } from './library/cached-runs.ts'
@@ -39,12 +41,26 @@ function serve({ document, inputs, level, derived }: RunJob, listener: RunListen
   listener.done({ ...summary, metrics: { ...summary.metrics, ...sweeps } })
 }
 
+/** A refused run is not cached. It is made again, because a worker may send the setup before it refuses. */
+function refuse({ document, inputs, level }: RunJob, listener: RunListener): void {
+  try {
+    runScenario(document, inputs, { level }, { setup: (setup) => listener.setup?.(setup) })
+  } catch ({ message, place }) {
+    listener.failed(message, place)
+  }
+}
+
 export const hasRequests = (): boolean => requests.size > 0
 
 export function serveRequests(): void {
   for (const [client, request] of [...requests]) {
     if (requests.get(client) !== request) continue
     requests.delete(client)
-    serve(...request)
+    try {
+      serve(...request)
+    } catch (error) {
+      if (!(error instanceof BadInput)) throw error
+      refuse(...request)
+    }
   }
 }
