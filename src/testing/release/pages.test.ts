@@ -196,9 +196,9 @@ describe('other links', () => {
     },
   )
 
-  test('a page that the lesson does not have is refused with its name', async () => {
+  test('a page that the lesson does not have is named in a notice, and refused by the command line', async () => {
     const link = signed('p.lost-reply@2!page=nowhere')
-    expect(readLink(link, libraryDocument).sentence).toContain('no step “nowhere”')
+    expect(readLink(link, libraryDocument).ignored).toContain('no step “nowhere”')
     expect(await command('run', '--link', link)).toMatchObject({ status: 2 })
   })
 })

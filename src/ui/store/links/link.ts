@@ -303,15 +303,17 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
   if ('sentence' in unknown) return cannotOpen(unknown.sentence)
   if (challenge !== null && !document.challenges?.some(({ id }) => id === challenge))
     return cannotOpen(`the scenario has no challenge “${challenge}”`)
-  const { page } = state
-  if (page && pageIndex(document, page) < 0)
-    return cannotOpen(`the lesson has no step “${page.step}”`)
+  const isUnknown = state.page !== undefined && pageIndex(document, state.page) < 0
+  const page = isUnknown ? undefined : state.page
+  const lost = isUnknown
+    ? `This lesson has no step “${state.page?.step}”, so it opens at its start.`
+    : ''
   const details = document.view?.wire ? 'wire' : 'timeline'
   const opening: Opening = {
     ...result.source,
     challenge,
     lecture,
-    inputs: { ...inputs, revision: document.revision },
+    inputs: isUnknown ? defaultInputs(document) : { ...inputs, revision: document.revision },
     page,
     cursor: state.cursor,
     fingerprint: state.fingerprint,
@@ -331,9 +333,9 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
   }
   // A question's `premise` never changed what the reader of a link saw.
   const fields = ignoredFieldsNotice({ ...document, predictions: [] })
-  const ignored = `${view.isToScale ? NOT_TO_SCALE : ''} ${fields}`.trim()
+  const ignored = [lost, view.isToScale && NOT_TO_SCALE, fields].filter(Boolean).join(' ')
   // A page is shown as it is now, so an earlier revision is no cause for a notice.
-  return { ok: true, opening, note: page ? null : revision.note, ignored }
+  return { ok: true, opening, note: state.page ? null : revision.note, ignored }
 }
 
 function selectionOf({ selection, selectedIn, view, why, ...link }: LinkState): Mark | null {

@@ -39,6 +39,12 @@ test('a lesson is begun by turning a page, and its stored step opens again', asy
   expect(stepHere((await opened(opening)).state()).id).toBe('instant')
 })
 
+test('a stored step that the lesson lacks opens its start, with a notice', async () => {
+  const { opening, ignored } = await readLink(linkToStep(lesson, 'nowhere'), libraryDocument)
+  expect(ignored).toBe('This lesson has no step “nowhere”, so it opens at its start.')
+  expect(linkOf((await opened(opening)).state())).toBe(linkOf((await opened()).state()))
+})
+
 test('the takeaway finishes a lesson, which stays finished when it is read again', async () => {
   const { state, act, next } = await opened({ page: { step: 'end' } })
   while (!isAtTakeaway(state())) await next()
