@@ -20,3 +20,15 @@ test.each([
   const panels = sceneOf([{ model, cursor }], step, PICTURE_SIZE)
   expect(causesGoLast({ name: highlight, model, cursor, step, panels })).toEqual([])
 })
+
+test.each([940, 1006])('at %i px, a cause keeps the bar of its phase', async (width) => {
+  const interventions = [{ time: 0, action: 'isolate', target: 'A3,P2' }]
+  const inputs = { parameters: { quorum: '1' }, seed: 6, interventions }
+  const model = await loadLessonModel(trial(libraryDocument('paxos'), inputs))
+  const cursor = { time: 23_108_000, ordinal: -1 }
+  const step = { from: { time: 0, ordinal: 0 }, to: cursor, highlight: ['A1', 'X is chosen'] }
+  const panels = sceneOf([{ model, cursor }], step, { width, height: 630 })
+  const drawn = JSON.stringify(panels.map(({ sketch }) => sketch))
+  for (const label of ['PREPARE(11)', 'Phase 1 (11)', 'Phase 2'])
+    expect(drawn.includes(`"${label}"`), label).toBe(true)
+})

@@ -45,6 +45,17 @@ function causesOf(item: Item | undefined, recent: readonly Item[], depth = CAUSE
   return cause ? [cause, ...causesOf(cause, recent, depth - 1)] : []
 }
 
+/** The bars in which these messages begin or end. Without its bar, a machine would seem to have had no such phase. */
+function spansUnder(items: readonly Item[], recent: readonly Item[]): Item[] {
+  const ends = items
+    .filter(({ type }) => type === 'message')
+    .flatMap(({ node, at, arrivals }) => [{ to: node, at }, ...arrivals])
+  return recent.filter(
+    ({ type, node, at, end }) =>
+      type === 'span' && ends.some((each) => each.to === node && at <= each.at && each.at <= end),
+  )
+}
+
 /** A window begins after the last item that is left out before its first event, but not after a bar of its step. */
 function startTimeOf({ model, step }: Moment, items: readonly Item[]): number {
   const { all } = model.items
@@ -137,6 +148,7 @@ export function chooseItems(moment: Moment, grid: Grid, end: number, limit: numb
     choice.addLatest(recent, firsts.length > 0 ? AMPLE : roomy)
   } else if (firsts.length === 0 || choice.addLatest(foreground, TIGHT) === 0)
     choice.addLatest(ofStep, firsts.length === 0 ? roomy : TIGHT)
+  if (firsts.length > 0) choice.add(spansUnder(choice.items, recent), TIGHT)
   choice.add(concurrentSpans(model.items, choice.items, until), FLOOR)
   return choice.selection()
 }
