@@ -1,6 +1,5 @@
 /** Stands for the modules that Vite gives the page: `virtual:library`, and the worker's address. It also stands for Vitest. */
 import { setImmediate } from 'node:timers/promises'
-import { spyOn } from '@vitest/spy'
 import { documents as all, gallery } from '../../../registry/catalogue.ts'
 
 export const cards = gallery
@@ -11,4 +10,4 @@ export const documents = Object.fromEntries(
 export default ''
 
 /** In a bundle, a dynamic import settles before the next task. */
-export const vi = { spyOn, dynamicImportSettled: (): Promise<void> => setImmediate() }
+export const vi = { dynamicImportSettled: (): Promise<void> => setImmediate() }
