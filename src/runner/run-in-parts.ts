@@ -26,6 +26,7 @@ import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import { SHELL_PROGRAM } from '../trace/terminal.ts'
 import { TraceWriter } from '../trace/writer.ts'
 import { contextOf, type Watching, watch } from './folding.ts'
+import { horizonGuard } from './horizon-guard.ts'
 import { machineSystem } from './machine-run.ts'
 import { settleNotJudged } from './not-judged.ts'
 import { protocolSystem } from './protocol-run.ts'
@@ -175,7 +176,10 @@ export function* finish(running: Running, inputs: RunInputs): Generator<void, Ru
   const { sink } = running.output
   const { all, missing } = system.interventions
   const heartbeat = (): void => sink.heartbeat?.(sim.now)
-  const stopped = yield* withHeartbeat(inParts(sim, limits), heartbeat)
+  const { horizonNs, ...withoutHorizon } = inputs
+  const settledNs = horizonNs && system.untilNsWith?.(withoutHorizon)
+  const guard = settledNs ? horizonGuard(sim, settledNs, horizonNs) : undefined
+  const stopped = yield* withHeartbeat(inParts(sim, limits, guard), heartbeat)
   const reason = system.end?.(stopped) ?? stopped
   if (running.isInteractive && reason === EndReason.quiescent)
     sink.resumable?.(resumeFrom(running, inputs))
@@ -222,10 +226,11 @@ export function* finish(running: Running, inputs: RunInputs): Generator<void, Ru
   return withUnreached(summary, inputs.interventions)
 }
 
-function* inParts(sim: Simulation, limits: Limits): Generator<void, number> {
+function* inParts(sim: Simulation, limits: Limits, guard?: () => void): Generator<void, number> {
   for (;;) {
     const reason = sim.advance(limits)
     if (reason !== null) return reason
+    guard?.()
     yield
   }
 }
