@@ -8,6 +8,7 @@ import type { BoundScenario } from '../document/bound.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { horizonProblem } from '../document/horizon.ts'
 import { latestEnd } from '../document/latest-end.ts'
+import { valuesOf } from '../document/parameters.ts'
 import { BadInput } from '../engine/assert.ts'
 import { DEFAULT_LIMITS, type Limits, Simulation } from '../engine/simulation.ts'
 import { EntityType } from '../trace/entities.ts'
@@ -108,7 +109,8 @@ export function begin(
     bound.protocol === undefined
       ? machineSystem(sim, run, document, bound, inputs.seed, registry)
       : protocolSystem(sim, run, bound, inputs, registry)
-  const { setup, interventions } = system
+  const { interventions } = system
+  const setup = { ...system.setup, parameters: valuesOf(document, inputs.parameters) }
   sink.setup?.(document.view?.stage ? { stage: document.view.stage, ...setup } : setup)
   const context = contextOf(sim, setup, bound.parameters, bound.warmUpNs)
   const checkers = runsChecks(bound, options) ? system.checkers : []

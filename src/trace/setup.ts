@@ -6,6 +6,7 @@
 import type { Offers, RefusedCall } from './calls.ts'
 import type { NetworkSetup } from './networks.ts'
 import type { EntityId } from './record.ts'
+import type { ParameterValue } from './run-inputs.ts'
 import type { ScriptDisplay } from './script-display.ts'
 import type { StagePlan } from './stage-plan.ts'
 import type { Touch } from './touch.ts'
@@ -27,6 +28,8 @@ export interface RunSetup {
   readonly checks: readonly CheckSetup[]
   /** The document's processes, by identity. */
   readonly programs?: Readonly<Record<string, ProgramSetup>>
+  /** The value of every parameter. The inputs do not suffice, because a teacher's lesson has other defaults. */
+  readonly parameters?: Readonly<Record<string, ParameterValue>>
   /** Present if a user can ask machines for operations. */
   readonly offers?: Offers
   /** Present if the run has scripts. */

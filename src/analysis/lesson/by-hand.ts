@@ -2,4 +2,4 @@
 import { isByHand } from '../../trace/calls.ts'
 import type { LessonRun } from './description.ts'
 
-export const isRunByHand = ({ inputs }: LessonRun): boolean => isByHand(inputs?.parameters ?? {})
+export const isRunByHand = ({ setup }: LessonRun): boolean => isByHand(setup.parameters ?? {})

@@ -3,7 +3,7 @@
 import type { MessageCode } from '../../registry/protocols.ts'
 import type { RecordName, RecordOf } from '../../trace/named-record.ts'
 import type { EntityId, RecordHead, RecordIndex } from '../../trace/record.ts'
-import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
+import type { Intervention } from '../../trace/run-inputs.ts'
 import type { RunSetup } from '../../trace/setup.ts'
 import type { StagePlan } from '../../trace/stage-plan.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -152,10 +152,7 @@ export interface LessonRun {
   readonly setup: RunSetup
   /** Messages and events before this record are left out, so that a long session stays quick. */
   readonly since?: RecordIndex
-  readonly inputs?: {
-    readonly interventions?: readonly Intervention[]
-    readonly parameters: Readonly<Record<string, ParameterValue>>
-  }
+  readonly inputs?: { readonly interventions?: readonly Intervention[] }
 }
 
 export interface Lesson extends LessonRun {

@@ -35,7 +35,8 @@ export function stageWarnings(
   models: readonly LessonModel[],
 ): Warning[] {
   const plan = models[0]?.setup.stage
-  if (!plan) return []
+  // A run by hand may draw a stage of its own, and then says nothing about the declared one.
+  if (!plan || models.every((model) => model.stage !== model.setup.stage)) return []
   const stage = document.view?.stage ? 'view: stage' : 'protocol: stage'
   const machines = models.flatMap(({ cards }) => cards.map(({ name }) => name))
   const figures = models.flatMap((model) => [...model.figures.keys()])

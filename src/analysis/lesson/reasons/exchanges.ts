@@ -141,7 +141,7 @@ function addUnfilteredCopies(context: ReasonContext): void {
     // The kernel knows only that it delivers the request. The server may still refuse it.
     const act = `takes ${context.label(request)} for a new request`
     const reason =
-      crash > first && lesson.inputs?.parameters.duplicateTable !== 'off'
+      crash > first && lesson.setup.parameters?.duplicateTable !== 'off'
         ? 'its crash erased its record of the first copy'
         : 'it has kept no record of the first copy'
     context.state(index, hostOf(receiver), [act, reason], [Math.max(crash, first)])

@@ -47,7 +47,7 @@ function describeEstimates(
 ): void {
   const hosts = [...table.keys()]
   const lasting = { stageOnly: true, durable: true }
-  const isByHand = lesson.inputs?.parameters.byHand === 'on'
+  const isByHand = lesson.setup.parameters?.byHand === 'on'
   // A Sandbox has no caption that explains the mark.
   const heading = isByHand ? 'Table of loads (! = wrong)' : 'Run server’s table of loads'
   // Polls are not drawn, so without this reason the Sandbox's clock would stop before they correct the table.

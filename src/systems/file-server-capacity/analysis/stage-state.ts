@@ -85,7 +85,7 @@ export function describeStageState(
   moves: Moves,
   samples: readonly (Totals & { readonly index: number })[],
 ): void {
-  const { serverSpeedup = 1, clientSpeedup = 1 } = lesson.inputs?.parameters ?? {}
+  const { serverSpeedup = 1, clientSpeedup = 1 } = lesson.setup.parameters ?? {}
   for (const { name } of lesson.setup.hosts.filter(({ role }) => role === 'file-server')) {
     const changes = changesAt(lesson, moves, name)
     describeStation(lesson, changes, name, 'Processor')

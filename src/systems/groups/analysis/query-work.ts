@@ -35,10 +35,10 @@ function queriesOf(lesson: Lesson): Query[] {
 const isReply = (step: Query['steps'][number]): boolean =>
   step.type === 'sendClose' ? step.result === 'replied' : step.replier >= 0
 
-function timingOf({ inputs }: Lesson, wanted: number, isUnicast: boolean): string {
+function timingOf({ setup }: Lesson, wanted: number, isUnicast: boolean): string {
   if (isUnicast)
     return `each of its ${count(wanted, 'Send')} waits for a reply before the next begins`
-  return inputs?.parameters.jitter === 'on'
+  return setup.parameters?.jitter === 'on'
     ? 'each member waits a random time before it replies'
     : 'the members answer one multicast in parallel'
 }

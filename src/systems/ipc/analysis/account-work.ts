@@ -81,7 +81,7 @@ function addServerReasons(lesson: Lesson, work: WorkDraft): Set<EntityId> {
       .map(({ entity, contents }) => [entity, new PacketFields(lesson, contents)]),
   )
   const labelOf = messageLabelsOf(work.model)
-  const filter = lesson.inputs?.parameters.duplicateTable ?? 'kept'
+  const filter = lesson.setup.parameters?.duplicateTable ?? 'kept'
   const harmful = new Set<EntityId>()
   const updates = new Map<EntityId, EntityId>()
   for (const record of lesson.records('executed')) {

@@ -77,5 +77,5 @@ export function describeLesson(lesson: Lesson): void {
   }
   markBoots(lesson)
   // Without filtering, the kernel still tracks the request that it is serving.
-  if (lesson.inputs?.parameters.duplicateTable !== 'off') describeDuplicateFilter(lesson)
+  if (lesson.setup.parameters?.duplicateTable !== 'off') describeDuplicateFilter(lesson)
 }

@@ -38,7 +38,7 @@ function describeSegments(lesson: Lesson): void {
       lesson.row(record, record.entity, 'Segment', [`${size}, ${access}`])
     } else lesson.row(record, record.entity, 'Segment', [{ text: 'access ended', tone: 'muted' }])
   }
-  const move = lesson.inputs?.parameters.direction === 'write' ? 'transfer' : 'MoveTo'
+  const move = lesson.setup.parameters?.direction === 'write' ? 'transfer' : 'MoveTo'
   for (const record of lesson.records('moveRefused'))
     lesson.mark(record, record.entity, `${move} denied`, 'loss')
 }
@@ -139,7 +139,7 @@ export function describeLesson(lesson: Lesson): void {
       .map(({ entity }) => entity),
   )
   const stray = strayPackets(lesson)
-  const load = Number(lesson.inputs?.parameters.pageBytes) > PACKET_BYTES ? '1 KB' : 'page'
+  const load = Number(lesson.setup.parameters?.pageBytes) > PACKET_BYTES ? '1 KB' : 'page'
   lesson.nameMessages(({ program, entity, type, code }) => {
     if (!CLIENTS.includes(program)) return undefined
     if (program === 'page-client' && type === 'DATA')

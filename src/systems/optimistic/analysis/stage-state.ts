@@ -68,7 +68,7 @@ export function describeNewestVersion(lesson: Lesson, histories: Histories): voi
     }
     // A user's earlier writes stay in view.
     const used = new Set([
-      ...(lesson.inputs?.parameters.byHand === 'on' ? newest.keys() : []),
+      ...(lesson.setup.parameters?.byHand === 'on' ? newest.keys() : []),
       ...[...histories.values()].flatMap((each) => leavesNow(each).map(([leaf]) => leaf)),
     ])
     const chips = [...used].map((leaf) =>

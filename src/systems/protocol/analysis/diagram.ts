@@ -84,7 +84,7 @@ function describeMessages(lesson: Lesson): void {
     pushTo(arrivals, entity, { to, at, lost })
   }
   // Without a fault that keeps a message on its way for long, the end of the run merely cuts it short.
-  const keeping = isByHand(lesson.inputs?.parameters ?? {})
+  const keeping = isByHand(lesson.setup.parameters ?? {})
     ? ['hold', 'delay', 'pause', 'stall']
     : ['hold']
   const isHeld = lesson.records('intervention').some(({ action }) => keeping.includes(action))

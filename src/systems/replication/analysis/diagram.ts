@@ -198,7 +198,7 @@ function describeOperations(lesson: Lesson, replicas: readonly string[]): void {
 /** A user's text is drawn under its version, because the two need not have the same number. */
 function describeValues(lesson: Lesson): void {
   const { stage } = lesson.setup
-  if (!stage || lesson.inputs?.parameters.byHand !== 'on') return
+  if (!stage || lesson.setup.parameters?.byHand !== 'on') return
   const texts = new Map(
     lesson.packets.flatMap(({ code, value, text }) =>
       code === 'store version' && text ? [[value, `“${text}”`] as const] : [],

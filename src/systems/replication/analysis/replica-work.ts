@@ -45,7 +45,7 @@ function readFate(
   { host, version }: LessonRecord<'copyReadEnded'>,
   anomaly: Anomaly | undefined,
 ): Fate {
-  const isByHand = lesson.inputs?.parameters.byHand === 'on'
+  const isByHand = lesson.setup.parameters?.byHand === 'on'
   if (!anomaly) {
     const value =
       isByHand &&
@@ -96,7 +96,7 @@ function describeReads(
               ?.filter(({ index }) => index > start.index && index < end.index)
               .map((each) => lastBefore(starts.get(each.host)?.slice(1), each))) ??
           []
-        const isByHand = lesson.inputs?.parameters.byHand === 'on'
+        const isByHand = lesson.setup.parameters?.byHand === 'on'
         const overlaps = isByHand && !anomaly && overlapsWrite(lesson, start, end)
         work.operation(start, end, host, {
           ...READ,

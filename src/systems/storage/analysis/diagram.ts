@@ -71,7 +71,7 @@ const FAULTS: Readonly<Record<string, string>> = {
 }
 const READ = 'StableGet'
 
-const hasChecksums = ({ inputs }: Lesson): boolean => inputs?.parameters.checksums !== 'off'
+const hasChecksums = ({ setup }: Lesson): boolean => setup.parameters?.checksums !== 'off'
 
 /** The first server's copies. */
 function describeHistory(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): void {

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import { withSession } from '../../document/with-session.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { command } from '../../testing/command.ts'
+import { linkTo } from '../../testing/release/record/links.ts'
+import { recorded } from '../../what-if/recorded-run.ts'
+
+test('an annotated run by hand gets no warning about the stage of its lesson', async () => {
+  const interventions = [{ time: 60e6, action: 'call', target: 'C', text: 'run 1' }]
+  const annotation = {
+    title: 'By hand',
+    steps: [{ time: 100e6, title: '', text: 'Look here.' }],
+    takeaway: '',
+    run: { switches: { byHand: 'on' }, seed: 1, interventions },
+  }
+  const link = linkTo(defaultInputs(libraryDocument('two-phase-commit')), { annotation })
+  const { status, out, err } = await command('run', '--link', link)
+  expect([status, JSON.parse(out).warnings ?? [], err]).toEqual([0, [], ''])
+})
+
+test.each([
+  ['two-phase-commit', { byHand: 'on' }],
+  ['lost-reply', { duplicateTable: 'off' }],
+])('%s is drawn alike whether %o are set or are a teacher’s defaults', async (id, parameters) => {
+  const lesson = libraryDocument(id)
+  const inputs = { ...defaultInputs(lesson), parameters }
+  const drawn = async (...run) => {
+    const { stage, cards } = (await recorded(...run)).model
+    return [stage, cards.map(({ rows }) => rows.map(({ label }) => label))]
+  }
+  const saved = withSession(lesson, inputs)
+  expect(await drawn(saved, defaultInputs(saved))).toEqual(await drawn(lesson, inputs))
+})
