@@ -178,7 +178,7 @@ function mapCues(state: OpenLesson): Partial<Cues> {
 }
 
 const SANDBOX_CUES: Partial<Cues> = {
-  caption: 'To leave it with the remote, press Back until it offers to return to the lesson.',
+  caption: 'To leave it with the remote, press Next until it offers to return to the lesson.',
 }
 
 function detourCues(state: OpenLesson): Partial<Cues> {

@@ -14,12 +14,17 @@ export const offersToLeave = ({ notice }: AppState, direction: 1 | -1): boolean 
 
 /** The offer is withdrawn as soon as it may have become false. */
 function offer(store: StoreApi<Store>, direction: 1 | -1): void {
-  const { cursor, inputs, notify } = store.getState()
+  const { cursor, inputs, mode, notify } = store.getState()
   const notice = { sentence: offerToLeave(direction) }
   notify(notice)
   const stop = store.subscribe(() => {
     const now = store.getState()
-    const isUnchanged = now.presenting && now.cursor === cursor && now.inputs === inputs
+    // A running clock moves the cursor and the horizon on, and the end stays the end.
+    const isAtEdge = direction > 0 ? now.cursor.time >= cursor.time : now.cursor === cursor
+    const isSameWork =
+      now.inputs?.interventions === inputs?.interventions &&
+      now.inputs?.parameters === inputs?.parameters
+    const isUnchanged = now.presenting && now.mode.kind === mode.kind && isAtEdge && isSameWork
     if (now.notice === notice && isUnchanged) return
     stop()
     if (now.notice === notice) notify(null)

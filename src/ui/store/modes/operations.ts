@@ -1,6 +1,8 @@
 /** The sandbox of operations: the lesson's system without its workload, which does what the user asks. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { askedIn } from '../../../analysis/lesson/operation-rows.ts'
+import { NONE } from '../../../trace/record.ts'
 import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { isGivenFault } from '../changes/faults.ts'
@@ -10,6 +12,7 @@ import { jump } from '../playback/lesson-playback.ts'
 import {
   canAdvance,
   clockOf,
+  comesToRest,
   goOnFrom,
   hasClock,
   isPaused,
@@ -85,8 +88,29 @@ function goBack(store: StoreApi<Store>, turn: Turn): void {
   const state = store.getState()
   const earlier = state.inputs?.interventions.findLast(({ time }) => time < state.cursor.time)
   const time = earlier?.time ?? clockOf(state)?.readyNs ?? 0
-  jump(store, { time, ordinal: -1 })
+  // The presses that lead out of the sandbox must not leave it rewound.
+  const seenNs = turn.isConfirmed && state.mode.kind === 'operations' ? state.mode.seenNs : 0
+  jump(store, { time: Math.max(time, seenNs), ordinal: -1 })
   if (time >= state.cursor.time) reachEdge(store, turn)
+}
+
+/** For how long after the user's last result Next follows work that never ends, such as gossip or failing elections. */
+const ENDLESS_WORK_SECONDS = 30
+
+/** Whether Next has shown all that the user's actions cause, although the clock may go on for ever. */
+function hasShownAll(state: AppState): boolean {
+  const { run, cursor } = state
+  const clock = clockOf(state)
+  if (!run || !clock || !canAdvance(state) || cursor.time >= clock.settledNs) return true
+  if (comesToRest(state, clock)) return false
+  const { model, readyNs, secondsAt } = clock
+  const { interventions } = run.inputs
+  const results = askedIn(model, interventions, run.summary?.didNotApply ?? []).flatMap(
+    ({ call, operation }) =>
+      call && operation && operation.end !== NONE ? model.trace.time(operation.end) : [],
+  )
+  const lastNs = Math.max(interventions.at(-1)?.time ?? readyNs, ...results)
+  return secondsAt(cursor.time) >= secondsAt(lastNs) + ENDLESS_WORK_SECONDS
 }
 
 /** Undo returns to the instant of the action, and leaves the clock running or paused. */
@@ -106,14 +130,13 @@ export const OPERATIONS: Behaviour = {
     if (leavesEmptySandbox(store, turn)) return
     showText(store)
     if (turn.direction < 0) return turn.isDirect ? state.undo() : goBack(store, turn)
-    const isSettled = state.cursor.time >= (clockOf(state)?.settledNs ?? 0) || !canAdvance(state)
-    if (isSettled && !holdsKeys(state, turn)) leavePage(store, state.resume)
-    else if (canAdvance(state)) skipToResult(store)
-    else reachEdge(store, turn)
+    if (!hasShownAll(state)) skipToResult(store)
+    else if (holdsKeys(state, turn)) reachEdge(store, turn)
+    else leavePage(store, state.resume)
   },
   isAtEdge: (state, turn) =>
     holdsKeys(state, turn) &&
-    (turn.direction > 0 ? !canAdvance(state) : state.cursor.time <= (clockOf(state)?.readyNs ?? 0)),
+    (turn.direction > 0 ? hasShownAll(state) : state.cursor.time <= (clockOf(state)?.readyNs ?? 0)),
   play: (store) => setPaused(store, false),
   showAction(store, { shownNs, at }) {
     // A fault of a message takes effect when that was sent, but the clock does not go back for it.

@@ -171,9 +171,8 @@ export const SHELL: Behaviour = {
     else reachEdge(store, turn)
   },
   isAtEdge: (state, { direction, isDirect }) =>
-    direction > 0
-      ? state.cursor.time >= endOf(state).time
-      : !isDirect && !canPageExperiment(state, direction),
+    !canPageExperiment(state, direction) &&
+    (direction > 0 ? experimentHere(state) !== null || !canSkip(state) : !isDirect),
   play: EXPERIMENT.play,
   showAction: (store) => playLive(store),
   undo: undoInSession,

@@ -98,6 +98,12 @@ export function keepClockRunning(store: StoreApi<Store>): void {
   })
 }
 
+/** In a run that goes on, work that is still new late in the run is periodic, and never settles. */
+export function comesToRest({ run }: AppState, { model, settledNs, goesOn }: Clock): boolean {
+  const lastAction = run?.inputs.interventions.at(-1)?.time ?? 0
+  return !goesOn || 2 * settledNs <= model.trace.simulatedNs + lastAction
+}
+
 /**
  * The next instant at which an operation ends, a safety property is violated, or a long wait begins. The last result
  * includes the work that follows it, such as the arrival of a message that has been sent, but no later timeout.
@@ -106,9 +112,7 @@ function nextResultNs(state: AppState, clock: Clock): number {
   const { model, settledNs, lullsNs, restNs, goesOn } = clock
   const { trace } = model
   const { cursor, run } = state
-  const lastAction = run?.inputs.interventions.at(-1)?.time ?? 0
-  // In a run that goes on, work that is still new so late is periodic, and never settles.
-  const settles = !goesOn || 2 * settledNs <= trace.simulatedNs + lastAction
+  const settles = comesToRest(state, clock)
   // A result that the side column does not list would be a stop without a reason.
   const listed = askedIn(model, run?.inputs.interventions ?? [], run?.summary?.didNotApply ?? [])
   const endOf = (operation?: Operation): number[] =>
