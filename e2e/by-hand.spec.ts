@@ -34,7 +34,12 @@ async function openWith(app, id, parameters, calls = []) {
     })),
   }
   const cursor = { time: inputs.interventions.at(-1)?.time ?? 0, ordinal: -1 }
-  await app.open(encodeLink({ inputs, cursor, selection: null, view: USUAL_VIEW }).replace('#', ''))
+  await app.open(
+    encodeLink({ inputs, cursor, showsAccount: false, selection: null, view: USUAL_VIEW }).replace(
+      '#',
+      '',
+    ),
+  )
   await app.settled()
 }
 

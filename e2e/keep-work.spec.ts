@@ -21,10 +21,13 @@ async function stage(app, id, calls, parameters = {}, view = {}) {
   }
   const cursor = { time: interventions.at(-1).time, ordinal: -1 }
   await app.open(
-    encodeLink({ inputs, cursor, selection: null, view: { ...USUAL_VIEW, ...view } }).replace(
-      '#',
-      '',
-    ),
+    encodeLink({
+      inputs,
+      cursor,
+      showsAccount: false,
+      selection: null,
+      view: { ...USUAL_VIEW, ...view },
+    }).replace('#', ''),
   )
   await (view.code ? settled(app.page) : app.settled())
 }

@@ -55,7 +55,12 @@ test('a click in a quiet stretch means just after the event on its left', async 
     ],
   }
   const cursor = { time: 60e6, ordinal: -1 }
-  await app.open(encodeLink({ inputs, cursor, selection: null, view: USUAL_VIEW }).replace('#', ''))
+  await app.open(
+    encodeLink({ inputs, cursor, showsAccount: false, selection: null, view: USUAL_VIEW }).replace(
+      '#',
+      '',
+    ),
+  )
   await app.settled()
   const [reply, retry] = [await textOf(app, /^ACCEPTED/, 0), await textOf(app, /^PREPARE/)]
   await page.mouse.click((reply.x + retry.x) / 2, (await laneOf(app, 'P2')).y)

@@ -182,7 +182,7 @@ const SANDBOX_CUES: Partial<Cues> = {
 }
 
 function detourCues(state: OpenLesson): Partial<Cues> {
-  if (placeOf(state) === 'sandbox') return SANDBOX_CUES
+  if (placeOf(state) === 'sandbox' && state.mode.kind !== 'account') return SANDBOX_CUES
   if (state.mode.kind === 'map') return mapCues(state)
   const cues = experimentCues(state)
   return state.mode.kind === 'watch'

@@ -106,7 +106,7 @@ function Paragraphs({ text }: { readonly text: string }): ReactElement[] {
 function Position(): ReactElement {
   const title = useApp((s) => s.document?.title)
   const step = useApp((s) =>
-    placeOf(s) === 'lesson' || s.mode.kind === 'watch' ? progressLabel(s) : '',
+    placeOf(s) === 'lesson' || ['watch', 'account'].includes(s.mode.kind) ? progressLabel(s) : '',
   )
   return (
     <>

@@ -28,6 +28,7 @@ import { OperationsPanel } from '../sandbox/operations-panel.tsx'
 import { isExplaining } from '../store/changes/experiment.ts'
 import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { closeAccount } from '../store/modes/account.ts'
 import { runOf } from '../store/runs/on-screen.ts'
 import { isReady } from '../store/runs/when-ready.ts'
 import { OtherPane } from '../story/lesson-panel.tsx'
@@ -214,6 +215,7 @@ function PlaceOfCode({
   const { problem } = useCode()
   const run = useShownRun()
   const kind = useApp((s) => s.mode.kind)
+  const store = useAppStore()
   const isWatched = kind === 'watch'
   const visit = useApp((s) => s.visit)
   if (kind === 'map') return <MapPane />
@@ -228,7 +230,7 @@ function PlaceOfCode({
     )
   return (
     <>
-      <OperationBar />
+      {kind === 'account' ? null : <OperationBar />}
       <SuggestionList />
       <SelectedMessage goTo={goTo} />
       {run && !problem ? <RunStory run={run} found={found} goTo={goTo} /> : null}
@@ -236,6 +238,11 @@ function PlaceOfCode({
       {isWatched ? (
         <Button look="line" onClick={movingFocus(() => visit('map'))}>
           Back to the map
+        </Button>
+      ) : null}
+      {kind === 'account' ? (
+        <Button look="line" onClick={movingFocus(() => closeAccount(store))}>
+          Back to the Sandbox
         </Button>
       ) : null}
     </>

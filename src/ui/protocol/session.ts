@@ -128,6 +128,7 @@ export function loadCode(store: StoreApi<Store>): boolean {
     authored: true,
     code: true,
     isEdit: true,
+    showsAccount: state.mode.kind === 'account',
     isMap: state.mode.kind === 'map',
   })
   store.setState({ pane, dialog, notice, whatIf: state.whatIf })

@@ -11,6 +11,7 @@ import { clockOf, hasClock, isPaused } from '../store/playback/sandbox-clock.ts'
 import { shownState } from '../store/runs/held.ts'
 import { Done } from '../story/done.tsx'
 import { dated, failuresOf } from '../story/failures.ts'
+import { ExplainButton } from './account-panel.tsx'
 import { LatestEvents, prefixOnScreen } from './latest-events.tsx'
 import { PressButtons } from './press-buttons.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
@@ -79,7 +80,9 @@ export function OperationsPanel(): ReactElement {
       </div>
       {note ? <p className="clock-note">{note}</p> : null}
       <Done isFolded least={2} />
-      <SandboxButtons />
+      <SandboxButtons>
+        <ExplainButton />
+      </SandboxButtons>
     </>
   )
 }

@@ -1,13 +1,13 @@
 /** The last row of the Sandbox's column. */
 
-import type { ReactElement } from 'react'
+import type { PropsWithChildren, ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
 import { startAgain } from '../store/modes/places.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
 
-export function SandboxButtons(): ReactElement {
+export function SandboxButtons({ children }: PropsWithChildren): ReactElement {
   const store = useAppStore()
   const { undo, setPane } = store.getState()
   const isNew = useApp(isEmptySandbox)
@@ -24,6 +24,7 @@ export function SandboxButtons(): ReactElement {
       >
         Start again
       </Button>
+      {children}
       <Button look="line" onClick={() => setPane('parameters')}>
         Parameters
       </Button>

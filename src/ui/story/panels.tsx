@@ -3,6 +3,7 @@ import type { ComponentType, ReactElement } from 'react'
 import { ExperimentPane, WatchPane } from '../experiment/experiment-pane.tsx'
 import { part } from '../loading/part.tsx'
 import { loadWhatIf } from '../loading/parts.ts'
+import { AccountPanel } from '../sandbox/account-panel.tsx'
 import { OperationsPanel } from '../sandbox/operations-panel.tsx'
 import { ShellPanel } from '../sandbox/shell-panel.tsx'
 import { isChangedHere } from '../store/changes/faults.ts'
@@ -23,6 +24,7 @@ const PANELS: Readonly<Record<Mode['kind'], ComponentType>> = {
   takeaway: StoryPane,
   experiment: ExplanationOrStory,
   operations: OperationsPanel,
+  account: AccountPanel,
   shell: ShellPanel,
   map: MapPane,
   watch: WatchPane,

@@ -48,8 +48,9 @@ export async function singleSlide(
   signal: AbortSignal,
 ): Promise<Slide | null> {
   const { document, inputs, challenge, entersSandbox } = opening
+  const hasOperations = openedRun(opening) === null && isByHand(inputs.parameters)
   // A Sandbox keeps running, so no picture stands for it.
-  if (entersSandbox || (openedRun(opening) === null && isByHand(inputs.parameters))) {
+  if (entersSandbox || (hasOperations && !opening.showsAccount)) {
     const caption = [plainParagraph('The link on this slide opens the Sandbox.')]
     return { title: document.title, isTitle: true, caption, notes: [], url }
   }

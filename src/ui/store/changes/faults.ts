@@ -1,7 +1,7 @@
 import { namedInputs } from '../../../document/pictures.ts'
 import { type Intervention, isFromTerminal, written } from '../../../trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
-import { answerHere, experimentHere, runModeOf } from '../modes/mode.ts'
+import { answerHere, experimentHere, showsOperations } from '../modes/mode.ts'
 
 /** The faults that belong to the named run on screen. */
 export function givenFaults({ document, named }: AppState): readonly Intervention[] {
@@ -30,7 +30,7 @@ export const hasTyped = (state: AppState): boolean =>
 
 /** Whether the story gives way to an explanation or a typed session. It stays if the run cannot be explained. */
 export function isChangedHere(state: AppState): boolean {
-  if (runModeOf(state).kind === 'operations') return true
+  if (showsOperations(state)) return true
   const experiment = experimentHere(state)
   return experiment ? experiment.explanation !== null : !answerHere(state) && hasTyped(state)
 }

@@ -8,9 +8,9 @@ import type { AppState, Store } from '../app-state.ts'
 import { cursorOf, leaveAnswer } from '../modes/answer.ts'
 import { behaviourOf } from '../modes/behaviours.ts'
 import { changeRun } from '../modes/change-run.ts'
+import { showsOperations } from '../modes/mode.ts'
 import { playScene } from '../modes/shell.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
-import { hasClock } from '../playback/sandbox-clock.ts'
 import { isSessionPaused } from '../playback/session-clock.ts'
 import { withHorizonAt } from '../runs/horizon.ts'
 import { challengeHere } from '../scenario.ts'
@@ -50,10 +50,15 @@ export function injectFault(
     // One Undo takes back a fault and the correction of its instant.
     ...(replaced && !byHand && state.mode.kind !== 'watch' && { back: state.back }),
   }
-  changeRun(store, hasClock(state) ? withHorizonAt(state, inputs, at.time) : inputs, along, () => {
-    if (!hasTyped(store.getState())) reportTargets()
-    if (!staysPaused) behaviourOf(store.getState()).showAction(store, { at, shownNs })
-  })
+  changeRun(
+    store,
+    showsOperations(state) ? withHorizonAt(state, inputs, at.time) : inputs,
+    along,
+    () => {
+      if (!hasTyped(store.getState())) reportTargets()
+      if (!staysPaused) behaviourOf(store.getState()).showAction(store, { at, shownNs })
+    },
+  )
 }
 
 /** A challenge's menus leave out the faults that it forbids, but a click in the picture can still ask for one. */

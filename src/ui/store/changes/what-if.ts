@@ -7,7 +7,7 @@ import { formatIntervention, parseIntervention } from '../../../share/interventi
 import { linesOf, type MapLine, type MapProgress } from '../../../what-if/results/window-list.ts'
 import type { MapJob, MapWindow } from '../../../what-if/results/windows.ts'
 import type { AppState } from '../app-state.ts'
-import { experimentHere, runModeOf } from '../modes/mode.ts'
+import { experimentHere, showsOperations } from '../modes/mode.ts'
 import { modeAfter } from '../modes/recognise.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { isLessonRun } from '../story/pages.ts'
@@ -39,7 +39,7 @@ export function mapJobOf(state: AppState): MapJob | null {
   const experiment = experimentHere(modeAfter(state, { ...inputs, interventions }))
   const baseline = hasTyped(state) ? null : (experiment?.baseline ?? inputs)
   // A run without a horizon is mapped whole, because released links may name any of its windows.
-  const isOpenEnded = runModeOf(state).kind === 'operations' && inputs.horizonNs !== undefined
+  const isOpenEnded = showsOperations(state) && inputs.horizonNs !== undefined
   const untilNs = isOpenEnded ? state.cursor.time : undefined
   return { document, inputs, kind: whatIf.kind, baseline, showsCode: showsCode(state), untilNs }
 }

@@ -232,7 +232,8 @@ export class Address {
     const isElsewhere = named !== state.named || openedPage(opening) || opening.step === TAKEAWAY
     const isLeaving = answerHere(state) || placeOf(state) === 'map'
     const isEntering = opening.answer || opening.isMap || opening.watch || opening.entersSandbox
-    if (isLeaving || isEntering || isElsewhere || !sameRun(state, opening))
+    const isOtherView = state.mode.kind === (opening.showsAccount ? 'operations' : 'account')
+    if (isLeaving || isEntering || isOtherView || isElsewhere || !sameRun(state, opening))
       return this.reopen(opening)
     this.store.setState({
       playing: false,

@@ -16,15 +16,15 @@ const isOpen = (state: AppState, scenario: Partial<AppState>): boolean =>
 /** The sandbox's operations, to be asked of the edited code. Empty if that no longer takes their parameters. */
 function forEditedCode(bookmark: Bookmark, { document }: Opening): Bookmark[] {
   const { mode, inputs } = bookmark
-  if (mode.kind !== 'operations' || !inputs || !bindDocument(document, inputs.parameters).ok)
-    return []
+  if (mode.kind !== 'operations' && mode.kind !== 'account') return []
+  if (!inputs || !bindDocument(document, inputs.parameters).ok) return []
   const { id: scenario, revision } = document
   const edited = (each: RunInputs): RunInputs => ({ ...each, scenario, revision })
   const experiment = newExperiment(edited(mode.experiment.baseline), mode.experiment.page)
   return [
     {
       ...bookmark,
-      mode: operationsMode(experiment, mode.isPaused),
+      mode: operationsMode(experiment, mode.kind === 'account' || mode.isPaused),
       inputs: edited(inputs),
       back: null,
     },

@@ -15,8 +15,10 @@ import { isByHandHere } from '../changes/by-hand.ts'
 import { experimentStep, explanationHere } from '../changes/experiment.ts'
 import { hasTyped } from '../changes/faults.ts'
 import { mapJobOf, mapLines, showsMap } from '../changes/what-if.ts'
+import { openAccount } from '../modes/account.ts'
 import { chooseKind, chooseWindow } from '../modes/map.ts'
 import { experimentHere } from '../modes/mode.ts'
+import { isEmptySandbox } from '../modes/operations.ts'
 import { whyStep, withCauses } from '../pictures/experiment-focus.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
 import { runToCompare } from '../runs/on-screen.ts'
@@ -138,6 +140,8 @@ function ownWorkOf(store, pick, page) {
     sandbox: () => state.visit('sandbox'),
     operation: isByHandHere(state) && operate,
     operationAgain: isByHandHere(state) && operate,
+    explain:
+      state.mode.kind === 'operations' && !isEmptySandbox(state) && (() => openAccount(store)),
     type: hasShell(state) && (() => state.typeLine('W1', pick(['ls', 'echo hi > a', 'cat a']))),
     resume: experimentHere(state) && !hasTyped(state) && (() => state.resume()),
     place: () => state.visit(pick(['lesson', 'sandbox'])),

@@ -11,6 +11,7 @@ import { pageIndex } from '../../../document/pages.ts'
 import { changedParameters, valuesOf } from '../../../document/parameters.ts'
 import { isComposed, TAKEAWAY } from '../../../document/pictures.ts'
 import { MAY_BE_NEWER, orRefused, type Refused } from '../../../document/refusal.ts'
+import { mayPredateSandbox, opensAccount } from '../../../share/account-links.ts'
 import { fitsLink, formatIntervention } from '../../../share/interventions.ts'
 import { type Author, decodeWith, encodeWith } from '../../../share/link-text.ts'
 import { linkToPage, mayBeReleasedPage, mayNamePage } from '../../../share/page-links.ts'
@@ -142,7 +143,9 @@ export function mainOf(
 }
 
 /** What a link needs, besides its run, to open in this mode. The map is part of its view. */
-function modeInLink(state: AppState): Pick<LinkState, 'step' | 'answer' | 'watch'> {
+function modeInLink(
+  state: ScenarioState,
+): Pick<LinkState, 'step' | 'answer' | 'watch' | 'showsAccount'> {
   const mode = runModeOf(state)
   const page = experimentHere(state)?.page
   const origin = page ? { step: page } : {}
@@ -153,8 +156,11 @@ function modeInLink(state: AppState): Pick<LinkState, 'step' | 'answer' | 'watch
       return { step: TAKEAWAY }
     case 'watch':
       return { ...origin, watch: formatIntervention(mode.fault) }
-    case 'experiment':
+    case 'account':
+      return { ...origin, showsAccount: true }
     case 'operations':
+      return mayPredateSandbox(state.inputs) ? { ...origin, showsAccount: false } : origin
+    case 'experiment':
     case 'code':
       return origin
     case 'shell':
@@ -322,6 +328,7 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
     main: state.main,
     changes: state.changes,
     experiment: state.experiment,
+    showsAccount: opensAccount(state),
     watch: state.watch,
     entersSandbox: state.entersSandbox,
     isMap: view.whatIf !== undefined,

@@ -3,6 +3,7 @@
  * (pictures/step-focus.ts) and its part of a link (links/link.ts); the compiler asks for each. recognise.ts says when it applies.
  */
 import type { AppState } from '../app-state.ts'
+import { ACCOUNT } from './account.ts'
 import type { Behaviour } from './behaviour.ts'
 import { EXPERIMENT } from './experiment.ts'
 import { MAP, WATCH } from './map.ts'
@@ -18,6 +19,7 @@ const BEHAVIOURS: Readonly<Record<Mode['kind'], Behaviour>> = {
   takeaway: TAKEAWAY_PAGE,
   experiment: EXPERIMENT,
   operations: OPERATIONS,
+  account: ACCOUNT,
   shell: SHELL,
   map: MAP,
   watch: WATCH,

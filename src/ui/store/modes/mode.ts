@@ -52,6 +52,8 @@ export type RunMode =
   /** A step's run with the user's faults or values. */
   | { readonly kind: 'experiment'; readonly experiment: Experiment }
   | OperationsMode
+  /** The numbered account of a sandbox of operations. */
+  | { readonly kind: 'account'; readonly experiment: Experiment }
   /** A sandbox of typed commands. It has an experiment while a scene or a fault is explained. */
   | { readonly kind: 'shell'; readonly experiment: Experiment | null }
   /** The map's run with one of its faults. */
@@ -78,6 +80,7 @@ const TRAITS: Readonly<Record<Mode['kind'], { place: Place; isPage: boolean }>> 
   draft: { place: 'lesson', isPage: false },
   code: { place: 'lesson', isPage: false },
   operations: { place: 'sandbox', isPage: false },
+  account: { place: 'sandbox', isPage: false },
   shell: { place: 'sandbox', isPage: false },
   map: { place: 'map', isPage: false },
   watch: { place: 'map', isPage: false },
@@ -107,6 +110,10 @@ export function experimentHere(state: InMode): Experiment | null {
 
 export const isAtTakeaway = (state: InMode): boolean => runModeOf(state).kind === 'takeaway'
 
+/** Whether the run is that of a sandbox of operations, with its clock or with its account. */
+export const showsOperations = (state: InMode): boolean =>
+  ['operations', 'account'].includes(runModeOf(state).kind)
+
 export const newExperiment = (baseline: RunInputs, page: string | undefined): Experiment => ({
   baseline,
   page,
@@ -120,6 +127,10 @@ export const operationsMode = (experiment: Experiment, isPaused: boolean): Opera
   isPaused,
   seenNs: 0,
 })
+
+export function accountMode({ explanation: _none, ...experiment }: Experiment): RunMode {
+  return { kind: 'account', experiment }
+}
 
 /** A watched fault is explained, even if its map is of a sandbox, whose run is not. */
 export function watchMode(

@@ -1,7 +1,7 @@
 /** The sandbox of operations: the lesson's system without its workload, which does what the user asks. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { askedIn } from '../../../analysis/lesson/operation-rows.ts'
+import { askedIn } from '../../../analysis/sandbox/operation-rows.ts'
 import { NONE } from '../../../trace/record.ts'
 import { type Intervention, isTyped } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'

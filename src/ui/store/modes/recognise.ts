@@ -11,6 +11,7 @@ import { baselineOf, differingValues, isSameRun, withoutKeys } from '../changes/
 import { draftOf, isOnlyCode } from '../scenario.ts'
 import { pageHere } from '../story/steps.ts'
 import {
+  accountMode,
   type Experiment,
   experimentHere,
   isAtTakeaway,
@@ -92,5 +93,6 @@ export function linkedMode(state: AppState, opening: Opening): RunMode {
   if (mode.kind === 'operations' && isEntrance) return { ...mode, isPaused: false }
   const experiment = mode.kind === 'challenge' ? null : experimentHere({ mode })
   const fault = inputs.interventions.find((each) => formatIntervention(each) === watch)
-  return experiment && fault ? watchMode(experiment, fault) : mode
+  if (experiment && fault) return watchMode(experiment, fault)
+  return mode.kind === 'operations' && opening.showsAccount ? accountMode(mode.experiment) : mode
 }

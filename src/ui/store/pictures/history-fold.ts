@@ -17,7 +17,7 @@ const isFolded = (state: AppState): boolean =>
 export function unfoldedAtFirst(state: AppState): readonly string[] {
   const { unfolded, mode } = state
   if (unfolded.includes(STAGE_ONLY)) return unfolded.filter((name) => name !== STAGE_ONLY)
-  const opens = mode.kind === 'watch' || experimentHere(state)?.isLinked
+  const opens = mode.kind === 'watch' || mode.kind === 'account' || experimentHere(state)?.isLinked
   return opens && isFolded(state) ? [...unfolded, HISTORY_FOLD] : unfolded
 }
 

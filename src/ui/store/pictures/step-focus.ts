@@ -47,6 +47,7 @@ const FOCUS: Readonly<Record<RunMode['kind'], (state: AppState) => PictureStep>>
   takeaway: storyFocus,
   experiment: explainedFocus,
   operations: sandboxFocus,
+  account: (state) => experimentFocus(state) ?? sandboxFocus(state),
   shell: storyFocus,
   watch: explainedFocus,
   challenge: explainedFocus,

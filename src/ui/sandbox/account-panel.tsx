@@ -1,0 +1,36 @@
+/** The side column of a sandbox's numbered account, and the button that opens it. */
+import type { ReactElement } from 'react'
+import { Button } from '../controls/button.tsx'
+import { movingFocus } from '../controls/focus.ts'
+import { ExperimentAccount, PageButtons } from '../experiment/experiment-pane.tsx'
+import { useApp, useAppStore } from '../store/context.ts'
+import { closeAccount, openAccount } from '../store/modes/account.ts'
+import { experimentHere } from '../store/modes/mode.ts'
+import { isEmptySandbox } from '../store/modes/operations.ts'
+import { whenReady } from '../store/runs/when-ready.ts'
+
+export function ExplainButton(): ReactElement {
+  const store = useAppStore()
+  const isEmpty = useApp(isEmptySandbox)
+  const explain = movingFocus(() => whenReady(store, () => openAccount(store)))
+  return (
+    <Button look="line" aria-disabled={isEmpty} onClick={isEmpty ? undefined : explain}>
+      Explain
+    </Button>
+  )
+}
+
+export function AccountPanel(): ReactElement {
+  const store = useAppStore()
+  const hasFailed = useApp((s) => experimentHere(s)?.explanation === null)
+  return (
+    <>
+      {hasFailed ? (
+        <p className="step-text">This run cannot be explained.</p>
+      ) : (
+        <ExperimentAccount />
+      )}
+      <PageButtons exit="Back to the Sandbox" onExit={() => closeAccount(store)} />
+    </>
+  )
+}

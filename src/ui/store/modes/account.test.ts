@@ -1,0 +1,77 @@
+// Explain opens the numbered account of a Sandbox, and a link says which of the two it shows.
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { opensAccount } from '../../../share/account-links.ts'
+import { decodeLink } from '../../../share/link.ts'
+import { signed } from '../../../share/signed.ts'
+import { testPage } from '../../../testing/page.ts'
+import { press } from '../../sandbox/pressing.ts'
+import { experimentIndex, experimentStep, isAtResult } from '../changes/experiment.ts'
+import { linkOf, readLink } from '../links/link.ts'
+import { listHere } from '../pictures/experiment-focus.ts'
+import { closeAccount, openAccount } from './account.ts'
+import { behaviourOf } from './behaviours.ts'
+
+async function linked(link: string) {
+  const page = testPage()
+  const { opening } = await readLink(link, libraryDocument)
+  await page.act((s) => s.openRun(opening))
+  return page
+}
+
+async function withTwoProposals() {
+  const page = testPage()
+  await page.open(libraryDocument('paxos'), { entersSandbox: true })
+  for (const button of [0, 1]) await page.act(() => press(page.store, button))
+  return page
+}
+
+test('Explain shows the reasons, its link shows the same page, and the Sandbox is found as it was left', async () => {
+  const { store, state, act } = await withTwoProposals()
+  const sandbox = linkOf(state())
+  await act(() => openAccount(store))
+  expect(isAtResult(state())).toBe(true)
+  expect(
+    listHere(state())
+      .map(({ sentence }) => sentence)
+      .join(),
+  ).toContain('adopts X')
+  await act((s) => s.storyStep(-1))
+  const recipient = await linked(linkOf(state()))
+  expect(experimentStep(recipient.state())).toEqual(experimentStep(state()))
+  await act(() => closeAccount(store))
+  expect([linkOf(state()), state().mode.isPaused]).toEqual([sandbox, false])
+})
+
+test('in Present the account begins on its first page, and a fault there returns to the Sandbox', async () => {
+  const { store, state, act } = await withTwoProposals()
+  await act((s) => s.present(true))
+  await act(() => openAccount(store))
+  expect([state().mode.kind, experimentIndex(state())]).toEqual(['account', 0])
+  await act((s) => s.intervene({ time: s.cursor.time, action: 'crash', target: 'A1' }))
+  expect([state().mode.kind, state().inputs.interventions.length]).toEqual(['operations', 3])
+})
+
+test('a run by hand of 1.3.0 opens on its last page, one press from a Sandbox that survives a reload', async () => {
+  const { store, state, act } = await linked(
+    '#s=1p.raft-log@3~byHand=on!do=310ms:call:C1:write$201!do=316.388ms:crash:S1!do=323.587ms:call:C2:read!t=329403000!step=replicate!mainSeed=1!experiment=6!print=2eab.ca31.f81i4l',
+  )
+  expect([state().mode.kind, experimentIndex(state())]).toEqual(['account', 5])
+  expect(behaviourOf(state()).isAtEdge(state(), { direction: 1, isDirect: false })).toBe(true)
+  await act(() => closeAccount(store))
+  const reloaded = await linked(linkOf(state()))
+  expect(reloaded.state()).toMatchObject({
+    mode: { kind: 'operations' },
+    cursor: { time: 329403000 },
+  })
+})
+
+test.each([
+  ['an operation at time 0', '!do=0ns:call:P1:propose$20X!horizon=0!t=5', {}],
+  ['no action', '!t=5', {}],
+  ['only a fault from the map', '!do=1ms:crash:A1!t=5', {}],
+  ['edited code', '!do=0ns:call:P1:propose$20X!t=5', { edit: { edition: 'a', changes: [] } }],
+])('a Sandbox of 1.4.0 with %s does not open its account', (_, fields, packed) => {
+  const { state } = decodeLink(signed(`p.paxos@1~byHand=on${fields}!experiment=1`))
+  expect(opensAccount({ ...state, ...packed })).toBe(false)
+})
