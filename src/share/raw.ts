@@ -62,6 +62,7 @@ export function toRaw(state: LinkState): Raw {
   }
   if (state.changes && !isEmpty(state.changes)) raw.with = sorted(state.changes)
   if (state.experiment !== undefined) raw.experiment = `${state.experiment}`
+  if (state.isRevealed) raw.result = 'shown'
   if (state.showsAccount !== undefined) raw.account = state.showsAccount ? 'shown' : 'hidden'
   if (state.watch !== undefined) raw.watch = state.watch
   if (state.why !== undefined) raw.why = `${state.why}`
@@ -158,6 +159,7 @@ const rawSchema = objectOf({
   mainSeed: v.exactOptional(wholeNumber(0, SEED_MAX)),
   with: v.exactOptional(parameters),
   experiment: v.exactOptional(matching(/^[1-9]\d{0,3}$/, 'the number of a step')),
+  result: v.exactOptional(oneOf(['shown'] as const)),
   account: v.exactOptional(oneOf(['shown', 'hidden'] as const)),
   why: v.exactOptional(matching(/^(now|\d{1,9})$/, 'the number of a record')),
   sel: v.exactOptional(identity),
@@ -221,6 +223,7 @@ export function fromRaw(input: unknown, load: (raw: PackedRaw) => Packed): LinkS
       : { main: { parameters: raw.main ?? {}, seed: raw.mainSeed ?? 1 } }),
     ...(raw.with === undefined ? {} : { changes: raw.with }),
     ...(raw.experiment === undefined ? {} : { experiment: Number(raw.experiment) }),
+    ...(raw.result === undefined ? {} : { isRevealed: true }),
     ...(raw.account === undefined ? {} : { showsAccount: raw.account === 'shown' }),
     ...(raw.watch === undefined ? {} : { watch: raw.watch }),
     ...(raw.why === undefined ? {} : { why: raw.why === 'now' ? 'now' : Number(raw.why) }),

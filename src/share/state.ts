@@ -42,6 +42,8 @@ export interface LinkState {
   readonly changes?: RunInputs['parameters']
   /** The step of the experiment, from 1. Its baseline is the run of `step`; for the main run, `main` if that differs. */
   readonly experiment?: number
+  /** The experiment's result stays on screen, although the cursor has gone back to one of its events. */
+  readonly isRevealed?: true
   /** Whether a sandbox of operations shows its numbered account. account-links.ts decides for a link that does not say. */
   readonly showsAccount?: boolean
   /** The fault that “Watch it” has added to the run of a “What if?” map, as `--at` takes it. */

@@ -264,6 +264,7 @@ export interface Opening
   readonly main?: LinkState['main']
   readonly changes?: LinkState['changes']
   readonly experiment?: LinkState['experiment']
+  readonly isRevealed?: LinkState['isRevealed']
   readonly showsAccount?: boolean
   readonly watch?: LinkState['watch']
   /** The “What if?” map of the run is open. */

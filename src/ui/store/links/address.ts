@@ -240,7 +240,10 @@ export class Address {
       pinned: pinnedBy(opening, named),
       code: opening.code ?? false,
     })
-    updateExperiment(this.store, { step: (opening.experiment ?? 1) - 1 })
+    updateExperiment(this.store, {
+      step: (opening.experiment ?? 1) - 1,
+      isRevealed: opening.isRevealed ?? false,
+    })
     if (opening.tab) state.setTab(opening.tab)
     // `sameRun` has found that the link's second run is at hand.
     this.store.setState({

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { testPage } from '../../../testing/page.ts'
-import { experimentStep, isAtResult, passedViolationNs } from '../changes/experiment.ts'
-import { readLink } from './link.ts'
+import { experimentStep, isAtResult, isRevealed, passedViolationNs } from '../changes/experiment.ts'
+import { listHere } from '../pictures/experiment-focus.ts'
+import { showEvent } from '../playback/experiment-playback.ts'
+import { linkOf, readLink } from './link.ts'
 
 test('a released link to a result opens it at its instant, although the picture now goes on', async () => {
   const link =
@@ -24,4 +26,15 @@ test('a released link to an instant after a violation says when the violation wa
   expect(to.time).toBeLessThan(153000000)
   expect(passedViolationNs(state())).toBe(to.time)
   expect(passedViolationNs({ ...state(), cursor: to })).toBeUndefined()
+})
+
+test('a link keeps the result on screen after a click on an earlier event', async () => {
+  const link =
+    '#s=1p.mutual-exclusion@1~algorithm=central~bug=always-grant~entries:3!do=9.2ms:call:P3:request!seed=22!t=22000000!step=problem!mainSeed=1!experiment=3!print=d407.1b17!main=entries:3!with=entries:3.hs875d'
+  const [sender, recipient] = [testPage(), testPage()]
+  await sender.act((s) => s.openRun(readLink(link, libraryDocument).opening))
+  await sender.act((s) => showEvent(sender.store, listHere(s)[0].at))
+  await recipient.act((s) => s.openRun(readLink(linkOf(sender.state()), libraryDocument).opening))
+  for (const { state } of [sender, recipient])
+    expect([isAtResult(state()), isRevealed(state())]).toEqual([false, true])
 })

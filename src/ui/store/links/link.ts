@@ -118,17 +118,17 @@ function linkToInstant(state: ScenarioState): LinkState {
   }
 }
 
-function experimentOf(state: AppState): Pick<LinkState, 'experiment' | 'main'> {
+function experimentOf(state: AppState): Pick<LinkState, 'experiment' | 'isRevealed' | 'main'> {
   const { document, inputs, named } = state
   const experiment = experimentHere(state)
   if (!experiment || !document || !inputs) return {}
-  const { baseline, explanation, step } = experiment
+  const { baseline, explanation, step, isRevealed } = experiment
   if (isOnlyCode(state) && !explanation) return {}
   const { interventions } = baseline
   const isTried = named === null && !isSameRun(document, baseline, { ...inputs, interventions })
   const main = { parameters: changedParameters(document, baseline.parameters), seed: baseline.seed }
   const index = explanation ? experimentIndex(state) : (step ?? 0)
-  return { experiment: index + 1, ...(isTried ? { main } : {}) }
+  return { experiment: index + 1, ...(isRevealed && { isRevealed }), ...(isTried ? { main } : {}) }
 }
 
 /** Left out if the main run has the defaults. */
@@ -328,6 +328,7 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
     main: state.main,
     changes: state.changes,
     experiment: state.experiment,
+    isRevealed: state.isRevealed,
     showsAccount: opensAccount(state),
     watch: state.watch,
     entersSandbox: state.entersSandbox,

@@ -71,9 +71,14 @@ export function modeAfter(
 
 /** A link that names no step of an experiment shows one if its run is not that of its step. */
 function linkedExperiment(state: AppState, opening: Opening): Experiment | null {
-  const { document, inputs, main, experiment: number, step: page } = opening
+  const { document, inputs, main, experiment: number, step: page, isRevealed = false } = opening
   const found = experimentFor(state, inputs)
-  const linked = { page, step: number === undefined ? null : number - 1, isLinked: !opening.isEdit }
+  const linked = {
+    page,
+    step: number === undefined ? null : number - 1,
+    isLinked: !opening.isEdit,
+    isRevealed,
+  }
   if (number === undefined) return found && { ...found, ...linked }
   if (hasTyped(state)) return { ...sessionExperiment(inputs), ...linked }
   const parameters = withoutKeys(inputs.parameters, ['byHand'])
