@@ -29,7 +29,7 @@ export interface LinkState {
   readonly page?: LessonPage
   /** The cursor is at no page's resting place, although a release up to 1.3.0 may have had one there. */
   readonly isExact?: true
-  /** The scenario opens in a new Sandbox. */
+  /** The scenario opens in its Sandbox, with any work that this tab has done there. */
   readonly entersSandbox?: boolean
   readonly cursor: Cursor
   /** The id of the story step, where several share the cursor's instant. */

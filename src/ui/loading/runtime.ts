@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { listenToKeys, press } from '../keyboard/keyboard.ts'
 import type { Store } from '../store/app-state.ts'
 import { Address } from '../store/links/address.ts'
+import { keepSandboxes } from '../store/links/kept-sandboxes.ts'
 import { startPlayback } from '../store/playback/playback.ts'
 import { Runs } from '../store/runs/runs.ts'
 import { addActions } from '../store/store.ts'
@@ -22,6 +23,7 @@ export function start(store: StoreApi<Store>, pressed: readonly KeyboardEvent[])
   addActions(store, findScenario, runs)
   startPlayback(store)
   recordProgress(store)
+  addEventListener('pagehide', keepSandboxes(store))
   for (const event of pressed) press(store, event)
   new Address(store, findScenario).start()
   listenToKeys(store)

@@ -41,6 +41,26 @@ export function takeUnwritten(entry: number | undefined): string | null {
   }
 }
 
+const SANDBOX = 'one-machine.sandbox'
+
+/** Keeps the link of a scenario's Sandbox for this tab. Null removes it. */
+export function rememberSandbox(scenario: string, link: string | null): void {
+  try {
+    if (link === null) sessionStorage.removeItem(`${SANDBOX}.${scenario}`)
+    else sessionStorage.setItem(`${SANDBOX}.${scenario}`, link)
+  } catch {
+    // The Sandbox then lasts until the page is reloaded.
+  }
+}
+
+export function recallSandbox(scenario: string): string | null {
+  try {
+    return sessionStorage.getItem(`${SANDBOX}.${scenario}`)
+  } catch {
+    return null
+  }
+}
+
 /** The browser's zoom, with the pixel ratio and the window's width at which it was noted. */
 export interface Zoomed {
   readonly zoom: number

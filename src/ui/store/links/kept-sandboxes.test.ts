@@ -1,0 +1,102 @@
+// A Sandbox survives a reload and a visit to another lesson.
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { libraryDocument } from '../../../registry/catalogue.ts'
+import { signed } from '../../../share/signed.ts'
+import { testPage } from '../../../testing/page.ts'
+import { press } from '../../sandbox/pressing.ts'
+import { startAgain } from '../modes/places.ts'
+import { keepSandboxes } from './kept-sandboxes.ts'
+import { linkOf, readLink } from './link.ts'
+
+const stored = new Map<string, string>()
+
+beforeEach(() => {
+  stored.clear()
+  vi.stubGlobal('sessionStorage', {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, value: string) => stored.set(key, value),
+    removeItem: (key: string) => stored.delete(key),
+  })
+})
+afterEach(() => vi.unstubAllGlobals())
+
+async function loaded(id: string, embed = false) {
+  const page = testPage()
+  page.store.setState({ embed })
+  const unload = keepSandboxes(page.store)
+  await page.open(libraryDocument(id))
+  const visit = (place) => page.act((s) => s.visit(place))
+  return { ...page, unload, visit, link: () => linkOf(page.state()) }
+}
+
+async function prepared(id: string, embed = false) {
+  const page = await loaded(id, embed)
+  await page.visit('sandbox')
+  await page.act((s) => (s.mode.kind === 'shell' ? s.typeLine('W1', 'ls') : press(page.store, 0)))
+  return { ...page, work: page.link() }
+}
+
+test.each(['paxos', 'whole-system'])(
+  'the Sandbox of %s survives a reload in the Lesson',
+  async (id) => {
+    const page = await prepared(id)
+    await page.visit('lesson')
+    const reloaded = await loaded(id)
+    expect(reloaded.link()).toBe(page.link())
+    await reloaded.visit('sandbox')
+    expect(reloaded.link()).toBe(page.work)
+    await reloaded.visit('lesson')
+    expect(reloaded.link()).toBe(page.link())
+  },
+)
+
+test.each(['without storage', 'in a frame'])(
+  '%s, it survives a visit to another lesson',
+  async (where) => {
+    if (where === 'without storage') vi.stubGlobal('sessionStorage', undefined)
+    const page = await prepared('paxos', where === 'in a frame')
+    await page.open(libraryDocument('lost-reply'), { entersSandbox: true })
+    expect(page.state().inputs.interventions).toEqual([])
+    await page.open(libraryDocument('paxos'), { entersSandbox: true })
+    expect([page.link(), stored.size]).toEqual([page.work, 0])
+  },
+)
+
+test('it survives a challenge, and a user’s scenario with the same id has its own', async () => {
+  const page = await prepared('two-phase-commit')
+  const { document } = page.state()
+  await page.open(document, { challenge: document.challenges[0].id })
+  await page.open({ ...document, title: 'Mine' }, { authored: true, entersSandbox: true })
+  expect(page.state().inputs.interventions).toEqual([])
+  await page.open(document, { entersSandbox: true })
+  expect(page.link()).toBe(page.work)
+})
+
+test('a link to a Sandbox opens its own session', async () => {
+  const page = await prepared('paxos')
+  await page.open(libraryDocument('lost-reply'))
+  const link = signed('p.paxos@1~byHand=on!do=1ms:crash:A1!horizon=1000000!t=1000000')
+  const { opening } = await readLink(link, libraryDocument)
+  await page.act((s) => s.openRun(opening))
+  for (const place of ['lesson', 'sandbox']) await page.visit(place)
+  expect(page.state().inputs.interventions).toEqual(opening.inputs.interventions)
+})
+
+test('Start again removes what was stored', async () => {
+  const page = await prepared('paxos')
+  page.unload()
+  expect(stored.size).toBe(1)
+  await page.act(() => startAgain(page.store))
+  page.unload()
+  expect(stored.size).toBe(0)
+})
+
+test('a damaged entry gives a new Sandbox', async () => {
+  stored.set('one-machine.sandbox.paxos', '#s=1p.paxos@1~byHand=on!do=')
+  const page = await loaded('paxos')
+  await page.visit('sandbox')
+  expect(page.state()).toMatchObject({
+    mode: { kind: 'operations' },
+    inputs: { interventions: [] },
+  })
+})

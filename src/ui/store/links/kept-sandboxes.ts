@@ -1,0 +1,102 @@
+/**
+ * Keeps each scenario's Sandbox as a link, so that it survives a reload and a visit to another lesson. It comes back as a
+ * bookmark, and so it never changes what a link shows.
+ */
+
+import type { StoreApi } from 'zustand/vanilla'
+import { BEGIN } from '../../../analysis/steps.ts'
+import { defaultInputs } from '../../../document/default-inputs.ts'
+import { checksum } from '../../../share/encoding.ts'
+import type { RunInputs } from '../../../trace/run-inputs.ts'
+import type { AppState, Store } from '../app-state.ts'
+import { NEW_SCENARIO } from '../initial-state.ts'
+import { recallSandbox, rememberSandbox } from '../memory.ts'
+import { type Bookmark, bookmarkOf, lastBookmark } from '../modes/bookmark.ts'
+import { placeOf } from '../modes/mode.ts'
+import { isEmptySandbox } from '../modes/operations.ts'
+import { placesHere } from '../modes/places.ts'
+import { linkedMode } from '../modes/recognise.ts'
+import { linkOf, readLink } from './link.ts'
+import { openedRun } from './opening.ts'
+
+/** Null where there is no Sandbox. A user's own scenario may have the id of another, so its content names it too. */
+function nameOf(state: AppState): string | null {
+  const { document, authored } = state
+  if (!document || !placesHere(state).includes('sandbox')) return null
+  const { id, title, protocol, hosts, processes } = document
+  return authored
+    ? `${id}.${checksum(JSON.stringify([title, protocol ?? [hosts, processes]]))}`
+    : id
+}
+
+const isSandbox = (state: Pick<AppState, 'mode'>): boolean => placeOf(state) === 'sandbox'
+
+const sandboxOf = (state: AppState): Bookmark | undefined =>
+  isSandbox(state) ? bookmarkOf(state) : lastBookmark(state, isSandbox)
+
+/** The link is read only when its scenario is open, so it need not carry that. */
+const WITHOUT_SCENARIO = { authored: false, base: null, annotation: null, lecture: null } as const
+
+/** Null if the Sandbox holds no work. */
+function linkToSandbox(state: AppState, sandbox: Bookmark): string | null {
+  const shown = { ...state, ...NEW_SCENARIO, ...sandbox, ...WITHOUT_SCENARIO }
+  return isEmptySandbox(shown) && Object.keys(shown.changes).length === 0 ? null : linkOf(shown)
+}
+
+/** Undefined if the link is damaged, or no longer fits the scenario. */
+function bookmarkFrom(state: AppState, link: string): Bookmark | undefined {
+  const read = readLink(link, () => state.document ?? undefined, 'ourselves')
+  if (read instanceof Promise || !read.ok) return undefined
+  const { opening } = read
+  const { document, inputs, main, cursor = BEGIN, changes = {}, tab = 'diagram' } = opening
+  const shown = {
+    ...state,
+    ...NEW_SCENARIO,
+    ...opening.viewpoint,
+    ...{ inputs, cursor, changes, tab },
+    named: openedRun(opening),
+    main: main ? { ...defaultInputs(document), ...main } : null,
+  }
+  const mode = linkedMode(shown, opening)
+  return isSandbox({ mode }) ? bookmarkOf({ ...shown, mode }) : undefined
+}
+
+/** When one of these changes, a scenario has been opened without its bookmarks. */
+const SCENARIO = ['document', 'annotation', 'challenge', 'lecture'] as const
+
+/** Returns a function that saves the Sandbox at the instant on screen, for a page that is about to be unloaded. */
+export function keepSandboxes(store: StoreApi<Store>): () => void {
+  /** These serve where storage is forbidden, and in a frame, which would share it with the other frames of its deck. */
+  const links = new Map<string, string | null>()
+  /** A Sandbox whose run fails could never be entered again. */
+  const failed = new WeakSet<RunInputs>()
+
+  function save(state: AppState): void {
+    const [name, sandbox] = [nameOf(state), sandboxOf(state)]
+    if (name === null || (sandbox?.inputs && failed.has(sandbox.inputs))) return
+    const link = sandbox ? linkToSandbox(state, sandbox) : null
+    links.set(name, link)
+    if (!state.embed) rememberSandbox(name, link)
+  }
+
+  function restore(state: AppState): void {
+    const name = nameOf(state)
+    if (name === null || sandboxOf(state)) return
+    const link = links.has(name) || state.embed ? links.get(name) : recallSandbox(name)
+    const bookmark = link && bookmarkFrom(state, link)
+    if (bookmark) store.setState({ bookmarks: [bookmark, ...state.bookmarks] })
+  }
+
+  let latest = store.getState()
+  store.subscribe(() => {
+    const [before, state] = [latest, store.getState()]
+    latest = state
+    if (state.refused !== null && state.inputs) failed.add(state.inputs)
+    if (SCENARIO.some((key) => state[key] !== before[key])) {
+      save(before)
+      restore(state)
+    } else if (isSandbox(before) && (!isSandbox(state) || state.screen !== before.screen))
+      save(state)
+  })
+  return () => save(store.getState())
+}
