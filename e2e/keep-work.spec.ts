@@ -80,6 +80,24 @@ for (const [mode, back, forward] of [
     }
   })
 
+test('a Sandbox survives a reload in the Lesson, and its account a reload of its own', async ({
+  app,
+  page,
+}) => {
+  await stage(app, 'lamport-clocks', [[1, 'P1', 'send P2']])
+  await app.place('Lesson').click()
+  await expect(page).not.toHaveURL(/call:P1/)
+  await page.reload()
+  await app.settled()
+  await app.place('Sandbox').click()
+  await app.settled()
+  await button(app, 'Explain').click()
+  await expect(page).toHaveURL(/call:P1:send.*account=shown/)
+  await page.reload()
+  await button(app, 'Back to the Sandbox').click()
+  await expect(app.story.getByRole('table', { name: 'Your operations' })).toContainText('P2')
+})
+
 test('leaving an experiment can be undone, also after the story has gone on', async ({
   app,
   page,

@@ -3,15 +3,21 @@ import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { ExperimentAccount, PageButtons } from '../experiment/experiment-pane.tsx'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { closeAccount, openAccount } from '../store/modes/account.ts'
 import { experimentHere } from '../store/modes/mode.ts'
 import { isEmptySandbox } from '../store/modes/operations.ts'
+import { shownState } from '../store/runs/held.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
+
+const hasNoOperation = (state: AppState): boolean =>
+  isEmptySandbox(state) || !lessonModelOf(state.run)?.work().operations.length
 
 export function ExplainButton(): ReactElement {
   const store = useAppStore()
-  const isEmpty = useApp(isEmptySandbox)
+  const isEmpty = useApp((s) => hasNoOperation(shownState(s)))
   const explain = movingFocus(() => whenReady(store, () => openAccount(store)))
   return (
     <Button look="line" aria-disabled={isEmpty} onClick={isEmpty ? undefined : explain}>

@@ -36,7 +36,7 @@ async function prepared(id: string, embed = false) {
   return { ...page, work: page.link() }
 }
 
-test.each(['paxos', 'whole-system'])(
+test.each(['two-phase-commit', 'whole-system'])(
   'the Sandbox of %s survives a reload in the Lesson',
   async (id) => {
     const page = await prepared(id)
@@ -54,10 +54,10 @@ test.each(['without storage', 'in a frame'])(
   '%s, it survives a visit to another lesson',
   async (where) => {
     if (where === 'without storage') vi.stubGlobal('sessionStorage', undefined)
-    const page = await prepared('paxos', where === 'in a frame')
+    const page = await prepared('two-phase-commit', where === 'in a frame')
     await page.open(libraryDocument('lost-reply'), { entersSandbox: true })
     expect(page.state().inputs.interventions).toEqual([])
-    await page.open(libraryDocument('paxos'), { entersSandbox: true })
+    await page.open(libraryDocument('two-phase-commit'), { entersSandbox: true })
     expect([page.link(), stored.size]).toEqual([page.work, 0])
   },
 )
@@ -73,9 +73,9 @@ test('it survives a challenge, and a user’s scenario with the same id has its 
 })
 
 test('a link to a Sandbox opens its own session', async () => {
-  const page = await prepared('paxos')
+  const page = await prepared('two-phase-commit')
   await page.open(libraryDocument('lost-reply'))
-  const link = signed('p.paxos@1~byHand=on!do=1ms:crash:A1!horizon=1000000!t=1000000')
+  const link = signed('p.two-phase-commit@3~byHand=on!do=1ms:crash:P1!horizon=1000000!t=1000000')
   const { opening } = await readLink(link, libraryDocument)
   await page.act((s) => s.openRun(opening))
   for (const place of ['lesson', 'sandbox']) await page.visit(place)
@@ -83,7 +83,7 @@ test('a link to a Sandbox opens its own session', async () => {
 })
 
 test('Start again removes what was stored', async () => {
-  const page = await prepared('paxos')
+  const page = await prepared('two-phase-commit')
   page.unload()
   expect(stored.size).toBe(1)
   await page.act(() => startAgain(page.store))
@@ -92,8 +92,8 @@ test('Start again removes what was stored', async () => {
 })
 
 test('a damaged entry gives a new Sandbox', async () => {
-  stored.set('one-machine.sandbox.paxos', '#s=1p.paxos@1~byHand=on!do=')
-  const page = await loaded('paxos')
+  stored.set('one-machine.sandbox.two-phase-commit', '#s=1p.two-phase-commit@3~byHand=on!do=')
+  const page = await loaded('two-phase-commit')
   await page.visit('sandbox')
   expect(page.state()).toMatchObject({
     mode: { kind: 'operations' },

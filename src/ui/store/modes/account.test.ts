@@ -19,15 +19,15 @@ async function linked(link: string) {
   return page
 }
 
-async function withTwoProposals() {
+async function withTwoTransactions() {
   const page = testPage()
-  await page.open(libraryDocument('paxos'), { entersSandbox: true })
-  for (const button of [0, 1]) await page.act(() => press(page.store, button))
+  await page.open(libraryDocument('two-phase-commit'), { entersSandbox: true })
+  for (const button of [0, 0]) await page.act(() => press(page.store, button))
   return page
 }
 
 test('Explain shows the reasons, its link shows the same page, and the Sandbox is found as it was left', async () => {
-  const { store, state, act } = await withTwoProposals()
+  const { store, state, act } = await withTwoTransactions()
   const sandbox = linkOf(state())
   await act(() => openAccount(store))
   expect(isAtResult(state())).toBe(true)
@@ -35,7 +35,7 @@ test('Explain shows the reasons, its link shows the same page, and the Sandbox i
     listHere(state())
       .map(({ sentence }) => sentence)
       .join(),
-  ).toContain('adopts X')
+  ).toContain('votes YES')
   await act((s) => s.storyStep(-1))
   const recipient = await linked(linkOf(state()))
   expect(experimentStep(recipient.state())).toEqual(experimentStep(state()))
@@ -44,11 +44,11 @@ test('Explain shows the reasons, its link shows the same page, and the Sandbox i
 })
 
 test('in Present the account begins on its first page, and a fault there returns to the Sandbox', async () => {
-  const { store, state, act } = await withTwoProposals()
+  const { store, state, act } = await withTwoTransactions()
   await act((s) => s.present(true))
   await act(() => openAccount(store))
   expect([state().mode.kind, experimentIndex(state())]).toEqual(['account', 0])
-  await act((s) => s.intervene({ time: s.cursor.time, action: 'crash', target: 'A1' }))
+  await act((s) => s.intervene({ time: s.cursor.time, action: 'crash', target: 'P1' }))
   expect([state().mode.kind, state().inputs.interventions.length]).toEqual(['operations', 3])
 })
 
