@@ -35,7 +35,7 @@ test('Explain shows the reasons, its link shows the same page, and the Sandbox i
     listHere(state())
       .map(({ sentence }) => sentence)
       .join(),
-  ).toContain('votes YES')
+  ).toContain('C **commits T2**, because every participant has voted YES.')
   await act((s) => s.storyStep(-1))
   const recipient = await linked(linkOf(state()))
   expect(experimentStep(recipient.state())).toEqual(experimentStep(state()))
