@@ -33,6 +33,7 @@ async function prepared(id: string, embed = false) {
   const page = await loaded(id, embed)
   await page.visit('sandbox')
   await page.act((s) => (s.mode.kind === 'shell' ? s.typeLine('W1', 'ls') : press(page.store, 0)))
+  await page.act((s) => s.setTab('timeline'))
   return { ...page, work: page.link() }
 }
 

@@ -38,8 +38,8 @@ const sandboxOf = (state: AppState): Bookmark | undefined =>
 const WITHOUT_SCENARIO = { authored: false, base: null, annotation: null, lecture: null } as const
 
 /** Null if the Sandbox holds no work. */
-function linkToSandbox(state: AppState, sandbox: Bookmark): string | null {
-  const shown = { ...state, ...NEW_SCENARIO, ...sandbox, ...WITHOUT_SCENARIO }
+function linkToSandbox(state: AppState, bookmark: Bookmark): string | null {
+  const shown = { ...state, ...NEW_SCENARIO, ...bookmark, ...bookmark.sandbox, ...WITHOUT_SCENARIO }
   return isEmptySandbox(shown) && Object.keys(shown.changes).length === 0 ? null : linkOf(shown)
 }
 
