@@ -14,6 +14,8 @@ export const PICTURE_SIZE = { width: 840, height: 600 }
 function inLightTheme<T>(read: (themed: HTMLElement) => T): T {
   const themed = document.body.appendChild(document.createElement('div'))
   themed.dataset.theme = 'light'
+  // A contrast theme of the system would replace the colours that are read here.
+  themed.style.forcedColorAdjust = 'none'
   try {
     return read(themed)
   } finally {
