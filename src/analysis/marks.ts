@@ -1,4 +1,6 @@
 /** Sentences mark bold text with two asterisks. A user's text may hold such asterisks too, and must stay as typed. */
+import { boldParts } from '../trace/marked-text.ts'
+
 const JOINER = '\u2060'
 
 /** Parts the asterisks with an invisible character, so that they are no mark. */
@@ -6,4 +8,4 @@ export const literal = (text: string): string => text.replace(/\*(?=\*|$)/g, `*$
 
 /** The sentence as plain text. */
 export const withoutMarks = (sentence: string): string =>
-  sentence.replaceAll('**', '').replaceAll(`*${JOINER}`, '*')
+  boldParts(sentence).join('').replaceAll(`*${JOINER}`, '*')

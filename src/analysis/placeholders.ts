@@ -1,4 +1,5 @@
 /** Fills the placeholders in a story's text with the values of this run. */
+import { paragraphsOf } from '../trace/marked-text.ts'
 import { placeholderParts } from '../trace/placeholder.ts'
 import type { NamedMetric } from './metrics-view.ts'
 import { brief, unitOf, valueWords } from './numbers.ts'
@@ -31,6 +32,12 @@ export function filled(text: string, figures: Figures): string {
     .filter((sentence) => sentence !== null)
     .join(' ')
 }
+
+/** Fills a text of several paragraphs, which are then separated by blank lines. */
+export const filledText = (text: string | undefined, figures: Figures): string =>
+  paragraphsOf(text ?? '')
+    .flatMap((paragraph) => filled(paragraph, figures) || [])
+    .join('\n\n')
 
 function filledSentence(sentence: string, figures: Figures): string | null {
   const words = placeholderParts(sentence).map((part) => {

@@ -1,4 +1,5 @@
 /** Finds a caption's tied sentences and keywords in its text. See "Ties" in docs/pictures.md. */
+import { boldParts } from '../trace/marked-text.ts'
 import type { StoryStep } from './document.ts'
 
 export type Voice = Pick<StoryStep, 'ties' | 'keywords'>
@@ -8,13 +9,16 @@ const unmarked = (text: string): string => text.replaceAll('**', '')
 
 /** Each sentence with the white space after it, so that together they are the text. Bold text is never divided. */
 export function sentencesIn(text: string): string[] {
+  const isBold = boldParts(text).flatMap((part, i) =>
+    Array.from({ length: part.length + (i % 2) * '****'.length }, (_, at) => i % 2 === 1 && at > 0),
+  )
   const starts = [
     ...text.matchAll(
       /[.?!](?:[*)”’"'“‘«»‹›]|\s»(?=\s))*\s+(?=\S)|[。？！][」』）”’]*\s*(?=[^\s」』）”’])|\n\s*\n\s*(?=\S)/g,
     ),
   ]
     .map((gap) => gap.index + gap[0].length)
-    .filter((start) => text.slice(0, start).split('**').length % 2 === 1)
+    .filter((start) => !isBold[start])
   return [0, ...starts].map((start, i) => text.slice(start, starts[i]))
 }
 
@@ -34,7 +38,7 @@ export function passagesOf(text: string, ties: readonly Pick<Tie, 'sentence'>[])
 
 /** Where a keyword occurs as whole words, counted in the text without its bold marks. */
 export function keywordOffsets(text: string, keyword: string): number[] {
-  const plain = unmarked(text)
+  const plain = boldParts(text).join('')
   const isInWord = (at: number): boolean => /\w/.test(plain[at] ?? '')
   const offsets: number[] = []
   for (let at = plain.indexOf(keyword); at >= 0; at = plain.indexOf(keyword, at + keyword.length))

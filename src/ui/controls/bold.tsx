@@ -1,13 +1,14 @@
 import { Fragment, type ReactElement } from 'react'
 import { withoutMarks } from '../../analysis/marks.ts'
 import { figuresIn } from '../../analysis/numbers.ts'
+import { boldParts } from '../../trace/marked-text.ts'
 import { splitAtValues } from '../../trace/text-direction.ts'
 
 /** Text in which **bold** is the only mark; it never becomes HTML. */
 export function Bold({ text }: { readonly text: string }): ReactElement {
   return (
     <>
-      {text.split('**').map((part, i) => {
+      {boldParts(text).map((part, i) => {
         const Weight = i % 2 === 1 ? 'b' : Fragment
         // biome-ignore lint/suspicious/noArrayIndexKey: the parts of one text never change places
         return <Weight key={i}>{directed(part)}</Weight>

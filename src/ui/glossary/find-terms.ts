@@ -1,5 +1,7 @@
 /** Finds glossary terms in story text. */
+
 import type { GlossaryEntry } from '../../document/library-entry.ts'
+import { boldParts } from '../../trace/marked-text.ts'
 
 export interface Piece {
   readonly text: string
@@ -35,7 +37,7 @@ export function termFinder(
   const pattern = new RegExp(`\\b(${names.join('|')})(?:e?s)?\\b`, 'gi')
   return (text) => {
     const pieces: Piece[] = []
-    for (const [i, part] of text.split('**').entries()) {
+    for (const [i, part] of boldParts(text).entries()) {
       const bold = i % 2 === 1
       let end = 0
       for (const match of part.matchAll(pattern)) {

@@ -7,6 +7,7 @@ import { useShallow } from 'zustand/react/shallow'
 import { NoticeBar, notifiesPresenter } from '../chrome/notice.tsx'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
+import { Paragraphs } from '../controls/paragraphs.tsx'
 import { listenToWindow } from '../keyboard/keyboard.ts'
 import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -93,14 +94,6 @@ function Columns({ cues }: { readonly cues: Cues }): ReactElement {
       </div>
     </div>
   )
-}
-
-function Paragraphs({ text }: { readonly text: string }): ReactElement[] {
-  return [...new Set(text.split('\n\n'))].filter(Boolean).map((paragraph) => (
-    <p key={paragraph}>
-      <Bold text={paragraph} />
-    </p>
-  ))
 }
 
 function Position(): ReactElement {

@@ -1,11 +1,12 @@
 /** Makes a lesson's “What if?” maps away from the screen, for an export. `mapPages` draws them. */
 
-import { filled } from '../../analysis/placeholders.ts'
+import { filledText } from '../../analysis/placeholders.ts'
 import { inputsOfRound, roundsInOrder } from '../../document/case-rounds.ts'
 import { type CaseRound, FAULT_KINDS, type FaultKind } from '../../document/case-schema.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { runOfStep } from '../../document/pictures.ts'
 import { type FaultPoint, stretchOf } from '../../experiment/fault-points.ts'
+import { paragraphsOf } from '../../trace/marked-text.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { linesOf, type MapLine, type MapProgress } from '../../what-if/results/window-list.ts'
 import {
@@ -89,10 +90,7 @@ function casesOf(document: ScenarioDocument, run: RunView, lines: readonly MapLi
   const values = figuresOfRun({ document, run, prepared: new Map() })
   return lines.map((line) => ({
     line,
-    paragraphs: textOf(line.windows[0] as MapWindow)
-      .split(/\n\s*\n/)
-      .filter(Boolean)
-      .map((paragraph) => filled(paragraph, values)),
+    paragraphs: paragraphsOf(filledText(textOf(line.windows[0] as MapWindow), values)),
   }))
 }
 

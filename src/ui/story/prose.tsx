@@ -1,8 +1,9 @@
 /** Story text, with this run's values and links to the glossary. */
 
 import type { ReactElement } from 'react'
-import { type Figures, filled } from '../../analysis/placeholders.ts'
+import { type Figures, filledText } from '../../analysis/placeholders.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import { paragraphsOf } from '../../trace/marked-text.ts'
 import { directionOf } from '../../trace/text-direction.ts'
 import { GlossaryText } from '../glossary/glossary-text.tsx'
 import type { Inks } from '../glossary/keyword-pieces.ts'
@@ -36,13 +37,14 @@ export function Prose({ text, inks, tie }: Props): ReactElement | null {
   const prepared = useApp((s) => s.prepared)
   if (!document) return null
   const values = figuresOfRun({ document, run, prepared })
-  const paragraphs = text.split(/\n\s*\n/).map((paragraph) => filled(paragraph, values))
+  const paragraphs = paragraphsOf(filledText(text, values))
   return (
     <>
-      {[...new Set(paragraphs)].filter(Boolean).map((paragraph, i) => (
+      {paragraphs.map((paragraph, i) => (
         <p
           className="told"
-          key={paragraph}
+          // biome-ignore lint/suspicious/noArrayIndexKey: a text may repeat a paragraph
+          key={`${i} ${paragraph}`}
           dir={directionOf(paragraph)}
           data-tie={tie === 'current' && i > 0 ? undefined : tie}
         >
