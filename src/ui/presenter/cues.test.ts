@@ -6,9 +6,9 @@ import { testPage } from '../../testing/page.ts'
 import { onlyInFull } from '../../testing/sweep-size.ts'
 import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
+import { figuresOfRun } from '../store/story/page-text.ts'
 import { questionHere, runAnswer } from '../store/story/questions.ts'
 import { pageHere, storyOf } from '../store/story/steps.ts'
-import { figuresOfRun } from '../story/prose.tsx'
 import { cuesOf } from './cues.ts'
 
 // In commit-bill, an answer plays past the instant of the next step.

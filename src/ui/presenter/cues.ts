@@ -1,7 +1,6 @@
 /** What the presenter's window says about the page on screen. The class sees none of it. */
 
-import { valueWords } from '../../analysis/numbers.ts'
-import { type Figures, filled } from '../../analysis/placeholders.ts'
+import { type Figures, filledText } from '../../analysis/placeholders.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
 import { runOfStep, TAKEAWAY } from '../../document/pictures.ts'
 import { numbered } from '../../what-if/results/window-list.ts'
@@ -19,10 +18,17 @@ import {
   type Place,
   placeOf,
 } from '../store/modes/mode.ts'
-import { missingAnswerReason, questionHere, runAnswer } from '../store/story/questions.ts'
+import {
+  allFeedback,
+  figuresOfRun,
+  joined,
+  pageText,
+  takeawayTitle,
+  writtenCaption,
+} from '../store/story/page-text.ts'
+import { missingAnswerReason, questionHere } from '../store/story/questions.ts'
 import { preparedRun } from '../store/story/step-runs.ts'
 import { adjacentStep, pageHere, storyOf } from '../store/story/steps.ts'
-import { figuresOfRun } from '../story/prose.tsx'
 import { textOf } from '../what-if/case-words.ts'
 
 /** Each field is text, so that the window is redrawn only when its words change. A part that is empty is not shown. */
@@ -62,12 +68,6 @@ const ELSEWHERE: Readonly<Record<Place, string>> = {
 
 type OpenLesson = AppState & { readonly document: ScenarioDocument }
 
-const fill = (text = '', figures: Figures): string =>
-  text
-    .split(/\n\s*\n/)
-    .map((paragraph) => filled(paragraph, figures))
-    .join('\n\n')
-
 /** A step's numbers come from its own run, which may not be the one on screen. */
 function figuresOfStep(state: OpenLesson, step: StoryStep): Figures {
   const named = runOfStep(state.document, step)
@@ -75,37 +75,18 @@ function figuresOfStep(state: OpenLesson, step: StoryStep): Figures {
   return figuresOfRun({ ...state, run: named === null ? null : preparedRun(state, named) })
 }
 
-/** An explanation quotes the run that answers its question. */
-function figuresOfAnswer(state: OpenLesson, question: Prediction | null): Figures {
-  const figures = figuresOfRun(state)
-  const metrics = state.backgroundResults[question?.id ?? '']
-  return metrics && metrics !== 'broken-off'
-    ? { ...figures, metrics, turned: { ...figures.turned, ...question?.overrides } }
-    : figures
-}
-
-function answerCues(state: OpenLesson, question: Prediction): Partial<Cues> {
-  const found = runAnswer(state, question)
-  if (!found) return { question: question.question, answer: missingAnswerReason(state, question) }
-  const right = question.choices[found.choice ?? -1]
+function answerCues(state: AppState): Partial<Cues> {
+  const [asked, { question }] = [questionHere(state), pageText(state)]
+  if (!asked || !question) return {}
+  if (!question.answer)
+    return { question: question.text, answer: missingAnswerReason(state, asked) }
   return {
-    question: question.question,
-    answer: right
-      ? `${(found.choice ?? 0) + 1}. ${right.text}`
-      : `None of the choices. The result is ${valueWords(found.value, question.unit ?? '')}.`,
-    reason: fill(question.because, figuresOfAnswer(state, question)),
-    feedback: question.choices
-      .flatMap((choice, i) =>
-        choice !== right && choice.feedback
-          ? `**Why not ${i + 1}** (${choice.text})? ${choice.feedback}`
-          : [],
-      )
-      .join('\n\n'),
+    question: question.text,
+    answer: question.answer,
+    reason: joined(question.reasonNotice, question.reason),
+    feedback: allFeedback(question),
   }
 }
-
-const takeawayTitle = ({ takeaway }: ScenarioDocument): string =>
-  takeaway ? (takeaway.title ?? 'Takeaway') : 'Results'
 
 function nextLessonCues({ lecture, successor }: AppState): Partial<Cues> {
   const lesson = lecture?.lessons[lecture.index + 1] ?? gallery.find(({ id }) => id === successor)
@@ -123,7 +104,10 @@ function nextCues(state: OpenLesson, question: Prediction | null): Partial<Cues>
   const asked = { ...state, ...questionBookmark(state) }
   const step = storyOf(state)[adjacentStep(asked, 1) ?? -1]
   if (step)
-    return { nextTitle: step.title, nextCaption: fill(step.text, figuresOfStep(state, step)) }
+    return {
+      nextTitle: step.title,
+      nextCaption: filledText(writtenCaption(step), figuresOfStep(state, step)),
+    }
   return { nextTitle: takeawayTitle(state.document) }
 }
 
@@ -159,16 +143,16 @@ function experimentCues(state: OpenLesson): Partial<Cues> {
   const [step, next] = explanationHere(state)?.steps.slice(experimentIndex(state)) ?? []
   const figures = figuresOfRun(state)
   return {
-    caption: step ? `**${step.title}**\n\n${fill(step.text, figures)}` : '',
+    caption: step ? `**${step.title}**\n\n${filledText(step.text, figures)}` : '',
     nextTitle: next?.title ?? '',
-    nextCaption: fill(next?.text, figures),
+    nextCaption: filledText(next?.text, figures),
   }
 }
 
 function mapCues(state: OpenLesson): Partial<Cues> {
   const choice = mapChoice(state)
   const next = mapLines(state)[choice?.line.number ?? 0]
-  const text = choice && fill(textOf(choice.window), figuresOfRun(state))
+  const text = choice && filledText(textOf(choice.window), figuresOfRun(state))
   return {
     caption: choice
       ? `**${numbered(choice.line, choice.line.heading)}**\n\n${text}\n\nEnter plays this case.`
@@ -201,22 +185,14 @@ export function cuesOf(appState: AppState): Cues {
       returnTitle: returnTitle(state),
       ...detourCues(state),
     }
-  if (isAtTakeaway(state))
-    return {
-      ...NO_CUES,
-      title: takeawayTitle(document),
-      caption: fill(document.takeaway?.text, figuresOfRun(state)),
-      ...nextLessonCues(state),
-    }
-  const step = storyOf(state).find(({ id }) => id === pageHere(state))
-  if (!step) return { ...NO_CUES, title: document.title }
-  const question = questionHere(state)
+  const { title, notices, caption, note } = pageText(appState)
+  if (!title) return { ...NO_CUES, title: document.title }
   return {
     ...NO_CUES,
-    title: step.title,
-    caption: fill(step.text, figuresOfRun(state)),
-    note: fill(step.note, figuresOfAnswer(state, question)),
-    ...(question && answerCues(state, question)),
-    ...nextCues(state, question),
+    title,
+    caption: joined(...notices, caption),
+    note,
+    ...answerCues(appState),
+    ...(isAtTakeaway(state) ? nextLessonCues(state) : nextCues(state, questionHere(state))),
   }
 }

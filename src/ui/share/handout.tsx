@@ -3,18 +3,16 @@
 import type { ReactElement } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { valueWords } from '../../analysis/numbers.ts'
-import { changedParameters } from '../../document/parameters.ts'
-import { isPlain } from '../../document/pictures.ts'
 import { panelText } from '../../registry/handout.ts'
+import { Paragraphs } from '../controls/paragraphs.tsx'
 import { LessonSvg } from '../picture/lesson-svg.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { linkOf } from '../store/links/link.ts'
 import { figuresHere, pictureRuns } from '../store/pictures/step-focus.ts'
 import { loadPlots } from '../store/pictures/sweep-plots.ts'
-import { questionHere, runAnswer } from '../store/story/questions.ts'
+import { allFeedback, joined, pageText } from '../store/story/page-text.ts'
+import { questionHere } from '../store/story/questions.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
-import { stepHere } from '../store/story/steps.ts'
 import { reachOf } from './addresses.ts'
 import { forStudents } from './for-students.ts'
 import { HandoutMap } from './handout-map.tsx'
@@ -23,7 +21,7 @@ import { type HandoutStep, handoutSteps } from './handout-steps.ts'
 import { type At, Text } from './handout-text.tsx'
 import { type LessonMap, lessonMaps } from './lesson-maps.ts'
 import { LARGE_QR_MAX_LENGTH, QR_MAX_LENGTH, QrCode } from './qr-code.tsx'
-import { type WalkedLesson, walkLesson } from './walk-lesson.ts'
+import { lessonOpening, shownValues, type WalkedLesson, walkLesson } from './walk-lesson.ts'
 import './handout.css'
 
 const PICTURE = { width: 840, height: 600 }
@@ -42,15 +40,7 @@ export async function printHandout(
 ): Promise<void> {
   if (!state.document) return
   const inputs = mainInputs(state, state.document)
-  // The story was written for the run without the user's faults.
-  const opening = {
-    document: state.document,
-    authored: state.authored,
-    // Keeps the link of a teacher's lesson short.
-    annotation: state.annotation,
-    base: state.base,
-    inputs: { ...inputs, interventions: [] },
-  }
+  const opening = lessonOpening({ ...state, document: state.document }, inputs)
   const lesson = await walkLesson(opening, parts.answers, signal)
   const shown = [
     lesson.end,
@@ -73,15 +63,8 @@ export async function printHandout(
   print()
 }
 
-function changedKeys(state: AppState): string[] {
-  const { document } = state
-  return document
-    ? Object.keys(changedParameters(document, mainInputs(state, document).parameters))
-    : []
-}
-
-const heading = (number: number, title = 'The end of the run'): string =>
-  title === `Step ${number}` ? title : `${number}. ${title}`
+const heading = (number: number, title: string): string =>
+  title === `Step ${number}` ? title : `${number}. ${title || 'The end of the run'}`
 
 /** The takeaway, the map and most notes discuss the whole lesson, and so would answer its questions. */
 const keepsAnswers = ({ steps }: WalkedLesson, { answers }: HandoutParts): boolean =>
@@ -100,12 +83,12 @@ export function Handout({ lesson, parts, maps, url }: Props): ReactElement {
   const steps = handoutSteps(lesson, parts.answers)
   return (
     <>
-      <Header state={start} url={url} />
+      <Header lesson={lesson} url={url} />
       {parts.notes ? <NotesBefore state={start} isWhole={isWhole} /> : null}
       {steps.map((step) => (
         <Step key={step.number} step={step} hasNotes={parts.notes} />
       ))}
-      {isWhole ? <Takeaway start={start} end={end} /> : null}
+      {isWhole ? <Takeaway state={end} /> : null}
       {isWhole && parts.notes ? <NotesAfter state={start} /> : null}
       {steps.some(({ answer }) => answer) ? (
         <div className="handout-answers">
@@ -124,17 +107,15 @@ export function Handout({ lesson, parts, maps, url }: Props): ReactElement {
   )
 }
 
-function Header({ state: start, url }: At & { readonly url: string }): ReactElement {
-  const { title, asks, switches: parameters = [] } = start.document ?? {}
-  const changed = parameters
-    .filter(({ key }) => changedKeys(start).includes(key))
-    .map(({ key, label }) => `${label}: {switch:${key}}`)
+function Header({ lesson, url }: Pick<Props, 'lesson' | 'url'>): ReactElement {
+  const { start } = lesson
+  const { title, asks } = start.document ?? {}
   return (
     <header data-long={url.length > QR_MAX_LENGTH}>
       <div>
         <h1>{title}</h1>
         {asks === title ? null : <p>{asks}</p>}
-        <Text state={start} lead="Changed parameters" text={changed.join('; ')} />
+        <Text state={start} lead="Changed parameters" text={shownValues(lesson)} />
         <a href={url}>
           {url.length > LARGE_QR_MAX_LENGTH
             ? 'Open this lesson in One Machine (the link is too long to print)'
@@ -164,8 +145,9 @@ function Step({
   return (
     <section data-ends-page={endsPage}>
       <div>
-        <h2>{heading(number, stepHere(state)?.title)}</h2>
-        <Text state={state} text={stepHere(state)?.text} />
+        <h2>{heading(number, pageText(state).title)}</h2>
+        <Notices state={state} />
+        <Paragraphs text={pageText(state).caption} />
         <Question state={state} />
         {answersStep === null ? <Panel state={state} /> : null}
       </div>
@@ -182,27 +164,38 @@ function Step({
   )
 }
 
+function Notices({ state }: At): ReactElement | null {
+  const text = joined(...pageText(state).notices)
+  return text ? (
+    <div className="handout-notices">
+      <Paragraphs text={text} />
+    </div>
+  ) : null
+}
+
 function StepNote({ state }: At): ReactElement | null {
-  const note = stepHere(state)?.note
+  const { note } = pageText(state)
   return note ? (
     <aside>
-      <Text state={state} lead="Note" text={note} />
+      <Paragraphs text={`**Note.** ${note}`} />
     </aside>
   ) : null
 }
 
-function Takeaway({ start, end }: Pick<WalkedLesson, 'start' | 'end'>): ReactElement {
-  const takeaway = start.document?.takeaway
-  return (
+function Takeaway({ state }: At): ReactElement | null {
+  const takeaway = state.document?.takeaway
+  const { title, caption } = pageText(state)
+  return takeaway ? (
     <footer>
       <div>
-        <Text state={end} lead="Takeaway" text={takeaway?.text} />
-        <Text state={start} lead="In use today" text={takeaway?.today} />
-        <Text state={start} lead="Not modelled" text={takeaway?.omits} />
+        <h2>{takeaway.title ? `Takeaway: ${title}` : title}</h2>
+        <Notices state={state} />
+        <Paragraphs text={caption} />
+        <Text state={state} lead="Not modelled" text={takeaway.omits} />
       </div>
-      {takeaway?.picture ? <Picture state={end} /> : null}
+      {takeaway.picture ? <Picture state={state} /> : null}
     </footer>
-  )
+  ) : null
 }
 
 function Panel({ state: { run, cursor } }: At): ReactElement | null {
@@ -216,20 +209,16 @@ function Picture({ state }: At): ReactElement | null {
 }
 
 function Question({ state }: At): ReactElement | null {
-  const question = questionHere(state)
+  const { question } = pageText(state)
   if (!question) return null
   return (
     <>
-      <Text
-        state={state}
-        lead={isPlain(question) ? 'Question' : 'Predict'}
-        text={question.question}
-      />
-      {runAnswer(state, question)?.choice === null ? (
-        <p>Your answer: ____________ {question.unit}</p>
+      <Paragraphs text={`**${question.lead}.** ${question.text}`} />
+      {question.choices.length === 0 ? (
+        <p>Your answer: ____________ {questionHere(state)?.unit}</p>
       ) : (
         <ol>
-          {question.choices.map(({ text }) => (
+          {question.choices.map((text) => (
             <li key={text}>{text}</li>
           ))}
         </ol>
@@ -243,39 +232,18 @@ function Answer({
   number,
   hasNotes,
 }: At & { readonly number: number; readonly hasNotes: boolean }): ReactElement | null {
-  const question = questionHere(state)
-  const answer = question && runAnswer(state, question)
-  if (!question || !answer) return null
-  const { choice, value } = answer
-  const changed =
-    question.because &&
-    !isPlain(question) &&
-    !question.run &&
-    changedKeys(state).some((key) => question.overrides?.[key] === undefined)
+  const { question } = pageText(state)
+  if (!question) return null
   return (
     <section>
       <div>
         <h2>Answer to step {number}</h2>
-        <Text state={state} text={question.question} />
+        <Notices state={state} />
+        <Paragraphs text={question.text} />
         <p>
-          <strong>
-            {choice === null
-              ? valueWords(value, question.unit ?? '')
-              : `${choice + 1}. ${question.choices[choice]?.text}`}
-          </strong>
+          <strong>{question.answer}</strong>
         </p>
-        {changed ? <p>That is the answer with the changed parameters. With the defaults:</p> : null}
-        <Text state={state} text={question.because} />
-        {question.choices.map(({ text, feedback }, i) =>
-          choice === null || i === choice ? null : (
-            <Text
-              key={text}
-              state={state}
-              lead={`Not ${i + 1}`}
-              text={feedback && `“${text}”: ${feedback}`}
-            />
-          ),
-        )}
+        <Paragraphs text={joined(question.reasonNotice, question.reason, allFeedback(question))} />
         <Panel state={state} />
       </div>
       <Picture state={state} />

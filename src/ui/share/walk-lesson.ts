@@ -1,6 +1,13 @@
+/** Turns a lesson's pages in a store of its own, so that an export has the runs and the words of the screen. */
+import { bindDocument } from '../../document/bind.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import { changedParameters } from '../../document/parameters.ts'
+import { isComposed } from '../../document/pictures.ts'
+import type { RunInputs } from '../../trace/run-inputs.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
 import type { AppState, Opening, Store } from '../store/app-state.ts'
 import { explanationHere, isExplaining } from '../store/changes/experiment.ts'
+import { appliedChanges, describeValues, withValues } from '../store/changes/values.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'
 import { secondRunOf } from '../store/pictures/step-focus.ts'
 import { showExperimentStep } from '../store/playback/experiment-playback.ts'
@@ -46,11 +53,37 @@ async function settle(signal: AbortSignal): Promise<AppState> {
     signal,
   )
   finishApproach(store)
-  await until((state) => !isReady(state) || !runToPrepare(state), signal)
+  await until((state) => !isReady(state) || !(runToPrepare(state) || isExplaining(state)), signal)
   const second = secondRunOf(store.getState())
   if (second) await loadLessonModel(second)
   // A move that waited for the model may have changed the run.
   return isReady(store.getState()) ? store.getState() : settle(signal)
+}
+
+/** Opens a lesson at its start with the user's values. Its story was written for runs without the user's faults. */
+export function lessonOpening(
+  source: Pick<Opening, 'document' | 'authored' | 'annotation' | 'base' | 'changes'>,
+  mainInputs: RunInputs,
+): Opening {
+  const { document, authored, annotation = null, base = null, changes = {} } = source
+  const lesson = { document, authored, annotation, base, changes }
+  // While the values are being explained, the main run is the one without them.
+  const varied = withValues(mainInputs, changes)
+  const isValid = bindDocument(document, varied.parameters).ok
+  const main = { ...(isValid ? varied : mainInputs), interventions: [] }
+  return isComposed(document)
+    ? { ...lesson, inputs: defaultInputs(document), main }
+    : { ...lesson, inputs: main }
+}
+
+/** Names those of the user's values that a step shows. */
+export function shownValues({ start: { document }, steps }: WalkedLesson): string {
+  if (!document) return ''
+  const shown = steps.map(({ state }) => ({
+    ...(state.named === null && changedParameters(document, state.inputs?.parameters ?? {})),
+    ...appliedChanges(state),
+  }))
+  return describeValues(document, Object.assign({}, ...shown))
 }
 
 export async function walkLesson(
@@ -85,7 +118,6 @@ export async function visitRun(opening: Opening, signal: AbortSignal): Promise<A
   signal.throwIfAborted()
   store.getState().openRun(opening)
   await settle(signal)
-  await until((state) => !isExplaining(state), signal)
   const explanation = explanationHere(store.getState())
   if (explanation) showExperimentStep(store, explanation.steps.length - 1, 'jump')
   return settle(signal)

@@ -1,4 +1,5 @@
 /** The notes: those of the step on screen, and then those of the whole lesson. */
+
 import type { ReactElement } from 'react'
 import type { StudentQuestion } from '../../document/document.ts'
 import { Bold } from '../controls/bold.tsx'
@@ -7,7 +8,7 @@ import { movingFocus } from '../controls/focus.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { hasStory } from '../store/scenario.ts'
 import { showAnsweringRun, stepWithNote } from '../store/story/notes.ts'
-import { isLessonRun } from '../store/story/pages.ts'
+import { pageText } from '../store/story/page-text.ts'
 import { isAsking } from '../store/story/questions.ts'
 import { ModelNotes, SourceFiles } from './model-notes.tsx'
 import { Prose } from './prose.tsx'
@@ -55,18 +56,16 @@ function Section({
 function StepNote(): ReactElement | null {
   const step = useApp(stepWithNote)
   const isWithheld = useApp(isAsking)
-  const hasOwnValues = useApp(isLessonRun)
+  const title = useApp((s) => pageText(s).title)
+  const note = useApp((s) => pageText(s).note)
   if (!step) return null
   return (
     <section className="step-note" aria-label="The note on this step">
-      <h3>This step: {step.title}</h3>
+      <h3>This step: {title}</h3>
       {isWithheld ? (
         <p className="told">Its note appears with the answer to its question.</p>
       ) : (
-        <Prose text={step.note ?? ''} />
-      )}
-      {isWithheld || hasOwnValues ? null : (
-        <p className="told quiet">This note was written for the lesson’s own parameters.</p>
+        <Prose text={note} />
       )}
     </section>
   )

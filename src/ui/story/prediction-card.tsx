@@ -2,18 +2,16 @@
 
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { valueWords } from '../../analysis/numbers.ts'
-import { filled } from '../../analysis/placeholders.ts'
 import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/predictions.ts'
 import type { Prediction } from '../../document/document.ts'
-import { changedParameters } from '../../document/parameters.ts'
-import { isPlain, runKey } from '../../document/pictures.ts'
+import { isPlain } from '../../document/pictures.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import type { Answer, AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { storyInputs } from '../store/modes/bookmark.ts'
 import { answerHere } from '../store/modes/mode.ts'
-import { isLessonRun } from '../store/story/pages.ts'
+import { pageText } from '../store/story/page-text.ts'
 import {
   isAnswerShown,
   isOfSweep,
@@ -24,7 +22,7 @@ import {
 import { isAnswerTied } from '../store/story/voice.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 import { Caption } from './caption.tsx'
-import { figuresOfRun, Prose } from './prose.tsx'
+import { Prose } from './prose.tsx'
 
 const NONE: Answer = { choice: null, revealed: false }
 
@@ -45,14 +43,16 @@ export function PredictionCard({ question }: { readonly question: Prediction }):
   const revealed = useApp(isAnswerTied) || isDecided
   const answer = { ...stored, revealed }
   const runs = useRunAnswer(question)
+  const lead = useApp((s) => pageText(s).question?.lead)
+  const text = useApp((s) => pageText(s).question?.text ?? '')
   const asksNumber = wantsNumber(runs)
   const isNone = answer.revealed && !asksNumber && runs?.choice === null
   return (
     <div className="predict" data-deciding={revealed && !isDecided}>
       <Premise />
       <h3 tabIndex={-1}>
-        {revealed ? null : <small>{isPlain(question) ? 'Question' : 'Predict'}</small>}
-        <Bold text={question.question} />
+        {revealed ? null : <small>{lead}</small>}
+        <Bold text={text} />
       </h3>
       {revealed ? <ManyRuns question={question} /> : null}
       {asksNumber ? (
@@ -67,20 +67,14 @@ export function PredictionCard({ question }: { readonly question: Prediction }):
       ) : null}
       {revealed && runs === null ? <NoAnswer question={question} /> : null}
       {revealed ? <Explanation question={question} runs={runs} /> : null}
-      {isDecided ? <Feedback question={question} answer={answer} runs={runs} /> : null}
+      {isDecided ? <Feedback answer={answer} /> : null}
     </div>
   )
 }
 
-/** The caption of the question stays above its answer, with the values of the run in which it was asked. */
+/** The caption of the question stays above its answer. */
 function Premise(): ReactElement | null {
-  const text = useApp((s) => {
-    const { document, prepared } = s
-    const [answer, inputs] = [answerHere(s), storyInputs(s)]
-    if (!answer || !document || !inputs) return ''
-    const run = inputs === s.inputs ? s.run : (prepared.get(runKey(document, inputs)) ?? null)
-    return filled(answer.storyStep.text, figuresOfRun({ document, prepared, run }))
-  })
+  const text = useApp((s) => (answerHere(s) ? pageText(s).caption : ''))
   return text ? (
     <div className="premise">
       <Prose text={text} />
@@ -122,12 +116,10 @@ function Choices({ question, answer, runs }: AnswerProps): ReactElement {
   )
 }
 
-/** Tells the student why their choice is wrong. It is not projected, and was written for the lesson's own parameters. */
-function Feedback({ question, answer, runs }: AnswerProps): ReactElement | null {
-  const isOffered = useApp((s) => !s.presenting && isLessonRun(s))
-  const isWrong = runs !== null && answer.choice !== runs.choice
-  const text = question.choices[answer.choice ?? -1]?.feedback
-  return isOffered && isWrong && text ? (
+/** Tells the student why their choice is wrong. It is not projected. */
+function Feedback({ answer }: Pick<AnswerProps, 'answer'>): ReactElement | null {
+  const text = useApp((s) => !s.presenting && pageText(s).question?.feedback[answer.choice ?? -1])
+  return text ? (
     <div className="feedback">
       <Prose text={`**Why not ${(answer.choice ?? 0) + 1}?** ${text}`} />
     </div>
@@ -201,21 +193,14 @@ function NumberAnswer({ question, answer, runs }: AnswerProps): ReactElement {
 
 /** The explanation was written for the default parameters, and says so if they have been changed. */
 function Explanation({ question, runs }: Omit<AnswerProps, 'answer'>): ReactElement | null {
-  const changed = useApp((s) => {
-    const { document } = s
-    const parameters = storyInputs(s)?.parameters ?? {}
-    const keys = document ? Object.keys(changedParameters(document, parameters)) : []
-    return !question.run && keys.some((key) => question.overrides?.[key] === undefined)
-  })
+  const notice = useApp((s) => pageText(s).question?.reasonNotice)
   if (question.because === undefined)
     return !runs || runs.choice === null || isPlain(question) ? null : (
       <p className="because">Result: {valueWords(runs.value, question.unit ?? '')}.</p>
     )
   return (
     <div className="because">
-      {changed && !isPlain(question) ? (
-        <p className="quiet">That is the answer with your parameters. With the defaults:</p>
-      ) : null}
+      {notice ? <p className="quiet">{notice}</p> : null}
       <Caption text={question.because} />
     </div>
   )

@@ -1,28 +1,13 @@
 /** Story text, with this run's values and links to the glossary. */
 
 import type { ReactElement } from 'react'
-import { type Figures, filledText } from '../../analysis/placeholders.ts'
-import type { ScenarioDocument } from '../../document/document.ts'
+import { filledText } from '../../analysis/placeholders.ts'
 import { paragraphsOf } from '../../trace/marked-text.ts'
 import { directionOf } from '../../trace/text-direction.ts'
 import { GlossaryText } from '../glossary/glossary-text.tsx'
 import type { Inks } from '../glossary/keyword-pieces.ts'
-import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
-import { preparedRun } from '../store/story/step-runs.ts'
-
-export function figuresOfRun(
-  state: Pick<AppState, 'run' | 'prepared'> & { readonly document: ScenarioDocument },
-): Figures {
-  const { document, run } = state
-  return {
-    metrics: run?.summary?.metrics ?? null,
-    metricsOf: (id) => preparedRun(state, id)?.summary?.metrics,
-    named: document.metrics,
-    switches: document.switches,
-    turned: run?.inputs.parameters ?? {},
-  }
-}
+import { figuresOfRun } from '../store/story/page-text.ts'
 
 interface Props {
   readonly text: string

@@ -1,17 +1,18 @@
 /** The story at the cursor: the introduction, a step, an answer, an experiment or the takeaway. */
 
 import type { ReactElement } from 'react'
-import { changedParameters } from '../../document/parameters.ts'
+import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { experimentProgress } from '../experiment/experiment-text.tsx'
 import type { AppState } from '../store/app-state.ts'
-import { needsCaption } from '../store/changes/experiment.ts'
 import { hasTyped, isChangedHere } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { inStory } from '../store/modes/bookmark.ts'
 import { changeRun } from '../store/modes/change-run.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { hasStory } from '../store/scenario.ts'
+import { annotationNotice } from '../store/story/page-notices.ts'
+import { pageText } from '../store/story/page-text.ts'
 import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { currentStep, hasBegun, sideOfStep, stepHere, stepOrder } from '../store/story/steps.ts'
 import { isAnswerTied } from '../store/story/voice.ts'
@@ -55,15 +56,18 @@ export function Step(): ReactElement {
   const isDecided = useApp((s) => isAnswerShown(s) || isAnswerTied(s))
   const missing = useApp((s) => (s.authored ? missingWords(s) : null))
   const side = useApp(sideOfStep)
-  const isVaried = useApp(needsCaption)
-  const caption = useApp((s) =>
-    isVaried && s.caption?.step === step && s.caption?.run === s.run ? s.caption : null,
-  )
+  const title = useApp((s) => pageText(s).title)
+  const template = useApp((s) => pageText(s).template)
   const hasSteps = useApp((s) => s.document?.story.length !== 0)
   const isOpening = useApp(awaitsLaterPage)
   if (isOpening) return <h2>Simulating…</h2>
-  if (finished) return <Takeaway />
-  if (isVaried && !caption) return <h2>Simulating…</h2>
+  if (finished)
+    return (
+      <>
+        <Takeaway />
+        <ChangedParameters />
+      </>
+    )
   const card = question && side !== 'before' && (
     <PredictionCard key={question.id} question={question} />
   )
@@ -76,10 +80,8 @@ export function Step(): ReactElement {
     )
   return (
     <>
-      <h2>{replaying && isDecided ? 'The answer' : (caption?.title ?? step?.title ?? asks)}</h2>
-      {step && !replaying ? (
-        <Caption text={caption?.text ?? `${step.text} ${step.try ?? ''}`.trim()} />
-      ) : null}
+      <h2>{replaying && isDecided ? 'The answer' : step ? title : asks}</h2>
+      {step && !replaying ? <Caption text={template} /> : null}
       {hasSteps ? null : <Prose text={WITHOUT_STEPS} />}
       <ChangedParameters />
       {missing === null ? null : <p className="told quiet">{missing}</p>}
@@ -88,23 +90,16 @@ export function Step(): ReactElement {
   )
 }
 
-/** A teacher's steps are tied to instants of one run. */
 function ChangedParameters(): ReactElement | null {
   const store = useAppStore()
-  const changed = useApp(
-    ({ base, document, inputs, named }) =>
-      base &&
-      named === null &&
-      document &&
-      Object.keys(changedParameters(document, inputs?.parameters ?? {})).length > 0,
-  )
+  const notice = useApp(annotationNotice)
   const restore = (): void => {
     const { inputs } = store.getState()
     if (inputs) changeRun(store, { ...inputs, parameters: {} }, { changes: {} })
   }
-  return changed ? (
+  return notice ? (
     <p className="told">
-      <b>This text was written for other parameters.</b>{' '}
+      <Bold text={notice} />{' '}
       <Button look="line" onClick={restore}>
         Restore them
       </Button>

@@ -1,20 +1,23 @@
 /** The last page of a lesson. */
+
 import type { ReactElement } from 'react'
 import { gallery } from '../loading/library.ts'
 import { useApp } from '../store/context.ts'
 import { linkTo } from '../store/links/plain-links.ts'
+import { pageText } from '../store/story/page-text.ts'
 import { Prose } from './prose.tsx'
 import { Results } from './results.tsx'
 
 export function Takeaway(): ReactElement {
   const takeaway = useApp((s) => s.document?.takeaway)
+  const title = useApp((s) => pageText(s).title)
+  const caption = useApp((s) => pageText(s).caption)
   const successor = useApp((s) => s.successor)
   const inLecture = useApp(({ lecture }) => lecture?.lessons[lecture.index + 1])
   return (
     <>
-      <h2>{takeaway ? (takeaway.title ?? 'Takeaway') : 'Results'}</h2>
-      {takeaway ? <Prose text={takeaway.text} /> : <Results />}
-      {takeaway?.today ? <Prose text={`**In use today.** ${takeaway.today}`} /> : null}
+      <h2>{title}</h2>
+      {takeaway ? <Prose text={caption} /> : <Results />}
       <LessonLink lead="Next lesson" id={successor} />
       {inLecture ? <p className="told">Next lesson: {inLecture.title}</p> : null}
     </>

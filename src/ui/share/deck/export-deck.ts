@@ -8,7 +8,7 @@ import { readLink } from '../../store/links/link.ts'
 import { mainInputs } from '../../store/story/step-runs.ts'
 import { reachOf } from '../addresses.ts'
 import { fileStem, slugOf } from '../files.ts'
-import { walkLesson } from '../walk-lesson.ts'
+import { lessonOpening, walkLesson } from '../walk-lesson.ts'
 import type { DeckLecture } from './deck-contents.ts'
 import { lessonSlides } from './lesson-slides.ts'
 import { mainInputsOf, singleSlide } from './linked-slides.ts'
@@ -32,11 +32,9 @@ async function slidesOfLesson(
   main: Opening['inputs'],
   { page, hasCases, signal }: DeckRequest,
 ): Promise<Slide[]> {
-  const { document, authored, annotation = null, base = null } = source
+  const { document } = source
   if (!document) return []
-  // The story was written for the run without the user's faults.
-  const opening = { document, authored, annotation, base, inputs: { ...main, interventions: [] } }
-  const lesson = await walkLesson(opening, true, signal)
+  const lesson = await walkLesson(lessonOpening({ ...source, document }, main), true, signal)
   return [...lessonSlides(lesson, page), ...(hasCases ? await mapSlides(lesson, page, signal) : [])]
 }
 

@@ -19,8 +19,8 @@ const SMALLEST_LEGIBLE = 12
 const SMALLEST = 6
 
 /** A terminal's lines are long, and should be broken as rarely as possible. */
-export const sizeOf = ({ isTerminal }: Paragraph, size: number): number =>
-  isTerminal ? Math.max(Math.min(size, 10), Math.round(0.65 * size)) : size
+export const sizeOf = ({ isTerminal, isNotice }: Paragraph, size: number): number =>
+  isTerminal || isNotice ? Math.max(Math.min(size, 10), Math.round(0.65 * size)) : size
 
 /** The lines of a terminal follow each other without a gap. */
 export const hasGapAfter = (paragraph: Paragraph, next: Paragraph | undefined): boolean =>

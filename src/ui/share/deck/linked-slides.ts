@@ -8,7 +8,7 @@ import { isChangedHere } from '../../store/changes/faults.ts'
 import { openedRun } from '../../store/links/opening.ts'
 import { challengeHere } from '../../store/scenario.ts'
 import { visitRun } from '../walk-lesson.ts'
-import { captionOf, terminalOf } from './lesson-slides.ts'
+import { captionOf, noticesOf, terminalOf } from './lesson-slides.ts'
 import { markedParagraph, plainParagraph, type Slide } from './slide.ts'
 import { drawDiagram } from './slide-picture.tsx'
 
@@ -30,6 +30,7 @@ function experimentSlide(state: AppState, url: string): Slide {
   return {
     title,
     caption: [
+      ...noticesOf(state),
       ...captionOf(state, result?.text),
       ...harms.map((sentence) => markedParagraph(sentence)),
       ...events,

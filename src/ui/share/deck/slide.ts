@@ -1,7 +1,7 @@
 /** A slide of a deck, before it is laid out. */
 
 import { withoutMarks } from '../../../analysis/marks.ts'
-import { boldParts } from '../../../trace/marked-text.ts'
+import { boldParts, paragraphsOf } from '../../../trace/marked-text.ts'
 import type { Piece } from '../../glossary/find-terms.ts'
 import { type Inks, withInks } from '../../glossary/keyword-pieces.ts'
 
@@ -11,6 +11,8 @@ export interface Paragraph {
   readonly number?: number
   /** Whether it is a line of a terminal. */
   readonly isTerminal?: boolean
+  /** Whether it is a notice, which is set smaller than the caption. */
+  readonly isNotice?: boolean
 }
 
 export interface SlidePicture {
@@ -42,5 +44,12 @@ export function markedParagraph(text: string, inks?: Inks): Paragraph {
   const pieces = boldParts(text).map((part, i) => ({ text: withoutMarks(part), bold: i % 2 === 1 }))
   return { pieces: withInks(pieces, inks).filter((piece) => piece.text !== '') }
 }
+
+/** A line that begins with a number and a full stop is an item of a list. */
+export const markedParagraphs = (text: string, inks?: Inks): Paragraph[] =>
+  paragraphsOf(text).map((line) => {
+    const [, number, item] = /^([1-9]\d?)\. (.+)/.exec(line) ?? []
+    return { ...markedParagraph(item ?? line, inks), ...(number && { number: Number(number) }) }
+  })
 
 export const textOf = ({ pieces }: Paragraph): string => pieces.map(({ text }) => text).join('')

@@ -4,7 +4,7 @@ import { compareCursors } from '../../../analysis/steps.ts'
 import type { Explanation, ExplanationStep } from '../../../experiment/explanation.ts'
 import type { AppState } from '../app-state.ts'
 import { experimentHere } from '../modes/mode.ts'
-import { stepHere } from '../story/steps.ts'
+import { captionHere, stepHere } from '../story/steps.ts'
 import { isVaried } from './values.ts'
 
 /** Null while the run is being explained, and where the story is shown instead. */
@@ -64,9 +64,9 @@ export const needsCaption = (state: AppState): boolean =>
 
 /** Whether something on screen is still to be explained, or may yet be explained better. */
 export function isExplaining(state: AppState): boolean {
-  const { caption, refused, pane, whyAnswer } = state
+  const { refused, pane, whyAnswer } = state
   if (refused !== null) return false
   if (awaitsExplanation(state) || (experimentHere(state)?.omissions.length ?? 0) > 0) return true
   if (pane === 'why' && whyAnswer === undefined) return true
-  return needsCaption(state) && (caption?.step !== stepHere(state) || caption?.run !== state.run)
+  return needsCaption(state) && !captionHere(state)
 }

@@ -14,7 +14,7 @@ import {
   takeawayPicture,
 } from '../../../document/pictures.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
-import type { AppState } from '../app-state.ts'
+import type { AppState, Caption } from '../app-state.ts'
 import { isChangedHere } from '../changes/faults.ts'
 import { isVaried } from '../changes/values.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
@@ -140,6 +140,12 @@ export function stepHere(state: AppState): StoryStep | undefined {
   return storyOf(state)[currentStep(state)]
 }
 
+/** What the step on screen says with the user's values, once that has been written. */
+export function captionHere(state: AppState): Caption | null {
+  const { caption, run } = state
+  return caption?.run === run && caption.step === stepHere(state) ? caption : null
+}
+
 /** The picture that accompanies the text in the story panel. */
 export function pictureHere(state: AppState): Picture | null {
   const { document } = state
@@ -147,7 +153,10 @@ export function pictureHere(state: AppState): Picture | null {
   const [step, question] = [stepHere(state), predictionOf(state, answerHere(state)?.storyStep.ask)]
   const last = isAtTakeaway(state) ? takeawayPicture(document) : null
   if (last || !step) return last
-  return question ? answerPicture(document, step, question) : stepPicture(document, step)
+  if (question) return answerPicture(document, step, question)
+  // A tie outlines what its sentence names, so it goes with the author's text.
+  const isRewritten = captionHere(state)?.text !== undefined
+  return stepPicture(document, isRewritten ? { ...step, ties: [] } : step)
 }
 
 /** The id of the page on screen, to which Undo returns. */

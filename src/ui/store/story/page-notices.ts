@@ -1,0 +1,44 @@
+/** What a page says about the user's parameters. */
+
+import { literal } from '../../../analysis/marks.ts'
+import { applicableParameters } from '../../../document/by-hand.ts'
+import { changedParameters, type Values } from '../../../document/parameters.ts'
+import type { AppState } from '../app-state.ts'
+import { appliedChanges, describeValues, withoutKeys } from '../changes/values.ts'
+import { experimentHere, isAtTakeaway } from '../modes/mode.ts'
+import { stepHere } from './steps.ts'
+
+/** Leaves out the values that mean nothing in the run on screen. */
+export function applicableValues({ document, inputs }: AppState, values: Values): string {
+  if (!document || Object.keys(values).length === 0) return ''
+  const switches = applicableParameters(document, inputs?.parameters)
+  return describeValues({ ...document, switches }, values)
+}
+
+/** Those of the user's values that the run on screen lacks, in words. */
+export const lackingValues = (state: AppState): string =>
+  applicableValues(state, withoutKeys(state.changes, Object.keys(appliedChanges(state))))
+
+function reasonWithout(state: AppState): string {
+  const step = stepHere(state)
+  if (experimentHere(state)) return 'This experiment began without it.'
+  if (isAtTakeaway(state)) return 'The takeaway is about the lesson’s own values.'
+  if (step?.ask) return 'The question is about the lesson’s own values.'
+  return step?.compare
+    ? 'This step compares two of the lesson’s own runs.'
+    : 'The events of this step do not happen with it.'
+}
+
+/** Says which of the user's values the run on screen has, or why it cannot have them. */
+export function valuesNotice(state: AppState): string {
+  const [values, lacking] = [applicableValues(state, state.changes), lackingValues(state)]
+  if (lacking) return `Shown without **${literal(lacking)}**. ${reasonWithout(state)}`
+  return values && `With **${literal(values)}**`
+}
+
+/** A teacher's steps are tied to instants of one run. */
+export function annotationNotice({ base, document, inputs, named }: AppState): string {
+  if (!base || !document || named !== null) return ''
+  const isChanged = Object.keys(changedParameters(document, inputs?.parameters ?? {})).length > 0
+  return isChanged ? '**This text was written for other parameters.**' : ''
+}
