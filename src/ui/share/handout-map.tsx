@@ -7,7 +7,7 @@ import { RUNS_MAX } from '../../what-if/results/windows.ts'
 import { Bold } from '../controls/bold.tsx'
 import { MapSvg, mapPages } from '../what-if/map-pages.tsx'
 import { LineNumber } from '../what-if/window-marks.tsx'
-import type { LessonMap, MapCase } from './lesson-maps.ts'
+import { type LessonMap, type MapCase, mappedRunSentence } from './lesson-maps.ts'
 
 const PICTURE = { width: 1100, height: 400 }
 
@@ -30,10 +30,16 @@ function Case({ line, paragraphs }: MapCase): ReactElement {
   )
 }
 
-export function HandoutMap({ map }: { readonly map: LessonMap }): ReactElement {
-  const { heading, runTitle, lines, cases, isPartial } = map
+export function HandoutMap({
+  map,
+  values,
+}: {
+  readonly map: LessonMap
+  readonly values: string
+}): ReactElement {
+  const { heading, lines, cases, isPartial } = map
   const remarks = [
-    runTitle ? `The map shows the run “${runTitle}”.` : 'The map shows the lesson’s default run.',
+    mappedRunSentence(map, values),
     instantsNote(lines),
     isPartial ? `Only the first ${RUNS_MAX} faults were tried.` : '',
   ]

@@ -101,7 +101,7 @@ export function Handout({ lesson, parts, maps, url }: Props): ReactElement {
         </div>
       ) : null}
       {(isWhole ? maps : []).map((map) => (
-        <HandoutMap key={`${map.heading} ${map.runTitle}`} map={map} />
+        <HandoutMap key={`${map.heading} ${map.runTitle}`} map={map} values={shownValues(lesson)} />
       ))}
     </>
   )

@@ -44,6 +44,12 @@ export interface LessonMap extends TriedMap {
   readonly isPartial: boolean
 }
 
+/** Says which run a map shows. `values` are those that the user has changed in the lesson's steps. */
+export function mappedRunSentence({ runTitle }: LessonMap, values: string): string {
+  const run = runTitle ? `the run “${runTitle}”` : 'the lesson’s default run'
+  return `The map shows ${run}${values && `, without the changed parameters (${values})`}.`
+}
+
 // One for all exports, because a client keeps its worker.
 const client = new SimulationClient()
 

@@ -58,14 +58,7 @@ export function mapPages(map: TriedMap, { width, height }: Size): MapPage[] {
   return best ?? []
 }
 
-/** `chosen` outlines the windows of one line. */
-export function MapSvg({
-  page: { diagram, windows },
-  chosen,
-}: {
-  readonly page: MapPage
-  readonly chosen?: MapLine | undefined
-}): ReactElement {
+export function MapSvg({ page: { diagram, windows } }: { readonly page: MapPage }): ReactElement {
   const { width, height } = diagram.sketch
   const lines = [...new Set(windows.map(({ line }) => line))].sort((a, b) => a.number - b.number)
   return (
@@ -80,7 +73,7 @@ export function MapSvg({
     >
       <rect width={width} height={height} fill="var(--surface)" />
       <Shapes sketch={diagram.sketch} />
-      <WindowMarks windows={windows} chosen={windows.find(({ line }) => line === chosen)?.window} />
+      <WindowMarks windows={windows} />
     </svg>
   )
 }

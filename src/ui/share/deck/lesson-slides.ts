@@ -15,7 +15,13 @@ import {
 import { inksHere } from '../../story/caption.tsx'
 import { forStudents } from '../for-students.ts'
 import { shownValues, type WalkedLesson } from '../walk-lesson.ts'
-import { markedParagraphs, type Paragraph, plainParagraph, type Slide } from './slide.ts'
+import {
+  markedParagraphs,
+  noticeParagraph,
+  type Paragraph,
+  plainParagraph,
+  type Slide,
+} from './slide.ts'
 import { drawDiagram } from './slide-picture.tsx'
 
 export const captionOf = (state: AppState, text: string | undefined, lead?: string): Paragraph[] =>
@@ -25,7 +31,7 @@ const notesOf = (...texts: readonly (string | undefined)[]): string[] =>
   paragraphsOf(joined(...texts)).map(withoutMarks)
 
 export const noticesOf = (state: AppState): Paragraph[] =>
-  markedParagraphs(joined(...pageText(state).notices)).map((each) => ({ ...each, isNotice: true }))
+  pageText(state).notices.map(noticeParagraph)
 
 export function terminalOf({ run, cursor }: AppState): Paragraph[] {
   const text = run && panelText(run.trace, run.trace.prefix(cursor))

@@ -1,9 +1,12 @@
-/** The slides of a lesson's “What if?” maps: each map with its list, and then each written case. */
+/** The slides of a lesson's “What if?” maps: each map with its list, and then the run of each written case. */
+
 import { withoutMarks } from '../../../analysis/marks.ts'
 import { BEGIN } from '../../../analysis/steps.ts'
 import { runOfStep } from '../../../document/pictures.ts'
+import { formatIntervention } from '../../../share/interventions.ts'
 import { instantsNote, type MapLine, RESULT_WORDS } from '../../../what-if/results/window-list.ts'
 import type { AppState } from '../../store/app-state.ts'
+import { sortedByTime } from '../../store/changes/added.ts'
 import { isSameRun } from '../../store/changes/values.ts'
 import { windowName } from '../../store/changes/what-if.ts'
 import { linkOf } from '../../store/links/link.ts'
@@ -12,11 +15,17 @@ import { questionHere } from '../../store/story/questions.ts'
 import { storyOf } from '../../store/story/steps.ts'
 import { describeWindow } from '../../what-if/case-words.ts'
 import { type MapPage, MapSvg, mapPages } from '../../what-if/map-pages.tsx'
-import { type LessonMap, lessonMaps } from '../lesson-maps.ts'
+import { type LessonMap, lessonMaps, mappedRunSentence } from '../lesson-maps.ts'
 import { rendered } from '../picture-file.tsx'
-import type { WalkedLesson } from '../walk-lesson.ts'
-import { markedParagraph, plainParagraph, type Slide, type SlidePicture } from './slide.ts'
-import { PICTURE_SIZE, slidePicture } from './slide-picture.tsx'
+import { shownValues, visitRun, type WalkedLesson } from '../walk-lesson.ts'
+import {
+  markedParagraph,
+  noticeParagraph,
+  plainParagraph,
+  type Slide,
+  type SlidePicture,
+} from './slide.ts'
+import { drawDiagram, PICTURE_SIZE, slidePicture } from './slide-picture.tsx'
 
 /** The state from which a link opens the map. No map is offered at an open question, so it is at a step that asks nothing. */
 function originOf({ start, steps }: WalkedLesson, { inputs, named }: LessonMap): AppState {
@@ -32,9 +41,27 @@ function originOf({ start, steps }: WalkedLesson, { inputs, named }: LessonMap):
   return { ...state, pinned: index }
 }
 
-function drawMap(page: MapPage, chosen?: MapLine): Promise<SlidePicture> {
-  const svg = rendered(<MapSvg page={page} chosen={chosen} />)
+function drawMap(page: MapPage): Promise<SlidePicture> {
+  const svg = rendered(<MapSvg page={page} />)
   return slidePicture(svg, svg.getAttribute('aria-label') ?? '')
+}
+
+/** Draws the picture on which **Watch it** comes to rest. */
+async function drawCase(
+  origin: AppState,
+  line: MapLine,
+  signal: AbortSignal,
+): Promise<SlidePicture | null> {
+  const { document, authored, annotation, base, inputs, pinned } = origin
+  const fault = line.windows[0]?.point.fault
+  if (!document || !inputs || !fault) return null
+  const opening = {
+    ...{ document, authored, annotation, base },
+    inputs: { ...inputs, interventions: sortedByTime([...inputs.interventions, fault]) },
+    step: storyOf(origin)[pinned]?.id,
+    watch: formatIntervention(fault),
+  }
+  return drawDiagram(await visitRun(opening, signal), { isNumbered: false })
 }
 
 const shows = ({ windows }: MapPage, line: MapLine): boolean =>
@@ -42,13 +69,23 @@ const shows = ({ windows }: MapPage, line: MapLine): boolean =>
 
 const summaryOf = ({ heading, result }: MapLine): string => `${heading} (${RESULT_WORDS[result]})`
 
-function slidesOfMap(map: LessonMap, origin: AppState, site: string): Slide[] {
-  const { kind, heading, runTitle, lines, cases } = map
+function slidesOfMap(
+  map: LessonMap,
+  lesson: WalkedLesson,
+  site: string,
+  signal: AbortSignal,
+): Slide[] {
+  const origin = { ...originOf(lesson, map), changes: {} }
+  const values = shownValues(lesson)
+  const { kind, heading, lines, cases } = map
   const urlOf = (line?: MapLine): string => {
     const window = line?.windows[0] ? windowName(line.windows[0]) : null
     return site + linkOf({ ...origin, mode: { kind: 'map', of: STORY }, whatIf: { kind, window } })
   }
-  const run = `The map shows ${runTitle ? `the run “${runTitle}”` : 'the lesson’s default run'}.`
+  const run = mappedRunSentence(map, values)
+  const notices = values
+    ? [`Shown without **${values}**. The case is about the lesson’s own values.`]
+    : []
   const pages = mapPages(map, PICTURE_SIZE)
   const overviews = pages.map((page, i) => {
     const shown = lines.filter((line) => shows(page, line))
@@ -66,16 +103,19 @@ function slidesOfMap(map: LessonMap, origin: AppState, site: string): Slide[] {
   const written = cases.filter(({ line }) => line.windows[0]?.outcome.case !== null)
   return [
     ...overviews,
-    ...written.map(({ line, paragraphs }): Slide => {
-      const page = pages.find((each) => shows(each, line))
-      return {
+    ...written.map(
+      ({ line, paragraphs }): Slide => ({
         title: `${line.number}. ${withoutMarks(summaryOf(line))}`,
-        caption: [plainParagraph(heading), ...paragraphs.map((text) => markedParagraph(text))],
+        caption: [
+          ...notices.map(noticeParagraph),
+          plainParagraph(heading),
+          ...paragraphs.map((text) => markedParagraph(text)),
+        ],
         notes: [run, `The case covers: ${line.windows.map(describeWindow).join('; ')}.`],
         url: urlOf(line),
-        draw: async () => (page ? drawMap(page, line) : null),
-      }
-    }),
+        draw: () => drawCase(origin, line, signal),
+      }),
+    ),
   ]
 }
 
@@ -88,5 +128,5 @@ export async function mapSlides(
   const { document, whatIf } = lesson.start
   if (!document?.whatIf) return []
   const maps = await lessonMaps(document, whatIf.kind, signal)
-  return maps.flatMap((map) => slidesOfMap(map, originOf(lesson, map), site))
+  return maps.flatMap((map) => slidesOfMap(map, lesson, site, signal))
 }

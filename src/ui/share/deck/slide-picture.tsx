@@ -63,9 +63,13 @@ function descriptionOf(part: Element): string {
     .join(' ')
 }
 
-export async function drawDiagram(state: AppState): Promise<SlidePicture | null> {
+/** An experiment's events are numbered only for a slide that lists them. */
+export async function drawDiagram(
+  state: AppState,
+  { isNumbered = true } = {},
+): Promise<SlidePicture | null> {
   if (state.document) await loadPlots(state.document, figuresHere(state))
-  const runs = withCauses(state, pictureRuns(state))
+  const runs = isNumbered ? withCauses(state, pictureRuns(state)) : pictureRuns(state)
   if (runs.length === 0) return null
   const svg = rendered(<LessonSvg runs={runs} size={PICTURE_SIZE} />)
   const parts = [...svg.querySelectorAll('[role="graphics-object"]')]

@@ -52,4 +52,9 @@ export const markedParagraphs = (text: string, inks?: Inks): Paragraph[] =>
     return { ...markedParagraph(item ?? line, inks), ...(number && { number: Number(number) }) }
   })
 
+export const noticeParagraph = (text: string): Paragraph => ({
+  ...markedParagraph(text),
+  isNotice: true,
+})
+
 export const textOf = ({ pieces }: Paragraph): string => pieces.map(({ text }) => text).join('')
