@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path'
 import type { ScenarioDocument } from '../document/document.ts'
+import { gatewayWarnings } from '../document/gateway-warnings.ts'
 import { valuesOf } from '../document/parameters.ts'
 import { mainSteps } from '../document/pictures.ts'
 import { scriptWarnings } from '../document/script-warnings.ts'
@@ -132,12 +133,13 @@ async function warningsOfLesson(
 
 function warningsOf(
   document: ScenarioDocument,
-  { interventions }: RunInputs,
+  { interventions, parameters }: RunInputs,
   { warnings = [], refusedCalls = [], cutShort }: RunSummary,
   ofLesson: readonly Warning[],
 ): string[] {
   return [
     ...scriptWarnings(document, interventions),
+    ...gatewayWarnings(document, parameters),
     ...warnings,
     ...ofLesson,
     ...(cutShort ? [{ place: 'call', says: cutShort }] : []),

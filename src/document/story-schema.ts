@@ -42,7 +42,7 @@ import {
 import { LIMITS } from './limits.ts'
 import { shown } from './refusal.ts'
 
-/** A blank line separates paragraphs. */
+/** Each line is a paragraph. */
 const prose = text(900)
 export const noteText = text(LIMITS.noteCharacters)
 export const condition = objectOf({
@@ -285,7 +285,7 @@ export const storyStep = objectOf({
   at: required(instant, 'The instant up to which it plays.'),
   when: optional(list(condition, 8, 1), 'The step is shown only if these hold.'),
   title: required(label, 'The heading.'),
-  text: required(prose, 'The caption. A blank line starts a paragraph.'),
+  text: required(prose, 'The caption. Each line is a paragraph.'),
   ...voice,
   note: optional(noteText, 'What a lecturer would add to the caption. It is shown under Notes.'),
   formerlyAt: optional(

@@ -2,6 +2,7 @@
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import { gatewayWarnings } from '../../document/gateway-warnings.ts'
 import { ignoredFields } from '../../document/ignored-fields.ts'
 import { runKey, runOfStep } from '../../document/pictures.ts'
 import { scriptWarnings } from '../../document/script-warnings.ts'
@@ -44,6 +45,7 @@ export function warningsOf(text: string, state: Shown): readonly Problem[] {
   const unanswered = summary.unanswered?.length ? [warn('until', `${endedWords(summary)}.`)] : []
   const mistakes = [
     ...scriptWarnings(state.document),
+    ...gatewayWarnings(state.document, run.inputs.parameters),
     ...ignoredFields(state.document),
     ...(summary.warnings ?? []),
   ].map(({ place, says }) => warn(place, says))

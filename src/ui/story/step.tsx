@@ -1,6 +1,7 @@
 /** The story at the cursor: the introduction, a step, an answer, an experiment or the takeaway. */
 
 import type { ReactElement } from 'react'
+import { gatewayWarnings } from '../../document/gateway-warnings.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { experimentProgress } from '../experiment/experiment-text.tsx'
@@ -84,10 +85,21 @@ export function Step(): ReactElement {
       {step && !replaying ? <Caption text={template} /> : null}
       {hasSteps ? null : <Prose text={WITHOUT_STEPS} />}
       <ChangedParameters />
+      <GatewayWarnings />
       {missing === null ? null : <p className="told quiet">{missing}</p>}
       {card}
     </>
   )
+}
+
+function GatewayWarnings(): ReactElement[] {
+  const document = useApp((s) => (s.authored ? s.document : null))
+  const parameters = useApp((s) => s.inputs?.parameters)
+  return (document ? gatewayWarnings(document, parameters) : []).map(({ says }) => (
+    <p className="told" key={says}>
+      {says}
+    </p>
+  ))
 }
 
 function ChangedParameters(): ReactElement | null {
