@@ -40,6 +40,7 @@ export const SLOW = [
   'ui/picture/experiment-picture.',
   'ui/picture/machines/',
   'ui/share/handout.',
+  'ui/share/outputs.',
   'ui/sandbox/full.',
   'ui/store/',
   'ui/timeline/',

@@ -3,15 +3,27 @@ import type { ScenarioDocument, StoryStep } from './document.ts'
 import { holds, type Values } from './parameters.ts'
 
 /** `parameters` may hold only the changed values, as in a link. */
-export function activeSteps(
-  document: ScenarioDocument,
-  parameters: Values = {},
-): readonly StoryStep[] {
+function allValues(document: ScenarioDocument, parameters: Values): Values {
   const values: Record<string, Values[string]> = {}
   for (const each of document.switches) {
     const value = parameters[each.key] ?? each.default
     values[each.key] = each.kind === 'number' ? Number(value) : String(value)
   }
+  return values
+}
+
+/** Whether the parameters contradict what the step's words assume. */
+export const breaksAssumption = (
+  document: ScenarioDocument,
+  { assumes = [] }: StoryStep,
+  parameters: Values,
+): boolean => assumes.some((condition) => !holds(condition, allValues(document, parameters)))
+
+export function activeSteps(
+  document: ScenarioDocument,
+  parameters: Values = {},
+): readonly StoryStep[] {
+  const values = allValues(document, parameters)
   return document.story.filter(({ when = [] }) =>
     when.every((condition) => holds(condition, values)),
   )

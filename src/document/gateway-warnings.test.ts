@@ -4,12 +4,15 @@ import { gatewayWarnings } from './gateway-warnings.ts'
 import { loadDocument } from './load.ts'
 
 const scenario = (...processes) =>
-  loadDocument({
-    title: 'Two Ethernets',
-    networks: [{ name: 'lab', preset: 'eth10', attach: [{ host: 'G' }] }],
-    hosts: [{ name: 'A' }, { name: 'G', role: 'gateway' }, { name: 'B', network: 'lab' }],
-    processes: [{ name: 'server', host: 'B', args: { do: [{ receive: {} }] } }, ...processes],
-  }).document
+  loadDocument(
+    {
+      title: 'Two Ethernets',
+      networks: [{ name: 'lab', preset: 'eth10', attach: [{ host: 'G' }] }],
+      hosts: [{ name: 'A' }, { name: 'G', role: 'gateway' }, { name: 'B', network: 'lab' }],
+      processes: [{ name: 'server', host: 'B', args: { do: [{ receive: {} }] } }, ...processes],
+    },
+    { hosts: 8 },
+  ).document
 
 test('the warning about a gateway without a process names the program that it lacks', () => {
   expect(gatewayWarnings(scenario())).toEqual([

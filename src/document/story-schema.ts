@@ -284,6 +284,10 @@ export const storyStep = objectOf({
   run: optional(kebab, 'The id of the named run that it shows; by default the main run.'),
   at: required(instant, 'The instant up to which it plays.'),
   when: optional(list(condition, 8, 1), 'The step is shown only if these hold.'),
+  assumes: optional(
+    list(condition, 8, 1),
+    'What the title and the caption assume of the parameters. If one of these does not hold, the run’s own events replace both.',
+  ),
   title: required(label, 'The heading.'),
   text: required(prose, 'The caption. Each line is a paragraph.'),
   ...voice,

@@ -18,6 +18,13 @@ export function checkStorySteps(document: ScenarioDocument): void {
     if (ask !== undefined && !document.predictions.some((each) => each.id === ask))
       throw new Refusal(place, `it asks ${shown(ask)}, but no prediction has this id`)
     for (const condition of when ?? []) checkCondition(document, condition, `${place}: when`)
+    for (const condition of step.assumes ?? [])
+      checkCondition(document, condition, `${place}: assumes`)
+    if (step.assumes && ask !== undefined)
+      throw new Refusal(
+        place,
+        'a question cannot have “assumes”; give it a “run” to fix its parameters',
+      )
     checkPicture(document, step, place)
     checkVoice(document, step, text, place)
     const asked = document.predictions.find((each) => each.id === ask)

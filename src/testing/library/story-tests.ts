@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { findRecord } from '../../analysis/matching.ts'
 import { filled } from '../../analysis/placeholders.ts'
 import { sentencesOf } from '../../analysis/sentences.ts'
-import { activeSteps } from '../../document/active-steps.ts'
+import { activeSteps, breaksAssumption } from '../../document/active-steps.ts'
 import type {
   Comparator,
   PredictionTest,
@@ -197,6 +197,7 @@ export function testStory(document) {
       expect(activeSteps(document, parameters).map((each) => each.id)).toContain(id)
       const run = runOfStep(document, step)
       const inputs = run ? inputsOf(document, run) : { parameters }
+      expect(breaksAssumption(document, { id, at, ...step }, inputs.parameters ?? {})).toBe(false)
       const its = cachedTrial(document, inputs)
       if (!('ms' in at)) expect(findRecord(its.trace, at)).not.toBe(NONE)
       for (const name of look.filter((each) => each !== '*'))

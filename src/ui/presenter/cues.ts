@@ -1,13 +1,14 @@
 /** What the presenter's window says about the page on screen. The class sees none of it. */
 
-import { type Figures, filledText } from '../../analysis/placeholders.ts'
+import { filledText } from '../../analysis/placeholders.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
-import { runOfStep, TAKEAWAY } from '../../document/pictures.ts'
+import { runKey, runOfStep, TAKEAWAY } from '../../document/pictures.ts'
 import { numbered } from '../../what-if/results/window-list.ts'
 import { placeInPath } from '../gallery/path.ts'
 import { gallery } from '../loading/library.ts'
 import type { AppState } from '../store/app-state.ts'
 import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
+import { doubtsCaption } from '../store/changes/values.ts'
 import { mapChoice, mapLines } from '../store/changes/what-if.ts'
 import { type Bookmark, lastBookmark, questionBookmark } from '../store/modes/bookmark.ts'
 import {
@@ -27,7 +28,7 @@ import {
   writtenCaption,
 } from '../store/story/page-text.ts'
 import { missingAnswerReason, questionHere } from '../store/story/questions.ts'
-import { preparedRun } from '../store/story/step-runs.ts'
+import { inputsOfStep, mainInputs } from '../store/story/step-runs.ts'
 import { adjacentStep, pageHere, storyOf } from '../store/story/steps.ts'
 import { textOf } from '../what-if/case-words.ts'
 
@@ -68,11 +69,19 @@ const ELSEWHERE: Readonly<Record<Place, string>> = {
 
 type OpenLesson = AppState & { readonly document: ScenarioDocument }
 
-/** A step's numbers come from its own run, which may not be the one on screen. */
-function figuresOfStep(state: OpenLesson, step: StoryStep): Figures {
-  const named = runOfStep(state.document, step)
-  if (named === state.named) return figuresOfRun(state)
-  return figuresOfRun({ ...state, run: named === null ? null : preparedRun(state, named) })
+/** A step's words depend on its own run, which may not be the one on screen. */
+function nextStepCues(state: OpenLesson, step: StoryStep): Partial<Cues> {
+  const { document, prepared } = state
+  const named = runOfStep(document, step)
+  const inputs =
+    named === null ? mainInputs(state, document) : inputsOfStep(state, document, named, step)
+  if (doubtsCaption({ ...state, named, inputs }, step))
+    return { nextTitle: 'The next step', nextCaption: 'Its words depend on your parameters.' }
+  const key = runKey(document, inputs)
+  const run =
+    state.run && runKey(document, state.run.inputs) === key ? state.run : prepared.get(key)
+  const figures = { ...figuresOfRun({ ...state, run: run ?? null }), turned: inputs.parameters }
+  return { nextTitle: step.title, nextCaption: filledText(writtenCaption(step), figures) }
 }
 
 function answerCues(state: AppState): Partial<Cues> {
@@ -103,11 +112,7 @@ function nextCues(state: OpenLesson, question: Prediction | null): Partial<Cues>
   // An answer may play past the instant of the next step, but Next goes on from its question.
   const asked = { ...state, ...questionBookmark(state) }
   const step = storyOf(state)[adjacentStep(asked, 1) ?? -1]
-  if (step)
-    return {
-      nextTitle: step.title,
-      nextCaption: filledText(writtenCaption(step), figuresOfStep(state, step)),
-    }
+  if (step) return nextStepCues(state, step)
   return { nextTitle: takeawayTitle(state.document) }
 }
 

@@ -5,7 +5,7 @@ import type { Explanation, ExplanationStep } from '../../../experiment/explanati
 import type { AppState } from '../app-state.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { captionHere, stepHere } from '../story/steps.ts'
-import { isVaried } from './values.ts'
+import { doubtsCaption } from './values.ts'
 
 /** Null while the run is being explained, and where the story is shown instead. */
 export const explanationHere = (state: AppState): Explanation | null =>
@@ -59,8 +59,7 @@ export function awaitsExplanation(state: AppState): boolean {
 }
 
 /** Whether the step on screen needs a caption for the user's values. */
-export const needsCaption = (state: AppState): boolean =>
-  isVaried(state) && stepHere(state) !== undefined
+export const needsCaption = (state: AppState): boolean => doubtsCaption(state, stepHere(state))
 
 /** Whether something on screen is still to be explained, or may yet be explained better. */
 export function isExplaining(state: AppState): boolean {

@@ -1,6 +1,7 @@
 /** What the user has changed: the parameters that stay through the steps, and the baseline of an experiment. */
 
 import { valueWords } from '../../../analysis/numbers.ts'
+import { breaksAssumption } from '../../../document/active-steps.ts'
 import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
 import { withHorizonOf } from '../../../document/horizon.ts'
 import type { Values } from '../../../document/parameters.ts'
@@ -57,6 +58,13 @@ export function isVaried(state: Changed): boolean {
   if (!document || !named || applied.length === 0) return false
   const own = namedInputs(document, named)
   return applied.some(([key, value]) => parameterIn(document, own, key) !== value)
+}
+
+/** Whether the step's words may be false in this run. A step of the main run is written for all values but those that it rules out. */
+export function doubtsCaption(state: Changed, step: StoryStep | undefined): boolean {
+  const { document, inputs } = state
+  if (!document || !inputs || !step) return false
+  return isVaried(state) || breaksAssumption(document, step, inputs.parameters)
 }
 
 /** The wording of a question, and the point of a comparison, depend on the lesson's own values. */

@@ -1,8 +1,10 @@
 /** Decides which of a step's words still hold in a run with other values, and generates the rest. */
+
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
 import { subjectOf } from '../../../analysis/lesson/why-subject.ts'
 import { stepCursors } from '../../../analysis/story-steps.ts'
+import { breaksAssumption } from '../../../document/active-steps.ts'
 import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
 import { nameOf } from '../../../experiment/events.ts'
 import type { ExplainedRun } from '../../../experiment/explanation.ts'
@@ -97,6 +99,7 @@ function viewOf(document: ScenarioDocument, step: StoryStep, { model }: Explaine
  * Nothing can tell whether prose is true, so this errs towards the generated words. The text stays if the picture has
  * the same events and the text has no number of its own. The title stays if it has the same kinds of events. While the
  * new value has had no effect, a count such as “three participants” may stay too, unless it may be the old value.
+ * What the events cannot show, the author states in `assumes`.
  */
 export function captionOf(
   document: ScenarioDocument,
@@ -113,8 +116,9 @@ export function captionOf(
     placeholderParts(text).some((part) =>
       typeof part === 'string' ? hasNumber(part) : part.name.includes('@'),
     )
-  const isSame = !now.isEmpty && now.events === before.events
-  const isAlike = !now.isEmpty && now.kinds === before.kinds
+  const mayHold = !now.isEmpty && !breaksAssumption(document, step, run.inputs.parameters)
+  const isSame = mayHold && now.events === before.events
+  const isAlike = mayHold && now.kinds === before.kinds
   const keepsTitle = isAlike && !isFixed(step.title)
   const keepsText = isSame && !isFixed(`${step.text} ${step.try ?? ''}`)
   if (keepsTitle && keepsText) return {}

@@ -33,7 +33,7 @@ import { showExperimentStep } from '../playback/experiment-playback.ts'
 import { isRunComplete, runOf } from '../runs/on-screen.ts'
 import { showsCode } from '../scenario.ts'
 import { preparedRun } from '../story/step-runs.ts'
-import { stepHere } from '../story/steps.ts'
+import { captionHere, stepHere } from '../story/steps.ts'
 import { captionOf } from './caption.ts'
 import { tryToExplain } from './try-to-explain.ts'
 
@@ -138,11 +138,11 @@ class Explainer {
   }
 
   private writeCaption(state: Store, document: ScenarioDocument): void {
-    const { caption, named, run: shown } = state
+    const { named, run: shown } = state
     const step = stepHere(state)
-    if (!step || !shown || named === null || (caption?.step === step && caption.run === shown))
-      return
-    const [run, own] = [this.withModel(shown), this.withModel(preparedRun(state, named))]
+    if (!step || !shown || captionHere(state)) return
+    const run = this.withModel(shown)
+    const own = named === null ? run : this.withModel(preparedRun(state, named))
     if (run && own)
       this.store.setState({ caption: { run: shown, step, ...captionOf(document, step, run, own) } })
   }

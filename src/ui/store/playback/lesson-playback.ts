@@ -8,7 +8,7 @@ import { isTyped } from '../../../trace/run-inputs.ts'
 import { countWhile } from '../../../trace/search.ts'
 import type { Approach, AppState, EventScale, Store } from '../app-state.ts'
 import { hasTyped, isChangedHere } from '../changes/faults.ts'
-import { isVaried } from '../changes/values.ts'
+import { doubtsCaption } from '../changes/values.ts'
 import { go, updateMode } from '../modes/go.ts'
 import { answerHere, experimentHere, STORY } from '../modes/mode.ts'
 import { drawnTimeline } from '../pictures/timeline-zoom.ts'
@@ -33,7 +33,8 @@ export const endOf = (state: AppState): Cursor => ({ time: endOnScreen(state), o
 /** A varied step's title is announced once it is known to hold. */
 function announced(state: AppState, storyStep: number | null): Partial<AppState> {
   if (storyStep === null) return {}
-  return { announcement: isVaried(state) ? '' : (storyOf(state)[storyStep]?.title ?? '') }
+  const step = storyOf(state)[storyStep]
+  return { announcement: doubtsCaption(state, step) ? '' : (step?.title ?? '') }
 }
 
 /** The takeaway is about one instant, so any move of the cursor returns to the steps. */

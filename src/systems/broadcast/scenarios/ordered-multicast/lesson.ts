@@ -144,6 +144,7 @@ export const lesson: Lesson = {
       run: 'resilient',
       from: OWN,
       at: { ms: 59 },
+      assumes: [is('ordering', 'auto')],
       text: 'So that C1 survives a crash, R1 first multicasts it as TENTATIVE, and the others hold it back. After one ACK, R1 knows of a second copy. It delivers C1, and tells the others to ACCEPT it. That message is lost and R1 crashes, but the survivors still have C1.',
       show: only('TENTATIVE * C1', 'ACK #3', 'ACCEPT #3', 'deliver C1'),
       ties: [

@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { atLeast, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
 const READ = { kind: 'versionRead', entity: 'R1.reader' }
@@ -82,6 +82,7 @@ export const lesson: Lesson = {
       from: SAVED,
       at: { ms: 5600 },
       show: { lanes: ['F1', 'F2'], messages: ['COPY *', 'COMMIT *'] },
+      assumes: [atLeast('replicas', 2)],
       text: 'Meanwhile F1 copies v2 to F2, part by part. A copy of a version can never go stale, so a reader may use any server that has it.',
       note: 'Replicas of a file that can change must apply the same updates in the same order, and a reader must know whether a replica is up to date. An immutable file has no updates to order. A server either has v2 or does not, and can tell which. So the copy can be made in the background, and an interrupted one can simply be made again.',
       ties: [{ sentence: 'A copy', at: { ms: 5400 }, highlight: ['F2: Parts of v2'] }],
@@ -93,6 +94,7 @@ export const lesson: Lesson = {
       from: { ms: 14_000 },
       at: { ...READ, where: { outcome: 'ownCopy' } },
       show: showing('R1: LOOKUP', 'R1: READ *', 'cache hit *'),
+      assumes: [is('files', 'immutable')],
       text: 'R1 opens the file again. It reads v2, and keeps it in its **cache**. Later, LOOKUP still returns v2, so R1 uses its copy. Only the name is checked, never the contents.',
       note: 'The consistency problem has become smaller, but it has not gone. The name can change, so R1 must still ask what it refers to, and a cached answer could be stale. But that answer is a few bytes, however large the file is. The method also requires that a version’s identifier is never used again for other contents.',
       ties: [

@@ -66,6 +66,7 @@ export const lesson: Lesson = {
       at: DECIDED,
       ...ORDERS,
       from: SECOND_ROUND,
+      assumes: [is('tie', 'retreat')],
       text: 'In a second round, each lieutenant tells the others what G1 said. We follow G2. It now has two votes for ATTACK, and one for RETREAT. It follows the **majority**. A tie or a missing message counts as RETREAT.',
       ties: [
         { sentence: 'It now', at: heardByG2(3) },

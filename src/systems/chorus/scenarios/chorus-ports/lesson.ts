@@ -104,6 +104,7 @@ export const lesson: Lesson = {
       run: 'functional',
       ...TWO_MESSAGES,
       show: LANES,
+      assumes: [is('addressing', 'functional')],
       text: 'In **functional mode**, only one member of G gets each message. C’s kernel picks the first that answers its LOCATE, and sends m1 and m2 there.',
       note: 'Broadcast mode suits a message that every server must see, such as an update of replicated data. Functional mode suits a request that any server can handle. It works only if the members really are equivalent: a server that remembered something about C from m1 could not be replaced by another for m2.',
       ties: [{ sentence: 'C’s kernel', at: LOCATED, highlight: ['C: Hint'] }],

@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
 const ANSWERED = { kind: 'handlerRan', entity: 'C1', where: { handler: 'on_reply' } }
@@ -75,6 +75,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       run: 'ntp',
       ...ERRORS,
+      assumes: [is('polling', 'periodic')],
       text: 'Setting a clock does not change its rate. C1 and C2 therefore poll S every minute, and their errors drop back to zero. With equal delays, the error never exceeds the drift of one minute: {metric:worst_error@ntp}.',
       note: 'Each clock here gains or loses 0.1 ms in a second, so the two move apart by 12 ms in a minute. In general, clocks that drift by at most ρ seconds per second move apart at a rate of up to 2ρ. To stay within δ seconds of each other, they must be set at least every δ / (2ρ) seconds, even if each setting is exact.\n\nHere every poll sets C1’s clock back. Real NTP corrects a small error gradually, and lets the clock jump only for a large one.',
       invariants: ['synchronized'],
@@ -99,6 +100,7 @@ export const lesson: Lesson = {
       ...ERRORS,
       figures: ['bounds'],
       suggestions: [],
+      assumes: [is('polling', 'periodic'), isNot('path', 'symmetric')],
       text: 'The path still takes 17 ms out and 3 ms back. Every poll leaves C1 and C2 ahead by {metric:first_error@asymmetric}, and no timestamp reveals it. A client knows only the marked bound: the drift of one minute, plus half the round-trip delay. That delay is {metric:first_delay@asymmetric}.',
       note: 'With a round-trip delay of 20 ms, the reply took between 0 and 20 ms. The client guesses the middle, so it is wrong by at most 10 ms.\n\nAveraging many polls reduces errors that vary, but this one is the same each time. A slow request and a server whose clock is further ahead can produce exactly the same four timestamps.',
       ties: [

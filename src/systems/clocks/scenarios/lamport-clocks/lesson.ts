@@ -38,6 +38,7 @@ export const lesson: Lesson = {
       from: { ms: 6 },
       at: END,
       ...alone('timestamps'),
+      assumes: [is('clock', 'physical')],
       text: 'Each line is a process, each circle an event, and each arrow a message. Time runs to the right. Every process stamps its events with its own clock. P3 sends a message at 27 ms. P2’s clock is behind, so the message seems to arrive before it was sent. The same happens to the message sent at h.',
       ties: [
         { sentence: 'P3 sends', at: acted('P3', 3), highlight: ['e'] },
@@ -56,6 +57,7 @@ export const lesson: Lesson = {
       from: { ms: 14.2 },
       at: END,
       ...alone('cones'),
+      assumes: [is('event', 'f')],
       text: 'One event **happened before** another if a path leads from it to the other, forwards along lines and arrows. Only f’s past can have influenced f. Its future is every event that a path from f reaches. No path joins f to b, h or j: they are **concurrent** with f.',
       note: 'Information can travel only within a process or in a message, so a path means that one event could have influenced another. It need not actually have done so.\n\nConcurrent does not mean simultaneous. Two events may be hours apart, and are still concurrent if no path joins them. Happened-before is therefore a **partial order**: it leaves some pairs of events unordered.',
       highlight: ['f'],
@@ -74,6 +76,7 @@ export const lesson: Lesson = {
       from: { ms: 6 },
       at: received('P2'),
       ...alone('rule'),
+      assumes: [is('clock', 'logical'), is('receive', 'advance')],
       text: 'A **Lamport clock** is a counter C. A process adds 1 at every event. A message carries its sender’s value as its timestamp, Tm. The receiver takes the larger of C and Tm, and adds 1. So P2 jumps from 1 to 4, and f comes after e.',
       suggestions: [IGNORE],
       ties: [
@@ -95,6 +98,7 @@ export const lesson: Lesson = {
       from: { ms: 19.2 },
       at: END,
       ...alone('stamped-cones'),
+      assumes: [is('clock', 'logical'), is('receive', 'advance')],
       text: 'Every event in f’s past has a timestamp below 4, and every event in its future has one above 4.\n\nThis is the **clock condition**: if x happened before y, then C(x)\u00a0<\u00a0C(y).',
       note: 'A path has only two kinds of link. From one event of a process to its next, the clock rises, because the process adds 1. From a send to its receive, the clock rises too, because the receiver moves past the message’s timestamp. If the timestamp rises on every link, it is higher at the end of the path than at the start.',
       highlight: ['f'],
@@ -115,6 +119,7 @@ export const lesson: Lesson = {
       from: { ms: 11 },
       at: END,
       ...alone('stamped-cones'),
+      assumes: [is('receive', 'advance')],
       text: 'A **vector clock** has one counter for each process. At each event, a process adds 1 to its own. A receiver first takes the larger value in each position. Now x happened before y exactly if x’s vector is smaller in some entry, and larger in none. Events a and j each lead in one entry: they are concurrent.',
       note: 'The entry for P1 in an event’s vector counts the events of P1 that are in its past, including the event itself if it is at P1. The vector thus describes the whole past, which one number cannot do. If each of two vectors leads in some entry, each event knows of something that the other does not, so neither can be in the other’s past.',
       ties: [
@@ -128,6 +133,7 @@ export const lesson: Lesson = {
       at: END,
       ...alone('order'),
       highlight: ['h', 'f'],
+      assumes: [is('clock', 'logical'), is('receive', 'advance')],
       text: 'Return to Lamport timestamps, and break ties by process number: 2.1 is timestamp 2 at P1. Sorting now gives a **total order**, in which every arrow still points forwards.\n\nConcurrent events are ordered arbitrarily. Here h stands before f, although the earlier pictures show that it occurred later in real time.',
       note: 'Some decisions need one order of all events, such as which of two requests gets a lock. Any order will do, provided that all processes use the same one and no effect precedes its cause. Events with equal timestamps are concurrent, so the process number can safely break their tie.',
       suggestions: [],

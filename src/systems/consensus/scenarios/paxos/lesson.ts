@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
@@ -87,6 +87,7 @@ export const lesson: Lesson = {
       at: { ms: 11 },
       ...onStage('ACCEPT*', 'Accepted *'),
       highlight: ['ACCEPT', 'ACCEPTED(*'],
+      assumes: [is('quorum', '2')],
       text: 'No promise has reported a value, so P1 sends its own X in ACCEPT. An acceptor accepts unless it has promised a higher ballot. X is **chosen** once a majority has accepted it in one ballot. P1 learns that from the ACCEPTED replies, and decides X.',
       ties: [
         { sentence: 'An acceptor', at: handled('A3', 'accept') },
@@ -100,6 +101,7 @@ export const lesson: Lesson = {
       at: { ms: 23.3 },
       ...onStage('PREPARE', 'PROMISE', 'Accepted *'),
       highlight: ['PREPARE', 'PROMISE'],
+      assumes: [is('quorum', '2'), isNot('adopt', 'off')],
       text: 'Suppose that only A1 and A2 accepted X. P2, which wants Y, begins ballot 12. Its PREPARE to A1 is lost, but the PROMISE of A2 reports X. So P2 **adopts** X, and proposes it in place of Y.',
       ties: [
         { sentence: 'Its PREPARE', at: handled('P2', 'promise') },

@@ -1,5 +1,5 @@
 import { answer, outcome, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
@@ -133,6 +133,7 @@ export const lesson: Lesson = {
       from: { ms: 135.5 },
       at: { ms: 139.3 },
       ...TERMS,
+      assumes: [isNot('bug', 'old-terms')],
       text: 'So a Raft leader counts copies only for entries of its own term. Three copies therefore do not commit the entry of term\u00a02, and S5 could still overwrite it. We return to term\u00a04, and this time S1 stays up. It copies its entry of term\u00a04 to a majority, which would now refuse to vote for S5. That entry commits, with all those before it.',
       note: 'Voters judge a log by its last term. Copying an old entry does not raise that term, so S2 and S3 would still vote for S5, whose log ends in term 3. Once a majority stores an entry of term 4, every election includes a voter that is ahead of S5.\n\nIn the paper, a new leader appends an empty entry at once, so that old entries need not wait for a client’s request.',
       ties: [

@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson } from '../../../../document/shorthand.ts'
+import { is, isNot, type Lesson } from '../../../../document/shorthand.ts'
 import { handled } from '../instants.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
@@ -59,6 +59,7 @@ export const lesson: Lesson = {
       from: { ms: 5 },
       at: { ms: 10.5 },
       ...HISTORY,
+      assumes: [isNot('bug', 'no-queue')],
       text: 'Now S grants its lock to one process at a time, and P1 holds it. The REQUEST of P3 gets no answer: S puts it in a queue. P2’s request waits behind it.',
       ties: [
         { sentence: 'The REQUEST', at: handled('*', 'request', 2), highlight: ['S: queue'] },
@@ -135,6 +136,7 @@ export const lesson: Lesson = {
       from: { ms: 6.5 },
       at: { ms: 8 },
       ...MESSAGES,
+      assumes: [is('algorithm', 'ricart-agrawala'), isNot('bug', 'no-clock')],
       text: 'A new request takes the highest time that its process has received, plus one. So it ranks behind the requests that have already arrived. P3 has received the stamps 1.1 and 1.2, whose time is 1, so its REQUEST has the stamp 2.3.',
       ties: [{ sentence: 'P3 has', at: handled('P3', 'want'), highlight: ['P3: stamp'] }],
       keywords: { REQUEST: 'REQUEST*' },
@@ -145,6 +147,7 @@ export const lesson: Lesson = {
       from: { ms: 8 },
       at: { ms: 15 },
       ...MESSAGES,
+      assumes: [isNot('bug', 'no-deferral')],
       text: 'Both P1 and P2 have lower stamps than P3. So each defers its reply to P3. When P1 leaves, it sends the replies that it owes. That lets P2 in, while P3 still waits for P2. They enter in the order of their stamps.',
       note: 'A process waits only for processes with lower stamps, so the waiting cannot form a cycle, and there is no deadlock. Nor can a process starve. Once the others have received its request, their new requests get higher stamps, so only a limited number can go ahead of it.',
       ties: [

@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { handled } from '../instants.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
@@ -61,6 +61,7 @@ export const lesson: Lesson = {
       run: 'round',
       at: handled('B1', 'transfer'),
       ...CHANNELS,
+      assumes: [is('recording', 'on')],
       text: 'B1 now records what arrives on each incoming channel, until a marker arrives there. B3 has seen no marker yet, and sends $30. B1 records this money as the **state of the channel** from B3.',
       note: 'Only the receiver can tell which transfers arrive after it has recorded, but ahead of the marker. Those that arrived earlier are already in its balance. So the state of a channel is what the sender had sent before it recorded, minus what the receiver had received before it recorded.',
       ties: [
@@ -73,6 +74,7 @@ export const lesson: Lesson = {
       run: 'round',
       at: { ms: 9.6 },
       ...CHANNELS,
+      assumes: [is('markers', 'at-once')],
       text: 'On its first marker, a bank does as B1 did: it records its balance, and sends markers of its own. B2 records $100. B3 records $90. The channels from B1 brought these first markers, so they are recorded as empty: $0.',
       ties: [
         { sentence: 'B2 records', at: handled('B2', 'marker'), highlight: ['B2: balance $100'] },
@@ -102,6 +104,7 @@ export const lesson: Lesson = {
       from: { ms: 13.11 },
       at: END,
       ...CHANNELS,
+      assumes: [is('markers', 'at-once'), is('recording', 'on')],
       text: 'The snapshot is complete when each of the {metric:markers@round} channels has carried a marker. The last one closes the channel from B3 to B1, with its $30. No bank had to stop.',
       suggestions: [LOSE_MARKER],
       invariants: ['completes'],
@@ -112,6 +115,7 @@ export const lesson: Lesson = {
       run: 'round',
       at: END,
       ...CHANNELS,
+      assumes: [is('channels', 'fifo'), is('markers', 'at-once'), is('recording', 'on')],
       text: 'The cut is **consistent**: every transfer that was received before the cut was also sent before it.\n\nThe $20 is in B3’s recorded balance, the $10 is still in B2’s, and the $30 is in a channel. Each is counted once.',
       note: 'The banks recorded at different moments, so the system may never have been in exactly this state. But it could have been, with other delays, and it could have gone on from there to its real final state.\n\nThat is enough to detect a **stable property**, which stays true once it is true. If a snapshot shows a deadlock, the system is still deadlocked.',
       highlight: ['*= $300'],
@@ -134,6 +138,7 @@ export const lesson: Lesson = {
       at: END,
       ...CUT,
       figures: ['transfers'],
+      assumes: [is('channels', 'unordered'), is('markers', 'at-once')],
       text: 'The $10 crosses the cut backwards: it was sent after the cut, but received before it.\n\nSuch a cut is **inconsistent**. It holds an effect without its cause, so no run could have passed through this state.',
       highlight: ['*counted twice'],
       keywords: { $10: '*counted twice', cut: 'before the cut' },

@@ -86,6 +86,7 @@ export const lesson: Lesson = {
       from: ASKED,
       at: LAST_OFFER,
       show: { cards: false, axis: 'time', messages: ['QUERY', 'OFFER *', 'load *', 'idle'] },
+      assumes: [is('policy', 'delayed')],
       text: 'Here is the same QUERY over time. The idle host does not have to wait. The busier hosts must wait for their CPUs, so their offers come later. H3 and H4 have a load of 2 or more, so they will make no offer.',
       highlight: ['OFFER H6'],
       ties: [
@@ -119,6 +120,7 @@ export const lesson: Lesson = {
       from: ASKED,
       at: ALL_STARTED,
       ...STAGE,
+      assumes: [is('placements', 'counted')],
       text: 'Now R adds 1 to a host’s entry for each program that it places there. H2 soon stops looking best. The five guests spread out. R still misses what the owners have started or stopped since its poll.',
       note: 'Why use a table at all? Asking R takes one request and one reply, however many hosts there are. A multicast query interrupts every host, and draws an offer from each one that is lightly loaded. In return, R must poll the hosts even when nobody needs one.',
       ties: [

@@ -38,6 +38,7 @@ export const lesson: Lesson = {
       from: { ms: 31_000 },
       at: BURST,
       ...STAGE,
+      assumes: [is('processors', 'private')],
       text: 'Ten users each have a **private processor**. A job is labelled with its user. Demand comes in bursts: W4 submits four jobs in a short time. Three of them wait in P4’s queue, while four other processors are idle.',
       highlight: ['P*: W4'],
       ties: [

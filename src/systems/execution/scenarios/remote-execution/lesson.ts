@@ -50,6 +50,7 @@ export const lesson: Lesson = {
       from: { kind: 'sendOpen', entity: 'U.shell/send2' },
       at: { kind: 'sendClose', entity: 'U.shell/send2' },
       show: { machines: MACHINES, messages: ['EXEC*', 'create process', 'LOAD', 'CODE*'] },
+      assumes: [is('leftBehind', 'nothing')],
       text: 'This time EXEC carries the whole **execution environment**: the user’s terminal, name server, input file and user ID. G2 creates a process with that environment. It loads the CODE from F, and starts the program.',
       note: 'A program’s code does not say whose terminal or whose files it means. On one machine, it inherits these from the shell that starts it. On another machine it has no such parent, so they must be passed explicitly. EXEC carries only references, such as the identifier of the terminal’s server. The terminal and the files stay where they are.',
       highlight: ['EXEC*'],
@@ -69,6 +70,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: FIRST_LINE,
       show: AT_WORK,
+      assumes: [is('leftBehind', 'nothing')],
       text: 'The program does all its I/O by messages. It asks U’s name server which file “rates” means. It reads the rate, 3, from that file on F, and then its input. It computes for 30 ms. It prints on U’s terminal, just as if it ran on U. This is **network transparency**.',
       note: 'A Send to a process looks the same whether that process is local or remote. If the terminal and the files are reached only through server processes, the program therefore needs no change to run elsewhere. A program that wrote directly to the screen’s memory could not be moved in this way. The price is a network round trip for each of these operations.',
       ties: [

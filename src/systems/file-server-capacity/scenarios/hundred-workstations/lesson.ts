@@ -79,6 +79,7 @@ export const lesson: Lesson = {
       at: END,
       figures: ['throughput', 'plot:knee-response'],
       show: NO_CARDS,
+      assumes: [is('serverSpeedup', 1)],
       text: 'Throughput has two bounds. At first, each workstation adds about one request a second. But the processor can serve only 25. Queueing theory predicts a curve that stays under both bounds.\n\nThe bounds meet at the **knee**. Beyond it, more workstations mostly lengthen the queue, and so the response time.',
       note: 'Forty workstations share 25 requests a second, so each completes one every 40 ÷ 25 = 1.6 s. It thinks for about 1 s of that, and so waits for about 0.6 s.\n\nIn general, the response time is N ÷ X − Z, for N workstations, throughput X and think time Z. Once X has stopped growing, each further workstation adds the bottleneck’s demand, here 40 ms, to everyone’s response time.',
       keywords: { bounds: 'bounds' },

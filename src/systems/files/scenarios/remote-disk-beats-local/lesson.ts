@@ -1,6 +1,6 @@
 import type { Lesson, StoryStep } from '../../../../document/document.ts'
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, metricIs } from '../../../../document/shorthand.ts'
+import { atLeast, is, metricIs } from '../../../../document/shorthand.ts'
 import type { RecordPredicate } from '../../../../trace/predicate.ts'
 import { notes } from './notes.ts'
 
@@ -75,6 +75,7 @@ export const lesson: Lesson = {
       at: localPage(PAGES),
       figure: 'progress',
       note: 'Read-ahead saves W less than half a millisecond a page. Its requests do not cross the network, so its disk was hardly ever idle.',
+      assumes: [atLeast('localDiskMs', 40)],
       text: 'Both read the first 60 pages of their files, and W now reads ahead too. D finishes first, although every page crosses the network. W needs almost twice as long with its own disk.',
       ties: [
         { sentence: 'D finishes', at: remotePage(PAGES), highlight: ['D: Pace'] },

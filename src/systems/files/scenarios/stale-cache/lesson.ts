@@ -63,6 +63,7 @@ export const lesson: Lesson = {
       from: { ms: 1000 },
       at: { ...opened(1), entity: 'W1.user' },
       show: ALL_LANES,
+      assumes: [is('policy', 'callback')],
       text: 'We start again, with three workstations and a server that keeps track of copies. With each FETCH, F records a **callback**: a promise to tell that workstation when the file changes. While a workstation holds a callback, it opens its copy without asking F.',
       ties: [
         { sentence: 'With each', at: { kind: 'promiseGiven' }, highlight: ['F: Callback table'] },
@@ -130,6 +131,7 @@ export const lesson: Lesson = {
       from: { ms: 3900 },
       at: { ms: 4900 },
       show: ALL_LANES,
+      assumes: [is('policy', 'callback')],
       text: 'This time F tells everyone that it has lost its callbacks. It cannot tell who has missed the notice, so it multicasts RESTARTED three times. Each workstation drops its callback. The copy may well be current, but the workstation can no longer trust it.',
       note: 'A workstation that misses all three notices, for example during a partition, goes on trusting its copy. A **lease** closes this gap. It is a callback that expires after a fixed time. A restarted server waits for that time before it accepts a store, and by then every promise that it has forgotten has run out. This requires clocks that run at nearly the same rate.',
       highlight: ['not trusted'],

@@ -104,6 +104,7 @@ export const lesson: Lesson = {
       run: 'filtered',
       from: { ms: 420 },
       at: STORM_OVER,
+      assumes: [is('outward', 'on')],
       text: 'With an **outbound filter**, G1 blocks every broadcast. The storm stays inside site 1, and the queue stays empty.\n\nClients still find remote services, because the proxy answers for them locally.',
       note: 'This filter belongs at G1, before the line. G2 could discard the broadcasts too, which would protect the machines of site 2. But by then they would have used the line, and A’s call would wait just as long. As more sites are joined, each must keep its broadcasts to itself, or every line would carry those of all sites.',
       ...STORM,

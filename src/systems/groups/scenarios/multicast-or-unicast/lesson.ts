@@ -1,5 +1,6 @@
 import type { Lesson } from '../../../../document/document.ts'
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
+import { atLeast, is } from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
 const SMALL = { members: 4, bystanders: 3 }
@@ -63,6 +64,7 @@ export const lesson: Lesson = {
       from: QUERY,
       at: ANSWERED,
       figures: ['processor-time'],
+      assumes: [is('filter', 'exact'), atLeast('bystanders', 1)],
       text: 'What does the multicast QUERY cost the seven other machines? A bystander’s interface filters it out in hardware, without interrupting the CPU. Of these seven, only the members spend CPU time, to receive it and to reply.',
       ties: [
         { sentence: 'A bystander', at: DELIVERED },

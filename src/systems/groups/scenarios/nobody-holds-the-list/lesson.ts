@@ -1,5 +1,6 @@
 import type { Lesson } from '../../../../document/document.ts'
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
+import { is } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 
@@ -80,6 +81,7 @@ export const lesson: Lesson = {
       from: HELPER_PROBES,
       at: { ms: 805 },
       show: { messages: PROBING },
+      assumes: [is('list', 'no')],
       text: 'Two workers on B have joined. A helper on C is next, so C multicasts PROBE. Every host that has a member answers that the group EXISTS. One answer is enough: C adds the helper to its own table. The other tables do not change.',
       note: 'The PROBE does not announce the new member, and the hosts that answer record nothing. C asks only to learn that the group exists, and which user it is restricted to, if any. A kernel that already has a member knows both, so it can admit another without any message.\n\nEach join changes one table, so joins on different hosts need no lock and no agreed order.',
       ties: [{ sentence: 'One answer', at: HELPER_JOINS, highlight: ['C: Table'] }],
@@ -90,6 +92,7 @@ export const lesson: Lesson = {
       from: SENDS,
       at: DELIVERED,
       show: { messages: ['MESSAGE', 'to *'] },
+      assumes: [is('list', 'no')],
       text: 'Suppose that a process on D, which knows only the identifier, multicasts a MESSAGE to the group. Each kernel delivers it to the members in its own table. One frame thus reaches all four, including both workers on B.',
       note: 'The membership is the union of all the tables, and no machine ever has to compute it. A host that has a member tells its interface to listen to the group’s address, so the network finds the hosts, and each kernel finds the processes. The sender need not be a member.',
       ties: [{ sentence: 'Each kernel', at: DELIVERED, highlight: ['B: Table'] }],
@@ -112,6 +115,7 @@ export const lesson: Lesson = {
       from: { ms: 1300 },
       at: END,
       show: { messages: ['JOINED', 'LEFT'] },
+      assumes: [is('list', 'yes')],
       text: 'Suppose that the founder on A keeps a list of the other three members, who report when they join. B crashes, and nothing reports that. The list still names both workers.\n\nTo keep such a list correct, the founder would need a **failure detector**.',
       note: 'A **failure detector** checks on other machines, usually with regular messages, and suspects those that stay silent. It costs traffic even when nothing fails, and it can mistake a slow host for a crashed one.\n\nThe kernels’ tables need none, because each entry is kept on the same machine as the process that it describes. The two are lost together, which is called **fate sharing**.',
       ties: [{ sentence: 'B crashes', at: { kind: 'crash' } }],

@@ -1,5 +1,5 @@
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { above, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { above, atLeast, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
 const END = { kind: 'runEnd' }
@@ -21,6 +21,7 @@ export const lesson: Lesson = {
       run: 'burst',
       from: { kind: 'sendOpen' },
       at: { ms: 3.95 },
+      assumes: [is('jitter', 'off')],
       text: 'Client A multicasts a query to sixteen members, and wants every reply. They all get it at once and do the same work, so sixteen replies head for A together.',
       figure: 'replies',
       show: { cards: false },
@@ -32,6 +33,7 @@ export const lesson: Lesson = {
       run: 'burst',
       from: { ms: 3.95 },
       at: { ms: 4.2 },
+      assumes: [is('jitter', 'off')],
       text: 'The replies, drawn as dots, take turns on the Ethernet, at first one every 0.1 to 0.2 ms. Each waits in one of A’s two **receive buffers** until the kernel has copied it out. The kernel manages one every 0.5 ms. After two replies, both buffers are full.',
       note: 'An Ethernet has no flow control: a sender waits until the cable is free, but not until the receiver is ready. A frame has to be stored as it arrives, so the interface needs a free buffer at that moment.\n\nA client of a single server does not meet this problem with short replies, because it has only one reply outstanding.',
       figure: 'buffers',
@@ -53,6 +55,7 @@ export const lesson: Lesson = {
       run: 'burst',
       from: { ms: 3.95 },
       at: COLLECTED,
+      assumes: [is('jitter', 'off'), atLeast('members', 16)],
       text: 'The Ethernet carries all sixteen replies to A. A’s interface drops {metric:repliesLost} of them. This is **reply implosion**: the bottleneck is the receiver, not the network, and a larger group loses more replies.',
       note: 'A can save only as many replies as its buffers hold, plus those that it copies out while the burst lasts. Most of this burst arrives within about 2 ms. In that time A copies out about four replies, and two more fit into its buffers.\n\nThe members cannot notice the loss, because their frames were transmitted without error. A’s kernel does not ask again, because the first reply has completed its Send.',
       figure: 'replies',

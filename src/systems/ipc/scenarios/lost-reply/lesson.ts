@@ -112,6 +112,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: ANSWERED,
       when: [is('operation', 'idempotent')],
+      assumes: [is('opening', 100)],
       text: 'The number of executions is **{metric:executions}**. The balance is 105 however many there are, because SET is **idempotent**. Without a filter, a late copy could still overwrite a newer value.',
       highlight: ['A: Result', 'S: Balance'],
     }),

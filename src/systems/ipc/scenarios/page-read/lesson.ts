@@ -32,6 +32,7 @@ export const lesson: Lesson = {
       aliases: ['ask', 'grant'],
       from: CALLED,
       at: { kind: 'received', entity: 'W.client/send1' },
+      assumes: [is('segments', 'on')],
       text: 'Diskless workstation W keeps its files on server F, which has them in memory. A page has {switch:pageBytes}, but a message of the V kernel holds only 32.\n\nSo the request grants a **segment**: a buffer in W’s memory that F may access until it replies.',
       note: 'Small messages of one fixed size keep the kernel simple and fast, because it can set aside room for them in advance. Large data needs no such room in the kernel. W is blocked until the reply, so its buffer is ready and unused, and the page can be copied straight into it.',
       ties: [{ sentence: 'So the request', at: { kind: 'packetOut' }, highlight: ['W: Buffer'] }],

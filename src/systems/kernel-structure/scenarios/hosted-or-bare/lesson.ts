@@ -1,5 +1,5 @@
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { above, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { above, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
 const DONE = { kind: 'lookupEnded' }
@@ -34,6 +34,7 @@ export const lesson: Lesson = {
       ...STRUCTURE,
       run: 'hosted',
       at: DONE,
+      assumes: [is('layersRemoved', 0)],
       text: 'A **hosted system** runs as ordinary processes on Unix, which knows nothing of remote calls.\n\nSix helper processes, or **daemons**, relay the client’s READ to the file service. They talk through **pipes**: buffers in the kernel. So each numbered message passes through a kernel.\n\nThe DATA returns the same way, after {metric:invocationMs}.',
       note: 'Why so many helpers? The designers cannot change the Unix kernel, so each job that it does not do, such as finding a service or checking a request, goes into an ordinary process. Processes share no memory, so each daemon on the route adds two messages, one in each direction. This read passes six daemons, which add twelve messages to the two that cross the network.',
       ties: [
@@ -69,6 +70,7 @@ export const lesson: Lesson = {
       ...STRUCTURE,
       run: 'mono',
       at: DONE,
+      assumes: [is('build', 'monolithic')],
       text: 'A **monolithic kernel** contains the file service too.\n\nS answers the READ without leaving its kernel, which saves one of the two context switches.\n\nThe read takes **{metric:invocationMs@mono}** instead of {metric:invocationMs@micro}.',
       from: BEGUN,
       ties: [

@@ -1,5 +1,5 @@
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { atLeast, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
 const BUILT = { kind: 'makeEnded' }
@@ -64,6 +64,7 @@ export const lesson: Lesson = {
       from: TWELFTH_JOB,
       at: STRAGGLER_SAVES,
       ...SCHEDULE,
+      assumes: [atLeast('processors', 2), atLeast('biggestFactor', 4)],
       text: 'M hands out the jobs in the makefile’s order. The longest, big.o, comes late. The final job, which links the program, needs it, so the queue runs empty. Three workers stand idle while they wait for this **straggler**.',
       highlight: ['big.o', 'idle'],
       ties: [
@@ -88,6 +89,7 @@ export const lesson: Lesson = {
       at: BUILT,
       ...SCHEDULE,
       figures: ['schedule-bounds'],
+      assumes: [atLeast('processors', 2), is('touched', 'nothing')],
       text: 'No schedule can beat the critical path, {metric:criticalPathSeconds}. Nor can it beat the total work, {metric:workSeconds}, divided among the workers. This build takes longer than both, **{metric:makespanSeconds}**, because of file I/O and idle workers.',
       note: 'Let W be the total work, and p the number of workers. Each worker does at most one second of work per second, so the build takes at least W ÷ p. The jobs of the critical path must run one after another, so it also takes at least their sum. These are only lower bounds: jobs cannot be split, so even the best schedule may leave workers idle.',
       ties: [{ sentence: 'This build', at: BUILT }],

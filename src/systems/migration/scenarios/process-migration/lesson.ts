@@ -65,6 +65,7 @@ export const lesson: Lesson = {
       from: { ms: 300 },
       at: copied(20),
       ...COPYING,
+      assumes: [is('method', 'pre-copy')],
       text: 'Old copies the memory to New, while the program keeps serving C. A page that the program changes meanwhile is **dirty** (marked ×). New’s copy of it is out of date, so it must be sent again.',
       ties: [{ sentence: 'A page', at: copied(8), highlight: ['Old: Amount'] }],
       keywords: { 'marked ×': '×' },
@@ -76,6 +77,7 @@ export const lesson: Lesson = {
       from: copied(20),
       at: FROZEN,
       ...COPYING,
+      assumes: [atLeast('dirtyKBps', 1)],
       text: 'Each later round copies the pages dirtied during the one before. Round 1 leaves 40 KB. Round 2 is shorter, so it leaves only 11 KB. After round 3, Old **freezes** the program, with just 5 KB still to send.',
       note: 'The rounds shrink because Old copies pages faster than the program dirties them. If it dirties them at a fifth of the copying rate, each round has roughly a fifth as much to send as the one before, or less if the same pages are written repeatedly. Some pages are dirtied during even the shortest round, so a running program must be frozen for the last copy.',
       ties: [

@@ -1,5 +1,5 @@
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { above, is, type Lesson } from '../../../../document/shorthand.ts'
+import { above, atLeast, atMost, is, type Lesson } from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
 const SHARED = { streams: 2, streamKbps: 2400, bulk: 'on' }
@@ -53,6 +53,7 @@ export const lesson: Lesson = {
       run: 'fifo',
       from: { ms: 0 },
       at: { ms: 420 },
+      assumes: [atLeast('streams', 2), atLeast('streamKbps', 2400), is('blockKB', 64)],
       text: 'Now the films have a lower bit rate, and the period is 218 ms. But a bulk reader, such as a backup, shares the disk. The disk serves its queue in order of arrival (**FIFO**). The viewers’ reads join the back of the queue. They are still waiting when they are due, so neither film can start.',
       invariants: [],
       suggestions: [ELEVATOR, { label: 'Stop the bulk reader', set: { bulk: 'off' } }],
@@ -66,6 +67,7 @@ export const lesson: Lesson = {
       run: 'edf-queue',
       from: { ms: 40 },
       at: { ms: 143 },
+      assumes: [is('scheduler', 'edf')],
       text: '**Earliest deadline first** (EDF) serves the most urgent request. This time V2 starts 20 ms later, and V1’s request is delayed. It arrives last, but is due first: at 266 ms, against V2’s 286 ms. So it overtakes V2’s, and all the bulk reads, which have no deadline.',
       ties: [
         { sentence: 'It arrives', at: { ms: 85 }, highlight: ['F: V1'] },
@@ -76,6 +78,7 @@ export const lesson: Lesson = {
     step.withoutButtons('edf', 'EDF meets the deadlines', {
       run: 'edf-queue',
       at: { ms: 478 },
+      assumes: [is('scheduler', 'edf'), atMost('streams', 2), atMost('streamKbps', 2400)],
       text: 'The disk is as busy as it was under FIFO. But block #1 is ready when it is due. In each period, EDF reads the viewers’ blocks first, and gives the rest of the time to the bulk reader.',
       note: 'Why serve the earliest deadline first? Suppose that two waiting reads take equally long, and the less urgent goes first. Swapping them cannot make either late if both were in time before: the urgent one ends sooner, and the other ends when the urgent one used to. A read that has begun cannot be interrupted, however, so an urgent one may still wait for one bulk read.',
       invariants: [],
@@ -98,6 +101,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 340 },
       figure: 'budget',
+      assumes: [is('admission', 'on')],
       text: '**Admission control** accepts a stream only if all reads fit in one period. For each stream, F reserves a worst-case read of 63 ms. The first gets 7 ms more, for the network. Films of only 1.5 Mb/s have a period of 350 ms, so all four fit.',
       highlight: ['period*'],
       suggestions: [{ label: 'Let six viewers ask', set: { streams: 6 } }],

@@ -38,6 +38,7 @@ export const lesson: Lesson = {
       run: 'flag',
       from: START,
       at: stored(1),
+      assumes: [is('coherence', 'on')],
       text: 'In the **MSI** protocol, each copy has a state. CPU 2 reads x with a bus read, BusRd, and its copy is **Shared** (S). To write, CPU 1 asks for an exclusive copy, with BusRdX. Cache 2 **snoops** on the bus, and marks its copy **Invalid** (I). Cache 1’s copy is **Modified** (M).',
       note: 'Snooping works because there is one bus: every cache sees every transaction, and all see them in the same order. The writer therefore need not know who has copies. Why invalidate them, and not send them the new value? After one invalidation, the writer can write again and again without using the bus. Updating the copies would cost a transaction for every write.',
       ties: [
@@ -58,6 +59,7 @@ export const lesson: Lesson = {
       run: 'adjacent',
       from: START,
       at: loaded(2),
+      assumes: [is('data', 'neighbours')],
       text: 'Now CPU 1 has the counter a, and CPU 2 the counter b. A BusRd fetches a whole **cache line**, drawn in brackets, and this one holds both counters. CPU 2 fetches the same line. Any number of caches may hold it as Shared.',
       ties: [
         { sentence: 'A BusRd', at: loaded(1) },
@@ -69,6 +71,7 @@ export const lesson: Lesson = {
       ...MSI,
       run: 'adjacent',
       at: stored(1),
+      assumes: [is('data', 'neighbours')],
       text: 'CPU 1 writes a. It has the line already, so it only announces the write, with BusUpgr. Cache 2 must give up the whole line, although its b has not changed.',
       highlight: ['BusUpgr'],
       invariants: ['single-writer-or-readers'],

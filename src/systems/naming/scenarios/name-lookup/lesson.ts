@@ -47,6 +47,7 @@ export const lesson: Lesson = {
       historyFrom: SOUGHT,
       from: FOUND,
       at: { ...OPENED, nth: 2 },
+      assumes: [is('hints', 'on')],
       text: 'C1 opens the file at F1. It stores the **binding** n0→F1 in its **name cache**. The next OPEN goes straight to F1, and interrupts no other server.',
       show: SERVERS,
       ties: [
@@ -59,6 +60,7 @@ export const lesson: Lesson = {
       run: 'multicast',
       from: { kind: 'sendOpen', entity: 'O.mover/send1' },
       at: { kind: 'sendClose', entity: 'O.mover/send2' },
+      assumes: [is('hints', 'on')],
       text: 'Operator O moves F1’s files, including n0, to F2. It tells F1 to RELEASE their names, and F2 to TAKE them. Nobody tells C1, whose entry for n0 still points to F1. That entry is now **stale**.',
       show: { lanes: ['O', 'F*'], messages: ['RELEASE', 'TAKE'] },
       ties: [{ sentence: 'Nobody', at: MOVED, highlight: ['C1: Bindings'] }],

@@ -78,6 +78,7 @@ export const lesson: Lesson = {
       from: FIRST_ENDED,
       at: { ms: 385 },
       show: COMMITS,
+      assumes: [is('validation', 'reads-and-writes'), is('workload', 'alternating')],
       text: 'So F must **validate** C2: would it have read the same values if it had run after C1?\n\nIt would, because C1’s write set, the pages that it wrote, has no page in common with C2’s read set.',
       note: 'The goal is **serializability**: the result must be one that running the transactions one at a time could have given. C2 really read v0, but it will stand after v1 in the chain. If v1 changed nothing that C2 read, then C2 would have done exactly the same there. If several transactions have committed since C2 began, F checks it against each of them in turn.',
       keywords: { 'write set': 'Write set', 'read set': 'Read set' },

@@ -62,6 +62,7 @@ export const lesson: Lesson = {
       aliases: ['first-direct', 'waits-for-format'],
       run: 'short',
       at: { ms: 129.9 },
+      assumes: [atLeast('bufferRecords', 1)],
       text: 'Format’s **bounded buffer**, on machine B, holds four records and is full. B delays each acknowledgement, so the read stage is blocked. It can go on only when format takes a record from the buffer. This **backpressure** slows it to format’s pace.',
       note: 'Why bound the buffer at all? The read stage can produce about three records for each one that format consumes. With a long input, an unbounded buffer would therefore grow until memory ran out, and the output would come no sooner. Withholding the acknowledgement needs no extra message and no knowledge of the other stages’ speeds.',
       ...STAGES,

@@ -1,5 +1,5 @@
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { atLeast, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 
@@ -51,6 +51,7 @@ export const lesson: Lesson = {
       from: WRITE_BEGINS,
       at: B_READS,
       ...WRITE_AND_READ,
+      assumes: [is('scheme', 'quorum'), is('r', 1), is('w', 1)],
       text: 'N = 5 **replicas** store a file with a version number. Client A writes v1 to S1 alone. Client B then reads S5 alone, and gets the **stale** v0.\n\nHow many replicas must a write (W) and a read (R) use?',
       highlight: ['WRITE v1', 'READ', 'S5: v0'],
       ties: [
@@ -83,6 +84,7 @@ export const lesson: Lesson = {
       from: B_BEGINS,
       at: B_READS,
       ...WRITE_AND_READ,
+      assumes: [is('scheme', 'quorum'), atLeast('r', 3), atLeast('w', 3)],
       text: 'B asks a **read quorum** of R = 3 replicas and takes the highest version. Of these three, only S3 has v1, but one is enough.\n\nBecause **R + W > N**, every read quorum shares a replica with every write quorum.',
       note: 'B does not know which replicas A used, and a replica with v0 does not know that it is out of date. So B must ask more replicas than the write can have missed. A write to three of five misses two. If B asked only two, they could be S4 and S5, but any three include one that has v1. That is why this read must reach a majority.\n\nIn general, a write misses N − W replicas, so R must be greater than N − W.',
       highlight: ['S3: v1', ...OLD_REPLIES],
@@ -105,6 +107,7 @@ export const lesson: Lesson = {
       from: { ms: 205 },
       at: B_READS,
       ...WRITE_AND_READ,
+      assumes: [is('scheme', 'quorum')],
       text: 'The rule R + W > N also allows W = 5 and R = 1. A writes to all five replicas. B then reads just one, instead of three.\n\nBut now a single crash stops all writes. With R = W = 3, any two replicas may crash.',
       note: 'A read can do without N − R replicas, and a write quorum without N − W. Because R + W > N, making one quorum smaller forces the other to grow. Majorities are the choice that keeps both reads and writes going through the most crashes: 2f + 1 replicas tolerate f. Reading one and writing all suits data that is read often and seldom changed.',
       highlight: ['WRITE v1', 'S5: v1'],
@@ -122,6 +125,7 @@ export const lesson: Lesson = {
       from: { ms: 560 },
       at: B_FAILS,
       ...WRITE_AND_READ,
+      assumes: [atLeast('w', 3)],
       text: 'Again R = W = 3, and the network splits. A reaches three replicas and writes v2. B reaches only two, so its read fails instead of returning stale data.\n\nA second rule, **W > N/2**, makes any two write quorums overlap, so the two sides cannot both write.',
       note: 'S4 and S5 agree on v0, but that proves nothing. B cannot tell whether the other three have crashed, or are running and accepting writes, as they are here. It must either refuse or risk a stale answer, and a quorum protocol refuses.\n\nTwo groups without a common member cannot both have more than half of the replicas. So at most one side has a majority, and after a split into three parts there may be none.',
       highlight: ['WRITE v2', ...OLD_REPLIES],

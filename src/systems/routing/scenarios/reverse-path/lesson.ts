@@ -80,6 +80,7 @@ export const lesson: Lesson = {
       run: 'extended',
       from: START,
       at: SETTLED,
+      assumes: [is('algorithm', 'extended')],
       text: 'Routing updates also tell a gateway which neighbours use it as their next hop. The **extended** algorithm forwards only to those.\n\nOnly the lines of the **spanning tree** now carry a copy: {metric:transmissions} copies instead of {metric:transmissions@basic}, one for each receiver.',
       ...MESH,
       ties: [{ sentence: 'Only the lines', at: delivered(7) }],

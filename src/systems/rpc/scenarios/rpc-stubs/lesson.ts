@@ -43,6 +43,7 @@ export const lesson: Lesson = {
       aliases: ['reference', 'copy'],
       when: [is('exported', 'same'), is('passing', 'copy-restore')],
       at: RETURNED,
+      assumes: [is('aliased', 'no')],
       text: 'The procedure swaps its copies.\n\nRESULT carries a, b and their sum.\n\nThe client stub copies a and b into x and y. This **copy-restore** imitates passing by reference, although S never touches A’s memory.',
       note: 'A local call by reference passes the address of x, but that address means nothing in S’s memory. S could send a message to A for every access to x, which would cost a round trip each time. Copy-restore needs only the one CALL and its RESULT. The signature marks each argument as in, out or both, so that it is copied only in the directions in which it is needed.',
       ...STUBS,

@@ -1,5 +1,12 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { atLeast, is, type Lesson, metricIs, type Outcome } from '../../../../document/shorthand.ts'
+import {
+  atLeast,
+  atMost,
+  is,
+  type Lesson,
+  metricIs,
+  type Outcome,
+} from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
 const END = { kind: 'runEnd' }
@@ -127,6 +134,12 @@ export const lesson: Lesson = {
     }),
     step('compare', 'Packets against server memory', {
       at: END,
+      assumes: [
+        is('dialect', 'all'),
+        is('placement', 'remote'),
+        is('serviceMs', 0),
+        atMost('messageBytes', 1000),
+      ],
       text: 'An explicit acknowledgement costs a packet. Doing without one costs memory, because the reply is saved for longer.\n\nThe last call shows the difference. V keeps its reply for a whole second, and Amoeba hardly at all. Birrell–Nelson pays two more packets than V.',
       figures: ['calls'],
       show: { cards: false },

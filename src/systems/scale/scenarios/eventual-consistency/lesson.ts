@@ -56,6 +56,7 @@ export const lesson: Lesson = {
       from: WRITTEN,
       at: MERGED,
       ...STATES,
+      assumes: [is('merge', 'vectors')],
       text: 'A **version vector** counts the writes at A, B and C. [2,0,0] includes every write of [1,0,0], and replaces it.\n\nBut [2,0,0] and [1,0,1] each have a write that the other lacks. Both stay as **siblings**, and on a read the application takes their union.',
       note: 'The three entries count the writes at A, B and C that a version includes. A writer starts from the highest entries that it has seen, and adds 1 to its own. If one vector is nowhere greater than another, the second version was written with knowledge of the first, and can safely replace it. If this holds in neither direction, the writes were concurrent.',
       ties: [{ sentence: 'Both stay', at: handled('C', 'push', 2) }],

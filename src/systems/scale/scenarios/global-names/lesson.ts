@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 import { figuresWithoutCards } from '../shared.ts'
 import { notes } from './notes.ts'
@@ -36,6 +36,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: answered(1),
       ...TREE,
+      assumes: [is('resolution', 'iterative'), isNot('ttl', '0')],
       text: 'The client asks its **resolver**, which knows only the root. Each server answers with a **referral** to the next, until uni returns the address.\n\nThis is **iterative resolution**. The resolver caches everything that it learns.',
       ties: [
         { sentence: 'Each server', at: handled('resolver', 'referral') },
@@ -80,6 +81,7 @@ export const lesson: Lesson = {
       from: { ms: 70 },
       at: { ms: 99 },
       ...TIMELINE,
+      assumes: [is('expiry', 'on')],
       text: 'The TTL bounds how long an old address is used. At the first lookup after the entry has expired, the resolver asks uni again, and gets the new address.',
       ties: [{ sentence: 'At the first', at: answered(5) }],
       keywords: { 'old address': '10.0.1.1, until*', 'new address': '10.0.1.9' },

@@ -64,6 +64,7 @@ export const lesson: Lesson = {
     step('key', 'A gets a key and a ticket', {
       from: { kind: 'transmitOpen', nth: 2 },
       at: KEY_KNOWN,
+      assumes: [is('encryption', 'on')],
       text: 'We start again, with encryption. A and S each share a secret key with K, a trusted key service. A’s request to K holds a **nonce**, a new random number. K returns a **conversation key**, and a **ticket** for S, which A cannot read. The reply repeats the nonce, so it cannot be an old reply that Eve recorded.',
       note: 'Why use a key service? If every pair of machines shared a key in advance, 100 machines would need 4,950 keys. With K, each needs just one.\n\nK encrypts its reply with A’s key, so Eve cannot read it. The ticket holds A’s name and a second copy of the conversation key, encrypted with S’s key. A can pass it on but cannot alter it, so S never has to ask K. The reply and the ticket each have a checksum that exposes any change, which the figure leaves out.',
       figures: ['message'],
@@ -89,6 +90,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: HEARD,
       at: RETURNED,
+      assumes: [is('encryption', 'on')],
       text: 'S does not know this conversation, so it sends a CHALLENGE with a nonce of its own. A’s RESPONSE brings the ticket, from which S takes the conversation key. Only then does S pay.',
       show: HONEST,
       ties: [
@@ -102,6 +104,7 @@ export const lesson: Lesson = {
       from: PAID,
       at: RETURNED,
       figures: ['message'],
+      assumes: [is('encryption', 'on'), is('challenge', 'on')],
       text: 'Only K shares S’s key, so K made the ticket. S therefore knows **who** else has the conversation key: A.\n\nS’s new nonce comes back encrypted with that key, together with the number #1. So A is making call #1 **now**.',
       note: 'The ticket alone proves little, because it crosses the cable and Eve can copy it. She cannot read the key inside it, however. S chose its nonce only a moment ago, so no recording contains it, and only a holder of the conversation key can encrypt it. This is called **challenge-response authentication**. It fails if S accepts an answer to the same nonce twice in one conversation.',
       highlight: ['S’s nonce', 'name: A'],

@@ -111,6 +111,7 @@ export const lesson: Lesson = {
       from: { ms: 5100 },
       at: { ...READ, nth: 2 },
       ...STAGE,
+      assumes: [is('handover', 'between-lines')],
       text: 'The user moves the focus from the editor E to the mailer M. That takes no message. W simply answers M’s waiting request with the next LINE.',
       note: 'With remote login, a key is sent to a program as soon as it is typed, so something along the way must know which program is current. Here the input stays at W until a line is complete. The choice of program is then only a variable at W, and the programs need not know about each other.',
       highlight: ['LINE', 'M: Input focus'],

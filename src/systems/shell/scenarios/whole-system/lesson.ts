@@ -1,6 +1,6 @@
 import type { Condition, Lesson } from '../../../../document/document.ts'
 import { answer, run, step } from '../../../../document/lesson-parts.ts'
-import { atLeast } from '../../../../document/shorthand.ts'
+import { atLeast, is } from '../../../../document/shorthand.ts'
 import { ON_TOUR } from '../shared.ts'
 import { notes } from './notes.ts'
 import { KILLED_JOB, SCENES, STALE_REPLICA } from './scenes.ts'
@@ -55,7 +55,7 @@ export const lesson: Lesson = {
   story: [
     step('start', 'Many machines, one system', {
       at: { ms: 0 },
-      text: 'Users type at the workstations. A **processor pool** does their heavy work, and each file server keeps a copy of every file.\n\nThe machines share only an Ethernet, yet they act as one computer.',
+      text: 'Users type at the workstations. A **processor pool** does their heavy work, and the file servers keep copies of their files.\n\nThe machines share only a network, yet they act as one computer.',
       note: 'Why a pool, and not a faster computer on each desk? A user needs little processor time while typing, and a great deal during a build. Private processors would mostly stand idle, whereas a pool lends many to whoever needs them now. The workstation keeps the interactive work, which must respond at once.',
       suggestions: [{ label: 'Run the build', action: 'type', target: 'W1', text: 'make' }],
       figures: ['disks'],
@@ -81,18 +81,18 @@ export const lesson: Lesson = {
       from: READING,
       at: { kind: 'commandEnded', where: { command: 2 } },
       when: [ON_TOUR, atLeast('workstations', 2)],
-      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the servers, F1 and F2. Both return version 1 (v1). Every write needs a majority too. Two majorities share a server, so a read cannot miss the newest version.',
+      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the servers. Each of these returns version 1 (v1). Every write needs a majority too. Two majorities share a server, so a read cannot miss the newest version.',
       note: 'Naming a file without its machine is called **location transparency**. It lets the system use whichever servers answer.\n\nEach committed write gives the file a higher version number, and the reader takes the highest that it hears of. Here a write reaches at least two of the three servers, so it misses at most one, and a read asks two. Asking only one server would be cheaper, but that one might have missed a write.',
       ties: [
         {
           sentence: 'The READ',
           at: { ...frame(-1, READING), entity: 'W2*cat/*/SEND*' },
-          highlight: ['F1', 'F2'],
+          highlight: ['READ note'],
         },
         {
-          sentence: 'Both return',
+          sentence: 'Each of these',
           at: { kind: 'commandEnded', entity: 'W2.*' },
-          highlight: ['F1', 'F2'],
+          highlight: ['v1'],
         },
       ],
       keywords: { READ: 'READ note', v1: 'v1' },
@@ -103,6 +103,7 @@ export const lesson: Lesson = {
       from: PLACING,
       at: SECOND_COMPILER,
       when: [ON_TOUR],
+      assumes: [is('runServers', 1), atLeast('pool', 4)],
       text: 'On W1, make builds a program. It runs four compilers (cc) at a time, and asks the run server RS for a host for each. RUN starts each compiler as a member of make’s **process group**. One message to the group could stop the whole job.',
       note: 'On one computer, the kernel has a table of all processes, so it can easily stop a job. Here the job’s processes are spread over several kernels, and come and go as the build proceeds. A group gives them one name. To stop the job, W1 multicasts to that name, and each kernel acts on the members that it has. W1 need not know where they are.',
       ties: [{ sentence: 'RUN starts', at: COMPILING }],
@@ -115,6 +116,7 @@ export const lesson: Lesson = {
       from: SECOND_COMPILER,
       at: ALL_COMPILING,
       when: [ON_TOUR],
+      assumes: [is('runServers', 1), atLeast('pool', 4)],
       text: 'The run server picks an idle processor for each compiler. Any will do, because all see the same files. Now four files compile at once, and the group spans five machines.',
       ties: [{ sentence: 'Now four', at: { ...COMPILING, nth: 4 } }],
       keywords: { 'the group': 'job *' },
@@ -136,6 +138,7 @@ export const lesson: Lesson = {
       from: FIRST_RESULT_SAVED,
       at: { ms: 8900 },
       when: REPLICATED,
+      assumes: [atLeast('diskKB', 16)],
       text: 'The other results are committed in the same way. The last is the finished program, calc. The results are absent from F1, but any majority includes a server that has them.',
       ties: [{ sentence: 'The last is', at: BUILT, highlight: ['calc'] }],
       keywords: { absent: 'absent', calc: 'calc' },

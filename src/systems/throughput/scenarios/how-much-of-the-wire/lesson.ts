@@ -51,6 +51,7 @@ export const lesson: Lesson = {
     step('packet-size', 'Larger packets spread the cost', {
       run: 'serial',
       at: { kind: 'bulkEnded' },
+      assumes: [atLeast('packetBytes', 10000)],
       text: 'The protocol code takes 0.8 ms per packet, whatever its size. With 1 KB packets it is by far the slowest stage, and overlap gains little.\n\nOnly large packets and overlap together come near the bandwidth of 100 Mb/s.',
       note: 'Some work is done once for each packet, such as building its header and handling an interrupt. Other work, such as copying, grows with its size. Larger packets reduce only the first kind.\n\nAt 0.8 ms each, the processor can prepare 1,250 packets a second. With 1 KB in each, that is 10 Mb/s, however well the stages overlap. With 10 KB in each, it is 100 Mb/s. The plot stays below that, because the file then has only ten packets, and the pipeline must fill first.',
       figures: ['plot:packet-size'],

@@ -45,6 +45,7 @@ export const lesson: Lesson = {
       at: { ms: 1406.3 },
       formerlyAt: [LISTED],
       ...WRITES,
+      assumes: [is('intentions', 'absolute')],
       text: 'The client sends its two updates to the file server F; the second is drawn. F writes A’s new balance in the list. Then it writes B’s. The list is on stable storage, but the accounts themselves have not changed.',
       ties: [
         { sentence: 'F writes', at: { kind: 'intended' }, highlight: ['A := 5'] },

@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { atLeast, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 
@@ -61,6 +61,7 @@ export const lesson: Lesson = {
       from: { ms: 50 },
       at: SEAT,
       ...TREE,
+      assumes: [is('nesting', 'on')],
       text: 'A **nested transaction** is a tree of **subtransactions**. The trip T1 is now the parent of one child for each booking. The first, T1.1, takes the lock at A and books a seat. The booking is tentative: A can still undo it.',
       ties: [{ sentence: 'The first', at: SEAT, highlight: ['T* at A', 'A: Lock', 'A: Booked'] }],
       keywords: { books: 'BOOK' },
@@ -111,6 +112,7 @@ export const lesson: Lesson = {
       from: BOOKED,
       at: VOTED,
       show: { lanes: ['W', 'A', 'C', 'D'], messages: ['PREPARE', 'log PREPARED'] },
+      assumes: [is('nesting', 'on')],
       text: 'W starts to commit the trip. Hotel B, which only an aborted child used, takes no part. A, C and D each log PREPARED, and vote YES.',
       note: 'A child’s commit needs no vote, because it promises nothing to the outside world. It only changes who owns the locks and the tentative updates. The expensive protocol runs once for the whole tree, so each server prepares once, however many children have used it.',
       ties: [
@@ -128,6 +130,7 @@ export const lesson: Lesson = {
       from: VOTED,
       at: { ms: 925 },
       ...TREE,
+      assumes: [is('nesting', 'on')],
       text: 'All three votes are YES. W logs COMMIT, and only now are the provisional children committed for good. Then the servers log COMMIT too, and release their locks.',
       ties: [
         { sentence: 'W logs', at: { kind: 'decided', entity: 'W/T*' }, highlight: ['W: Log'] },
@@ -144,6 +147,7 @@ export const lesson: Lesson = {
       from: { ms: 50 },
       at: BOOKED,
       ...TREE,
+      assumes: [atLeast('depth', 2)],
       text: 'In this trip each of two flights is a child of T1.1, and both need A’s lock. The first passes it up to T1.1. The second may take it from there, because T1.1 is its ancestor. When T1.1 commits, the lock passes up to T1.',
       ties: [
         { sentence: 'The first', at: INHERITED, highlight: ['A: Lock'] },

@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 
@@ -38,6 +38,7 @@ export const lesson: Lesson = {
       run: 'commit',
       from: START,
       at: { ms: 150 },
+      assumes: [is('cleanup', 'on')],
       text: 'QuickSilver runs every program in a transaction, here T1. A server tags what it hands out with that id. It passes the id on when it calls another server, as B does with R1.',
       note: 'The id says on whose behalf a resource is held. The sender’s address would not be enough: R1’s update was requested by B, which is still running after W has crashed. Because the id travels with every request, even a server that has never heard from the program can find what belongs to it.',
       ties: [
@@ -54,6 +55,7 @@ export const lesson: Lesson = {
       historyFrom: START,
       from: { ms: 150 },
       at: { ms: 200 },
+      assumes: [is('cleanup', 'on')],
       text: 'Each machine has a **transaction manager**, which knows the local servers that work for T1.\n\nThe requests have joined the managers in a tree: W is the parent of A and B, and B is the parent of R1. W knows nothing of R1.',
       note: 'No machine needs a list of everything that the program has touched. Each manager knows only its own servers, its parent and its children. B can therefore add or change a replica without telling its clients. Votes are combined on their way up the tree, and the outcome spreads down it, so W deals with two managers however many replicas B has.',
       highlight: ['WINDOW T1', 'FILE T1', 'B: UPDATE T1'],
@@ -63,6 +65,7 @@ export const lesson: Lesson = {
       from: { kind: 'ownerCommits' },
       at: VOTED,
       show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
+      assumes: [is('cleanup', 'on')],
       text: 'When the program ends, the managers run **two-phase commit**. W asks its children in turn, B first. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. The open file needs no log, and is simply freed.',
       note: 'In this model, B frees the open file as soon as it is asked to prepare. The program has ended, so the file is not needed, whichever way T1 is decided. The servers at A are told only at the end. QuickSilver let each server choose when it wanted to be told.',
       ties: [
@@ -89,6 +92,7 @@ export const lesson: Lesson = {
       at: ENDED,
       figures: ['node'],
       show: { cards: false },
+      assumes: [is('cleanup', 'on')],
       text: 'Here is the same commit, with separate lanes for A’s manager and its servers. The two managers run both phases.\n\nBut the lock server and the window server get no PREPARE. Each is only told that T1 has ended. For them it is a **one-phase commit**.',
       highlight: ['END'],
     }),
@@ -98,6 +102,7 @@ export const lesson: Lesson = {
       from: { ms: 290 },
       at: A_IS_FREE,
       show: PROBES,
+      assumes: [isNot('failure', 'commit')],
       text: 'This time W crashes before it commits. A, B and R1 each send a PROBE to their parent. B answers R1 that T1 is still UNDECIDED. A tries four times in 0.8 s, but gets no answer. It has not voted, so it may **abort** T1, and free the window and the lock.',
       note: 'A probe asks whether the transaction still exists, not whether the program is busy. A user can leave a window untouched for hours, and W’s manager will keep answering for it. A timeout on idle resources could not tell that user from a crashed one, and each server would need its own. Here one probe covers all the servers of a machine.',
       ties: [
