@@ -204,7 +204,7 @@ test('Chord offers a server that is not in the ring only to join it', async ({ a
   await expect(await offers()).toHaveText(['Look up a key', 'Leave the ring'])
 })
 
-test('a partition runs below the lane at first, and replaces the one before', async ({
+test('a partition separates the ticked machines, and replaces the one before', async ({
   app,
   page,
 }) => {
@@ -213,6 +213,8 @@ test('a partition runs below the lane at first, and replaces the one before', as
   await press(app, 'Write x = 1')
   await button(app.picture, 'Act on S1').click()
   await choose(app.page, 'More faults…')
+  await expect(button(menuOf(app), 'Partition S1 from S2')).toBeVisible()
+  await menuOf(app).getByRole('checkbox', { name: 'C1' }).check()
   await button(menuOf(app), 'Partition S1 and C1 from S2').click()
   await app.settled()
   await button(app.picture, 'Act on S2').click()

@@ -12,7 +12,6 @@ import {
 import { disconnectChoice } from '../../analysis/fault-menu-protocol.ts'
 import { targetProblem } from '../../document/base-schemas.ts'
 import { networksOf } from '../../trace/networks.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { mayUse } from '../store/scenario.ts'
@@ -56,7 +55,7 @@ function partitionOf(place: Place, state: AppState, side: readonly string[]): Fa
 
 interface Props {
   readonly place: Place
-  /** It is ticked at first, and until another is, the partition runs below its lane. */
+  /** It is ticked at first. */
   readonly machine?: string | undefined
 }
 
@@ -69,12 +68,7 @@ export function NetworkFaults({ place, machine = '' }: Props): ReactElement | nu
     place.setup.protocol && mayUse(state, 'disconnect'),
   ]
   if (names.length < 2 || !(hasSides || hasLinks)) return null
-  const lanes = lessonModelOf(state.run)?.lanes.map(({ host }) => place.trace.nameOf(host)) ?? []
-  const above = [...new Set(lanes.slice(0, lanes.lastIndexOf(machine) + 1))]
-  const isCut = one.join() === machine && above.length > 1 && above.length < names.length - 1
-  const partition = partitionOf(place, state, isCut ? above : one)
-  // The machine's own menu already offers to isolate it.
-  const isNew = isCut || one.join() !== machine || partition.first
+  const partition = partitionOf(place, state, one)
   const links =
     hasLinks && one.length === 2 ? [one.join(), one.join('@'), one.toReversed().join('@')] : []
   const purposes = [hasSides && 'one side of a partition', hasLinks && 'the two ends of a link']
@@ -97,7 +91,7 @@ export function NetworkFaults({ place, machine = '' }: Props): ReactElement | nu
           </label>
         ))}
       </fieldset>
-      <Acts choices={hasSides && one[0] && isNew ? [partition] : []} />
+      <Acts choices={hasSides && one[0] ? [partition] : []} />
       <Acts choices={links.map((link) => disconnectChoice(place, link))} />
     </>
   )
