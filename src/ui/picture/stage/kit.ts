@@ -107,11 +107,13 @@ function drawCell({ sketch, thing }: Drawing, box: Box, value: Value | undefined
   if (entity) sketch.targets.push({ type: 'chip', entity, label: text, description: text, box })
 }
 
-/** If there are more values than cells, the first cell counts the earlier ones. */
-function cellsOf({ values, total }: State, room: number): (Value | undefined)[] {
+/** If there are more values than cells, the first cell counts the earlier ones, in words if they fit its `width`. */
+function cellsOf({ values, total }: State, room: number, width = 0): (Value | undefined)[] {
   const isWhole = total <= Math.min(room, values.length)
   const kept = isWhole ? values : values.slice(-Math.max(1, room - 1))
-  const counter: Value = { text: `+${total - kept.length}`, tone: 'muted', matches: [] }
+  const words = `${total - kept.length} earlier`
+  const text = textWidth(words, LARGE_TYPE) < width ? words : `+${total - kept.length}`
+  const counter: Value = { text, tone: 'muted', matches: [] }
   const cells = isWhole || room === 1 ? kept : [counter, ...kept]
   return Array.from({ length: room }, (_, i) => cells[i])
 }
@@ -155,7 +157,7 @@ function drawList(drawing: Drawing): void {
     room: box.width,
   })
   const top = box.y + (label ? LINE : 0) + 2
-  for (const [i, value] of cellsOf(drawing.state, room).entries())
+  for (const [i, value] of cellsOf(drawing.state, room, box.width).entries())
     drawCell(
       drawing,
       { ...box, y: top + i * cellHeight(large), height: cellHeight(large) - 4 },

@@ -68,7 +68,7 @@ export const twoPhaseCommit = scenarioDocument({
     values: { coordinators: 2, fanOut: 'parallel' },
     buttons: [
       { label: 'Run a transaction', calls: ['C:run {n}', 'D:run {n}'] },
-      { label: 'Run one backwards', calls: ['D:run {n} backwards', 'C:run {n} backwards'] },
+      { label: 'Lock in reverse order', calls: ['D:run {n} backwards', 'C:run {n} backwards'] },
     ],
     questions: [
       'If a coordinator crashes after the votes, what happens to the next transaction?',
