@@ -45,13 +45,14 @@ export function StoryPane(): ReactElement {
         <KeptValues />
         <Step />
         {opening ? (
-          <Button
-            look="solid"
-            className="opening"
-            onClick={movingFocus(() => applySuggestion(opening))}
-          >
-            {opening.label}
-          </Button>
+          <p className="tour-choice">
+            <span>
+              <b>Next</b> begins a short tour. Or try it yourself:
+            </span>
+            <Button look="line" onClick={movingFocus(() => applySuggestion(opening))}>
+              {opening.label}
+            </Button>
+          </p>
         ) : null}
         {comparing && !asking && !finished ? <Results /> : null}
       </div>
@@ -60,7 +61,7 @@ export function StoryPane(): ReactElement {
           Back
         </Button>
         <Button
-          look={isLast || opening ? 'line' : 'solid'}
+          look={isLast ? 'line' : 'solid'}
           aria-disabled={isLast}
           onClick={() => (asking ? reveal() : storyStep(1))}
         >
