@@ -29,6 +29,10 @@ for (const isPresented of [false, true])
     const first = await places()
     for await (const { title } of walkLesson(page)) {
       expect(await places(), title).toEqual(first)
+      const hidden = await page
+        .locator('.step-text')
+        .evaluate((text) => text.scrollHeight - text.clientHeight)
+      expect(hidden, title).toBe(0)
       if (isPresented)
         expect(
           await page.locator('main *').evaluateAll(smallestType),
