@@ -39,7 +39,7 @@ test('the machines, the Timeline and the terminals are together, and the Lesson 
   await app.place('Sandbox').click()
   await expect(timeline).toBeVisible()
   await button(page, 'Files').click()
-  await expect(page.getByRole('region', { name: 'Events' })).toContainText('F3 commits, because')
+  await expect(app.story.getByRole('row', { name: /make -B/ })).toContainText(/done in 3\.\d s/)
   expect(await app.findings()).toEqual([])
 })
 
@@ -84,4 +84,27 @@ test('a build fails without a majority, and succeeds after a restart; a paused c
   await expect(app.story.getByRole('region', { name: 'Later actions' })).toContainText('make')
   await button(page, 'Remove later actions').click()
   await expect(page).not.toHaveURL(/crash:F1/)
+})
+
+test('menus cut the cable, save a file and repair a server, and the terminal in use has the room', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('whole-system')
+  await app.place('Sandbox').click()
+  const act = async (target, choice) => {
+    await app.settled()
+    await target.click({ force: true })
+    await choose(page, choice)
+  }
+  await act(button(page, 'The cable'), 'Cut off F3 and L1')
+  await act(machine(page, 'W2'), 'Save a file')
+  await expect(app.story).toContainText('F3 has missed a write.')
+  const used = await page.getByRole('region', { name: 'Terminal on W2' }).boundingBox()
+  expect(used.height).toBeGreaterThan(2 * (await terminal(page).boundingBox()).height)
+  await act(button(page, 'The cable'), 'Reconnect it')
+  await act(machine(page, 'F3'), 'Restart it')
+  await expect(app.story).not.toContainText('F3 has missed a write.')
+  await button(page, 'Take the guided tour').click()
+  await expect(app.story).toContainText('Next begins a short tour.')
 })

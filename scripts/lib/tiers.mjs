@@ -35,6 +35,7 @@ export const SLOW = [
   'testing/reference/reference.',
   'testing/release/',
   'trace/named-record.',
+  'ui/act/session-commands.',
   'ui/gallery/search.',
   'ui/lecture/',
   'ui/picture/experiment-picture.',

@@ -183,7 +183,10 @@ export const documentSchema = objectOf({
     list(constraint, LIMITS.constraints),
     'Restrictions on combinations of parameters.',
   ),
-  byHand: optional(byHand, 'How the page presents a run with `byHand=on`. It changes no run.'),
+  byHand: optional(
+    byHand,
+    'How the page presents a run with `byHand=on`. A shell’s Sandbox takes its `values` and `questions` too. It changes no run.',
+  ),
   network: optional(network, 'The main network, which is named `cable`.', {}),
   networks: optional(networks, 'Further networks.'),
   kernel: optional(kernel, 'The kernel’s transport and options.'),
@@ -263,9 +266,23 @@ export const documentSchema = objectOf({
   sessionButton: optional(
     objectOf({
       label: required(label, 'Its text.'),
-      text: required(label, 'The line that it types, on the first workstation that is up.'),
+      text: required(label, 'The line that it types, on the first workstation that is free.'),
     }),
-    'The button of a typed session. Its command should do something each time.',
+    'A single command, which comes before those of `sessionCommands`.',
+  ),
+  sessionCommands: optional(
+    list(
+      objectOf({
+        label: required(label, 'Its text.'),
+        text: required(
+          label,
+          'The line that it types. `{n}` stands for a number that makes the line new.',
+        ),
+        when: optional(list(condition, 4), 'It is offered only if these hold for the parameters.'),
+      }),
+      12,
+    ),
+    'The commands in a workstation’s menu. The first two are also the Sandbox’s buttons. Each should do something every time.',
   ),
   outcomes: optional(list(outcome, 16), 'Explanations of runs that the user has changed.'),
   whatIf: optional(whatIf, 'The written cases of the “What if?” map.'),

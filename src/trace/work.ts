@@ -18,6 +18,8 @@ export interface Decision {
   readonly restsOn: readonly RecordIndex[]
   /** Made by a layer below the lesson's protocol, such as the kernel. The list sets these in quieter type. */
   readonly isShared?: boolean | undefined
+  /** A step that every operation takes, and that a later decision sums up. The Sandbox's events leave it out. */
+  readonly isRoutine?: boolean | undefined
   /** It says where one operation's time went, and so is told only for that operation. A shared one is told only if a parameter moves it. */
   readonly isTiming?: boolean | undefined
   /** For such a rule, the name of the metric that measures that time. */

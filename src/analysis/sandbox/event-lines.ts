@@ -1,6 +1,6 @@
 /** What has happened in a sandbox, as sentences: the user's faults, the machines' decisions and the operations' results. */
 
-import { isCall } from '../../trace/calls.ts'
+import { isCall, offersOf } from '../../trace/calls.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { NONE } from '../../trace/record.ts'
@@ -31,6 +31,10 @@ export function actionWords(model: LessonModel, action: Intervention): string {
   if (isTyped(action)) return `you type **${literal(action.text ?? '')}** on ${action.target}`
   const { trace, outages } = model
   const [target, nameOf] = [targetEntity(trace, action), machineNamer(model)]
+  // An operation's identifier, such as `destroy-all`, is not what its menu calls it.
+  const offer = offersOf(model.setup.offers, action.target).find(({ name }) => name === action.text)
+  if (isCall(action) && offer)
+    return actWords(trace, { ...action, text: offer.label }, 'you', nameOf)
   // The menu calls this a restart, and keeps “reboot” for a machine that is running.
   const endsOutage = outages.some(
     ({ host, at, end }) =>
@@ -77,7 +81,7 @@ export function eventLinesOf(model: LessonModel, actions: Actions): EventLine[] 
     cursor: { time: trace.time(at), ordinal: -1 },
   })
   const alike = groupBy(
-    decisions.filter(({ isTiming }) => !isTiming),
+    decisions.filter(({ isTiming, isRoutine }) => !isTiming && !isRoutine),
     ({ at, host, act, reason, rule, isShared }) =>
       `${countWhile(times, (time) => time <= trace.time(at))} ${host} ${act} ${isShared ? rule : reason}`,
   )

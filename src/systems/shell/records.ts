@@ -3,6 +3,8 @@ import { entity, flag, hash, number, point, stored, text } from '../../trace/dec
 
 /** The exit status after a failure of the system: Unix's EX_TEMPFAIL. */
 export const FAULT = 75
+/** The exit status after Ctrl-C. */
+export const INTERRUPTED = 130
 
 /** The rules under which programs state their decisions. */
 export const Rule = {

@@ -18,14 +18,17 @@ import type { ActionMenu as Menu } from '../store/action-menu.ts'
 import type { RunView } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { offersShell } from '../store/modes/shell.ts'
 import { challengeHere } from '../store/scenario.ts'
-import { Faults, hasOnlyStations, type MenuPlace, placeOf } from './faults.tsx'
+import { namedCuts } from './cable-cuts.ts'
+import { Acts, Faults, hasOnlyStations, type MenuPlace, permitted, placeOf } from './faults.tsx'
 import { MenuList } from './menu-list.tsx'
 import { CableCut, Heal, NetworkFaults } from './network-faults.tsx'
 import { hasManyFields, Operations, RingTimer, Timers } from './operations.tsx'
 import { showDetails } from './pick.ts'
 import { entityOf } from './pointing.ts'
 import { OwnOperations } from './process-operations.tsx'
+import { SessionActs } from './session-acts.tsx'
 import { machineOf, titleOf } from './subject.ts'
 import { TimeSteps } from './time-steps.tsx'
 import './action-menu.css'
@@ -175,14 +178,16 @@ function Choices({ menu, run, place, machine, isMore }: ChoicesProps): ReactElem
       (each) => place.isMessage || each === menu.entry || (menu.isOnLane && each.time === time),
     )
   const operations = machine && entity ? <OwnOperations {...{ machine, entity, time }} /> : null
+  const cuts = entity && offersShell(state) ? permitted(state, namedCuts(place, entity)) : []
   const areLast = !!machine && hasManyFields(state, machine, time)
   return (
     <>
       {areLast ? null : operations}
-      {faults}
+      {machine ? <SessionActs {...{ place, machine }} /> : null}
+      {cuts.length > 0 ? <Acts choices={cuts} /> : faults}
       {machine ? <RingTimer {...{ machine, time }} /> : null}
       {machine && hasOnlyStations(place) ? <CableCut place={place} /> : null}
-      {machine || !subject ? <Heal place={place} /> : null}
+      {machine || !subject || cuts.length > 0 ? <Heal place={place} /> : null}
       {entries.map((entry, i) => (
         <button
           // biome-ignore lint/suspicious/noArrayIndexKey: entries can be equal, and hold no state

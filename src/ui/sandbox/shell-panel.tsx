@@ -1,60 +1,117 @@
 /** The side column of a typed session. Nothing in it moves when a line or a fault is added. */
 
-import type { PropsWithChildren, ReactElement } from 'react'
+import type { ReactElement } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import { repairAdvice, staleServers } from '../../analysis/sandbox/session-state.ts'
 import { loadTerminal } from '../../registry/views.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
+import { commandsHere, jobToStop, runCommand, stopJob } from '../act/session-commands.ts'
 import { Button } from '../controls/button.tsx'
+import { movingFocus } from '../controls/focus.ts'
 import { ExperimentAccount, NextMoves, PageButtons } from '../experiment/experiment-pane.tsx'
 import { part } from '../loading/part.tsx'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { AppState } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { experimentHere } from '../store/modes/mode.ts'
 import { explainFaults, resumeSession, sceneHere } from '../store/modes/shell.ts'
+import { shownState } from '../store/runs/held.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { SuggestionsButton } from '../story/suggestions.tsx'
-import { LatestEvents } from './latest-events.tsx'
+import { LatestEvents, prefixOnScreen } from './latest-events.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
-import { LaterActions } from './your-operations.tsx'
+import { LaterActions, YourOperations } from './your-operations.tsx'
 import './sandbox.css'
 
 const CommandCaption = part(async () => (await loadTerminal()).CommandCaption)
-const SessionButton = part(async () => (await loadTerminal()).SessionButton)
 
-function SessionButtons({ children }: PropsWithChildren): ReactElement {
+/** The other commands are in the workstations' menus. */
+const BUTTONS = 2
+
+function SessionButtons(): ReactElement {
+  const store = useAppStore()
+  const commands = useApp(useShallow(commandsHere)).slice(0, BUTTONS)
+  const running = useApp((s) => jobToStop(s)?.line)
   return (
     <div className="session-buttons">
-      <SessionButton />
+      {commands.map((command, i) => (
+        <Button
+          key={command.label}
+          look={i === 0 ? 'solid' : 'line'}
+          onClick={() => runCommand(store, command)}
+        >
+          {command.label}
+        </Button>
+      ))}
+      <Button
+        look="line"
+        title={running ? `Stop “${running}”` : 'No job is running.'}
+        aria-disabled={!running}
+        onClick={() => stopJob(store)}
+      >
+        Stop
+      </Button>
       <SuggestionsButton look="line" />
-      {children}
     </div>
   )
 }
 
+function adviceHere(state: AppState): string | undefined {
+  const [model, prefix] = [lessonModelOf(shownState(state).run), prefixOnScreen(state)]
+  const [server] = model ? staleServers(model, prefix) : []
+  return model && server ? repairAdvice(model, server, prefix) : undefined
+}
+
+function TourButton(): ReactElement | null {
+  const visit = useApp((s) => s.visit)
+  return useApp((s) => s.document?.story.length) ? (
+    <Button className="tour-button" onClick={movingFocus(() => visit('lesson'))}>
+      Take the guided tour
+    </Button>
+  ) : null
+}
+
 function Session(): ReactElement {
-  const store = useAppStore()
-  const isExplainable = useApp((s) => !userFaults(s).every(isTyped))
+  const questions = useApp((s) => s.document?.byHand?.questions)
+  const advice = useApp(adviceHere)
   return (
     <>
-      <SessionButtons>
-        <Button
-          look="line"
-          aria-disabled={!isExplainable}
-          onClick={() => isExplainable && explainFaults(store)}
-        >
-          Explain the fault
-        </Button>
-      </SessionButtons>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on a small screen */}
-      <div className="step-text session-text" tabIndex={0}>
+      <SessionButtons />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
+      <div className="sandbox-text session-text" tabIndex={0}>
         <h2 className="aside">Your session</h2>
+        <div className="sandbox-questions">
+          {questions?.map((question) => (
+            <p key={question}>{question}</p>
+          ))}
+          <TourButton />
+        </div>
+        <YourOperations />
         <CommandCaption />
+        {advice ? <p className="repair-advice">{advice}</p> : null}
         <InvariantList failedOnly />
         <LaterActions />
-        <LatestEvents />
+        <LatestEvents most={2} />
         <Done isFolded />
       </div>
     </>
+  )
+}
+
+function ExplainButton(): ReactElement {
+  const store = useAppStore()
+  const isExplainable = useApp((s) => !experimentHere(s) && !userFaults(s).every(isTyped))
+  return (
+    <Button
+      look="line"
+      aria-label="Explain the fault"
+      aria-disabled={!isExplainable}
+      onClick={() => isExplainable && explainFaults(store)}
+    >
+      Explain
+    </Button>
   )
 }
 
@@ -75,7 +132,9 @@ export function ShellPanel(): ReactElement {
   return (
     <>
       {useApp((s) => experimentHere(s) === null) ? <Session /> : <ExplainedSession />}
-      <SandboxButtons />
+      <SandboxButtons>
+        <ExplainButton />
+      </SandboxButtons>
     </>
   )
 }

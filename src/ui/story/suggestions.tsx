@@ -35,14 +35,14 @@ function stepSuggestions(state: AppState): Suggestion[] {
   return own.filter((each, i) => i < MOST_BESIDE_CAPTION || 'scene' in each)
 }
 
-/** A step's own suggestions take the place of the whole lesson's. */
+/** A step's own suggestions take the place of the whole lesson's. New values are meant for the lesson's commands, which a session lacks. */
 export const allSuggestions = (state: AppState): Suggestion[] =>
   applicable(
     state,
     isAsking(state) ? [] : (stepHere(state)?.suggestions ?? state.document?.suggestions),
-  )
+  ).filter((each) => state.mode.kind !== 'shell' || !('set' in each))
 
-/** At the start of a run there is nothing to break yet, so a step's one suggested command is its main action. */
+/** At the start of a run there is nothing to break yet, so a step's one suggested command is offered as a way round the tour. */
 export function useOpening(): Suggestion | undefined {
   return useApp((s) => {
     const [first, second] = (s.cursor.time === 0 && stepHere(s)?.suggestions) || []

@@ -3,7 +3,7 @@
 import type { EntityId, LessonRecord, LessonRun, Trace } from '../../../analysis/api.ts'
 import { countWhile, hostName, perTrace, pushTo, recordsOf } from '../../../analysis/api.ts'
 import { machinesIn } from '../../../trace/run-inputs.ts'
-import { FAULT } from '../records.ts'
+import { FAULT, INTERRUPTED } from '../records.ts'
 import { inDoubt, type Transaction, transactionsOf, transactionWithId } from './transactions.ts'
 import { baseName, errorOf, isReplicated, jobsOf, lineOf, listed, shortLabel } from './work.ts'
 
@@ -171,6 +171,7 @@ function ofTask(
 
 function ofEnd(trace: Trace, { host, status, command }: Captioned<'commandEnded'>): string {
   const line = `“${shortLabel(lineOf(trace, command))}”`
+  if (status === INTERRUPTED) return `${line} has been stopped on ${host}.`
   if (status !== 0) {
     const error = errorOf(trace, command)
     return `${line} has failed on ${host}${error ? `: ${error}` : ''}.`

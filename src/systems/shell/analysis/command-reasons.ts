@@ -23,12 +23,31 @@ function describeCommits(lesson: Lesson, work: WorkDraft): void {
   work.reword((each) => ({ ...each, ...commits.get(each.at) }))
 }
 
+/** A placement is seen on the stage, and a commit sums up its servers' steps, unless one of them had to ask for the outcome. */
+function markRoutine(lesson: Lesson, work: WorkDraft): void {
+  const inquiries = new Set(lesson.records('inquired').map(({ name }) => name))
+  const steps = new Set(
+    transactionsOf(lesson.trace)
+      .flatMap(({ votes, decisions, coordinator }) => [
+        ...votes.filter(({ vote }) => vote === 'yes'),
+        ...decisions.filter(
+          ({ host, name, decision }) =>
+            host !== coordinator && decision === 'commit' && !inquiries.has(name),
+        ),
+      ])
+      .map(({ index }) => index),
+  )
+  for (const { index } of lesson.records('hostNamed')) steps.add(index)
+  work.reword((each) => (steps.has(each.at) ? { ...each, isRoutine: true } : each))
+}
+
 export function describeReasons(
   lesson: Lesson,
   work: WorkDraft,
   programs: readonly Activity[],
 ): void {
   describeCommits(lesson, work)
+  markRoutine(lesson, work)
 
   const previous = new Map<string, RecordIndex>()
   for (const { index, host, entity } of lesson.records('crash')) {

@@ -9,8 +9,9 @@ import type {
   Trace,
   WorkDraft,
 } from '../../../analysis/api.ts'
-import { done, failed, groupBy, indexesOf, NONE, waiting } from '../../../analysis/api.ts'
-import { FAILS, Rule } from '../records.ts'
+import { done, duration, failed, groupBy, indexesOf, NONE, waiting } from '../../../analysis/api.ts'
+import type { Wait } from '../../../trace/work.ts'
+import { FAILS, INTERRUPTED, Rule } from '../records.ts'
 import { commitPointOf } from './command-reasons.ts'
 import { inDoubt, type Transaction, transactionsOf } from './transactions.ts'
 import { baseName, commandOf, errorOf, isReplicated, jobsOf, listed, outputOf } from './work.ts'
@@ -124,6 +125,20 @@ function describeReads(
   }
 }
 
+/** Where a command's programs run from each record on, apart from its own workstation. */
+function placesOf(trace: Trace, { command, host, index }: Command['begun']): Wait[] {
+  const job = jobsOf(trace).find((each) => each.command === command)
+  const members = job?.members.filter((each) => each.host !== host) ?? []
+  return [index, ...members.flatMap(({ from, to }) => [from, to])]
+    .filter((at) => at !== NONE)
+    .sort((a, b) => a - b)
+    .map((at) => {
+      const present = members.filter(({ from, to }) => from <= at && at < to)
+      const hosts = [...new Set(present.map((each) => each.host))].sort()
+      return { at, words: `runs on ${listed(hosts, 'machines') || host}` }
+    })
+}
+
 function describeCommand(
   lesson: Lesson,
   work: WorkDraft,
@@ -134,7 +149,8 @@ function describeCommand(
   const { host, index } = begun
   const line = begun.line.trim()
   const label = `“${line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)}…` : line}”`
-  const names = { label, plural: 'commands' }
+  const names = { label, plural: 'commands', waits: placesOf(lesson.trace, begun) }
+  const time = end && duration(lesson.trace.time(end.index) - begun.time)
   if (!end) {
     const crash = work.model.outages.find(
       (each) => each.at > index && lesson.trace.nameOf(each.host) === host,
@@ -152,7 +168,13 @@ function describeCommand(
     describeReads(work, restsOn)
     work.operation(begun, end, host, {
       ...names,
-      ...failed(FAILS + cause, `${label} fails on ${host}: ${cause}`),
+      ...failed(
+        FAILS + cause,
+        end.status === INTERRUPTED
+          ? `${label} is stopped on ${host}`
+          : `${label} fails on ${host}: ${cause}`,
+      ),
+      words: end.status === INTERRUPTED ? `stopped after ${time}` : `fails after ${time}: ${cause}`,
       restsOn,
     })
   } else {
@@ -163,7 +185,12 @@ function describeCommand(
       ...grounds,
       ...moves.filter((each) => index < each.index && each.index < end.index),
     ]
-    work.operation(begun, end, host, { ...names, ...done(result, `${label} ${result}`), restsOn })
+    work.operation(begun, end, host, {
+      ...names,
+      ...done(result, `${label} ${result}`),
+      words: end.status === undefined ? `ended after ${time}` : `done in ${time}`,
+      restsOn,
+    })
   }
 }
 

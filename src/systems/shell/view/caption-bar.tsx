@@ -11,7 +11,7 @@ import { captionAt } from '../analysis/captions.ts'
 import { Effects } from './effects.tsx'
 
 const INVITATION =
-  'Type a command in a terminal, or type help to list them. Click a machine to crash it.'
+  'Click a workstation for work to do, or any machine to crash it. In a terminal, help lists the commands.'
 
 function captionHere(state: AppState): string | null {
   const { run, cursor } = state

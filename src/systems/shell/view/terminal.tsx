@@ -21,7 +21,6 @@ import './terminal.css'
 import { countWhile } from '../../../trace/search.ts'
 
 export { CommandCaption } from './caption-bar.tsx'
-export { SessionButton } from './session-button.tsx'
 
 const SCROLLBACK = 1000
 

@@ -2,6 +2,7 @@
 import { duration } from '../../../analysis/durations.ts'
 import { partitionsAt } from '../../../analysis/lesson/cable.ts'
 import type { NetworkSetup } from '../../../trace/networks.ts'
+import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import { patternsOf, rateOf } from '../machines/topology.ts'
 import type { Moment } from '../moment.ts'
 import { along, boxAround, centreOf, type Point, pathThrough, type Sketch } from '../sketch.ts'
@@ -79,4 +80,18 @@ export function drawLines(sketch: Sketch, moment: Moment, layout: StageLayout): 
     )
       sketch.text([x, y + LABEL_DROP], label, { size: TYPE, anchor: 'middle', ink: 'ink-2' })
   }
+}
+
+/** In a system with a shell, a click on the cable opens the menu that cuts it. */
+export function addCableTarget(sketch: Sketch, { model }: Moment, { bus }: StageLayout): void {
+  const { programs = {}, cable } = model.setup
+  if (!bus || !Object.values(programs).some(({ program }) => program === SHELL_PROGRAM)) return
+  const entity = model.trace.nameOf(cable.entity)
+  sketch.targets.push({
+    type: 'network',
+    entity,
+    label: entity,
+    description: 'The cable',
+    box: bus,
+  })
 }

@@ -26,7 +26,7 @@ import { drawGroups } from './groups.ts'
 import { namedMachines } from './highlighted-machines.ts'
 import { TYPE } from './kit.ts'
 import { layOutStage, type StageLayout } from './layout.ts'
-import { drawLines, drawLink } from './lines.ts'
+import { addCableTarget, drawLines, drawLink } from './lines.ts'
 import { drawMachine } from './machine.ts'
 import { drawMessages, signsOf } from './messages.ts'
 import { drawHeadings, drawPartitions } from './outlines.ts'
@@ -166,6 +166,7 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
     drawMachine(sketch, moment, machine, layout.parts),
   )
   drawProcesses(sketch, moment, layout)
+  if (hasNetwork) addCableTarget(sketch, moment, layout)
   const flightsNow = moment.show.sandbox ? sandboxFlightsAt : flightsAt
   const flights = hasNetwork ? flightsNow(moment, layout) : []
   drawPartitions(sketch, moment, layout, signsOf(flights, layout))

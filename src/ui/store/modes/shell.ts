@@ -73,7 +73,11 @@ export function beginShell(store: StoreApi<Store>, along: Partial<AppState>): vo
   if (!document || !target) return
   const inputs = {
     ...defaultInputs(document),
-    parameters: { ...document.sessionParameters, ...store.getState().changes },
+    parameters: {
+      ...document.sessionParameters,
+      ...document.byHand?.values,
+      ...store.getState().changes,
+    },
     interventions: [{ time: 0, action: 'type', target, text: '' } as const],
   }
   const tab = sessionTab(store.getState())

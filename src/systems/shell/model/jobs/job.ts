@@ -13,9 +13,6 @@ import { runTask, type Task } from './launch.ts'
 import { guestProcess } from './migration.ts'
 import { textPipe } from './pipes.ts'
 
-/** The exit status after Ctrl-C. */
-export const INTERRUPTED = 130
-
 /** Sent with the request to wait for a background job, which then does not announce its end. */
 export const TO_FOREGROUND = 'fg'
 

@@ -16,7 +16,14 @@ import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'
 import { stage } from './stage.ts'
 
-/** Edit, format, print, archive, compute. */
+/** What each line of a script does. */
+const JOBS = [
+  'Edit the paper',
+  'Format it',
+  'Print the formatted paper',
+  'Copy the paper to tape',
+  'Count primes',
+]
 const SCRIPTS = {
   distributed: [
     'echo The end. >> paper',
@@ -131,6 +138,16 @@ export const oneMachineImage = scenarioDocument({
     metric('lookupFrames', 'Frames spent finding file servers'),
     metric('scriptMs', 'Time spent in commands', 'ms'),
   ],
+  sessionCommands: Object.entries(SCRIPTS).flatMap(([regime, lines]) =>
+    lines.map((text, i) => ({ label: JOBS[i] ?? text, text, when: [is('regime', regime)] })),
+  ),
+  byHand: {
+    values: { change: 'none' },
+    questions: [
+      'How does W find the machine that has the paper?',
+      'Crash that machine. Can the system hide this too? Try again with three file servers and three replicas.',
+    ],
+  },
   view: { stage },
   ...lesson,
 })

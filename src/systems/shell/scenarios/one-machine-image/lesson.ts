@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { fault, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import type { RecordPredicate } from '../../../../trace/predicate.ts'
 import { notes } from './notes.ts'
 
@@ -179,7 +179,20 @@ export const lesson: Lesson = {
     },
   ],
   invariants: ['no-address-in-program', 'printed-once'],
-  suggestions: [RENAME],
+  suggestions: [
+    RENAME,
+    {
+      label: 'Move the files between two reads',
+      scene: [3800, 4500].map((ms) => ({ ...fault(ms, 'type', 'W'), text: 'cat paper' })),
+      watch: 'W reads the paper, and an administrator moves it to F2. Watch W read it again.',
+      outcome: {
+        title: 'The same name finds the paper on F2',
+        when: [{ occurs: HINT_FAILED }],
+        witness: ended(2),
+        text: 'W follows its **hint** to F1, which no longer has the paper. So W asks all the file servers again, and reads from F2.',
+      },
+    },
+  ],
   outcomes: [
     outcome('The new name breaks the commands', {
       when: [

@@ -157,8 +157,19 @@ export const wholeSystem = scenarioDocument({
     metric('scriptMs', 'Time spent in commands', 'ms'),
   ],
   sessionParameters: { fanOut: 'parallel' },
-  // Without -B, a second press would find nothing to compile.
-  sessionButton: { label: 'Run the build', text: 'make -B' },
+  sessionCommands: [
+    // Without -B, a second press would find nothing to compile.
+    { label: 'Run the build', text: 'make -B' },
+    { label: 'Save a file', text: 'echo draft {n} > note' },
+    { label: 'Read the saved file', text: 'cat note' },
+    { label: 'Run a pipeline', text: 'cat main.c | sort | wc' },
+    { label: 'Start a background job', text: 'primes 100000 @ * &' },
+  ],
+  byHand: {
+    questions: [
+      'During a build, click a machine and crash it, or click the cable and cut it. Does the build still finish?',
+    ],
+  },
   view: { figure: 'activity' },
   ...lesson,
 })

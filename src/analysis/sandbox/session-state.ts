@@ -1,0 +1,71 @@
+/** What a typed session leaves the user to do at one instant: the jobs that can be stopped, and the servers that need repair. */
+import { INTERRUPT } from '../../trace/terminal.ts'
+import { partitionsAt } from '../lesson/cable.ts'
+import type { LessonModel } from '../lesson/model.ts'
+import { recordsOf } from '../lesson/records.ts'
+import { perTrace } from '../per-trace.ts'
+
+export interface RunningJob {
+  readonly host: string
+  readonly line: string
+  /** The line that stops it. */
+  readonly stop: string
+}
+
+const indexOf = perTrace((trace) => ({
+  ends: new Map(recordsOf(trace, ['commandEnded']).map(({ command, index }) => [command, index])),
+  // Only the shell's answer, such as `[1] sleep 9`, has the number that `kill` takes.
+  jobNumbers: new Map(
+    recordsOf(trace, ['textShown']).flatMap(({ command, output }) => {
+      const number = /^\[(\d+)\] /.exec(output)?.[1]
+      return number ? [[command, number] as const] : []
+    }),
+  ),
+  input: recordsOf(trace, ['lineTyped', 'commandBegun', 'promptShown', 'crash']),
+}))
+
+/** Oldest first. */
+export function runningJobs({ trace, work, outages }: LessonModel, prefix: number): RunningJob[] {
+  const { ends, jobNumbers } = indexOf(trace)
+  return work().operations.flatMap(({ start, end, host }) => {
+    const begun = start < prefix && prefix <= end ? trace.read(start) : undefined
+    if (begun?.type !== 'commandBegun') return []
+    const isInBackground = (ends.get(begun.command) ?? prefix) < prefix
+    const stop = isInBackground ? `kill %${jobNumbers.get(begun.command) ?? '%'}` : INTERRUPT
+    const job = { host: trace.nameOf(host), line: begun.line.trim(), stop }
+    // The operation of a crashed workstation lasts until its commit is settled.
+    const hasCrashed = outages.some(
+      (each) => each.host === host && start < each.at && each.at < prefix,
+    )
+    return hasCrashed ? [] : job
+  })
+}
+
+/** The line that keeps a shell from taking another, which it runs or is about to read. */
+export function occupyingLine(
+  { trace }: LessonModel,
+  host: string,
+  prefix: number,
+): string | undefined {
+  const last = indexOf(trace).input.findLast(
+    (each) =>
+      each.host === host && each.index < prefix && !('line' in each && each.line === INTERRUPT),
+  )
+  return (last && 'line' in last && last.line.trim()) || undefined
+}
+
+/** Those that are down need a restart anyway, and are left out. */
+export function staleServers({ cards, outages }: LessonModel, prefix: number): string[] {
+  const lasts = ({ at, end }: { at: number; end: number }): boolean => at < prefix && prefix <= end
+  return cards
+    .filter(({ chips }) =>
+      chips?.all.overlapping(prefix, prefix, Infinity).some((chip) => chip.text === 'stale'),
+    )
+    .filter(({ host }) => !outages.some((outage) => outage.host === host && lasts(outage)))
+    .map(({ id }) => id)
+}
+
+export function repairAdvice(model: LessonModel, server: string, prefix: number): string {
+  const subject = partitionsAt(model, prefix).length > 0 ? 'Once the partition is healed, it' : 'It'
+  return `${server} has missed a write. ${subject} catches up after a restart, or when a read or write of that file reaches it.`
+}

@@ -1,0 +1,29 @@
+/** The cuts of a cable, named by the machines that they cut off, because a stage does not show metres. */
+import { listed } from '../../analysis/describe-intervention.ts'
+import { cableMenu, type FaultChoice, type Place } from '../../analysis/fault-menu.ts'
+import { networksOf } from '../../trace/networks.ts'
+
+const MOST_NAMED = 5
+
+/** There is one between each two neighbours, except within the pool. Empty if `name` is no cable. */
+export function namedCuts(place: Place, name: string): FaultChoice[] {
+  const network = networksOf(place.setup).find((each) => each.name === name)
+  if (network?.kind !== 'bus') return []
+  const taps = network.attachments
+    .toSorted((a, b) => a.metre - b.metre)
+    .flatMap(({ host, metre }) =>
+      place.setup.hosts.filter(({ entity }) => entity === host).map((each) => ({ ...each, metre })),
+    )
+  return taps.flatMap((right, i) => {
+    const left = taps[i - 1]
+    if (!left || right.metre - left.metre < 2) return []
+    if (left.role === 'pool' && right.role === 'pool') return []
+    const side = (2 * i <= taps.length ? taps.slice(0, i) : taps.slice(i)).map((tap) => tap.name)
+    const label =
+      side.length > MOST_NAMED
+        ? `Cut it between ${left.name} and ${right.name}`
+        : `Cut off ${listed(side)}`
+    const [cut] = cableMenu(place, (left.metre + right.metre) / 2, network.entity).choices
+    return cut?.vain === null ? { ...cut, label } : []
+  })
+}

@@ -1,0 +1,75 @@
+/** The author's commands, which buttons and menus type for the user. */
+import type { StoreApi } from 'zustand/vanilla'
+import {
+  occupyingLine,
+  type RunningJob,
+  runningJobs,
+} from '../../analysis/sandbox/session-state.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { holds, valuesOf } from '../../document/parameters.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { AppState, Store } from '../store/app-state.ts'
+import { shellHosts } from '../store/modes/shell.ts'
+import { shownState } from '../store/runs/held.ts'
+import { whenReady } from '../store/runs/when-ready.ts'
+import { isDown } from './asking.ts'
+
+export type SessionCommand = NonNullable<ScenarioDocument['sessionCommands']>[number]
+
+export function commandsHere({ document, inputs }: AppState): SessionCommand[] {
+  if (!document) return []
+  const { sessionButton, sessionCommands = [] } = document
+  const applies = ({ when = [] }: SessionCommand): boolean =>
+    when.every((condition) => holds(condition, valuesOf(document, inputs?.parameters ?? {})))
+  return [...(sessionButton ? [sessionButton] : []), ...sessionCommands.filter(applies)]
+}
+
+function withNewNumber({ inputs }: AppState, text: string): string {
+  const typed = new Set(inputs?.interventions.map((each) => each.text))
+  for (let n = 1; ; n++) {
+    const line = text.replaceAll('{n}', `${n}`)
+    if (line === text || !typed.has(line)) return line
+  }
+}
+
+/** Types on `chosen`, or else on the first workstation that is free. A double click does not start the same work twice. */
+export function runCommand(
+  store: StoreApi<Store>,
+  { text }: SessionCommand,
+  chosen?: string,
+): void {
+  whenReady(store, () => {
+    const state = store.getState()
+    const { run, cursor } = state
+    const model = lessonModelOf(run)
+    if (!run || !model) return
+    const shells = (chosen ? [chosen] : shellHosts(run))
+      .filter((host) => !isDown(state, host, cursor.time))
+      .map((host) => ({ host, line: occupyingLine(model, host, run.trace.prefix(cursor)) }))
+    const shell =
+      shells.find(({ line }) => line === text) ?? shells.find(({ line }) => !line) ?? shells[0]
+    if (!shell)
+      return state.notify({ sentence: 'Every workstation is down. Click one to restart it.' })
+    if (shell.line)
+      return state.notify({
+        sentence: `${shell.host} is still running “${shell.line}”. Wait for it, or press Skip ahead or Stop.`,
+      })
+    state.listSuggestions(false)
+    state.typeLine(shell.host, withNewNumber(state, text))
+  })
+}
+
+/** The job that Stop ends: the newest of one workstation, or of all. */
+export function jobToStop(state: AppState, host?: string): RunningJob | undefined {
+  const { run, cursor } = shownState(state)
+  const model = lessonModelOf(run)
+  const jobs = model ? runningJobs(model, model.trace.prefix(cursor)) : []
+  return jobs.findLast((job) => !host || job.host === host)
+}
+
+export function stopJob(store: StoreApi<Store>, host?: string): void {
+  whenReady(store, () => {
+    const job = jobToStop(store.getState(), host)
+    if (job) store.getState().typeLine(job.host, job.stop)
+  })
+}
