@@ -42,7 +42,6 @@ export const SLOW = [
   'ui/picture/machines/',
   'ui/share/handout.',
   'ui/share/outputs.',
-  'ui/sandbox/full.',
   'ui/store/',
   'ui/timeline/',
   'what-if/',

@@ -1,6 +1,5 @@
 /** Makes seeded faults and operations as a user would, and finds the machines that they move on the screen. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { BEGIN } from '../../analysis/steps.ts'
 import { stepCursors } from '../../analysis/story-steps.ts'
 import { activeSteps } from '../../document/active-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
@@ -15,6 +14,7 @@ import { atStepEnd, legibleSize, unzoomed } from '../../ui/picture/legible-heigh
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type Size, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { startingPicture } from '../../ui/picture/stage/seating.ts'
+import { sandboxStep } from '../../ui/store/pictures/sandbox-focus.ts'
 import { withFaults } from '../experiment-sweep/plans.ts'
 import { explainedOnce, explainedRun } from '../experiments.ts'
 import { sweepSize } from '../sweep-size.ts'
@@ -78,6 +78,11 @@ export function movesIn([first, ...others]: readonly Frame[], sizes = SIZES): st
   })
 }
 
+const nameOf = (actions: readonly Intervention[]): string =>
+  actions
+    .map(({ time, action, target, text = '' }) => `${time}ns:${action}:${target} ${text}`.trim())
+    .join(', ') || 'the empty run'
+
 /** The first and the last step of an experiment. All its steps have the picture of one of them. */
 async function framesOf(
   document: ScenarioDocument,
@@ -87,11 +92,8 @@ async function framesOf(
 ): Promise<Frame[]> {
   const run = await explainedOnce(document, withFaults(baseline, actions))
   const { steps } = explain({ document, run, baseline, picture, showsCode: false })
-  const told = actions.map(({ time, action, target, text = '' }) =>
-    `${time}ns:${action}:${target} ${text}`.trim(),
-  )
   return [...new Set([steps[0], steps.at(-1)])].map(({ kind, picture: step }) => ({
-    name: `${kind} of ${told.join(', ') || 'the empty run'}: ${step.figures}`,
+    name: `${kind} of ${nameOf(actions)}: ${step.figures}`,
     run: { model: run.model, cursor: step.to, step },
   }))
 }
@@ -130,9 +132,26 @@ export async function movesFromSteps(document: ScenarioDocument): Promise<string
   return moves
 }
 
+/** The Sandbox just after its latest action, and at the end of its run. */
+async function sandboxFrames(
+  document: ScenarioDocument,
+  empty: ExplainedRun,
+  actions: readonly Intervention[],
+): Promise<Frame[]> {
+  const run = actions.length > 0 ? await explainedOnce(document, withFaults(empty, actions)) : empty
+  const actedNs = actions.at(-1)?.time ?? (document.byHand?.readyMs ?? 0) * NS_PER_MS
+  return [actedNs + 1, run.summary.simulatedNs].map((time) => {
+    const cursor = { time, ordinal: -1 }
+    const step = sandboxStep(document, run, cursor)
+    return { name: `${nameOf(actions)} at ${time} ns`, run: { model: run.model, cursor, step } }
+  })
+}
+
 /** The empty run, one operation, several, and then a fault among them. */
-export async function movesByHand(document: ScenarioDocument): Promise<string[]> {
-  const baseline = await explainedRun(document, { parameters: { byHand: 'on' } })
+export async function movesInSandbox(document: ScenarioDocument): Promise<string[]> {
+  const baseline = await explainedRun(document, {
+    parameters: { ...document.byHand?.values, byHand: 'on' },
+  })
   const { model } = baseline
   const readyNs = (document.byHand?.readyMs ?? 0) * NS_PER_MS
   const moves: string[] = []
@@ -148,7 +167,7 @@ export async function movesByHand(document: ScenarioDocument): Promise<string[]>
     )
     const frames: Frame[] = []
     for (const actions of [[], calls.slice(0, 1), calls, [...calls, fault]])
-      frames.push(...(await framesOf(document, baseline, { to: BEGIN }, actions)))
+      frames.push(...(await sandboxFrames(document, baseline, actions)))
     moves.push(...movesIn(frames))
   }
   return moves

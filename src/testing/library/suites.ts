@@ -5,6 +5,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
 import { scenarios } from '../../registry/generated/scenarios.ts'
 import { testBaseline } from '../release/baseline-tests.ts'
+import { testPages } from '../release/page-tests.ts'
 import { testTeacherSteps } from '../release/teacher-step-tests.ts'
 import { testByHand } from './by-hand-tests.ts'
 import { testCalls } from './call-tests.ts'
@@ -22,6 +23,8 @@ import { testNotes } from './notes-tests.ts'
 import { testOutages } from './outage-tests.ts'
 import { testParameters } from './parameter-tests.ts'
 import { testRenderer } from './renderer-tests.ts'
+import { testFullSandbox, testSandbox } from './sandbox-tests.ts'
+import { testSteadySandbox, testSteadySteps } from './steadiness-tests.ts'
 import { testStory } from './story-tests.ts'
 import { testVerification } from './verification-tests.ts'
 import { testWarnings } from './warning-tests.ts'
@@ -38,6 +41,8 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testWarnings,
   testBaseline,
   testTeacherSteps,
+  testPages,
+  testSteadySteps,
   testRenderer,
   testFigures,
   testExplanations,
@@ -51,6 +56,9 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testEffects,
   testCalls,
   testByHand,
+  testSandbox,
+  testSteadySandbox,
+  testFullSandbox,
   testExercises,
 ]
 

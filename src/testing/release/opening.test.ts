@@ -32,7 +32,7 @@ test('every released link to an instant opens on its run and instant, and a plai
   const pageLinks = new Set(corpus('pages').map(({ link }) => placeKey(decodeLink(link).state)))
   for (const { link, state } of links) {
     const { opening } = await readLink(link, libraryDocument)
-    // pages.test.ts follows the links that were made on a page.
+    // page-tests.ts follows the links that were made on a page.
     if (opening.page) {
       expect(pageLinks.has(placeKey(state)), link).toBe(true)
       continue

@@ -1,25 +1,15 @@
 // An action does not move or resize the machines, so a second click in the same place hits the same machine.
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { stepCursors } from '../../analysis/story-steps.ts'
 import { explain } from '../../experiment/explain.ts'
-import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
 import { withFaults } from '../../testing/experiment-sweep/plans.ts'
 import { explainedOnce, explainedRun } from '../../testing/experiments.ts'
-import { movesByHand, movesFromSteps, movesIn, SIZES } from '../../testing/library/machine-moves.ts'
+import { movesIn, SIZES } from '../../testing/library/machine-moves.ts'
 import { inputsOf } from '../../testing/library/slides.ts'
 import { sceneOf } from './scene.ts'
 import { overlap, Sketch } from './sketch.ts'
 import { drawHistoryButton, startingPicture } from './stage/seating.ts'
-
-describe.each(library.map((document) => [document.id, document]))('%s', (_, document) => {
-  test('no fault moves a machine of the step', { timeout: 120_000 }, async () => {
-    expect(await movesFromSteps(document)).toEqual([])
-  })
-  if (document.switches.some(({ key }) => key === 'byHand'))
-    test('no operation or fault moves a machine of the empty run', async () => {
-      expect(await movesByHand(document)).toEqual([])
-    })
-})
 
 test('no command or fault moves a machine of the typed session', { timeout: 120_000 }, async () => {
   const typed = (ms, target, text) => ({ time: ms * 1e6, action: 'type', target, text })

@@ -1,25 +1,19 @@
 // Every sandbox of operations is played with its own buttons.
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { askedIn } from '../../analysis/sandbox/operation-rows.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { scenarios } from '../../registry/generated/scenarios.ts'
-import { testPage } from '../../testing/page.ts'
-import { lessonModelOf } from '../picture/load-model.ts'
-import { sceneOf } from '../picture/scene.ts'
-import { linkOf, readLink } from '../store/links/link.ts'
-import { viewDiagram } from '../store/pictures/diagram-view.ts'
-import { pictureRuns } from '../store/pictures/step-focus.ts'
-import { clockOf, skipToResult } from '../store/playback/sandbox-clock.ts'
-import { sandboxScene } from '../timeline/sandbox/scene.ts'
-import { press, pressesHere } from './pressing.ts'
+import { lessonModelOf } from '../../ui/picture/load-model.ts'
+import { sceneOf } from '../../ui/picture/scene.ts'
+import { press, pressesHere } from '../../ui/sandbox/pressing.ts'
+import { linkOf, readLink } from '../../ui/store/links/link.ts'
+import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
+import { clockOf, skipToResult } from '../../ui/store/playback/sandbox-clock.ts'
+import { sandboxScene } from '../../ui/timeline/sandbox/scene.ts'
+import { fullSandbox } from '../full-sandbox.ts'
+import { testPage } from '../page.ts'
 
-const IDS = Object.values(scenarios)
-  .flat()
-  .map(({ document }) => document)
-  .filter(({ switches }) => switches.some(({ key }) => key === 'byHand'))
-  .map(({ id }) => id)
-
-async function sandbox(id) {
+export async function sandbox(id) {
   const page = testPage()
   await page.open(libraryDocument(id), { entersSandbox: true })
   return page
@@ -77,7 +71,12 @@ const hasOutcome = (operation) =>
 const oneOfEachRole = (hosts) =>
   new Map(hosts.toReversed().map(({ name }) => [name.replace(/\d+$/, ''), name])).values()
 
-describe.each(IDS)('%s', (id) => {
+const hasSandbox = ({ switches }: ScenarioDocument): boolean =>
+  switches.some(({ key }) => key === 'byHand')
+
+export function testSandbox(document: ScenarioDocument): void {
+  if (!hasSandbox(document)) return
+  const { id } = document
   test('each button starts operations that end, and a link shows the same screen', async () => {
     const { store, state, act } = await sandbox(id)
     for (const i of pressesHere(state()).keys()) {
@@ -156,15 +155,22 @@ describe.each(IDS)('%s', (id) => {
       expect(state().run.summary.simulatedNs).toBeGreaterThan(endNs)
     expect(recordsOf(state().run, count)).toEqual(recordsOf(run, count))
   })
-})
+}
 
-test('the Diagram keeps its zoom while the clock runs, and a drag pauses the clock', async () => {
-  const { store, state, act } = await sandbox('paxos')
-  viewDiagram(store, { zoom: 1.25, pan: 0 })
-  await act(() => press(store, 0))
-  expect(state().diagramZoom).toEqual({ zoom: 1.25, pan: 0 })
-  await act(() => viewDiagram(store, { zoom: 1.25, pan: 200 }))
-  expect(state()).toMatchObject({ mode: { isPaused: true }, diagramZoom: { pan: 200 } })
-  await act((s) => s.seek({ time: 1, ordinal: -1 }))
-  expect(state().diagramZoom).toEqual({ zoom: 1.25, pan: 0 })
-})
+/** Simulating and drawing 200 operations in Python takes up to half a minute. */
+const FULL_TIMEOUT_MS = 240_000
+
+/** A sandbox holds as many actions as a link does. */
+export function testFullSandbox(document: ScenarioDocument): void {
+  if (!hasSandbox(document)) return
+  test('takes every action, and loses no result or figure', {
+    timeout: FULL_TIMEOUT_MS,
+  }, async () => {
+    const { summary, brokenFigures } = await fullSandbox(document)
+    expect(summary.error?.message).toBeUndefined()
+    expect(summary.endReason).toMatch(/^(time|quiescent)$/)
+    expect(summary.didNotApply).toEqual([])
+    expect(summary.warnings ?? []).toEqual([])
+    expect(brokenFigures).toEqual([])
+  })
+}

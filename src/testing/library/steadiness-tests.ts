@@ -1,0 +1,17 @@
+// An action does not move or resize the machines, so a second click in the same place hits the same machine.
+import { expect, test } from 'vitest'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { movesFromSteps, movesInSandbox } from './machine-moves.ts'
+
+export function testSteadySteps(document: ScenarioDocument): void {
+  test('no fault moves a machine of the step', async () => {
+    expect(await movesFromSteps(document)).toEqual([])
+  })
+}
+
+export function testSteadySandbox(document: ScenarioDocument): void {
+  if (!document.switches.some(({ key }) => key === 'byHand')) return
+  test('no operation or fault moves a machine of the Sandbox', async () => {
+    expect(await movesInSandbox(document)).toEqual([])
+  })
+}
