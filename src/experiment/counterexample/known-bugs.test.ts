@@ -10,6 +10,7 @@ import { exercise as rpc } from '../../systems/ipc/scenarios/lost-reply/exercise
 import { exercise as commit } from '../../systems/transactions/scenarios/two-phase-commit/exercise.ts'
 import { answers } from '../../testing/fixtures/answers/commit-recovery.ts'
 import { edited } from '../../testing/fixtures/answers/edits.ts'
+import { memoized } from '../../testing/memoized.ts'
 import { isFaultShown, knownBugs } from '../../testing/protocols/counterexamples.ts'
 import { recorded } from '../../what-if/recorded-run.ts'
 import { explain } from '../explain.ts'
@@ -17,8 +18,9 @@ import { explain } from '../explain.ts'
 const LONG = { timeout: 600_000 }
 const bugs = knownBugs()
 const bug = (word) => bugs.find(({ name }) => name.endsWith(word))
-const story = async ({ document, inputs }) =>
-  (await explanationOf(document, inputs)).steps.map(({ text }) => text).join('\n')
+const story = memoized(async ({ document, inputs }) =>
+  (await explanationOf(document, inputs)).steps.map(({ text }) => text).join('\n'),
+)
 
 test('the faulty handler is a step for 95 % of the known bugs', LONG, async () => {
   const missed = []

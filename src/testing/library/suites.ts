@@ -6,6 +6,7 @@ import type { LibraryEntry } from '../../document/library-entry.ts'
 import { scenarios } from '../../registry/generated/scenarios.ts'
 import { testBaseline } from '../release/baseline-tests.ts'
 import { testPages } from '../release/page-tests.ts'
+import { testSuggestions } from '../release/suggestion-tests.ts'
 import { testTeacherSteps } from '../release/teacher-step-tests.ts'
 import { testByHand } from './by-hand-tests.ts'
 import { testCalls } from './call-tests.ts'
@@ -41,6 +42,7 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testWarnings,
   testBaseline,
   testTeacherSteps,
+  testSuggestions,
   testPages,
   testSteadySteps,
   testRenderer,

@@ -1,13 +1,18 @@
 // Each system's library.test.ts compares its own lessons. These are the exercises and users' own scenarios.
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { library } from '../../registry/catalogue.ts'
+import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { testBaseline } from './baseline-tests.ts'
 import { baselineIds } from './compare.ts'
 import { FOLDER, missing } from './corpus.ts'
 import { idsOf } from './names.ts'
+import { testSuggestions } from './suggestion-tests.ts'
 
-describe.each(missing(baselineIds(), idsOf(library)))('%s', (id) => testBaseline({ id }))
+describe.each(missing(baselineIds(), idsOf(library)))('%s', (id) => {
+  testBaseline({ id })
+  const document = libraryDocument(id)
+  if (document) testSuggestions(document)
+})
 
 test('every baseline file belongs to a scenario', () => {
   const files = baselineIds().map((id) => `${id}.txt`)

@@ -1,13 +1,17 @@
 // Runs by hand and checks end as they did in each release.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { memoized } from '../memoized.ts'
 import { corpus } from './corpus.ts'
 import { outcomeOf } from './outcome.ts'
+
+/** Several releases have recorded the same commands. */
+const cachedOutcome = memoized(outcomeOf)
 
 test.for(corpus('outcomes').map((each) => [each.argv.join(' '), each.release, each]))(
   'sim %s ends as in %s',
   async ([, , { scenario, revision, argv, status, violated, operations = [] }]) => {
-    const today = await outcomeOf(argv)
+    const today = await cachedOutcome(argv)
     expect(today.status === 2, 'whether the command is refused').toBe(status === 2)
     if (scenario && libraryDocument(scenario).revision > revision) return
     expect(today).toMatchObject({ status, violated })

@@ -19,6 +19,7 @@ import { Check } from '../../search/check.ts'
 import type { CheckResult } from '../../search/results/check.ts'
 import { command } from '../command.ts'
 import { cachedTrial } from '../library/cached-runs.ts'
+import { memoized } from '../memoized.ts'
 import { trial } from '../trial.ts'
 import type { Values } from './baseline-file.ts'
 import { corpus, missing, stepsOf } from './corpus.ts'
@@ -152,8 +153,11 @@ function valuesOfOutput({
   }
 }
 
+/** Several releases have recorded the same links. */
+const runLink = memoized((link: string) => command('run', '--link', link))
+
 async function linkSection({ release, kind, link, state, output }): Promise<Section> {
-  const { status, out, err } = await command('run', '--link', link)
+  const { status, out, err } = await runLink(link)
   if (status > 1) throw new Error(`A link of ${release} does not run: ${err}`)
   const { scenario, revision } = state.inputs
   const isOwn = !libraryDocument(scenario) || state.document?.protocol !== undefined
@@ -167,15 +171,11 @@ async function linkSection({ release, kind, link, state, output }): Promise<Sect
 /** Enough to reject each exercise's starter. A correct answer would use all the runs that it is given. */
 const MARKING_RUNS = 300
 
-const checks = new Map<string, CheckResult>()
-
 /** Several releases have recorded the same answers. */
-function cachedCheck(answer: ScenarioDocument): CheckResult {
-  const key = json(answer)
-  if (!checks.has(key))
-    checks.set(key, new Check(answer, defaultInputs(answer)).result(MARKING_RUNS))
-  return checks.get(key) as CheckResult
-}
+const cachedCheck = memoized(
+  (answer: ScenarioDocument): CheckResult =>
+    new Check(answer, defaultInputs(answer)).result(MARKING_RUNS),
+)
 
 export async function marksOf({ link, list }): Promise<Mark[]> {
   const simulator: Simulator = {
@@ -187,12 +187,16 @@ export async function marksOf({ link, list }): Promise<Mark[]> {
   return markClass(assignment, readClassList(list).submissions, { simulator, site: '' })
 }
 
+const cachedMarks = memoized(marksOf)
+
 async function classSection(entry): Promise<Section> {
-  const { release, name, revision, verdicts } = entry
-  const values = (await marksOf(entry)).flatMap(({ name: student, verdict, reason }) => [
-    [`verdict of ${student}`, verdict],
-    [`reason of ${student}`, reason],
-  ])
+  const { release, name, revision, verdicts, link, list } = entry
+  const values = (await cachedMarks({ link, list })).flatMap(
+    ({ name: student, verdict, reason }) => [
+      [`verdict of ${student}`, verdict],
+      [`reason of ${student}`, reason],
+    ],
+  )
   return {
     heading: `class list for ${name} of ${release}`,
     values: Object.fromEntries(values),

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { annotated } from '../../document/annotation.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Picture } from '../../document/pictures.ts'
+import { cached } from '../library/cached-runs.ts'
 import { corpus, missing } from './corpus.ts'
 import {
   type Effects,
@@ -48,7 +49,9 @@ async function problemsOf(lesson: ScenarioDocument, entry: RecordedSteps): Promi
     // In a corrected run, the step's time may mean another event. The page says that the lesson was revised.
     const isSameRun = recordsHash(fingerprint) === recordsHash(fingerprints[step.run])
     if (lesson.revision > revision && !isSameRun) continue
-    const lost = await lostEffects(pictures, picture, effects)
+    // Several releases have recorded the same step, at different places in their stories.
+    const key = JSON.stringify([{ ...picture, id: null, run: runs[step.run] }, effects])
+    const lost = await cached(lesson, {}, key, () => lostEffects(pictures, picture, effects))
     if (lost.length > 0)
       problems.push(`${lost.join('; ')} in ${JSON.stringify({ ...step, ...inFile })}`)
   }

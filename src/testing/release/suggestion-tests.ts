@@ -3,18 +3,13 @@ import { expect, test } from 'vitest'
 import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
 import { explain } from '../../experiment/explain.ts'
 import { withFittingOutcomes } from '../../experiment/suggested.ts'
-import { libraryDocument } from '../../registry/catalogue.ts'
 import { linkOf, suggestedPlans } from '../experiment-sweep/plans.ts'
 import { explainedOnce } from '../experiments.ts'
+import { cached } from '../library/cached-runs.ts'
 import { corpus, RELEASES } from './corpus.ts'
 
 /** The releases since 1.2.0. */
 const RECENT = RELEASES.slice(RELEASES.indexOf('11773b3a'))
-
-const released = corpus('scenarios')
-  .filter(({ release, document }) => RECENT.includes(release) && document?.outcomes)
-  .map(({ document }) => document)
-  .filter(({ id, revision }) => libraryDocument(id)?.revision === revision)
 
 /** A suggestion could be pressed at every step that offered it, both before and after the step's answer. */
 function everyOffer({ story, predictions, suggestions }: ScenarioDocument): StoryStep[] {
@@ -25,18 +20,36 @@ function everyOffer({ story, predictions, suggestions }: ScenarioDocument): Stor
   })
 }
 
-test.each(released)('the released suggestions of $id keep their outcomes', async (old) => {
-  const document = libraryDocument(old.id)
-  const { story, predictions, suggestions, outcomes, runs } = old
-  const former = { ...document, story, predictions, suggestions, outcomes, runs }
+async function lostOutcomes(
+  document: ScenarioDocument,
+  former: ScenarioDocument,
+): Promise<string[]> {
   const lost = []
   for (const plan of await suggestedPlans({ ...former, story: everyOffer(former) })) {
     const { baseline, inputs, picture } = plan
     if (withFittingOutcomes({ document, baseline, run: { inputs } }).document === document) continue
     const { title } =
       explain({ document: former, baseline, run: await explainedOnce(document, inputs) }) ?? {}
-    if (outcomes.some((each) => each.onlySuggested && each.title === title))
+    if (former.outcomes.some((each) => each.onlySuggested && each.title === title))
       lost.push(`${title}: ${linkOf(plan, 1, picture.to)}`)
   }
-  expect(lost, 'Keep each suggestion in its run, with its old instant in formerlyAt').toEqual([])
-})
+  return lost
+}
+
+/** Call it beside the lesson's other tests, whose runs it shares. */
+export function testSuggestions(document: ScenarioDocument): void {
+  for (const { release, document: old } of corpus('scenarios')) {
+    const isSameLesson = old?.id === document.id && old.revision === document.revision
+    if (!isSameLesson || !old.outcomes || !RECENT.includes(release)) continue
+    test(`the suggestions of ${release} keep their outcomes`, async () => {
+      const { story, predictions, suggestions, outcomes, runs } = old
+      const released = { story, predictions, suggestions, outcomes, runs }
+      const lost = await cached(document, {}, JSON.stringify(released), () =>
+        lostOutcomes(document, { ...document, ...released }),
+      )
+      expect(lost, 'Keep each suggestion in its run, with its old instant in formerlyAt').toEqual(
+        [],
+      )
+    })
+  }
+}
