@@ -31,7 +31,7 @@ const filter =
 const manual = titles.length > 0 ? [] : ['src/docs.test.ts']
 const files = [REFERENCE, ...(mode === 'docs' ? manual : LIBRARY)]
 const update = mode === 'docs' || args.includes('--update')
-const env = update ? { ...process.env, UPDATE_GOLDEN: '1' } : process.env
+const env = { ...process.env, ONE_MACHINE_NAMED: '1', ...(update && { UPDATE_GOLDEN: '1' }) }
 
 if (!ensureInstalled()) process.exit(1)
 // One worker loads the library once, and no two tests rewrite a page at the same time.

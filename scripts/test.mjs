@@ -37,7 +37,9 @@ const stages = {
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reports.unit}`]
     // Vitest's own choice leaves a core idle. In its settings, this number would override the command line's.
     const workers = args.some((arg) => arg.startsWith('--maxWorkers')) ? [] : ['--maxWorkers=100%']
-    const passed = await tool('vitest', ['run', ...reporters, ...workers, ...args])
+    const isNamed = args.some((arg) => /^(-t|--testNamePattern)(=|$)/.test(arg))
+    const env = isNamed ? { ONE_MACHINE_NAMED: '1' } : {}
+    const passed = await tool('vitest', ['run', ...reporters, ...workers, ...args], env)
     const report = readReport(reports.unit)
     if (report) times.push(...unitTimes(report))
     if (report) failures.push(...unitFailures(report))

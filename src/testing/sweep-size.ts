@@ -18,3 +18,12 @@ export const spreadSeeds = (last: number): number[] =>
 /** Further sizes or themes of a check, which only `npm run test:full` makes. */
 export const onlyInFull = <T>(cases: readonly T[]): readonly T[] =>
   process.env.ONE_MACHINE_FULL ? cases : []
+
+/**
+ * A fixed fifth of the lessons, or of a lesson's cases or answers; `turn` says which fifth. `npm run test:full` takes all, and so
+ * do tests that are chosen by name, because their lesson may lie outside the sample.
+ */
+export const sampleOf = <T>(all: readonly T[], turn = 0): T[] =>
+  all.filter(
+    (_, i) => process.env.ONE_MACHINE_FULL || process.env.ONE_MACHINE_NAMED || i % 5 === turn % 5,
+  )

@@ -123,7 +123,6 @@ async function durationMs(document: ScenarioDocument, atMs: number): Promise<num
 }
 
 export function testByHand(document: ScenarioDocument): void {
-  if (!document.switches.some(({ key }) => key === 'byHand')) return
   const { readyMs = 0, unused = [] } = document.byHand ?? {}
   test('by hand, serves the first operation as fast as a later one', async () => {
     // Latencies are random, so the two durations differ by a little.

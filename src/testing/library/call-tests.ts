@@ -8,7 +8,6 @@ import { callProblems } from './random-calls.ts'
 const STATED = ['work', 'headline', 'list'].flatMap((group) => RULE_GROUPS[group])
 
 export function testCalls(document: ScenarioDocument): void {
-  if (!document.switches.some(({ key }) => key === 'byHand')) return
   test('keeps its invariants and states its work truly under random operations', {
     timeout: 120_000,
   }, async () => {

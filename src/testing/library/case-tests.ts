@@ -12,6 +12,7 @@ import {
   type TriedMember,
   tryMember,
 } from '../case-sweep/members.ts'
+import { sampleOf } from '../sweep-size.ts'
 
 const idsAround = ({ map: { document, baseline, round }, point }: Member): string[] =>
   casesAround(document, baseline.model, round, point).map(({ id }) => id)
@@ -37,7 +38,7 @@ export function testCases(document: ScenarioDocument): void {
     }
     const around = members.map(idsAround)
     expect(members.filter((_, i) => around[i].length === 0).map(nameOf)).toEqual([])
-    for (const { id } of cases) {
+    for (const { id } of sampleOf(cases)) {
       const own = members.filter((_, i) => around[i].includes(id))
       for (const inOrder of [own, own.toReversed()]) {
         const found = await firstOfCase(id, inOrder)

@@ -6,6 +6,7 @@ import { Check } from '../../search/check.ts'
 import { CHECK_RUNS } from '../../search/results/check.ts'
 import { edited } from '../fixtures/answers/edits.ts'
 import { ANSWERS } from '../fixtures/answers/index.ts'
+import { sampleOf } from '../sweep-size.ts'
 
 const PASSING_RUNS = process.env.ONE_MACHINE_FULL ? CHECK_RUNS : 200
 const SLOW_RUNS = process.env.ONE_MACHINE_FULL ? CHECK_RUNS : 30
@@ -46,20 +47,20 @@ export function testExercises(_, { exercises = [] }) {
       else expect(Object.keys({ ...wrong, ...vacuous }).length).toBeGreaterThanOrEqual(8)
     })
 
-    test.each(Object.entries(right))('solved: %s', async (_, edits) => {
+    test.each(sampleOf(Object.entries(right)))('solved: %s', async (_, edits) => {
       const { met, reason, steps } = await marked(teacher, edits, PASSING_RUNS)
       expect(met, reason).toBe(true)
       expect(10 * steps).toBeLessThanOrEqual(budget)
     })
 
-    test.each(Object.entries(patient))('recovers in the end: %s', (_, edits) => {
+    test.each(sampleOf(Object.entries(patient)))('recovers in the end: %s', (_, edits) => {
       const document = answerDocument(teacher, teacher.exercise, edited(teacher.protocol, edits))
       const check = new Check(document, defaultInputs(document))
       expect(check.scan(0, 10)).toMatchObject({ end: 10, hasFailed: false })
       expect(check.isTooSlow).toBe(false)
     })
 
-    test.each(Object.entries(caughtFrom))('fails in a long run: %s', (name, from) => {
+    test.each(sampleOf(Object.entries(caughtFrom)))('fails in a long run: %s', (name, from) => {
       const code = edited(teacher.protocol, wrong[name])
       const document = answerDocument(teacher, teacher.exercise, code)
       const check = new Check(document, defaultInputs(document))
@@ -68,12 +69,12 @@ export function testExercises(_, { exercises = [] }) {
     })
 
     const early = Object.entries(wrong).filter(([name]) => !(name in caughtFrom))
-    test.each([['the starter', []], ...early])('violates: %s', async (_, edits) => {
+    test.each([['the starter', []], ...sampleOf(early)])('violates: %s', async (_, edits) => {
       const { met, reason } = await marked(teacher, edits, CHECK_RUNS)
       expect([met, reason]).toEqual([false, expect.stringMatching(VIOLATED)])
     })
 
-    test.each(Object.entries(vacuous))('misses a goal: %s', async (_, edits) => {
+    test.each(sampleOf(Object.entries(vacuous)))('misses a goal: %s', async (_, edits) => {
       const { met, isTooSlow, reason } = await marked(teacher, edits, PASSING_RUNS)
       expect([met, isTooSlow, reason]).toEqual([false, false, expect.stringMatching('the goal')])
     })
@@ -86,7 +87,7 @@ export function testExercises(_, { exercises = [] }) {
       })
     })
 
-    test.each(Object.entries(slow))('too slow: %s', async (_, edits) => {
+    test.each(sampleOf(Object.entries(slow)))('too slow: %s', async (_, edits) => {
       expect(await marked(teacher, edits, SLOW_RUNS)).toMatchObject({
         met: false,
         isTooSlow: true,

@@ -112,7 +112,9 @@ export function testRenderer(document) {
     )
     expect(violations).toEqual([])
   })
+}
 
+export function testRandomPictures(document) {
   test('the renderer keeps its rules', async () => {
     const pictures = (await sampledRuns(document)).flatMap((run) => run.pictures)
     const violations = pictures.flatMap((picture) =>

@@ -71,7 +71,7 @@ const hasOutcome = (operation) =>
 const oneOfEachRole = (hosts) =>
   new Map(hosts.toReversed().map(({ name }) => [name.replace(/\d+$/, ''), name])).values()
 
-const hasSandbox = ({ switches }: ScenarioDocument): boolean =>
+export const hasSandbox = ({ switches }: ScenarioDocument): boolean =>
   switches.some(({ key }) => key === 'byHand')
 
 export function testSandbox(document: ScenarioDocument): void {
@@ -98,7 +98,9 @@ export function testSandbox(document: ScenarioDocument): void {
     expect(state().mode).toMatchObject({ kind: 'operations', isPaused: true })
     expect(screenOf(state())).toEqual(screen)
   })
+}
 
+export function testSandboxSessions({ id }: ScenarioDocument): void {
   test('the buttons can be pressed again', async () => {
     const { state, askedBy } = await pausedSandbox(id)
     const buttons = [...pressesHere(state()).keys()]
@@ -162,7 +164,6 @@ const FULL_TIMEOUT_MS = 240_000
 
 /** A sandbox holds as many actions as a link does. */
 export function testFullSandbox(document: ScenarioDocument): void {
-  if (!hasSandbox(document)) return
   test('takes every action, and loses no result or figure', {
     timeout: FULL_TIMEOUT_MS,
   }, async () => {

@@ -10,7 +10,6 @@ export function testSteadySteps(document: ScenarioDocument): void {
 }
 
 export function testSteadySandbox(document: ScenarioDocument): void {
-  if (!document.switches.some(({ key }) => key === 'byHand')) return
   test('no operation or fault moves a machine of the Sandbox', async () => {
     expect(await movesInSandbox(document)).toEqual([])
   })

@@ -3,11 +3,13 @@
 import { describe } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
+import { library } from '../../registry/catalogue.ts'
 import { scenarios } from '../../registry/generated/scenarios.ts'
 import { testBaseline } from '../release/baseline-tests.ts'
 import { testPages } from '../release/page-tests.ts'
 import { testSuggestions } from '../release/suggestion-tests.ts'
 import { testTeacherSteps } from '../release/teacher-step-tests.ts'
+import { sampleOf } from '../sweep-size.ts'
 import { testByHand } from './by-hand-tests.ts'
 import { testCalls } from './call-tests.ts'
 import { testCases } from './case-tests.ts'
@@ -23,32 +25,30 @@ import { testMachines } from './machine-tests.ts'
 import { testNotes } from './notes-tests.ts'
 import { testOutages } from './outage-tests.ts'
 import { testParameters } from './parameter-tests.ts'
-import { testRenderer } from './renderer-tests.ts'
-import { testFullSandbox, testSandbox } from './sandbox-tests.ts'
+import { testPlayback } from './playback-tests.ts'
+import { testRandomPictures, testRenderer } from './renderer-tests.ts'
+import { hasSandbox, testFullSandbox, testSandbox, testSandboxSessions } from './sandbox-tests.ts'
 import { testSteadySandbox, testSteadySteps } from './steadiness-tests.ts'
 import { testStory } from './story-tests.ts'
 import { testVerification } from './verification-tests.ts'
 import { testWarnings } from './warning-tests.ts'
 
+type Suite = (document: ScenarioDocument, entry: LibraryEntry) => void
+
 /**
  * Each declares tests of one scenario, and takes its runs from cached-runs.ts. Suites that need traces come first,
  * because a recorded run also serves those that need only its summary.
  */
-const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => void)[] = [
+const SUITES: readonly Suite[] = [
   testStory,
   testLesson,
   testNotes,
-  testMachines,
   testWarnings,
   testBaseline,
   testTeacherSteps,
   testSuggestions,
   testPages,
-  testSteadySteps,
   testRenderer,
-  testFigures,
-  testExplanations,
-  testExperiments,
   testCases,
   testChallenges,
   testCauses,
@@ -56,17 +56,39 @@ const SUITES: readonly ((document: ScenarioDocument, entry: LibraryEntry) => voi
   testVerification,
   testParameters,
   testEffects,
-  testCalls,
-  testByHand,
   testSandbox,
-  testSteadySandbox,
-  testFullSandbox,
   testExercises,
+]
+
+/** The suites take turns, so that each has a sample of the lessons and each lesson has some of them. */
+const sampled = (lessons: readonly ScenarioDocument[], suites: readonly Suite[]): Suite[] =>
+  suites.map((suite, turn) => (document, entry) => {
+    if (sampleOf(lessons, turn).includes(document)) suite(document, entry)
+  })
+
+/** These try shared code with further faults, actions and frames, which no other suite needs. */
+const WALKS: readonly Suite[] = [
+  ...sampled(library, [
+    testExperiments,
+    testSteadySteps,
+    testPlayback,
+    testMachines,
+    testRandomPictures,
+    testFigures,
+    testExplanations,
+  ]),
+  ...sampled(library.filter(hasSandbox), [
+    testSandboxSessions,
+    testSteadySandbox,
+    testFullSandbox,
+    testCalls,
+    testByHand,
+  ]),
 ]
 
 export function testSystem(name: string): void {
   for (const entry of scenarios[name])
     describe(entry.document.id, () => {
-      for (const suite of SUITES) suite(entry.document, entry)
+      for (const suite of [...SUITES, ...WALKS]) suite(entry.document, entry)
     })
 }

@@ -1,10 +1,8 @@
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { scenarios } from '../../../registry/generated/scenarios.ts'
 import { playbackProblems } from '../../../testing/library/playback-rules.ts'
 import { testPage } from '../../../testing/page.ts'
-import { sweepCases } from '../../../testing/sweep-size.ts'
 import { withoutExtraFigure } from '../../picture/composition.ts'
 import { experimentIndex } from '../changes/experiment.ts'
 import { answerHere, isAtTakeaway } from '../modes/mode.ts'
@@ -135,11 +133,8 @@ test('replies to hidden heartbeats are hidden too', async () => {
   expect(replies.filter(({ request }) => !all.some(({ at }) => at === request)).length).toBe(0)
 })
 
-describe('between the steps no event moves, no round is partial and no text is stale', () => {
-  const ids = Object.values(scenarios).flatMap((each) => each.map(({ document }) => document.id))
-  test.each([...new Set(['two-phase-commit', ...sweepCases(ids)])])('%s', async (id) => {
-    expect(await playbackProblems(libraryDocument(id))).toEqual([])
-  })
+test('between the steps of two-phase-commit no event moves, no round is partial and no text is stale', async () => {
+  expect(await playbackProblems(libraryDocument('two-phase-commit'))).toEqual([])
 })
 
 test('Next shows an answer whose motion was paused, and only then goes on', async () => {

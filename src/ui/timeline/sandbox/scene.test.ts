@@ -5,7 +5,7 @@ import { library, libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
 import { explainedOnce, explainedRun } from '../../../testing/experiments.ts'
 import { changesByLaterActions, shapesAt } from '../../../testing/library/later-actions.ts'
-import { sweepSize } from '../../../testing/sweep-size.ts'
+import { sampleOf, sweepSize } from '../../../testing/sweep-size.ts'
 import { HELD_US } from '../../../trace/calls.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { sceneOf } from '../../picture/scene.ts'
@@ -14,12 +14,15 @@ import { sandboxScene } from './scene.ts'
 
 const sandboxes = library.filter(({ switches }) => switches.some(({ key }) => key === 'byHand'))
 
-describe.each(sandboxes.map((document) => [document.id, document]))('%s', (_, document) => {
-  test('a later action changes nothing in the picture of an earlier instant', async () => {
-    for (let seed = 1; seed <= sweepSize(5); seed++)
-      expect(await changesByLaterActions(document, seed)).toEqual([])
-  })
-})
+describe.each(sampleOf(sandboxes).map((document) => [document.id, document]))(
+  '%s',
+  (_, document) => {
+    test('a later action changes nothing in the picture of an earlier instant', async () => {
+      for (let seed = 1; seed <= sweepSize(5); seed++)
+        expect(await changesByLaterActions(document, seed)).toEqual([])
+    })
+  },
+)
 
 async function sandbox(id: string, entries: string[], horizonNs?: number) {
   const document = libraryDocument(id)

@@ -1,0 +1,9 @@
+import { expect, test } from 'vitest'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { playbackProblems } from './playback-rules.ts'
+
+export function testPlayback(document: ScenarioDocument): void {
+  test('between the steps no event moves, no round is partial and no text is stale', async () => {
+    expect(await playbackProblems(document)).toEqual([])
+  })
+}
