@@ -2,7 +2,8 @@ import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test } from 'vitest'
+import { LIMITS } from '../document/limits.ts'
 import { command } from '../testing/command.ts'
 
 const PAXOS = 'src/testing/fixtures/paxos-bugs.py'
@@ -47,15 +48,18 @@ test.each([
 })
 
 test('a violation with too many faults for a link is reported, and its faults repeat it', async () => {
-  const selection = ['--file', 'src/testing/fixtures/many-faults.py']
+  // At the real limit, Check needs a minute to find that no fault can be left out.
+  const { actions } = LIMITS
+  onTestFinished(() => void Object.assign(LIMITS, { actions }))
+  Object.assign(LIMITS, { actions: 5 })
+  const selection = ['--file', 'src/testing/fixtures/many-faults.py', '--set', 'limit=5']
   const found = await sim('check', ...selection)
   expect(found).toMatchObject({ status: 1, found: true, link: null })
-  expect(found.err).toContain('it has 201 faults, and the limit is 200')
+  expect(found.err).toContain('it has 6 faults, and the limit is 5')
   const faults = found.faults.flatMap((fault) => ['--at', fault])
   const run = await sim('run', ...selection, '--seed', String(found.seed), ...faults)
   expect(run.violations).toContainEqual(expect.objectContaining(found.violation))
-  // Check needs about a minute to find that none of the 201 faults can be left out.
-}, 240_000)
+})
 
 test('a violation in a file that is too large for a link is reported without one', async () => {
   const file = join(folder, 'large.py')
