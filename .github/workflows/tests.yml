@@ -1,4 +1,4 @@
-# Runs the two tiers side by side, for a pull request and before each publication.
+# Runs both tiers in four shards, for a pull request and before each publication.
 name: Tests
 
 on:
@@ -9,16 +9,18 @@ permissions:
   contents: read
 
 jobs:
-  tier:
+  test:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        script: [test, 'test:slow']
+        shard: [1, 2, 3, 4]
     env:
       # Of the runner's browsers, Ubuntu lets only this one start its sandbox.
       CHROMIUM_PATH: /usr/bin/google-chrome
+      # The slow tier needs the thumbnails. With them, one build serves both tiers.
+      ONE_MACHINE_THUMBNAILS: 'on'
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -28,4 +30,5 @@ jobs:
       - run: npm ci --ignore-scripts
       - name: Install the browser's fonts and libraries
         run: npx playwright install-deps chromium
-      - run: npm run ${{ matrix.script }}
+      - run: npm test -- --shard=${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: npm run test:slow -- --shard=${{ matrix.shard }}/${{ strategy.job-total }} unit browser
