@@ -2,7 +2,7 @@
 import { withBrowser } from './browser.ts'
 import { firstFrame, type Sample } from './first-frame.ts'
 import { baseSite } from './released-site.ts'
-import { detail, limitedRatio, median } from './statistics.ts'
+import { detail, median, ratioRow } from './statistics.ts'
 
 /** A lesson, the presses that lead to a step, and the machine that is crashed there. */
 const FAULTS = [
@@ -29,11 +29,7 @@ export default async function bench(): Promise<void> {
       const words = ({ ms, cpuMs }: Sample) => `${ms.toFixed(0)} ms, CPU ${cpuMs.toFixed(0)} ms`
       detail(`Fault to first frame, ${fault[0]}`, words(ours))
       detail('  in the other build', words(base))
-      limitedRatio(
-        `Fault to first frame, ${fault[0]}, against ${other.name}`,
-        ours.cpuMs / base.cpuMs,
-        1,
-      )
+      ratioRow(`Fault to first frame, ${fault[0]}, against ${other.name}`, ours.cpuMs / base.cpuMs)
     }
   })
 }

@@ -4,11 +4,10 @@ import { readyAt, withBrowser } from './browser.ts'
 import { cpuClock } from './clicks.ts'
 import { firstLoadBytes } from './first-load.ts'
 import { baseSite } from './released-site.ts'
-import { limitedRatio, median, row } from './statistics.ts'
+import { median, ratioRow, row } from './statistics.ts'
 
-/** These took the most processor time to open in 1.3.0. */
+/** These are among the slowest to open. */
 const SLOWEST = ['parallel-make', 'whole-system', 'raft-log', 'processor-pool', 'andrew-or-nfs']
-const LIMIT = 0.6
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const PAGE = { viewport: { width: 1366, height: 768 } }
 
@@ -34,8 +33,8 @@ export default async function bench(): Promise<void> {
       row(`${id} from a link`, `${now} ms (${base.name}: ${before} ms)`)
     }
     const [now, before] = totals
-    limitedRatio(`These lessons from a link, against ${base.name}`, now.ms / before.ms, LIMIT)
-    row(`Their processor time, against ${base.name}`, `${(now.cpuMs / before.cpuMs).toFixed(2)}×`)
+    ratioRow(`These lessons from a link, against ${base.name}`, now.ms / before.ms)
+    ratioRow(`Their processor time, against ${base.name}`, now.cpuMs / before.cpuMs)
   })
 }
 

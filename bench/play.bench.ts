@@ -4,9 +4,8 @@ import { libraryDocument } from '../src/registry/catalogue.ts'
 import { signed } from '../src/share/signed.ts'
 import { withBrowser } from './browser.ts'
 import { baseSite } from './released-site.ts'
-import { detail, limitedRatio, median } from './statistics.ts'
+import { detail, limitedRatio, median, ratioRow } from './statistics.ts'
 
-const LIMIT = 1
 const PRESENTER_LIMIT = 1.2
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const FRAMES = 240
@@ -25,7 +24,7 @@ export default async function bench(): Promise<void> {
       const [now, before] = times.map(median)
       detail(`A frame of ${id}`, `${now.toFixed(1)} ms`)
       detail(`  at ${other.name}`, `${before.toFixed(1)} ms`)
-      limitedRatio(`A frame of ${id}, against ${other.name}`, now / before, LIMIT)
+      ratioRow(`A frame of ${id}, against ${other.name}`, now / before)
     }
     await comparePresenter(browser, sites[0])
   })

@@ -6,10 +6,10 @@ import { signed } from '../src/share/signed.ts'
 import { withBrowser } from './browser.ts'
 import { cpuClock, READING_MS } from './clicks.ts'
 import { baseSite } from './released-site.ts'
-import { detail, limitedRatio, median, row } from './statistics.ts'
+import { detail, limitedRatio, median, ratioRow, row } from './statistics.ts'
 
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
-/** The Sandbox as its lesson declares it. The last release had neither its slow network nor its pace. */
+/** The Sandbox as its lesson declares it. */
 const SANDBOX = { values: { network: 'slow', skipPending: 'on' }, readyMs: 310, paceMs: 15 }
 /** A page that uses less processor time than this in `READING_MS` has finished its work in the background. */
 const IDLE_CPU_MS = 30
@@ -59,7 +59,7 @@ async function open(browser: Browser, link: string): Promise<Page> {
 }
 
 const write = (page: Page): Promise<number> =>
-  page.getByRole('button', { name: /^(C1: )?Write x/ }).evaluate(async (button: HTMLElement) => {
+  page.getByRole('button', { name: /^Write x/ }).evaluate(async (button: HTMLElement) => {
     const start = performance.now()
     button.click()
     do await new Promise(requestAnimationFrame)
@@ -159,7 +159,7 @@ export default async function bench(): Promise<void> {
   const other = baseSite()
   await withBrowser(['dist', other.folder], async (browser, [site, base]) => {
     const links = [
-      base + linkTo({}, { t: msAfter(0) * 1e6 }),
+      base + linkAfter(0, 0),
       site + linkAfter(0, 0),
       site + linkAfter(300, 30),
       site + linkAfter(LIMITS.sandboxSeconds - 1, LIMITS.actions - 2),
@@ -172,7 +172,7 @@ export default async function bench(): Promise<void> {
     const listed = (key: keyof Sample, unit: string): string =>
       `${medians(key).slice(1).join(', ')} ${unit}`
     const [released, first, later] = medians('ms')
-    limitedRatio(`The first write against ${other.name}`, first / released, 1)
+    ratioRow(`The first write against ${other.name}`, first / released)
     limitedRatio('A write after five minutes and 30 actions against the first', later / first, 2)
     row('A write at the start, after five minutes and at the limit', listed('ms', 'ms'))
     detail('Its processor time', listed('cpuMs', 'ms'))

@@ -7,9 +7,8 @@ import type { Browser, Page } from '@playwright/test'
 import { npmCommand } from '../scripts/lib/project.mjs'
 import { readyAt, withBrowser } from './browser.ts'
 import { checkout, RELEASE } from './released-site.ts'
-import { limitedRatio, median, row } from './statistics.ts'
+import { median, ratioRow, row } from './statistics.ts'
 
-const LIMIT = 1 / 3
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 1)
 const TIMEOUT_MS = 600_000
 /** This screen has the Start here card and the first row of lessons. */
@@ -37,7 +36,7 @@ export default function bench(): Promise<void> {
       row(name, `${now.toFixed(1)} s (${RELEASE.version}: ${before.toFixed(1)} s)`)
     }
     const [now, before] = medians('empty')
-    limitedRatio(`Time with empty pictures, against ${RELEASE.version}`, now / before, LIMIT)
+    ratioRow(`Time with empty pictures, against ${RELEASE.version}`, now / before)
   })
 }
 

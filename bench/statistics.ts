@@ -38,6 +38,12 @@ export function goal(
   )
 }
 
+/** Prints a ratio that has no goal. */
+export function ratioRow(name: string, ratio: number): void {
+  if (!Number.isFinite(ratio) || ratio <= 0) throw new Error(`“${name}” could not be measured.`)
+  row(name, `${ratio.toFixed(2)}×`)
+}
+
 export const limitedRatio = (name: string, ratio: number, limit: number): void =>
   goal(name, ratio, '×', 'at most', limit)
 
