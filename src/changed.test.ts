@@ -6,7 +6,7 @@ const sources = readSources()
 // These paths are examples, so this file does not need them.
 sources.delete('src/changed.test.ts')
 const selected = (...files) => testsFor(files, sources)
-const unitTests = (file) => selected(file).unit[0]
+const unitTests = (file) => selected(file).unit.flat()
 const isWalked = (id, file) => new RegExp(selected(file).browser.at(-1).at(-1)).test(`${id}: opens`)
 
 test('a change in one system selects its own tests and scenarios', () => {
@@ -27,6 +27,21 @@ test('a change in a scenario selects the shared tests that use it as an example'
   const { unit, browser } = selected('src/systems/ipc/scenarios/lost-reply/document.ts')
   expect(unit[0]).toContain('src/testing/library/faults-together.test.ts')
   expect(browser[0]).toContain('e2e/themes.spec.ts')
+})
+
+test('a change in one lesson runs the suites and walks of that lesson alone', () => {
+  const [whole, filtered] = selected('src/systems/ipc/scenarios/page-read/notes.ts').unit
+  const isSuite = (file) => file.endsWith('/library.test.ts')
+  expect(whole.filter(isSuite)).toEqual([])
+  expect(filtered.filter(isSuite)).toEqual(['src/systems/ipc/library.test.ts'])
+  expect(whole).toContain('src/systems/ipc/scenarios/page-read/scenario.test.ts')
+  expect(whole).not.toContain('src/systems/ipc/scenarios/slow-or-dead/scenario.test.ts')
+  expect(whole).not.toContain('src/testing/release/default-runs.test.ts')
+  expect(filtered).toContain('src/testing/release/default-runs.test.ts')
+  const pattern = new RegExp(filtered.at(-1))
+  expect(['page-read', 'slow-or-dead', 'paxos'].filter((id) => pattern.test(id))).toEqual([
+    'page-read',
+  ])
 })
 
 test('a scenario’s expected values select its system alone', () => {

@@ -15,6 +15,16 @@ const BY_SCENARIO = [
   'src/lab/plot-plan.test.ts',
   'e2e/lessons/library.spec.ts',
 ]
+/** These walk the library too, but they run whole if they use an affected scenario as an example. */
+const WALKS = [
+  'src/search/work.test.ts',
+  'src/testing/release/default-runs.test.ts',
+  'src/testing/release/pages.test.ts',
+  'src/testing/release/step-ids.test.ts',
+  'src/ui/share/handout.test.ts',
+  'src/ui/timeline/sandbox/scene.test.ts',
+]
+const IN_LESSON = /^src\/systems\/[^/]+\/scenarios\/([^/]+)\//
 const SETTINGS = /^(package(-lock)?\.json|(vite|playwright)\.config\.ts|scripts\/test\.mjs)$/
 const TEST = /\.(test|spec)\.tsx?$/
 const IN_SYSTEM = /^src\/systems\/[^/]+\/(?!view\/)/
@@ -66,27 +76,54 @@ function affectedSystems(files) {
 
 /** @typedef {ReturnType<typeof readSources>} Sources */
 
+/** @type {(file: string) => string} */
+const lessonOf = (file) => IN_LESSON.exec(file)?.[1] ?? ''
+
+/**
+ * A lesson's own files affect that lesson and those that import them. Any other file affects whole systems.
+ * @type {(files: string[], importers: string[]) => string[]}
+ */
+function affectedScenarios(files, importers) {
+  const all = readSystems().flatMap(({ scenarios }) => scenarios)
+  const shared = files.filter((file) => !all.includes(lessonOf(file)))
+  const affected = [
+    ...affectedSystems(shared).flatMap(({ scenarios }) => scenarios),
+    ...importers.filter((file) => !TEST.test(file)).map(lessonOf),
+  ]
+  return all.filter((id) => affected.includes(id))
+}
+
 /**
  * Every test loads every system through the registry, so imports say too little here. A test is affected if it lies in an
- * affected system, imports the file in another way, or names an affected scenario.
- * @type {(sources: Sources, files: string[]) => { tests: string[], pattern: string }}
+ * affected system, but not in another of its lessons, imports the file in another way, or names an affected scenario.
+ * Of the `filtered` files, only the tests that match the pattern are affected.
+ * @type {(sources: Sources, files: string[]) => { tests: string[], filtered: string[], pattern: string }}
  */
 function testsOfSystems(sources, files) {
-  if (files.length === 0) return { tests: [], pattern: '' }
+  if (files.length === 0) return { tests: [], filtered: [], pattern: '' }
+  const importers = dependents(sources, files, (file) => !file.startsWith('src/registry/'))
+  const ids = affectedScenarios(files, importers)
   const systems = affectedSystems(files)
   const folders = systems.map(({ name }) => `systems/${name}`)
-  const ids = systems.flatMap(({ scenarios }) => scenarios)
-  const pattern = `(?<![\\w-])(${[...folders, ...ids].join('|')})(?![\\w-])`
+  const others = systems.flatMap(({ scenarios }) => scenarios).filter((id) => !ids.includes(id))
+  const suites = readSystems()
+    .filter(({ scenarios }) => scenarios.some((id) => ids.includes(id)))
+    .map(({ name }) => `src/systems/${name}/library.test.ts`)
   const named = new RegExp(`['"\`.](${ids.join('|') || '(?!)'})['"\`@]`)
+  const isBeside = (/** @type {string} */ file) =>
+    ['registry', ...folders].some((folder) => file.startsWith(`src/${folder}/`)) &&
+    !others.includes(lessonOf(file))
   const tests = [...sources].flatMap(([file, { text }]) =>
-    ['registry', ...folders].some((folder) => file.startsWith(`src/${folder}/`)) ||
-    named.test(text) ||
-    TAKES_ALL_SCENARIOS.test(text)
+    isBeside(file) || named.test(text) || (TAKES_ALL_SCENARIOS.test(text) && !WALKS.includes(file))
       ? [file]
       : [],
   )
-  const importers = dependents(sources, files, (file) => !file.startsWith('src/registry/'))
-  return { tests: [...tests, ...importers].filter((file) => !BY_SCENARIO.includes(file)), pattern }
+  const byScenario = [...suites, ...BY_SCENARIO]
+  return {
+    tests: [...tests, ...importers].filter((file) => !byScenario.includes(file)),
+    filtered: [...byScenario, ...WALKS],
+    pattern: `(?<![\\w-])(${[...folders, ...ids].join('|')})(?![\\w-])`,
+  }
 }
 
 /**
@@ -125,7 +162,7 @@ export function testsFor(files, sources = readSources()) {
   const tools = dependents(sources, shared, (file) => !/^(src|e2e)\//.test(file))
   if (tools.some((file) => SETTINGS.test(file))) return { unit: [[]], browser: [[]] }
 
-  const { tests, pattern } = testsOfSystems(sources, ofSystems)
+  const { tests, filtered, pattern } = testsOfSystems(sources, ofSystems)
   const affected = new Set([
     ...OVER_ALL_FILES,
     ...files,
@@ -139,10 +176,9 @@ export function testsFor(files, sources = readSources()) {
     const isOwn = (/** @type {string} */ file) =>
       file.startsWith(folder) && TEST.test(file) && sources.has(file)
     const whole = [...affected].filter(isOwn).sort()
-    const filtered = BY_SCENARIO.filter((file) => pattern && isOwn(file) && !affected.has(file))
-    return [whole, filtered.length > 0 ? [...filtered, ...filter] : []].filter(
-      (args) => args.length > 0,
-    )
+    // A file that runs whole takes only its sample of the lessons, so it runs with the filter too.
+    const own = filtered.filter(isOwn)
+    return [whole, own.length > 0 ? [...own, ...filter] : []].filter((args) => args.length > 0)
   }
   return {
     unit: runsIn('src/', ['-t', `shared reference|${pattern}`]),
