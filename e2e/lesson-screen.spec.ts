@@ -143,8 +143,9 @@ test('an old link with parameters can be compared, and a remote dismisses its no
 })
 
 test('Next plays to the following step @fast', async ({ app, page }) => {
+  await openAt(app, steps[steps.findIndex(({ id }) => id === 'yes') - 1].id)
   await page.emulateMedia({ reducedMotion: 'no-preference' })
-  await openAt(app, 'yes')
+  await next(app)
   await expect(heading(app)).toHaveText(steps.find(({ id }) => id === 'yes').title)
   await expect(page.getByRole('slider')).not.toHaveValue('0')
 })
