@@ -30,7 +30,7 @@ async function brokenParts(page, deck: Buffer): Promise<string[]> {
 }
 
 test('a deck has a slide for each page, whose link opens that page', async ({ app, page }) => {
-  await page.emulateMedia({ colorScheme: 'dark' })
+  await page.emulateMedia({ colorScheme: 'dark', forcedColors: 'active' })
   await app.openLesson(lesson.id)
   await page.keyboard.press('s')
   const warning = page.getByText('The slides’ links need a public address.')
@@ -40,6 +40,10 @@ test('a deck has a slide for each page, whose link opens that page', async ({ ap
   const deck = await exportDeck(page, 'this lesson')
   expect(await brokenParts(page, deck)).toEqual([])
   expect(partsOf(deck)['ppt/presentation.xml']).toContain('<p:sldSz cx="12192000" cy="6858000"/>')
+
+  const keywords = partsOf(deck)['ppt/slides/slide3.xml'].match(/srgbClr val="\w+"/g)
+  expect(new Set(keywords).size).toBeGreaterThan(1)
+  expect(keywords.join()).not.toMatch(/ffffff/i)
 
   const [opening, ...slides] = slidesOf(deck)
   const steps = activeSteps(lesson)
@@ -139,7 +143,10 @@ test('a teacher’s lecture is exported with its cases, after a cancelled attemp
   expect(next.title).toBe(libraryDocument('lost-reply').title)
 
   const written = later.findLast(({ title }) => /^\d+\. /.test(title))
-  expect(written.picture.description).toContain(written.title)
+  const crashes = later.filter(({ caption }) => caption[0] === 'What if a machine crashes?')
+  expect(crashes.length).toBeGreaterThan(0)
+  for (const { picture } of crashes) expect(picture.description).toContain('crashed')
+  expect(written.picture.description).not.toContain('with these windows')
   await page.keyboard.press('Escape')
   await app.open(written.link.split('#')[1])
   await expect(page.locator('.map-list [aria-current="true"]')).toContainText(written.caption[1])
