@@ -19,7 +19,7 @@ function translate() {
 test('a translated page keeps working and updating', async ({ app, page }) => {
   await page.evaluate(translate)
   await page.keyboard.press(']')
-  await expect(page.getByRole('button', { name: 'Speed' })).toHaveText('Speed 2×')
+  await expect(page.getByRole('region', { name: 'Transport' })).toContainText('Speed 2×')
   while ((await app.story.getAttribute('data-last')) !== 'true') {
     await page.evaluate(translate)
     await page.keyboard.press('PageDown')

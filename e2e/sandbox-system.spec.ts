@@ -72,6 +72,7 @@ test('a build fails without a majority, and succeeds after a restart; a paused c
   }
   await button(page, 'Skip ahead').click()
   await expect(terminal(page)).toContainText('No quorum')
+  await button(page, 'Play').click()
 
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await machine(page, 'F1').click({ force: true })

@@ -84,7 +84,7 @@ test('a build plays as packets, a group and votes, and survives a typed crash', 
   await fresh.page.close()
 })
 
-test('by hand: a job waits for ps, migrate and kill, and two transactions conflict', async ({
+test('with the clock paused, ps, migrate and kill reach a job, and two transactions conflict', async ({
   app,
   page,
   browser,
@@ -93,14 +93,18 @@ test('by hand: a job waits for ps, migrate and kill, and two transactions confli
   test.slow()
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   const byHand = async (line, host = 'W1') => {
-    await prompt(page, host).pressSequentially(line, { delay: 60 })
+    await prompt(page, host).pressSequentially(line)
     await page.keyboard.press('Enter')
+    await app.settled()
+    await page.getByRole('button', { name: 'Skip ahead' }).click()
     await expect(output(page, host)).toContainText(`$ ${line}`)
-    // Nothing is skipped, so a job that could run away would.
-    await expect(app.story).toHaveAttribute('data-settled', 'true', { timeout: 100_000 })
+    await app.settled()
   }
+  await app.place('Sandbox').click()
+  await app.settled()
+  await page.getByRole('button', { name: 'Pause' }).click()
   await byHand('primes 200000 @ P2 &')
-  await expect(prompt(page)).toHaveAttribute('placeholder', /time waits/)
+  await expect(prompt(page)).toHaveAttribute('placeholder', /end of the job/)
   await byHand('ps')
   await expect(output(page)).toContainText(/P2 +primes 200000/)
   await byHand('migrate %1 P5')

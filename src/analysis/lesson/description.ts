@@ -85,6 +85,14 @@ export interface MessageStyle {
   readonly missed?: readonly Arrival<Where>[]
   /** If hidden frames carry its data: the last of them for a request, and the first for a reply. */
   readonly outerFrame?: { readonly sent: RecordIndex; readonly at: RecordIndex }
+  /** How a stage with a cable shows it during playback, in a system that has too many messages to label each. */
+  readonly onStage?: {
+    readonly label: string
+    /** Messages with the same value share one label if they follow each other closely. */
+    readonly round: string
+    /** It only lights the cable, unless a step names it or it is the first that a fault stops. */
+    readonly isQuiet: boolean
+  }
 }
 
 /** From its record on, a stage replaces the label and the tone of a span or a summary. */

@@ -111,6 +111,7 @@ export interface Item extends Timed, OfPower {
   /** The receivers that a message has not reached when the run ends. */
   readonly underWayTo?: readonly LessonNode[] | undefined
   readonly outerFrame?: MessageStyle['outerFrame']
+  readonly onStage?: MessageStyle['onStage']
 }
 
 export interface Cycle {

@@ -1,6 +1,8 @@
 /** The schedule of a step's motion: where the cursor is at each second. All durations are design choices. */
 import type { Cursor } from '../../trace/cursor.ts'
 import { countBelow } from '../../trace/search.ts'
+import { labelledRounds, ROUND_SECONDS, stretchesOf } from '../sandbox/labelled-rounds.ts'
+import { type TimeMap, timeMapOf } from '../sandbox/time-map.ts'
 import { nowAt } from './figure.ts'
 import type { Item, LessonModel } from './model.ts'
 import { type Subject, summarised, withSubject } from './subject.ts'
@@ -120,6 +122,23 @@ function isSwept(model: LessonModel, { figures, from, show }: Motion): boolean {
   )
 }
 
+/** The time that the stage's labels need, also those whose rounds begin before the motion or end after it. */
+function labelTimes(model: LessonModel, { from, legs, show }: Motion): TimeMap {
+  const { trace } = model
+  const to = legs.at(-1)?.to ?? from
+  const rounds = model.overview
+    ? labelledRounds(model, show).overlapping(trace.prefix(from), trace.prefix(to), MOST_EVENTS)
+    : []
+  const stretches = rounds.flatMap((round) => {
+    const [start, end] = [trace.time(round.at), trace.time(round.end)]
+    const own = stretchesOf(model, round)
+    if (from.time <= start && end <= to.time) return own
+    const played = { from: Math.max(start, from.time), to: Math.min(end, to.time) }
+    return [...own, { ...played, seconds: ROUND_SECONDS.first }]
+  })
+  return timeMapOf([0], stretches, () => 0)
+}
+
 export function keyframesOf(whole: LessonModel, motion: Motion): Keyframe[] {
   const { from, legs, show } = motion
   const model = withSubject(summarised(whole, show), show)
@@ -137,10 +156,15 @@ export function keyframesOf(whole: LessonModel, motion: Motion): Keyframe[] {
   const others = parts.flatMap(({ intervals }) => intervals).filter((each) => !nearTies.has(each))
   const hurry = Math.max(1, sum(others.map(({ seconds }) => seconds)) / SECONDS.others)
   const secondsOf = (each: Interval): number => each.seconds / (nearTies.has(each) ? 1 : hurry)
+  const { secondsAt } = labelTimes(model, motion)
   const keyframes: Keyframe[] = [{ second: 0, cursor: from }]
   const add = (seconds: number, cursor?: Cursor): void => {
     const last = keyframes.at(-1) as Keyframe
-    keyframes.push({ second: last.second + seconds, cursor: cursor ?? last.cursor })
+    const forLabels = cursor ? secondsAt(cursor.time) - secondsAt(last.cursor.time) : 0
+    keyframes.push({
+      second: last.second + Math.max(seconds, forLabels),
+      cursor: cursor ?? last.cursor,
+    })
   }
   for (const [i, { intervals, readingSeconds, to }] of parts.entries()) {
     const ns = sum(intervals.map((each) => each.ns))

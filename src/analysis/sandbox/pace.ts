@@ -1,18 +1,16 @@
-/** The clock of a sandbox: how many seconds of watching each instant of its run is from the start. */
+/** The pace of a sandbox of operations: how many seconds of watching each instant of its run is from the start. */
 
 import { HELD_US } from '../../trace/calls.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { NONE } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
 import { NS_PER_MS, NS_PER_US } from '../../trace/time-units.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { LONG_WAIT_NS } from '../lesson/waiting.ts'
 import { acrossNs } from '../signal.ts'
+import { partiesOf, withoutRepeats } from './repeats.ts'
+import { ascending, type TimeMap, timeMapOf } from './time-map.ts'
 
-export interface Pace {
-  secondsAt(ns: number): number
-  timeAt(seconds: number): number
+export interface Pace extends TimeMap {
   /** The last event of the picture. The clock waits there, unless the run goes on. */
   readonly restNs: number
   /** The end of the last thing that is no repeat. */
@@ -23,7 +21,7 @@ export interface Pace {
   readonly goesOn: boolean
 }
 
-interface Stretch {
+interface Flight {
   readonly from: number
   readonly to: number
   /** How long it takes to watch, if it is no message. */
@@ -37,8 +35,6 @@ const SIGNAL_SECONDS = 2
 const WAIT = { seconds: 6, halfAt: 25 }
 /** A pause shorter than this many crossings is a kernel's work on a message, of which nothing is seen. */
 const HANDLING = { crossings: 5, share: 0.06 }
-/** Messages that differ only in their numbers, such as the pages of a file, are repeats after this many. */
-const ALIKE_IN_FULL = 6
 
 /** At a message's pace, `secondNs` pass in each second. */
 function waitSeconds(ns: number, secondNs: number): number {
@@ -47,39 +43,17 @@ function waitSeconds(ns: number, secondNs: number): number {
   return Math.min(unhurried, (WAIT.seconds * root) / (root + 1))
 }
 
-const ascending = (times: Iterable<number>): number[] => [...new Set(times)].sort((a, b) => a - b)
-
 const median = (lengths: readonly number[]): number | undefined =>
   lengths.toSorted((a, b) => a - b)[lengths.length >> 1]
 
-/** Leaves out what has happened in the same way since the user's last action. */
-function withoutRepeats<T extends { readonly at: number }>(
-  { trace }: LessonModel,
-  actions: readonly number[],
-  all: readonly T[],
-  wordsOf: (each: T) => readonly [who: string, what: string],
-): T[] {
-  const seen = new Map<string, number>()
-  const timesBefore = (key: string): number =>
-    (seen.set(key, (seen.get(key) ?? 0) + 1).get(key) ?? 0) - 1
-  return all.filter((each) => {
-    const [who, what] = wordsOf(each)
-    const subject = `${countWhile(actions, (time) => time <= trace.time(each.at))} ${who}`
-    return (
-      timesBefore(`${subject} ${what}`) === 0 &&
-      timesBefore(`${subject} like ${what.replace(/\d+/g, '')}`) < ALIKE_IN_FULL
-    )
-  })
-}
-
 /** A message that the user holds back is not on its way. */
-const flightsOf = ({ trace }: LessonModel, { at, arrivals }: Item): Stretch[] =>
+const flightsOf = ({ trace }: LessonModel, { at, arrivals }: Item): Flight[] =>
   arrivals
     .map((arrival) => ({ from: trace.time(at), to: trace.time(arrival.at) }))
     .filter(({ from, to }) => from < to && to - from < HELD_US * NS_PER_US)
 
 /** The front and the end of each station's signal, on their way along the cable. Stations send no messages. */
-function signalFlights(model: LessonModel, actions: readonly number[]): Stretch[] {
+function signalFlights(model: LessonModel, actions: readonly number[]): Flight[] {
   const { trace, setup } = model
   if (setup.networks || !setup.hosts.some(({ station }) => station)) return []
   const signals = indexesOf(trace, 'transmitOpen').map((at) => ({ at }))
@@ -90,45 +64,6 @@ function signalFlights(model: LessonModel, actions: readonly number[]): Stretch[
     .flatMap(({ at }) => [at, trace.closeOf(at)].filter((edge) => edge !== NONE))
     .map((edge) => trace.time(edge))
     .map((from) => ({ from, to: from + acrossNs(setup.cable), seconds: SIGNAL_SECONDS }))
-}
-
-/** The seconds of watching at each of `times`. Each flight sets the pace while it lasts, and the stretches between are waits. */
-function secondsAtEach(
-  times: readonly number[],
-  flights: readonly Stretch[],
-  crossingNs: number,
-  crossingSeconds: number,
-): number[] {
-  const secondNs = crossingNs / crossingSeconds
-  const starting = groupBy(flights, ({ from }) => from)
-  const hasMessages = flights.some((each) => each.seconds === undefined)
-  const seconds = [0]
-  let flying: Stretch[] = []
-  for (const [i, from] of times.slice(0, -1).entries()) {
-    const length = (times[i + 1] as number) - from
-    flying = [...flying.filter(({ to }) => to > from), ...(starting.get(from) ?? [])]
-    const shares = flying.map((each) => {
-      const ns = each.to - each.from
-      return (Math.max(each.seconds ?? crossingSeconds, waitSeconds(ns, secondNs)) * length) / ns
-    })
-    const isHandling = hasMessages && length < HANDLING.crossings * crossingNs
-    const pause = isHandling ? (HANDLING.share * length) / secondNs : waitSeconds(length, secondNs)
-    const taken = shares.length > 0 ? Math.max(...shares) : pause
-    seconds.push((seconds[i] as number) + taken)
-  }
-  return seconds
-}
-
-/** Interpolates between two ascending lists of equal length, and stays at their ends. */
-function along(from: readonly number[], to: readonly number[], value: number): number {
-  const passed = Math.max(
-    1,
-    countWhile(from, (each) => each <= value),
-  )
-  const [left, right] = [from[passed - 1] as number, from[passed]]
-  const base = to[passed - 1] as number
-  if (right === undefined || value <= left) return base
-  return base + (((to[passed] as number) - base) * (value - left)) / (right - left)
 }
 
 export interface PacedRun {
@@ -149,10 +84,9 @@ export function paceOf(model: LessonModel, run: PacedRun): Pace {
   const events = model.events.flatMap((at) => (at < runEnd ? trace.time(at) : []))
   const messages = model.unfolded.all.filter(({ type }) => type === 'message')
   const { operations, decisions } = model.work()
-  const newMessages = withoutRepeats(model, actions, messages, ({ node, label, arrivals }) => [
-    // Random latencies change the order in which a multicast arrives, which does not make it new.
-    `${node.id} ${arrivals.map(({ to }) => to.id).sort()}`,
-    label,
+  const newMessages = withoutRepeats(model, actions, messages, (item) => [
+    partiesOf(item),
+    item.label,
   ])
   const newFlights = [
     ...newMessages.flatMap((item) => flightsOf(model, item)),
@@ -178,20 +112,30 @@ export function paceOf(model: LessonModel, run: PacedRun): Pace {
   const facts = { restNs, settledNs, lullsNs, goesOn }
   if (paceMs !== undefined) {
     const perSecond = paceMs * NS_PER_MS
-    return { ...facts, secondsAt: (ns) => ns / perSecond, timeAt: (second) => second * perSecond }
+    return {
+      ...facts,
+      changesNs: [],
+      secondsAt: (ns) => ns / perSecond,
+      timeAt: (second) => second * perSecond,
+    }
   }
   // Repeats that never end are all that there is to watch, so they are not hurried.
   const endless = (goesOn ? messages : [])
     .filter(({ at }) => trace.time(at) >= settledNs)
     .flatMap((item) => flightsOf(model, item))
   const flights = [...newFlights, ...endless]
-  const times = ascending([...marks, ...endless.flatMap(({ from, to }) => [from, to]), restNs])
   const gaps = ascending(events).flatMap((time, i, all) => (i > 0 ? time - (all[i - 1] ?? 0) : []))
   const crossingNs = median(flights.map(({ from, to }) => to - from)) ?? median(gaps) ?? NS_PER_MS
-  const seconds = secondsAtEach(times, flights, crossingNs, crossingSeconds)
-  return {
-    ...facts,
-    secondsAt: (ns) => along(times, seconds, ns),
-    timeAt: (second) => along(seconds, times, second),
-  }
+  const secondNs = crossingNs / crossingSeconds
+  const stretches = flights.map(({ from, to, seconds = crossingSeconds }) => ({
+    from,
+    to,
+    seconds: Math.max(seconds, waitSeconds(to - from, secondNs)),
+  }))
+  const hasMessages = flights.some((each) => each.seconds === undefined)
+  const pauseSeconds = (ns: number): number =>
+    hasMessages && ns < HANDLING.crossings * crossingNs
+      ? (HANDLING.share * ns) / secondNs
+      : waitSeconds(ns, secondNs)
+  return { ...facts, ...timeMapOf([...marks, restNs], stretches, pauseSeconds) }
 }

@@ -35,9 +35,13 @@ export interface PictureStep {
 
 export type CauseMark = Omit<Cause, 'sentence'>
 
+/** Whether playback leaves time to read the labels of rounds, leaves none, or is a session's and stands still. */
+export type Playback = 'paced' | 'hurried' | 'paused'
+
 export interface PictureRun {
   readonly model: LessonModel
   readonly cursor: Cursor
+  readonly playback?: Playback | undefined
   readonly title?: string | undefined
   /** Replaces the picture's step for this run. */
   readonly step?: PictureStep | undefined
@@ -60,6 +64,7 @@ export interface Moment {
   readonly prefix: number
   readonly time: number
   readonly position: number
+  readonly playback?: Playback | undefined
   /** Undefined once the cursor has passed the step. */
   readonly step:
     | { readonly from: number; readonly prefix: number; readonly time: number }
@@ -83,7 +88,10 @@ export interface Moment {
   readonly reserved?: Pick<Moment, 'highlights' | 'highlighted'> | undefined
 }
 
-export function momentOf({ model, cursor }: PictureRun, given: PictureStep | undefined): Moment {
+export function momentOf(
+  { model, cursor, playback }: PictureRun,
+  given: PictureStep | undefined,
+): Moment {
   const { trace } = model
   const position = positionAt(model, cursor)
   const end = given?.until ?? given?.to ?? cursor
@@ -106,6 +114,7 @@ export function momentOf({ model, cursor }: PictureRun, given: PictureStep | und
     model,
     prefix,
     position,
+    playback,
     time: cursor.time,
     step: step && { from, prefix: to, time: end.time },
     played: step?.played && trace.prefix(step.played),

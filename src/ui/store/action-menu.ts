@@ -44,7 +44,5 @@ export function openMenu(store: StoreApi<Store>, menu: Partial<ActionMenu>): voi
 
 /** An action of the menu starts from the picture that the user sees, and not from the end of the held playback. */
 export function endHeldPlayback(store: StoreApi<Store>): void {
-  const { menu, approach } = store.getState()
-  // A typed command goes on after the action, so it must not look as if the user had paused it.
-  if (menu && !approach?.isLive) store.setState({ playing: false, approach: null })
+  if (store.getState().menu) store.setState({ playing: false, approach: null })
 }

@@ -45,8 +45,6 @@ export interface Mark {
 
 /** Playback that stops at a given instant. */
 export interface Approach {
-  /** Whether it shows the effects of a typed line, at the pace of live-pace.ts. */
-  readonly isLive?: boolean
   readonly from: Cursor
   readonly to: Cursor
   /** The story step that it leads to, which is shown meanwhile. */

@@ -7,13 +7,13 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { shownCursor } from '../store/pictures/experiment-focus.ts'
 import { endOf, RATES, stopAt } from '../store/playback/lesson-playback.ts'
 import { canAdvance, hasClock, isPaused, skipToResult } from '../store/playback/sandbox-clock.ts'
-import { canSkip, skipAhead } from '../store/playback/session-clock.ts'
 import { shownState } from '../store/runs/held.ts'
 import { scaleOf } from '../store/runs/on-screen.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 import { ClockSlider } from './clock-slider.tsx'
 import { FaultMarks } from './fault-marks.tsx'
+import './speed.css'
 
 export function LessonBar(): ReactElement {
   const store = useAppStore()
@@ -21,9 +21,7 @@ export function LessonBar(): ReactElement {
   const isSandbox = useApp((s) => hasClock(s) || s.mode.kind === 'shell')
   const isTimed = useApp((s) => hasClock(shownState(s)))
   const offersWhy = useApp((s) => s.presenting && s.pane !== 'why')
-  const rate = useApp((s) => s.rate)
-  const { step, play, setRate, setPane } = store.getState()
-  const nextRate = RATES[(RATES.indexOf(rate) + 1) % RATES.length] ?? 1
+  const { step, play, setPane } = store.getState()
   // On a phone, Skip ahead takes the place of the buttons for single events.
   const stepClass = isSandbox ? 'wide-only' : ''
   return (
@@ -54,17 +52,32 @@ export function LessonBar(): ReactElement {
           Why?
         </Button>
       ) : null}
-      <Button className="wide-only" onClick={() => setRate(nextRate)}>
-        Speed {rate}×
-      </Button>
+      <Speed />
     </section>
+  )
+}
+
+function Speed(): ReactElement {
+  const { setRate } = useAppStore().getState()
+  const rate = useApp((s) => s.rate)
+  const button = (name: string, sign: string, to: number | undefined): ReactElement => (
+    <Button aria-label={name} title={name} aria-disabled={!to} onClick={() => setRate(to ?? rate)}>
+      {sign}
+    </Button>
+  )
+  return (
+    <span className="speed wide-only">
+      {button('Slower', '−', RATES[RATES.indexOf(rate) - 1])}
+      <span aria-live="polite">{`Speed ${rate}×`}</span>
+      {button('Faster', '+', RATES[RATES.indexOf(rate) + 1])}
+    </span>
   )
 }
 
 function SkipAhead(): ReactElement {
   const store = useAppStore()
-  const isPossible = useApp((s) => (hasClock(s) ? s.held !== null || canAdvance(s) : canSkip(s)))
-  const skip = (): void => (hasClock(store.getState()) ? skipToResult(store) : skipAhead(store))
+  const isPossible = useApp((s) => s.held !== null || canAdvance(s))
+  const skip = (): void => skipToResult(store)
   return (
     <Button look="line" aria-disabled={!isPossible} onClick={() => whenReady(store, skip)}>
       Skip ahead

@@ -11,6 +11,7 @@ import { labelled, messageNamer } from './message-names.ts'
 import { describeReplicas, type ReplicaState } from './replica-chips.ts'
 import { describeSmallStage } from './small-stage.ts'
 import { describeStage } from './stage.ts'
+import { stageLabeller } from './stage-labels.ts'
 import { describeSummary } from './summary.ts'
 import { describeTracks } from './tracks.ts'
 import { inDoubt, packetTopics, transactionsOf } from './transactions.ts'
@@ -290,9 +291,10 @@ function diskFigure(lesson: Lesson, replicas: FigureSource): FigureSource {
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables', 'groups', 'timeouts', 'duplicates')
   const nameOf = messageNamer(lesson, lesson.packets)
+  const onStage = stageLabeller(lesson)
   lesson.nameMessages((packet) => {
     const name = nameOf(packet)
-    return name === null ? null : labelled(name)
+    return name === null ? null : { ...labelled(name), onStage: onStage(packet, name) }
   })
   describeMachines(lesson)
   const { trace } = lesson

@@ -5,7 +5,7 @@ import type { AppState, RunView } from '../../../ui/store/app-state.ts'
 import { hasTyped } from '../../../ui/store/changes/faults.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { isOpeningLine } from '../../../ui/store/modes/operations.ts'
-import { isSessionPaused, isWaitingForUser } from '../../../ui/store/playback/session-clock.ts'
+import { hasBackgroundJob, isPaused } from '../../../ui/store/playback/sandbox-clock.ts'
 import { shownState } from '../../../ui/store/runs/held.ts'
 import { captionAt } from '../analysis/captions.ts'
 import { Effects } from './effects.tsx'
@@ -23,15 +23,13 @@ function captionHere(state: AppState): string | null {
 
 export function CommandCaption(): ReactElement {
   const caption = useApp((s) => captionHere(shownState(s)))
-  const isWaiting = useApp(isWaitingForUser)
-  const isPaused = useApp(isSessionPaused)
+  const hasJob = useApp((s) => hasBackgroundJob(shownState(s)))
+  const paused = useApp(isPaused)
   return (
     <p className="told command-caption">
       {caption || INVITATION}
-      {isPaused ? <b> The clock is paused.</b> : null}
-      {isWaiting ? (
-        <b> Time waits while the job runs: Enter skips ahead, and Play runs on.</b>
-      ) : null}
+      {paused ? <b> The clock is paused.</b> : null}
+      {hasJob && !paused ? <b> A job is in the background. Enter skips to its end.</b> : null}
     </p>
   )
 }

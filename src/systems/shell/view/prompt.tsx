@@ -12,7 +12,7 @@ import { hasTyped } from '../../../ui/store/changes/faults.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { experimentHere } from '../../../ui/store/modes/mode.ts'
 import { resumeSession } from '../../../ui/store/modes/shell.ts'
-import { isWaitingForUser, skipAhead } from '../../../ui/store/playback/session-clock.ts'
+import { hasBackgroundJob, skipToResult } from '../../../ui/store/playback/sandbox-clock.ts'
 import { complete, type TerminalState, terminalRecords } from '../analysis/screen.ts'
 
 interface PromptProps {
@@ -32,7 +32,7 @@ interface LineEditor {
 /** Safari ends a composition before the Enter that confirms it, and marks that key press only by this code. */
 const INPUT_METHOD_KEY = 229
 
-const WAITING = 'time waits; Enter skips ahead'
+const BACKGROUND = 'Enter skips to the end of the job'
 
 const isInterrupt = (event: KeyboardEvent): boolean =>
   event.ctrlKey && !event.altKey && !event.shiftKey && characterOf(event) === 'c'
@@ -42,11 +42,11 @@ const hostNames = ({ setup }: RunView): string[] => setup.hosts.map(({ name }) =
 /** Otherwise an empty line goes to the shell. */
 const isSkippable = (app: AppState, { status }: TerminalState): boolean =>
   hasTyped(app) &&
-  (app.playing || experimentHere(app) !== null || status === 'busy' || isWaitingForUser(app))
+  (app.playing || experimentHere(app) !== null || status === 'busy' || hasBackgroundJob(app))
 
 function skip(store: StoreApi<Store>, host: string): void {
   const state = store.getState()
-  if (!experimentHere(state)) skipAhead(store, host)
+  if (!experimentHere(state)) skipToResult(store, host)
   else if (isAtResult(state)) resumeSession(store)
   else state.storyStep(1)
 }
@@ -69,8 +69,8 @@ function useLineEditor({ run, host, state }: PromptProps): LineEditor {
     if (problem) return edit(line, `Not sent: ${problem}.`)
     // A command does not wait for the previous one's animation. Ctrl-C and faults are meant for the instant on screen.
     const isUrgent = lines[0] === INTERRUPT || faults[0] !== null
-    if (state.status === 'busy' && !isUrgent && store.getState().approach?.isLive)
-      skipAhead(store, host)
+    const isRunning = store.getState().playing && !experimentHere(store.getState())
+    if (state.status === 'busy' && !isUrgent && isRunning) skipToResult(store, host)
     for (const [i, text] of lines.entries())
       store.getState().typeLine(host, text, (faults[i] as TypedFault | null) ?? undefined)
     recalled.current.back = 0
@@ -130,10 +130,10 @@ export function Prompt(props: PromptProps): ReactElement {
       !experimentHere(s) &&
       s.inputs?.interventions.some((each) => isTyped(each) && each.time > s.cursor.time),
   )
-  const isWaiting = useApp(isWaitingForUser)
+  const hasJob = useApp(hasBackgroundJob)
   const invitation = state.lines.length === 0 ? 'type a command' : ''
   const hints = {
-    ready: isPast ? 'type to insert a line here' : isWaiting ? WAITING : invitation,
+    ready: isPast ? 'type to insert a line here' : hasJob ? BACKGROUND : invitation,
     busy: 'Enter skips, Ctrl-C stops',
     down: 'down',
   }

@@ -38,6 +38,8 @@ export interface Flight {
   readonly isWaiting?: boolean
   /** It has arrived, and stays as an arrow because it is highlighted. */
   readonly hasArrived?: boolean
+  /** Present in a labelled round. It is empty unless this flight carries the round's label. */
+  readonly roundLabel?: string
 }
 
 const MESSAGES_SEARCHED = 256
@@ -79,7 +81,7 @@ function untilBreak(
   return [from.port, from.tap, [x + BEFORE_BREAK * Math.sign(from.tap[0] - x), from.tap[1]]]
 }
 
-function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
+export function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
   const { model, prefix, time } = moment
   const { trace } = model
   const from = layout.machines.get(item.node)

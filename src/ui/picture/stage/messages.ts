@@ -30,6 +30,7 @@ import { distance, lengthOf, stretchesIn, travelled } from './routes.ts'
 
 const TOKEN = 26
 const DOT = 16
+const HEAD = 11
 /** A token that would cover something tries these shifts along its route. */
 const SHIFTS = Array.from({ length: 41 }, (_, i) => Math.ceil(i / 2) * 0.025 * (i % 2 ? 1 : -1))
 
@@ -51,10 +52,10 @@ function faded({ shapes }: Sketch, { opacity = 1 }: Flight, draw: () => void): v
 
 function drawTrail(
   sketch: Sketch,
-  { item, route, part, fate, isWaiting, hasArrived }: Flight,
+  { item, route, part, fate, isWaiting, hasArrived, roundLabel }: Flight,
   { bus }: StageLayout,
 ): void {
-  if (isWaiting || (bus && fate && fate !== 'cut off')) return
+  if (isWaiting || (bus && fate && fate !== 'cut off' && roundLabel === undefined)) return
   if (hasArrived) {
     drawRoute(sketch, route, item.tone, 2.5)
     return
@@ -121,6 +122,25 @@ function labelled(sketch: Sketch, flight: Flight, text: string, obstacles: reado
       return { ...moved, label: { text, box } }
   }
   return flight
+}
+
+/** A round's label stays on the cable, as near to its message as the earlier labels allow. */
+function labelledOnCable(
+  sketch: Sketch,
+  flight: Flight,
+  text: string,
+  bus: Box,
+  taken: readonly Box[],
+): Token {
+  const width = textWidth(text, TYPE) + 16
+  const [x] = tipOf(flight)
+  const reach = width / 2 + HEAD
+  const box = [x, ...taken.flatMap((each) => [each.x - reach, each.x + each.width + reach])]
+    .map((place) => clamp(place, reach, sketch.width - reach))
+    .sort((a, b) => Math.abs(a - x) - Math.abs(b - x))
+    .map((place) => boxAround([place, centreOf(bus)[1]], width, TOKEN))
+    .find((place) => !taken.some((each) => overlap(each, place)))
+  return box ? { ...flight, label: { text, box } } : flight
 }
 
 /** What the machines show beside themselves without text, and the rings of highlights. */
@@ -191,11 +211,19 @@ function tokensOf(
   const named = new Set(
     [...resting.keys()].filter(({ hasArrived }) => hasArrived && forks).map(({ item }) => item),
   )
+  const ofRounds: Token[] = []
+  for (const flight of flights.filter(({ roundLabel }) => roundLabel !== undefined)) {
+    const taken = ofRounds.flatMap(({ label }) => label?.box ?? [])
+    const text = flight.roundLabel
+    ofRounds.push(bus && text ? labelledOnCable(sketch, flight, text, bus, taken) : flight)
+  }
+  obstacles.push(...ofRounds.flatMap(({ label }) => label?.box ?? []))
   const roomOf = ({ route, item, to }: Flight): number =>
     flights.some((each) => each.item.node === to.node && each.to.node === item.node)
       ? 0
       : Math.round(lengthOf(route))
-  return flights
+  const others = flights
+    .filter(({ roundLabel }) => roundLabel === undefined)
     .toReversed()
     .sort((a, b) => a.item.at - b.item.at || roomOf(b) - roomOf(a))
     .map((flight) => {
@@ -213,6 +241,7 @@ function tokensOf(
       if (token.label && !(token.hasArrived && model.setup.protocol)) named.add(item)
       return token
     })
+  return [...ofRounds, ...others]
 }
 
 /** An arrowhead at the front of a token tells which way it travels. */
@@ -226,7 +255,7 @@ function drawHead(sketch: Sketch, token: Token, box: Box): void {
     x + dx * (edge + ahead) - dy * aside,
     y + dy * (edge + ahead) + dx * aside,
   ]
-  sketch.path(`${pathThrough(corner(11, 0), corner(-5, 8), corner(-5, -8))}Z`, {
+  sketch.path(`${pathThrough(corner(HEAD, 0), corner(-5, 8), corner(-5, -8))}Z`, {
     fill: inkOf(token.item.tone),
   })
 }
@@ -238,7 +267,12 @@ function drawToken(sketch: Sketch, token: Token): Box {
     if (label) sketch.label(grown(box, -2), text, item.tone)
     return box
   }
-  if (!isWaiting) drawHead(sketch, token, box)
+  if (token.roundLabel !== undefined && (label || token.part === 1)) {
+    // The label stays on the cable, and a message that has arrived leaves only its arrowhead.
+    const tip = travelled(token.route, Math.min(token.part, 1 - HEAD / lengthOf(token.route)))
+    if (!token.fate) drawHead(sketch, token, boxAround(tip.at(-1) as Point, 1, 1))
+    if (!label) return box
+  } else if (!isWaiting) drawHead(sketch, token, box)
   sketch.rect(box, { fill: inkOf(item.tone) }, box.height / 2)
   sketch.text(centreOf(box), text, { size: TYPE, bold: true, anchor: 'middle', ink: 'on-ink' })
   return box
@@ -268,7 +302,8 @@ export function drawMessages(
     const matches = fate ? highlights.ofLoss(fate) : highlights.ofLabel(item)
     if (fate) sketch.highlight(box, matches, box.height / 2)
     else if (matches.length > 0) sketch.highlights.push({ matches, box })
-    if (fate && token.label) {
+    if (fate && token.label && token.roundLabel) drawToken(sketch, token)
+    else if (fate && token.label) {
       sketch.label(grown(token.label.box, -2), token.label.text, item.tone)
       sketch.highlights.push({ matches: highlights.ofLabel(item), box })
     }

@@ -3,6 +3,7 @@
 import { signalsAt } from '../../../analysis/lesson/cable.ts'
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { choosesLabels } from '../../../analysis/sandbox/labelled-rounds.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
 import { drawInformationSign } from '../footnote.ts'
@@ -31,6 +32,8 @@ import { drawMachine } from './machine.ts'
 import { drawMessages, signsOf } from './messages.ts'
 import { drawHeadings, drawPartitions } from './outlines.ts'
 import { drawProcesses } from './processes.ts'
+import { drawQuietTraffic } from './quiet-traffic.ts'
+import { roundFlightsAt } from './round-flights.ts'
 import { routeOf } from './routes.ts'
 import { sandboxFlightsAt } from './sandbox-flights.ts'
 import { drawSets } from './sets.ts'
@@ -156,6 +159,10 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   // The names of groups avoid the headings, and their outlines must not hide them.
   sketch.shapes.push(...sketch.shapes.splice(0, headings))
   if (layout.bus && hasNetwork) drawCable(sketch, moment, layout, layout.bus)
+  const { bus } = layout
+  const showsRounds = bus && hasNetwork && moment.playback && choosesLabels(moment.model)
+  if (showsRounds)
+    sketch.layer('quiet traffic', () => drawQuietTraffic(sketch, moment, layout, bus))
   if (hasNetwork) drawLines(sketch, moment, layout)
   if (hasNetwork && layout.plan.namesNetwork) drawNetworkName(sketch, moment)
   drawLinks(sketch, moment, layout)
@@ -167,7 +174,11 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   )
   drawProcesses(sketch, moment, layout)
   if (hasNetwork) addCableTarget(sketch, moment, layout)
-  const flightsNow = moment.show.sandbox ? sandboxFlightsAt : flightsAt
+  const flightsNow = showsRounds
+    ? roundFlightsAt
+    : moment.show.sandbox
+      ? sandboxFlightsAt
+      : flightsAt
   const flights = hasNetwork ? flightsNow(moment, layout) : []
   drawPartitions(sketch, moment, layout, signsOf(flights, layout))
   if (hasNetwork) drawMessages(sketch, moment, layout, flights, background)

@@ -11,7 +11,6 @@ import { changeRun } from '../modes/change-run.ts'
 import { showsOperations } from '../modes/mode.ts'
 import { playScene } from '../modes/shell.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
-import { isSessionPaused } from '../playback/session-clock.ts'
 import { withHorizonAt } from '../runs/horizon.ts'
 import { challengeHere } from '../scenario.ts'
 import { actionSentence, withAdded } from './added.ts'
@@ -34,7 +33,6 @@ export function injectFault(
   const byHand = isByHandHere(state)
   const shownNs = state.cursor.time
   const at = { time: byHand ? Math.max(shownNs, fault.time) : fault.time, ordinal: -1 }
-  const staysPaused = isSessionPaused(state)
   const reportTargets = watchTargets(store)
   const along: Partial<AppState> = {
     cursor: at,
@@ -50,15 +48,11 @@ export function injectFault(
     // One Undo takes back a fault and the correction of its instant.
     ...(replaced && !byHand && state.mode.kind !== 'watch' && { back: state.back }),
   }
-  changeRun(
-    store,
-    showsOperations(state) ? withHorizonAt(state, inputs, at.time) : inputs,
-    along,
-    () => {
-      if (!hasTyped(store.getState())) reportTargets()
-      if (!staysPaused) behaviourOf(store.getState()).showAction(store, { at, shownNs })
-    },
-  )
+  const hasHorizon = showsOperations(state)
+  changeRun(store, hasHorizon ? withHorizonAt(state, inputs, at.time) : inputs, along, () => {
+    if (!hasTyped(store.getState())) reportTargets()
+    behaviourOf(store.getState()).showAction(store, { at, shownNs })
+  })
 }
 
 /** A challenge's menus leave out the faults that it forbids, but a click in the picture can still ask for one. */

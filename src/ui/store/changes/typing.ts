@@ -2,15 +2,17 @@
 
 import type { StoreApi } from 'zustand'
 import { indexesOf } from '../../../analysis/lesson/records.ts'
+import { lastEventNs } from '../../../analysis/sandbox/session-pace.ts'
 import { isTyped, type RunInputs } from '../../../trace/run-inputs.ts'
 import { countWhile } from '../../../trace/search.ts'
 import { TYPED_LINES_MAX } from '../../../trace/terminal.ts'
 import type { TypedFault } from '../../../trace/typed-faults.ts'
+import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'
 import { beforeLine, sessionTab } from '../modes/shell.ts'
 import { endOf } from '../playback/lesson-playback.ts'
-import { isSessionPaused, playLive, restingTime } from '../playback/session-clock.ts'
+import { showConsequences } from '../playback/sandbox-clock.ts'
 import { sortedByTime } from './added.ts'
 import { isGivenFault } from './faults.ts'
 
@@ -40,19 +42,19 @@ export function typeAtCursor(
       sentence: `A run has at most ${TYPED_LINES_MAX} typed lines. Save it under Share, or undo a line.`,
     })
   // From the end of the run the worker can continue instead of starting over.
-  const isIdle = state.cursor.time >= restingTime(state)
+  const model = lessonModelOf(state.run)
+  const isIdle = model !== null && state.cursor.time >= lastEventNs(model)
   const time = Math.ceil(Math.max(state.cursor.time, isIdle ? endOf(state).time : 0) / 1e6) * 1e6
   const line = { time, ...(fault ?? { action: 'type', target, text }) }
   const interventions = sortedByTime([...before, line])
   const inputs = state.inputs && { ...state.inputs, parameters: parametersOf(state), interventions }
   const along = { named: null, topic: null, selection: null, waiting: state.waiting }
   const cursor = { time, ordinal: -1 }
-  const staysPaused = isSessionPaused(state)
   if (inputs)
     changeRun(
       store,
       inputs,
       { ...along, ...beforeLine(state), cursor, tab: sessionTab(state) },
-      () => staysPaused || playLive(store, target),
+      () => showConsequences(store, target),
     )
 }

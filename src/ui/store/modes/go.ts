@@ -116,10 +116,14 @@ export function returnTo(
 }
 
 /** Changes the details of the mode on screen, such as the range of its answer. It is no transition. */
-export function updateMode(store: StoreApi<Store>, change: (mode: RunMode) => RunMode): void {
+export function updateMode(
+  store: StoreApi<Store>,
+  change: (mode: RunMode) => RunMode,
+  along: Partial<AppState> = {},
+): void {
   const state = store.getState()
   const of = change(runModeOf(state))
-  store.setState({ mode: state.mode.kind === 'map' ? { kind: 'map', of } : of })
+  store.setState({ ...along, mode: state.mode.kind === 'map' ? { kind: 'map', of } : of })
 }
 
 export function updateExperiment(store: StoreApi<Store>, change: Partial<Experiment>): void {

@@ -44,8 +44,6 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
     reveal: () => whenReady(store, () => showAnswer(store)),
     watchChoice: () => watchChoice(store),
     setPane: (pane) => {
-      // A typed command pauses, so that the user does not miss its end.
-      if (get().approach?.isLive) pause(store)
       finishApproach(store)
       closeMap(store)
       // The parameters to change are the story's, not those that a question fixed.
@@ -71,7 +69,7 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
 }
 
 function pause(store: StoreApi<Store>): void {
-  if (hasClock(store.getState())) setPaused(store, true)
+  if (hasClock(store.getState())) setPaused(store, true, true)
   else store.setState({ playing: false, approach: null })
 }
 

@@ -34,13 +34,25 @@ export interface AnswerMode {
   readonly to?: Cursor
 }
 
-/** A sandbox of operations. Its run is not explained, because the side column describes each instant by itself. */
-export interface OperationsMode {
-  readonly kind: 'operations'
-  readonly experiment: Experiment
+/** What a sandbox's mode keeps of its clock. */
+export interface ClockState {
   readonly isPaused: boolean
+  /** The user has pressed Pause. In a shell, the pause that a link or the slider causes ends at the last prompt. */
+  readonly staysPaused?: boolean
   /** The furthest instant from which the user has gone back. */
   readonly seenNs: number
+}
+
+/** A sandbox of operations. Its run is not explained, because the side column describes each instant by itself. */
+export interface OperationsMode extends ClockState {
+  readonly kind: 'operations'
+  readonly experiment: Experiment
+}
+
+/** A sandbox of typed commands. It has an experiment while a scene or a fault is explained. */
+export interface ShellMode extends ClockState {
+  readonly kind: 'shell'
+  readonly experiment: Experiment | null
 }
 
 /** The modes that show a run at a cursor. */
@@ -54,8 +66,7 @@ export type RunMode =
   | OperationsMode
   /** The numbered account of a sandbox of operations. */
   | { readonly kind: 'account'; readonly experiment: Experiment }
-  /** A sandbox of typed commands. It has an experiment while a scene or a fault is explained. */
-  | { readonly kind: 'shell'; readonly experiment: Experiment | null }
+  | ShellMode
   /** The map's run with one of its faults. */
   | { readonly kind: 'watch'; readonly experiment: Experiment; readonly fault: Intervention }
   | { readonly kind: 'challenge'; readonly experiment: Experiment | null }
@@ -119,6 +130,23 @@ export const newExperiment = (baseline: RunInputs, page: string | undefined): Ex
   page,
   step: null,
   omissions: [],
+})
+
+/** An explanation in a shell is played step by step, like any other. */
+export const isClocked = (mode: Mode): mode is OperationsMode | ShellMode =>
+  mode.kind === 'operations' || (mode.kind === 'shell' && !mode.experiment)
+
+/** `next`, running or paused as `mode` is. */
+export const withPauseOf = <Next extends Mode>(mode: Mode, next: Next): Next =>
+  isClocked(mode) && isClocked(next)
+    ? { ...next, isPaused: mode.isPaused, staysPaused: mode.staysPaused }
+    : next
+
+export const shellMode = (experiment: Experiment | null): ShellMode => ({
+  kind: 'shell',
+  experiment,
+  isPaused: false,
+  seenNs: 0,
 })
 
 export const operationsMode = (experiment: Experiment, isPaused: boolean): OperationsMode => ({

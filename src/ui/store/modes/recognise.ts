@@ -20,7 +20,9 @@ import {
   type RunMode,
   runModeOf,
   STORY,
+  shellMode,
   watchMode,
+  withPauseOf,
 } from './mode.ts'
 
 export const sessionExperiment = (inputs: RunInputs): Experiment =>
@@ -34,7 +36,7 @@ export function modeWith(
 ): RunMode {
   if (draftOf(state)) return { kind: 'draft' }
   if (state.challenge !== null) return { kind: 'challenge', experiment }
-  if (hasTyped({ ...state, inputs })) return { kind: 'shell', experiment }
+  if (hasTyped({ ...state, inputs })) return withPauseOf(runModeOf(state), shellMode(experiment))
   if (!experiment) return STORY
   // A teacher's lesson may itself consist of operations.
   if (!isByHand(inputs.parameters) || isByHand(experiment.baseline.parameters))
@@ -96,6 +98,8 @@ export function linkedMode(state: AppState, opening: Opening): RunMode {
   // A link to an instant opens paused, and one that only leads into the sandbox starts it.
   const isEntrance = inputs.interventions.length === 0 && !opening.cursor?.time
   if (mode.kind === 'operations' && isEntrance) return { ...mode, isPaused: false }
+  if (mode.kind === 'shell' && !mode.experiment)
+    return { ...mode, isPaused: true, staysPaused: false }
   const experiment = mode.kind === 'challenge' ? null : experimentHere({ mode })
   const fault = inputs.interventions.find((each) => formatIntervention(each) === watch)
   if (experiment && fault) return watchMode(experiment, fault)

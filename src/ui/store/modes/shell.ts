@@ -16,9 +16,14 @@ import {
   playExperiment,
   showResult,
 } from '../playback/experiment-playback.ts'
-import { endOf, finishApproach, jump } from '../playback/lesson-playback.ts'
-import { canSkip, playLive, skipAhead } from '../playback/session-clock.ts'
-import { afterRun } from '../runs/when-ready.ts'
+import { endOf, finishApproach } from '../playback/lesson-playback.ts'
+import {
+  canAdvance,
+  hasClock,
+  setPaused,
+  showConsequences,
+  skipToResult,
+} from '../playback/sandbox-clock.ts'
 import { returnToPage } from '../story/step-runs.ts'
 import type { Behaviour } from './behaviour.ts'
 import { type Bookmark, lastBookmark } from './bookmark.ts'
@@ -26,7 +31,7 @@ import { changeRun, undoBookmark } from './change-run.ts'
 import { reachEdge } from './edge.ts'
 import { EXPERIMENT } from './experiment.ts'
 import { go, returnTo } from './go.ts'
-import { experimentHere, placeOf } from './mode.ts'
+import { placeOf, shellMode, withPauseOf } from './mode.ts'
 import { isEmptySandbox, isOpeningLine, leavesEmptySandbox, removeLastEntry } from './operations.ts'
 import { modeWith, sessionExperiment } from './recognise.ts'
 import { showText } from './story.ts'
@@ -82,8 +87,11 @@ export function beginShell(store: StoreApi<Store>, along: Partial<AppState>): vo
   }
   const tab = sessionTab(store.getState())
   // The user starts once every machine is up.
-  changeRun(store, inputs, { ...along, tab, named: null, cursor: BEGIN }, () =>
-    jump(store, endOf(store.getState())),
+  changeRun(
+    store,
+    inputs,
+    { ...along, tab, mode: shellMode(null), named: null, cursor: BEGIN },
+    () => store.setState((state) => ({ cursor: endOf(state) })),
   )
 }
 
@@ -134,7 +142,7 @@ export function resumeSession(store: StoreApi<Store>): void {
   if (!inputs) return
   if (back?.inputs === inputs) return returnTo(store, back)
   go(store, { mode: modeWith(state, inputs, null) })
-  playLive(store)
+  showConsequences(store)
 }
 
 /** Shows the lesson from its start. */
@@ -155,9 +163,8 @@ export function undoInSession(store: StoreApi<Store>): void {
     // A session whose first line is taken back is not kept.
     const leaves = placeOf(back) === 'lesson'
     const bookmarks = state.bookmarks.filter(({ mode }) => mode.kind !== 'shell')
-    returnTo(store, back, { notice: null, waiting: [], ...(leaves && { bookmarks }) })
-    if (state.approach?.isLive && back.mode.kind === 'shell' && !back.mode.experiment)
-      afterRun(store, () => playLive(store))
+    const mode = withPauseOf(state.mode, back.mode)
+    returnTo(store, back, { mode, notice: null, waiting: [], ...(leaves && { bookmarks }) })
   } else if (sceneHere(state)) resumeTour(store)
   else if (!isEmptySandbox(state)) removeLastEntry(store)
 }
@@ -171,14 +178,14 @@ export const SHELL: Behaviour = {
     if (leavesEmptySandbox(store, turn) || pageExperiment(store, direction)) return
     if (direction < 0) return isDirect ? state.undo() : reachEdge(store, turn)
     if (state.approach) finishApproach(store)
-    else if (!experimentHere(state) && canSkip(state)) skipAhead(store)
+    else if (hasClock(state) && canAdvance(state)) skipToResult(store)
     else reachEdge(store, turn)
   },
   isAtEdge: (state, { direction, isDirect }) =>
     !canPageExperiment(state, direction) &&
-    (direction > 0 ? experimentHere(state) !== null || !canSkip(state) : !isDirect),
-  play: EXPERIMENT.play,
-  showAction: (store) => playLive(store),
+    (direction > 0 ? !hasClock(state) || !canAdvance(state) : !isDirect),
+  play: (store) => (hasClock(store.getState()) ? setPaused(store, false) : EXPERIMENT.play(store)),
+  showAction: (store) => showConsequences(store),
   undo: undoInSession,
   resume: resumeTour,
 }

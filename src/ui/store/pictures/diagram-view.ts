@@ -1,11 +1,12 @@
 /** Zooms the Diagram, and pans it into the past. */
 import type { StoreApi } from 'zustand/vanilla'
 import type { AppState, Store } from '../app-state.ts'
-import { hasClock, setPaused } from '../playback/sandbox-clock.ts'
+import { hasClock, isPaused, setPaused } from '../playback/sandbox-clock.ts'
 
 export function viewDiagram(store: StoreApi<Store>, diagramZoom: AppState['diagramZoom']): void {
   // A running clock would bring the Diagram back to the present at once.
-  if (diagramZoom?.pan && hasClock(store.getState())) setPaused(store, true)
+  const state = store.getState()
+  if (diagramZoom?.pan && hasClock(state) && !isPaused(state)) setPaused(store, true)
   store.setState({ diagramZoom })
 }
 

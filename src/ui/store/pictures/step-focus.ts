@@ -6,7 +6,7 @@ import { pictureOfStep } from '../../../document/annotated-runs.ts'
 import { comparedPicture, figuresOf, isComposed, type Picture } from '../../../document/pictures.ts'
 import { stepOfPicture, withSecondRun } from '../../picture/composition.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
-import type { PictureRun, PictureStep } from '../../picture/moment.ts'
+import type { PictureRun, PictureStep, Playback } from '../../picture/moment.ts'
 import type { AppState, RunView } from '../app-state.ts'
 import { hasTyped, isChangedHere } from '../changes/faults.ts'
 import type { RunMode } from '../modes/mode.ts'
@@ -122,10 +122,19 @@ export function pictureRuns(state: AppState, model = lessonModelOf(state.run)): 
     : runs
 }
 
+function playbackOf(state: AppState): Playback | undefined {
+  const { playing, approach } = state
+  const isMoving = playing && !approach?.restSeconds
+  if (hasTyped(state) && isChangedHere(state)) return isMoving ? 'paced' : 'paused'
+  // A lesson draws every message in motion, unless it has so many that its diagram summarises them too.
+  if (!isMoving || !approach || !lessonModelOf(state.run)?.overview) return undefined
+  return approach.storyStep !== null || answerHere(state) ? 'paced' : 'hurried'
+}
+
 function runsOf(state: AppState, model: ReturnType<typeof lessonModelOf>): PictureRun[] {
   const { run, other, cursor, document } = state
   if (!model || !document) return []
-  const first = { model, cursor, step: stepFocus(state) }
+  const first = { model, cursor, step: stepFocus(state), playback: playbackOf(state) }
   const second = lessonModelOf(secondRunOf(state))
   if (!second) return [first]
   if (!run || !other) return withSecondRun(document, pictureHere(state) as Picture, first, second)

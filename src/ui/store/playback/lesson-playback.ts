@@ -2,24 +2,24 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { Keyframe } from '../../../analysis/lesson/motion.ts'
+import { sessionPaceOf } from '../../../analysis/sandbox/session-pace.ts'
 import { compareCursors } from '../../../analysis/steps.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
-import { isTyped } from '../../../trace/run-inputs.ts'
 import { countWhile } from '../../../trace/search.ts'
+import { lessonModelOf } from '../../picture/load-model.ts'
 import type { Approach, AppState, EventScale, Store } from '../app-state.ts'
 import { hasTyped, isChangedHere } from '../changes/faults.ts'
 import { doubtsCaption } from '../changes/values.ts'
 import { go, updateMode } from '../modes/go.ts'
-import { answerHere, experimentHere, STORY } from '../modes/mode.ts'
+import { answerHere, experimentHere, isClocked, STORY } from '../modes/mode.ts'
 import { drawnTimeline } from '../pictures/timeline-zoom.ts'
 import { endOnScreen, scaleOf } from '../runs/on-screen.ts'
 import { nextQuestionCursor, syncQuestion } from '../story/questions.ts'
 import { storyOf } from '../story/steps.ts'
 import { motionOf, passagesHere, secondsToRead } from '../story/voice.ts'
-import { livePace } from './live-pace.ts'
 import { paceToScale } from './timeline-pace.ts'
 
-export const RATES: readonly number[] = [0.5, 1, 2, 4, 16]
+export const RATES: readonly number[] = [0.25, 0.5, 1, 2, 4, 16]
 const EVENTS_PER_SECOND = 2.5
 /** An approach by events speeds up so that it takes no longer than this. */
 const LONGEST_APPROACH_S = 6
@@ -43,10 +43,12 @@ export function leaveTakeaway(store: StoreApi<Store>): void {
 }
 
 /** A user who moves the cursor wants to look at that instant, so a sandbox's clock stops. */
-function pauseSandbox(store: StoreApi<Store>): void {
+function pauseSandbox(store: StoreApi<Store>, at: Cursor): void {
   const { mode, cursor } = store.getState()
-  if (mode.kind !== 'operations') return
-  updateMode(store, () => ({ ...mode, isPaused: true, seenNs: Math.max(mode.seenNs, cursor.time) }))
+  if (!isClocked(mode)) return
+  const seenNs = Math.max(mode.seenNs, cursor.time)
+  // The cursor moves in the same change, because a shell's pause would end at once at its prompt.
+  updateMode(store, () => ({ ...mode, isPaused: true, seenNs }), { cursor: at, playing: false })
 }
 
 export function jump(
@@ -55,7 +57,7 @@ export function jump(
   storyStep: number | null = null,
 ): void {
   leaveTakeaway(store)
-  pauseSandbox(store)
+  pauseSandbox(store, cursor)
   const state = store.getState()
   store.setState({
     cursor,
@@ -103,6 +105,18 @@ const exactPositions = new WeakMap<Cursor, number>()
 const playedSeconds = new WeakMap<Approach, number>()
 const schedules = new WeakMap<Approach, readonly Keyframe[] | null>()
 
+/** Typed commands keep the pace of their sandbox in a scene, an explanation or a challenge. */
+function sessionKeyframes(state: AppState, { from, to }: Approach): Keyframe[] | null {
+  const model = hasTyped(state) ? lessonModelOf(state.run) : null
+  if (!model) return null
+  const { changesNs, secondsAt } = sessionPaceOf(model)
+  const between = changesNs.filter((time) => from.time < time && time < to.time)
+  return [from, ...between.map((time) => ({ time, ordinal: -1 })), to].map((cursor) => ({
+    second: secondsAt(cursor.time) - secondsAt(from.time),
+    cursor,
+  }))
+}
+
 function scheduleOf(
   state: AppState,
   scale: EventScale,
@@ -110,7 +124,7 @@ function scheduleOf(
 ): readonly Keyframe[] | null {
   if (!schedules.has(approach)) {
     const motion = motionOf(state, approach)
-    schedules.set(approach, motion && scale.keyframes(motion))
+    schedules.set(approach, motion ? scale.keyframes(motion) : sessionKeyframes(state, approach))
   }
   return schedules.get(approach) ?? null
 }
@@ -136,13 +150,10 @@ function advanceByEvents(
   const { approach } = state
   const last = scale.positionAt(to)
   const distance = approach ? last - scale.positionAt(approach.from) : 0
-  const actions = (approach?.isLive && state.inputs?.interventions) || []
-  const byEvents =
-    approach && (approach.isLive || hasTyped(state))
-      ? livePace(scale, approach, actions.at(-1)?.time, actions.findLast(isTyped)?.time)
-      : () => Math.max(EVENTS_PER_SECOND, distance / LONGEST_APPROACH_S)
-  const drawn = state.timeRange || approach?.isLive ? undefined : drawnTimeline.get(store)
-  const pace = drawn && approach ? paceToScale(byEvents, drawn, scale, approach) : byEvents
+  const byEvents = (): number => Math.max(EVENTS_PER_SECOND, distance / LONGEST_APPROACH_S)
+  const drawn = state.timeRange ? undefined : drawnTimeline.get(store)
+  const pace: (position: number) => number =
+    drawn && approach ? paceToScale(byEvents, drawn, scale, approach) : byEvents
   let position = exactPositions.get(state.cursor) ?? scale.positionAt(state.cursor)
   // The pace may change at every event.
   for (let left = seconds; left > 1e-9 && position < last; ) {

@@ -5,7 +5,7 @@ import type { Store } from '../app-state.ts'
 import { hasTyped } from '../changes/faults.ts'
 import { endOnScreen } from '../runs/on-screen.ts'
 import { leaveTakeaway } from './lesson-playback.ts'
-import { runOn } from './session-clock.ts'
+import { playToResult } from './sandbox-clock.ts'
 import { playStory } from './story-playback.ts'
 
 /** At the end of the run, it starts again. */
@@ -21,6 +21,6 @@ export function playRun(store: StoreApi<Store>): void {
     openQuestion: null,
     ...(isAtEnd ? { cursor: BEGIN } : {}),
   })
-  if (hasTyped(state)) runOn(store)
+  if (hasTyped(state)) playToResult(store)
   else if (isAtEnd) playStory(store)
 }

@@ -1,19 +1,23 @@
-/** The one clock of a sandbox of operations. It runs unless the user has paused it, and waits when nothing is pending. */
+/** The one clock of every sandbox. It runs unless the user has paused it, and waits when nothing is pending. */
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { LONG_WAIT_NS, waitsAt } from '../../../analysis/lesson/waiting.ts'
 import { askedIn } from '../../../analysis/sandbox/operation-rows.ts'
 import { type Pace, paceOf } from '../../../analysis/sandbox/pace.ts'
+import { hasOnlyJobsAt, nextStopNs, sessionPaceOf } from '../../../analysis/sandbox/session-pace.ts'
 import { readyNs } from '../../../document/by-hand.ts'
 import { LIMITS } from '../../../document/limits.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import { groupBy } from '../../../trace/group-by.ts'
 import { NONE } from '../../../trace/record.ts'
+import { isFromTerminal } from '../../../trace/run-inputs.ts'
 import type { Operation } from '../../../trace/work.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, Store } from '../app-state.ts'
+import { hasTyped } from '../changes/faults.ts'
 import { updateMode } from '../modes/go.ts'
+import { experimentHere, isClocked } from '../modes/mode.ts'
 import { isReady } from '../runs/when-ready.ts'
 import { prefersNoAnimation } from './lesson-playback.ts'
 
@@ -40,10 +44,14 @@ export function clockOf({ document, run }: AppState): Clock | null {
   if (known) return known
   const actions = run.inputs.interventions.map(({ time }) => time).sort((a, b) => a - b)
   const isCutOff = run.summary?.endReason === 'time'
-  const pace = paceOf(model, { ...document.byHand, actions, isCutOff })
+  const isSession = run.inputs.interventions.some(isFromTerminal)
+  const pace = isSession
+    ? sessionPaceOf(model)
+    : paceOf(model, { ...document.byHand, actions, isCutOff })
   const ready = readyNs(document, run.inputs)
   const lastSecond = pace.secondsAt(ready) + LIMITS.sandboxSeconds
-  const isTooLong = pace.secondsAt(pace.restNs) > lastSecond
+  // A session is limited by its number of lines instead.
+  const isTooLong = !isSession && pace.secondsAt(pace.restNs) > lastSecond
   const limitNs = isTooLong ? Math.floor(pace.timeAt(lastSecond)) : Number.POSITIVE_INFINITY
   const stopNs = Math.max(ready, Math.min(pace.restNs, limitNs))
   const clock = { ...pace, model, readyNs: ready, limitNs, stopNs }
@@ -51,9 +59,9 @@ export function clockOf({ document, run }: AppState): Clock | null {
   return clock
 }
 
-export const hasClock = ({ mode }: AppState): boolean => mode.kind === 'operations'
+export const hasClock = ({ mode }: AppState): boolean => isClocked(mode)
 
-export const isPaused = ({ mode }: AppState): boolean => mode.kind === 'operations' && mode.isPaused
+export const isPaused = ({ mode }: AppState): boolean => isClocked(mode) && mode.isPaused
 
 export const canAdvance = (state: AppState): boolean =>
   state.cursor.time < (clockOf(state)?.stopNs ?? 0)
@@ -62,8 +70,14 @@ export const canAdvance = (state: AppState): boolean =>
 export const isWaiting = (state: AppState): boolean =>
   !state.held && !isPaused(state) && clockOf(state)?.goesOn === false && !canAdvance(state)
 
-export function setPaused(store: StoreApi<Store>, isPaused: boolean): void {
-  updateMode(store, (mode) => (mode.kind === 'operations' ? { ...mode, isPaused } : mode))
+/** Whether the shells are at their prompts while a job goes on in the background. */
+export function hasBackgroundJob(state: AppState): boolean {
+  const model = hasTyped(state) && !experimentHere(state) ? lessonModelOf(state.run) : null
+  return model !== null && hasOnlyJobsAt(model, state.cursor.time)
+}
+
+export function setPaused(store: StoreApi<Store>, isPaused: boolean, staysPaused = false): void {
+  updateMode(store, (mode) => (isClocked(mode) ? { ...mode, isPaused, staysPaused } : mode))
   store.setState((state) => ({ playing: !isPaused && !state.held && canAdvance(state) }))
 }
 
@@ -86,15 +100,29 @@ export function advanceClock(store: StoreApi<Store>, realSeconds: number): void 
   store.setState({ cursor, playing: cursor.time < clock.stopNs })
 }
 
+/** Whoever has reached a shell's last prompt expects the next line to run, unless they have pressed Pause. */
+function isPauseOver(state: AppState): boolean {
+  const { mode, awaitsLinkCursor } = state
+  return (
+    mode.kind === 'shell' &&
+    mode.isPaused &&
+    !mode.staysPaused &&
+    !awaitsLinkCursor &&
+    !canAdvance(state)
+  )
+}
+
 /** Starts the clock again whenever nothing holds it any longer, such as a run that is being simulated or an open dialog. */
 export function keepClockRunning(store: StoreApi<Store>): void {
   store.subscribe(() => {
     const state = store.getState()
-    if (!hasClock(state) || isPaused(state) || state.playing || state.screen !== 'scenario') return
+    if (!hasClock(state) || state.playing || state.screen !== 'scenario') return
     const isBusy = state.held !== null || state.waiting.length > 0 || !isReady(state)
     const isCovered = state.pane === 'why' || state.dialog !== null || state.blank
-    if (isBusy || isCovered || state.refused !== null || prefersNoAnimation()) return
-    if (canAdvance(state)) store.setState({ playing: true })
+    if (isBusy || isCovered || state.refused !== null) return
+    if (isPauseOver(state)) setPaused(store, false)
+    else if (!isPaused(state) && !prefersNoAnimation() && canAdvance(state))
+      store.setState({ playing: true })
   })
 }
 
@@ -108,10 +136,12 @@ export function comesToRest({ run }: AppState, { model, settledNs, goesOn }: Clo
  * The next instant at which an operation ends, a safety property is violated, or a long wait begins. The last result
  * includes the work that follows it, such as the arrival of a message that has been sent, but no later timeout.
  */
-function nextResultNs(state: AppState, clock: Clock): number {
+function nextResultNs(state: AppState, clock: Clock, host?: string): number {
   const { model, settledNs, lullsNs, restNs, goesOn } = clock
   const { trace } = model
   const { cursor, run } = state
+  const lastAction = run?.inputs.interventions.at(-1)?.time ?? 0
+  if (hasTyped(state)) return nextStopNs(model, lastAction, cursor.time, host) ?? restNs
   const settles = comesToRest(state, clock)
   // A result that the side column does not list would be a stop without a reason.
   const listed = askedIn(model, run?.inputs.interventions ?? [], run?.summary?.didNotApply ?? [])
@@ -143,13 +173,22 @@ function nextResultNs(state: AppState, clock: Clock): number {
   return goesOn ? Math.ceil(clock.timeAt(clock.secondsAt(cursor.time) + SKIPPED_SECONDS)) : restNs
 }
 
-/** Goes to the next result. A running clock runs on from there, and a paused one stays paused. */
-export function skipToResult(store: StoreApi<Store>): void {
+/** Goes to the next result, or to that of the shell on `host`. A running clock runs on from there, and a paused one stays paused. */
+export function skipToResult(store: StoreApi<Store>, host?: string): void {
   const state = store.getState()
   const clock = clockOf(state)
   if (!clock || !canAdvance(state)) return
-  const time = Math.min(clock.stopNs, nextResultNs(state, clock))
-  store.setState({ cursor: { time, ordinal: -1 }, playing: false })
+  const time = Math.min(clock.stopNs, nextResultNs(state, clock, host))
+  store.setState({ cursor: { time, ordinal: -1 }, playing: false, approach: null })
+}
+
+/** A challenge or a draft has no running clock, so its typed lines are played up to their result. */
+export function playToResult(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const clock = clockOf(state)
+  if (!clock || !canAdvance(state)) return
+  const to = { time: nextResultNs(state, clock), ordinal: -1 }
+  store.setState({ approach: { from: state.cursor, to, storyStep: null }, playing: true })
 }
 
 /** Shows a run that has just changed, from an instant. */
@@ -161,16 +200,16 @@ export function goOnFrom(store: StoreApi<Store>, ns: number): void {
 }
 
 /** With reduced motion, an action leads straight to its result, unless the user has paused. */
-export function showConsequences(store: StoreApi<Store>): void {
+export function showConsequences(store: StoreApi<Store>, host?: string): void {
   const state = store.getState()
   const clock = clockOf(state)
-  if (!clock || isPaused(state) || !prefersNoAnimation()) return
-  const isOver = clock.settledNs <= state.cursor.time
-  if (!isOver) skipToResult(store)
+  if (!clock || isPaused(state) || clock.settledNs <= state.cursor.time) return
+  if (prefersNoAnimation()) skipToResult(store, host)
+  else if (!hasClock(state)) playToResult(store)
 }
 
 /** The end of the slider: the furthest instant that has been seen, or the last action. The future is not given away. */
 export function reachedNs({ mode, cursor, run }: AppState): number {
-  const seen = mode.kind === 'operations' ? mode.seenNs : 0
+  const seen = isClocked(mode) ? mode.seenNs : 0
   return Math.max(seen, cursor.time, run?.inputs.interventions.at(-1)?.time ?? 0)
 }

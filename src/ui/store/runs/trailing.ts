@@ -2,7 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from '../app-state.ts'
-import { clockOf, hasClock } from '../playback/sandbox-clock.ts'
+import { clockOf } from '../playback/sandbox-clock.ts'
 import { isReady } from './when-ready.ts'
 
 /** A fault on a message is dated when the message was sent, which is about a second before the click. */
@@ -11,7 +11,9 @@ const SECONDS_BEHIND = 3
 export function trailCursor(store: StoreApi<Store>): void {
   store.subscribe(() => {
     const state = store.getState()
-    const clock = hasClock(state) && isReady(state) && !state.held ? clockOf(state) : null
+    // In a shell, the worker keeps the end of the run for the next line instead.
+    const clock =
+      state.mode.kind === 'operations' && isReady(state) && !state.held ? clockOf(state) : null
     const seconds = clock ? clock.secondsAt(state.cursor.time) - SECONDS_BEHIND : 0
     if (clock && seconds > 0) state.runs.trail(Math.floor(clock.timeAt(seconds)))
   })

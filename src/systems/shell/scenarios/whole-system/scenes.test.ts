@@ -8,8 +8,6 @@ import { CAUSE_RADIUS, placeCauses } from '../../../../ui/picture/cause-places.t
 import { loadLessonModel } from '../../../../ui/picture/load-model.ts'
 import { sceneOf } from '../../../../ui/picture/scene.ts'
 import { boxAround } from '../../../../ui/picture/sketch.ts'
-import { livePace } from '../../../../ui/store/playback/live-pace.ts'
-import { eventScale } from '../../../../ui/store/runs/event-scale.ts'
 import { recentFrom } from '../../../../ui/store/runs/models.ts'
 import { timelineScenes } from '../../../../ui/timeline/scene.ts'
 import { captionAt } from '../../analysis/captions.ts'
@@ -59,36 +57,6 @@ test.each(SCENES)('$label shows what it promises, and ends on why', async (scene
   expect(lines.map(({ text }) => text).join('\n')).toMatch(output)
   expect(model.events.map((at) => captionAt(model, at + 1)).join('\n')).toMatch(caption)
   expect(model.unfolded.all.map((each) => each.label)).toContain(item)
-})
-
-test.each([
-  ['echo hi > a', 3, 8],
-  ['make -B', 15, 30],
-  ['sleep 5', 5, 9],
-])('“%s” takes from %i to %i seconds to watch', async (text, least, most) => {
-  const interventions = [{ time: 0, action: 'type', target: 'W1', text }]
-  const scale = eventScale(await loadLessonModel(trial(wholeSystem, { interventions })))
-  // The clock rests before the last event, which is the end of the run.
-  const played = scale.events.slice(0, -1)
-  const pace = livePace(scale, { from: scale.cursorAt(0), to: scale.cursorAt(played.length) }, 0)
-  const seconds = played.reduce((sum, _, position) => sum + 1 / pace(position), 0)
-  expect(seconds).toBeGreaterThan(least)
-  expect(seconds).toBeLessThan(most)
-})
-
-test('a crashed processor can be restarted for seconds before its caller gives up', async () => {
-  const crash = { time: 1.3e9, action: 'crash', target: 'P1' }
-  const interventions = [{ time: 1e8, action: 'type', target: 'W1', text: 'make -B' }, crash]
-  const model = await loadLessonModel(trial(wholeSystem, { interventions }))
-  const scale = eventScale(model)
-  const from = { time: crash.time, ordinal: -1 }
-  const pace = livePace(scale, { from, to: scale.cursorAt(scale.events.length) }, crash.time)
-  const { at } = model.work().decisions.find(({ act }) => act.startsWith('gives up'))
-  const [first, last] = [from, model.trace.cursorAfter(at)].map((each) => scale.positionAt(each))
-  let seconds = 0
-  for (let position = Math.ceil(first); position < last; position++) seconds += 1 / pace(position)
-  expect(seconds).toBeGreaterThan(2)
-  expect(seconds).toBeLessThan(6)
 })
 
 test('a long session is drawn from a few lines back, until the cursor goes earlier', async () => {

@@ -1,0 +1,71 @@
+/**
+ * Chooses the messages that carry a label on the moving stage. A short command shows all its rounds. A build shows the
+ * starts and exits of its programs, its first transaction, and the first one after each fault.
+ */
+import type { Lesson, MessageStyle, Packet, RecordIndex } from '../../../analysis/api.ts'
+import { hostName, NONE, programsOf } from '../../../analysis/api.ts'
+import {
+  isCommitProtocol,
+  type Transaction,
+  transactionFinder,
+  transactionsOf,
+} from './transactions.ts'
+import { commandOf } from './work.ts'
+
+const THROUGHOUT_A_BUILD = new Set(['RUN', 'EXIT', 'KILL', 'ABORT'])
+/** These only acknowledge or await data whose own message has a label. */
+const ALWAYS_QUIET = new Set(['OK', 'PIPE READ'])
+
+/** The record at which make starts, by its command. */
+function buildsOf(lesson: Lesson): Map<number, RecordIndex> {
+  const programs = programsOf(lesson.trace)
+  const starts = lesson
+    .records('commandJoined')
+    .filter(({ entity }) => programs.get(entity) === 'sh-make')
+  return new Map(starts.toReversed().map(({ command, index }) => [command, index]))
+}
+
+/** A version alone would not say which file a reply is about. */
+function labelOf(packet: Packet, request: Packet, name: string): string {
+  if (packet.isRetransmission) return `${name} again`
+  if (name === 'v0') return `${request.text}: absent`
+  return /^v\d+$/.test(name) ? `${request.text} ${name}` : name
+}
+
+export function stageLabeller(
+  lesson: Lesson,
+): (packet: Packet, name: string) => NonNullable<MessageStyle['onStage']> {
+  const { trace, packets } = lesson
+  const requests = new Map(packets.toReversed().map((packet) => [packet.exchange, packet]))
+  const transactionOf = transactionFinder(trace)
+  const builds = buildsOf(lesson)
+  const faults = lesson.records('intervention').filter(({ action }) => action !== 'type')
+  const inOrder = transactionsOf(trace).toSorted((a, b) => a.proposed - b.proposed)
+  const isShown = (transaction: Transaction, build: RecordIndex, { sent }: Packet): boolean => {
+    const firstAfter = (record: RecordIndex): Transaction | undefined =>
+      inOrder.find(({ command, to }) => command === transaction.command && to > record)
+    const since = faults.flatMap(({ index }) => (build < index && index < sent ? index : []))
+    return transaction.proposed < sent && [build, ...since].map(firstAfter).includes(transaction)
+  }
+  return (packet, name) => {
+    const request = requests.get(packet.exchange) ?? packet
+    const process = trace.parentOf(request.exchange)
+    const transaction = transactionOf(request)
+    const command = transaction?.command ?? commandOf(trace, process, request.sent)
+    const build = builds.get(command) ?? NONE
+    const [kind = ''] = name.split(' ')
+    const isLabelled =
+      request.sent < build ||
+      THROUGHOUT_A_BUILD.has(kind) ||
+      (transaction !== undefined && isShown(transaction, build, request))
+    // Each program has its own start and exit, however like another's they are.
+    const subject = kind === 'RUN' || kind === 'EXIT' ? packet.exchange : transaction?.topic
+    const attempt = isCommitProtocol(request) ? request.value : ''
+    const label = labelOf(packet, request, name)
+    return {
+      label,
+      round: [hostName(trace, request.from), command, subject, attempt, label].join(),
+      isQuiet: !isLabelled || ALWAYS_QUIET.has(name),
+    }
+  }
+}

@@ -1,0 +1,57 @@
+/** Frames without a label light the cable and their machines' drops. The light swells and fades, so it does not flash. */
+import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
+import { pushTo } from '../../../analysis/lesson/sorted.ts'
+import { SILENCE_NS } from '../../../analysis/sandbox/labelled-rounds.ts'
+import { cached } from '../../../analysis/timeline/track.ts'
+import { NONE } from '../../../trace/record.ts'
+import { countWhile } from '../../../trace/search.ts'
+import type { Moment } from '../moment.ts'
+import { type Box, clamp, type Sketch } from '../sketch.ts'
+import { TONES } from '../tones.ts'
+import type { StageLayout } from './layout.ts'
+
+/** The ns between which a machine sends or receives quiet frames without a long silence. */
+interface Burst {
+  readonly from: number
+  to: number
+}
+
+const BRIGHTEST = 0.4
+
+const burstsOf = cached(({ trace, traffic }: LessonModel): Map<LessonNode, Burst[]> => {
+  const bursts = new Map<LessonNode, Burst[]>()
+  for (const { at, end, node, arrivals, onStage } of traffic.all) {
+    if (!onStage?.isQuiet || end === NONE) continue
+    const [from, to] = [trace.time(at), trace.time(end)]
+    for (const machine of [node, ...arrivals.flatMap((each) => (each.lost ? [] : each.to))]) {
+      const last = bursts.get(machine)?.at(-1)
+      if (last && from - last.to < SILENCE_NS) last.to = Math.max(last.to, to)
+      else pushTo(bursts, machine, { from, to })
+    }
+  }
+  return bursts
+})
+
+function brightnessAt(bursts: readonly Burst[], time: number): number {
+  const burst = bursts[countWhile(bursts, ({ from }) => from <= time) - 1]
+  const fromEdge = burst ? Math.min(time - burst.from, burst.to - time) : 0
+  return BRIGHTEST * clamp(fromEdge / SILENCE_NS, 0, 1)
+}
+
+export function drawQuietTraffic(
+  sketch: Sketch,
+  { model, time }: Moment,
+  { machines }: StageLayout,
+  bus: Box,
+): void {
+  const { stroke } = TONES.request
+  const drops = [...machines.values()].map(({ node, port, tap }) => ({
+    port,
+    tap,
+    opacity: brightnessAt(burstsOf(model).get(node) ?? [], time),
+  }))
+  const lit = drops.filter(({ opacity }) => opacity > 0)
+  for (const { port, tap, opacity } of lit) sketch.line(port, tap, { stroke, weight: 4, opacity })
+  const opacity = Math.max(0, ...lit.map((drop) => drop.opacity))
+  if (opacity > 0) sketch.rect(bus, { fill: stroke, opacity }, bus.height / 2)
+}
