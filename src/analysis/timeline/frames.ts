@@ -48,13 +48,17 @@ function commandsOf({ trace }: LessonModel): TimeRange[] {
 function commandFrames(model: LessonModel): Frame[] {
   const { trace, unfolded } = model
   const times = timesOf(model)
+  const startOfOpen = (time: number): number => {
+    const open = spansIn(trace, unfolded, { from: time, to: time }, NONE).filter(
+      ({ node }) => isTrack(node) && node.name === 'Transaction',
+    )
+    return Math.min(time, ...open.map(({ at }) => trace.time(at)))
+  }
   return commandsOf(model).flatMap(({ from: since, to: ended }, i, all) => {
     const next = all[i + 1]?.from ?? Number.POSITIVE_INFINITY
     const settled = countBelow(times, Math.min(next, ended + AFTERMATH_NS))
-    const transactions = spansIn(trace, unfolded, { from: since, to: since }, NONE).filter(
-      ({ node }) => isTrack(node) && node.name === 'Transaction',
-    )
-    const from = Math.min(since, ...transactions.map(({ at }) => trace.time(at)))
+    // A conflict is seen whole: the open transactions, and those that were open when they began.
+    const from = startOfOpen(startOfOpen(since))
     const to = times[settled - 1] ?? 0
     const isLocal = spansIn(trace, messagesOf(model), { from: since, to }, 1).length === 0
     return [
@@ -87,15 +91,14 @@ export function frameAt(model: LessonModel, time: number): TimeRange {
   return { from: frame?.from ?? 0, to: frame?.to ?? 0 }
 }
 
-/** The axis of a command that still runs has the first length, then the second, and then doubles whenever it is full. */
-const GROWING_NS = { first: 100 * NS_PER_MS, second: 1000 * NS_PER_MS }
+/** The axis of a running command has these lengths in turn, and then doubles whenever it is full. The first holds a saved file. */
+const GROWING_NS = [150, 500, 2000].map((ms) => ms * NS_PER_MS)
 
 /** A frame that does not tell when its command will end. It is undefined once the command has ended. */
 export function growingFrame({ from, to }: TimeRange, time: number): TimeRange | undefined {
   if (time >= to) return undefined
-  const { first, second } = GROWING_NS
-  let length = first
-  while (from + length < time) length = Math.max(second, 2 * length)
+  let length = GROWING_NS.find((each) => from + each >= time) ?? Math.max(...GROWING_NS)
+  while (from + length < time) length *= 2
   return { from, to: from + length }
 }
 

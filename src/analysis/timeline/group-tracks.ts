@@ -56,15 +56,16 @@ export function groupBars(trace: Trace): (Span & Look)[] {
   })
 }
 
-/** The stages of a group that a system draws itself. */
-export function ownGroupStages({ trace, cards }: LessonModel, { at, end, label }: Item): Stage[] {
-  const members = cards.flatMap(({ name: host, memberships }) =>
+/** The members of a group that a system draws itself. */
+export const membersOf = ({ cards }: LessonModel, { at, end, label }: Item): Member[] =>
+  cards.flatMap(({ name: host, memberships }) =>
     (memberships?.overlapping(at, end, NONE) ?? [])
       .filter((each) => each.group === label && each.at >= at && each.end <= end)
       .map((each) => ({ ...each, host })),
   )
-  return stagesOf(trace, label, members)
-}
+
+export const ownGroupStages = (model: LessonModel, group: Item): Stage[] =>
+  stagesOf(model.trace, group.label, membersOf(model, group))
 
 function multicastLook({ label, arrivals, entity }: Item, prefix: RecordIndex): Look {
   const namesOf = (isLost: boolean): string[] => [

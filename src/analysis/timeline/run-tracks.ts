@@ -107,7 +107,15 @@ function networkTracks(model: LessonModel): Track[] {
 export const isTrack = ({ host, name }: LessonNode): boolean =>
   host === NONE && (name === 'Group' || name === 'Transaction')
 
-export const runTracks = cached((model: LessonModel): { overview: Track[]; networks: Track[] } => {
+interface RunTracks {
+  /** Every track but the networks, from the top down. */
+  readonly overview: readonly Track[]
+  readonly transactions: Track
+  readonly partitions: Track
+  readonly networks: readonly Track[]
+}
+
+export const runTracks = cached((model: LessonModel): RunTracks => {
   // A system that draws groups or transactions on lanes of their own knows them by better names.
   const own = groupBy(
     model.unfolded.all.filter(({ node }) => isTrack(node)),
@@ -123,17 +131,20 @@ export const runTracks = cached((model: LessonModel): { overview: Track[]; netwo
   const phases = untilNext(transactions.length > 0 ? [] : model.phases)
     .map(({ at, end, text }): Bar => ({ at, end, label: text, tone: 'muted' }))
     .filter(({ at, label }) => label !== '' && !shown.has(model.trace.time(at)))
-  const bars: [string, Bar[]][] = [
-    ['Phase', phases],
-    ['Transaction', transactions],
-    ['↳ children', children],
-    // In a session, the standing groups of servers would only hide the jobs.
-    ['Group', groups ?? (model.overview ? [] : groupBars(model.trace))],
-    ['Token', tokenBars(model)],
-    ['Partition', partitions],
-  ]
-  return {
-    overview: bars.map(([name, all]) => trackOf<Bar>(name, all, ownLook)),
-    networks: networkTracks(model),
+  const track = (name: string, bars: readonly Bar[]): Track => trackOf(name, bars, ownLook)
+  const named = {
+    transactions: track('Transaction', transactions),
+    partitions: track('Partition', partitions),
   }
+  // With a shell, the standing groups of servers would only hide the jobs.
+  const hasShell = indexesOf(model.trace, 'commandBegun').length > 0 || model.sections.length > 0
+  const overview = [
+    track('Phase', phases),
+    named.transactions,
+    track('↳ children', children),
+    track('Group', groups ?? (hasShell ? [] : groupBars(model.trace))),
+    track('Token', tokenBars(model)),
+    named.partitions,
+  ]
+  return { ...named, overview, networks: networkTracks(model) }
 })

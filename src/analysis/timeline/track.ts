@@ -34,7 +34,7 @@ export interface Look {
   readonly due?: number
   /** They divide the bar. One that is too narrow for that has the tone of the latest. */
   readonly stages?: readonly Stage[] | undefined
-  /** It stands for a whole transaction, and is at least as wide as its name. */
+  /** It stands for a server's part in a commit, which the row of transactions names. */
   readonly isSummary?: boolean
 }
 

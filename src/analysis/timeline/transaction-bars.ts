@@ -40,7 +40,12 @@ function transactionStage(
     const full = `${label.slice(0, -phase.length)}${words}`
     return {
       label: full,
-      forms: [full, `${name} · ${words}`, words, ...(SIGNS[tone] ? [brief] : [])],
+      forms: [
+        full,
+        `${name} · ${words}`,
+        words,
+        ...(SIGNS[tone] ? [brief, `${name}${SIGNS[tone]}`] : []),
+      ],
     }
   }
   return { at, tone, brief, ...lookOf(phase), whole: lookOf(overWholeBar(phase, isFirst)) }

@@ -279,6 +279,7 @@ export function placeCauses(
 ): CausePlace[] {
   const taken = new Map<Panel, Box[]>()
   const latest = new Map<Panel, number>()
+  const lastOnRow = new Map<string | undefined, number>()
   const anchors = anchorsOf(panels, causes, model, step)
   return causes.flatMap((cause, i): CausePlace[] => {
     const [panel, box] = anchors[i] ?? []
@@ -297,6 +298,8 @@ export function placeCauses(
         boxAt([clamp(x, radius, sketch.width - radius), clamp(y, radius, sketch.height - radius)]),
       )
       .filter((place) => !others.some((other) => overlap(other, place)))
+      // The numbers of one machine read from left to right.
+      .filter(({ x }) => !onRow || x >= (lastOnRow.get(cause.machine) ?? 0))
     // Where time runs to the right, a number stands between its neighbours.
     const rights = anchors
       .slice(i + 1)
@@ -322,6 +325,7 @@ export function placeCauses(
     // A number that has no place on its own row is left out. Only a fault's may cover a label.
     if (!place) return []
     latest.set(panel, place.x)
+    if (onRow) lastOnRow.set(cause.machine, place.x)
     taken.set(panel, [...others, grown(place, radius / 4)])
     const [x, y] = centreOf(place)
     const [instant = x] = onRow?.[0] ?? []

@@ -273,11 +273,11 @@ export class Sketch {
   }
 
   /** Replies have hollow heads, so colour is never the only sign. */
-  arrow(from: Point, to: Point, tone: Tone, paint: Paint = {}): void {
+  arrow(from: Point, to: Point, tone: Tone, paint: Paint = {}, headLength = 11): void {
     const stroke = tone === 'muted' ? 'edge' : TONES[tone].stroke
     const length = Math.hypot(to[0] - from[0], to[1] - from[1])
     if (length < 1) return
-    const base = along(to, from, 11 / length)
+    const base = along(to, from, headLength / length)
     this.line(from, base, { stroke, weight: 2, ...paint })
     const [dx, dy] = [(to[1] - base[1]) * 0.42, (base[0] - to[0]) * 0.42]
     const head = `${pathThrough(to, [base[0] + dx, base[1] + dy], [base[0] - dx, base[1] - dy])}Z`

@@ -2,9 +2,9 @@
 import { roughLength } from '../../analysis/numbers.ts'
 import type { Look } from '../../analysis/timeline/track.ts'
 import { NONE } from '../../trace/record.ts'
-import { type Box, centreOf, overlap, type Point } from '../picture/sketch.ts'
+import { type Box, centreOf, clamp, grown, overlap, type Point } from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'
-import { TONES } from '../picture/tones.ts'
+import { inkOf, TONES } from '../picture/tones.ts'
 import { type Bar, boxAt } from './bars.ts'
 import type { Now } from './layers.ts'
 import { costOf, findPlace, formsOf, LABEL_HEIGHT, type Plot, writeLabel } from './plot.ts'
@@ -14,6 +14,9 @@ const REPEAT_GAP = 120
 const PADDING = 4
 const TICK = 4
 const HANDLE = 6
+const SMALLEST_TYPE = 11
+/** A label beside a bar stays this far from the next, so that it is clear which one it names. */
+const CLEARANCE = 8
 
 /** A running timer counts down. */
 function formsAt(bar: Bar, { prefix, time }: Now): readonly string[] {
@@ -27,10 +30,11 @@ function formsAt(bar: Bar, { prefix, time }: Now): readonly string[] {
 export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
   return bars.filter((bar, i) => {
     const { box, level } = bar
-    const size = Math.min(14, box.height - 3)
+    const size = clamp(box.height - 3, SMALLEST_TYPE, 14)
     const fitting = (now: Now, room: number): string | undefined =>
-      formsAt(bar, now).find((form) => textWidth(form, size - 1) <= room)
-    const last = size >= 11 && box.width > 12 && fitting(plot.moment, box.width - 2 * PADDING)
+      formsAt(bar, now).find((form) => textWidth(form, Math.max(SMALLEST_TYPE, size - 1)) <= room)
+    const last =
+      box.height >= size - 1 && box.width > 12 && fitting(plot.moment, box.width - 2 * PADDING)
     if (!last) return true
     const width = Math.min(box.width - 2 * PADDING, textWidth(last, size))
     const [, y] = centreOf(box)
@@ -38,9 +42,9 @@ export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
     const places = [Math.min(4, spare / 2), Math.min(28, spare / 2), spare / 2, spare].map(
       (offset): Box => ({
         x: box.x + PADDING + offset,
-        y: y - size / 2 + 1,
+        y: y - size / 2 + 2,
         width,
-        height: size - 2,
+        height: size - 4,
       }),
     )
     const isUncovered = (each: Box): boolean =>
@@ -55,10 +59,11 @@ export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
       if (!text) return
       const { fill, ink } = TONES[bar.lookAt(now.prefix).tone]
       const covered = Math.min(room, textWidth(text, size))
+      const backing = Math.min(size, box.height - 2)
       // Lines that cross the bar pass behind its label.
       if (level === undefined)
         sketch.rect(
-          { x: place.x - 1, y: y - size / 2, width: covered + 2, height: size },
+          { x: place.x - 1, y: y - backing / 2, width: covered + 2, height: backing },
           { fill },
           0,
         )
@@ -73,7 +78,7 @@ export function inOrder(marks: readonly Bar[]): Bar[] {
   const ticks: Bar[][] = []
   for (const mark of marks) {
     const last = ticks.at(-1)
-    if (last?.[0] && !mark.isSummary && Math.abs(mark.box.x - last[0].box.x) < TICK) last.push(mark)
+    if (last?.[0] && Math.abs(mark.box.x - last[0].box.x) < TICK) last.push(mark)
     else ticks.push([mark])
   }
   return ticks.map((tick): Bar => {
@@ -96,6 +101,43 @@ export function inOrder(marks: readonly Bar[]): Bar[] {
   })
 }
 
+/** Writes a label to the left or right of its bar, within the bar's own height. False if there is no room. */
+function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
+  const { box, matches } = bar
+  const size = clamp(box.height - 2, SMALLEST_TYPE, 14)
+  const [, y] = centreOf(box)
+  const beside = (width: number, isLeft: boolean): Box => ({
+    x: isLeft ? box.x - width - 3 : box.x + box.width + 3,
+    y: y - size / 2 + 2,
+    width,
+    height: size - 4,
+  })
+  const obstacles = [...row.map((each) => each.box), ...plot.signs]
+  const placesOf = (forms: readonly string[]): Box[] =>
+    [true, false].flatMap((isLeft) =>
+      forms.flatMap((form) => {
+        const width = textWidth(form, size)
+        const room = beside(width + CLEARANCE, isLeft)
+        const isFree = room.x >= plot.left && !obstacles.some((each) => overlap(each, room))
+        return (isFree && plot.sketch.firstFree([beside(width, isLeft)])) || []
+      }),
+    )
+  // The left comes first, because a label on the right reaches beyond the playhead.
+  const places = [formsOf(bar).slice(0, -1), formsOf(bar).slice(-1)].flatMap(placesOf)
+  const place = places.find((each) => costOf(plot, each, []) === 0) ?? places[0]
+  if (!place) return false
+  plot.layers.during(bar.life, (sketch, { prefix }) => {
+    const look = bar.lookAt(prefix)
+    const text = formsOf(look).find((form) => textWidth(form, size) <= place.width)
+    if (!text) return
+    const own = beside(textWidth(text, size), place.x < box.x)
+    sketch.rect(grown(own, 2), { fill: 'surface' })
+    sketch.highlight(grown(own, 2), matches)
+    sketch.text([own.x, y], text, { size, bold: true, ink: inkOf(look.tone) })
+  })
+  return true
+}
+
 /** Labels marks and short bars from above or below, or from the side if the other bars of their `row` are given. */
 export function labelBeside(plot: Plot, bars: readonly Bar[], row?: readonly Bar[]): void {
   const written: Bar[] = []
@@ -103,23 +145,19 @@ export function labelBeside(plot: Plot, bars: readonly Bar[], row?: readonly Bar
     const { box, label, matches } = bar
     if (written.some((each) => each.label === label && Math.abs(each.box.x - box.x) < REPEAT_GAP))
       continue
+    if (row) {
+      if (labelInRow(plot, bar, row)) written.push(bar)
+      continue
+    }
     const [x, y] = centreOf(box)
     const away = (box.height + LABEL_HEIGHT) / 2 + 1
     // In a sandbox, the handle of the user's call lies below its mark.
     const isCall = !!plot.moment.show.sandbox && bar.tone === 'request'
-    const isClear = (middle: number, width: number): boolean =>
-      middle - width / 2 >= plot.left &&
-      middle + width / 2 <= plot.sketch.width - 3 &&
-      !row?.some((each) => overlap(each.box, { ...box, x: middle - width / 2, width }))
     const places = (width: number): Point[] =>
-      row
-        ? [1, -1]
-            .map((side): Point => [x + side * ((box.width + width) / 2 + 1), y])
-            .filter(([middle]) => isClear(middle, width))
-        : [0, width / 2, -width / 2].flatMap((dx): Point[] => [
-            [x + dx, y - away],
-            [x + (isCall ? width / 2 + HANDLE : dx), y + away],
-          ])
+      [0, width / 2, -width / 2].flatMap((dx): Point[] => [
+        [x + dx, y - away],
+        [x + (isCall ? width / 2 + HANDLE : dx), y + away],
+      ])
     const place = findPlace(plot, bar, places)
     if (!place) continue
     written.push(bar)

@@ -14,16 +14,16 @@ import {
 } from '../../analysis/timeline/track.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import type { Box, Sketch } from '../picture/sketch.ts'
-import { textWidth } from '../picture/text.ts'
 import { TONES } from '../picture/tones.ts'
 import type { Now } from './layers.ts'
 import type { Plot } from './plot.ts'
 
 /** With more spans in view, a track is a histogram. */
-const MOST_SPANS = 240
+export const MOST_SPANS = 240
 /** With more, only the bars that are wide enough to be hit can be selected. */
 const MOST_TARGETS = 30
 const MOST_LEVELS = 3
+const THINNEST = 3
 const NARROW = 7
 /** A narrower bar is not divided into its stages. */
 const DIVIDED = 150
@@ -101,8 +101,6 @@ const rectPath = ({ x, y, width, height }: Box): string =>
 /** A span or one of its stages, with the look that it ends with. */
 export interface Bar extends Span, Look {
   readonly box: Box
-  /** Its width when it has only just begun. */
-  readonly least: number
   readonly owner: string
   /** It goes without a label if it is too short to hold one. */
   readonly isMinor: boolean
@@ -115,8 +113,8 @@ export interface Bar extends Span, Look {
 }
 
 /** The part of a bar that the cursor has uncovered. */
-export function boxAt({ xOf }: Plot, { box, end, least }: Bar, now: Now): Box {
-  return { ...box, width: Math.max(least, xOf(end, now) - box.x) }
+export function boxAt({ xOf }: Plot, { box, end }: Bar, now: Now): Box {
+  return { ...box, width: Math.max(THINNEST, xOf(end, now) - box.x) }
 }
 
 function partsOf(
@@ -137,8 +135,10 @@ function partsOf(
       label,
       alias,
       tone,
-      isSummary: tone !== 'group',
-      forms: tone === 'group' ? forms : [label, brief, brief.replace(' ✓', '')],
+      forms:
+        tone === 'group'
+          ? forms
+          : [label, brief, brief.replace(' ✓', ''), brief.replace(/ [^✗]*/, ' ').trim()],
     }
   }
   const begin = Math.max(at + 1, moment.model.trace.firstAt(range.from))
@@ -171,39 +171,33 @@ function partsOf(
 function barsOf(plot: Plot, { track, spans, levels }: Stack, y: number, height: number): Bar[] {
   const { moment, xOf } = plot
   const { prefix, highlights, step } = moment
-  const taken: number[] = []
   return (moment.time < plot.range.from ? [] : (spans ?? []))
     .filter(([{ at }]) => at < Math.max(1, prefix))
     .flatMap(([span, level, own]) =>
-      partsOf(plot, span, own).map((part): Bar => {
+      partsOf(plot, span, own).map((part, i, parts): Bar => {
         const { at, end } = part
         const look = part.lookAt(prefix)
         const top = y + (level - levels / 2) * (height + 2) + 1
-        // Marks that would cover each other stand side by side, unless that takes one far from its time.
-        const named = textWidth(look.forms?.at(-1) ?? '', 13) + 9
-        const isMark =
-          look.isSummary &&
-          (taken[level] ?? 0) - xOf(at) < named &&
-          xOf(at) + 2 * named < plot.right
-        const [x, least] = isMark ? [Math.max(xOf(at), taken[level] ?? 0), named] : [xOf(at), 3]
-        const box = { x, y: top, width: Math.max(least, xOf(end) - x), height }
-        if (isMark) taken[level] = x + box.width + 1
+        const box = { x: xOf(at), y: top, width: Math.max(THINNEST, xOf(end) - xOf(at)), height }
         const isMarked =
           end >= (look.isState ? prefix : (step?.from ?? 0)) && (spans?.length ?? 0) <= MOST_TARGETS
         const names = isMarked ? [look.label, look.alias ?? ''] : []
         const matches = [...new Set(names.flatMap((name) => highlights.of(name, track.name)))]
         // Written beside a group that has ended, its last members would seem to remain.
         const isState = look.isState || (look.tone === 'group' && at > span.at)
-        const isMinor = end < span.end || (isState ? end < prefix : own !== track && end > at)
+        const isMinor =
+          !!look.isSummary ||
+          end < span.end ||
+          i < parts.length - 1 ||
+          (isState ? end < prefix : own !== track && end > at)
         const life = { at, end: span.end }
         return {
           ...look,
           ...part,
           life,
-          least,
           first: span.at,
           box,
-          owner: track.name,
+          owner: track.name || own.name,
           matches,
           isMinor,
         }

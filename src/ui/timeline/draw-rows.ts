@@ -11,8 +11,9 @@ import { inOrder, labelBeside, labelInside } from './bar-labels.ts'
 import { type Bar, drawHistogram, drawStack, stackOf } from './bars.ts'
 import { drawMessages } from './messages.ts'
 import { drawNote, drawPlayhead, INDENT, LABEL_HEIGHT, MARGIN, type Plot } from './plot.ts'
-import { MOST_MESSAGES, machineOf, type Row } from './rows.ts'
+import { LEAST_PITCH, MOST_MESSAGES, machineOf, type Row } from './rows.ts'
 import { drawCountdowns } from './timers.ts'
+import { drawTraffic } from './traffic.ts'
 
 const FEW_TIMERS = 3
 /** In pixels. */
@@ -20,7 +21,7 @@ const NEAR = 24
 
 export function drawName(
   { sketch, layers, left, right, moment }: Plot,
-  { type, name, node, fold, y, height }: Row,
+  { type, name, node, members, fold, y, height }: Row,
 ): void {
   const x = MARGIN + (type === 'track' ? 0 : INDENT)
   const room = left - 10 - x
@@ -30,14 +31,15 @@ export function drawName(
     })
   if (type !== 'rest')
     sketch.line([left, y], [right, y], {
-      stroke: node ? 'line-strong' : 'line',
+      stroke: node && height >= LEAST_PITCH ? 'line-strong' : 'line',
       weight: node ? 1.5 : 1,
     })
   const roles = node && height >= 40 ? node.roles : []
   const hasRole = roles.some(({ text }) => text !== '' && fits(text, room))
-  const style = node
-    ? { size: Math.min(16, height - 4), bold: true }
-    : { size: type === 'track' ? 14 : 13, bold: type === 'track', ink: 'ink-2' }
+  const style =
+    node || members
+      ? { size: Math.min(members ? 14 : 16, height, Math.max(12, height - 5)), bold: true }
+      : { size: Math.min(height, type === 'track' ? 14 : 13), bold: type === 'track', ink: 'ink-2' }
   const half = hasRole ? 18 : 10
   if (node)
     sketch.highlight(
@@ -128,6 +130,8 @@ export function drawRows(
   const blank = sketch.shapes.length
   for (const row of rows) drawCountdowns(plot, row)
   const bars = rows.map(({ stack, y, bar }) => (stack ? drawStack(plot, stack, y, bar) : []))
+  for (const row of rows) drawTraffic(plot, row)
+  plot.filled.push(...bars.flat().flatMap(({ tone, box }) => (tone === 'strong' ? box : [])))
   const isDense = messages.length > MOST_MESSAGES
   if (isDense) {
     for (const { node, y, edge } of rows)
@@ -143,7 +147,8 @@ export function drawRows(
   const labelMessages = drawMessages(plot, isDense ? [] : messages, rows)
   const withNotes = spansIn(trace, model.unfolded, plot.range, 1).length === 0
   const marks = rows.map((row) => drawMarks(plot, row, withNotes))
-  if (sketch.shapes.length === blank) drawProcessors(plot, rows, bottom)
+  if (sketch.shapes.length === blank && !rows.some(({ network }) => network))
+    drawProcessors(plot, rows, bottom)
   const sentBefore = (time: number): number => countBefore(messagesOf(model), trace.firstAt(time))
   const sent = sentBefore(past.to + 1) - sentBefore(past.from)
   if (isDense && sent > 0)

@@ -22,7 +22,15 @@ export function FoldButtons({ scene, scale }: Props): ReactElement {
     rows.flatMap(({ fold, name, type, y, height }) => {
       const label = scene.panels.length > 1 ? `${name}, run ${comparedRun}` : name
       const place = { y: (top + y) * scale, height: Math.min(40, height) * scale }
-      return fold ? { ...fold, ...place, key: `${comparedRun} ${fold.id}`, label, type } : []
+      return fold
+        ? {
+            ...fold,
+            ...place,
+            key: `${comparedRun} ${type === 'rest' ? fold.id : name}`,
+            label,
+            type,
+          }
+        : []
     }),
   )
   const isClose = folds.some(({ y }, i) => y - (folds[i - 1]?.y ?? -Infinity) < LEAST_TARGET)

@@ -31,8 +31,17 @@ import {
 } from '../picture/sketch.ts'
 import { TONES } from '../picture/tones.ts'
 import { hasBegun, type Now } from './layers.ts'
-import { findPlace, LABEL_HEIGHT, type Label, type Plot, writeLabel } from './plot.ts'
+import {
+  costOf,
+  findPlace,
+  HEAD_COST,
+  LABEL_HEIGHT,
+  type Label,
+  type Plot,
+  writeLabel,
+} from './plot.ts'
 import type { Row } from './rows.ts'
+import { rowAt } from './shared-rows.ts'
 
 /** With more arrows or labels, arrows are plain lines, and only the labelled ones can be selected. */
 const MOST_ARROWS = 90
@@ -49,6 +58,11 @@ const BURST_GAP = 70
 const SHORT = 9
 /** A label within this distance of an arrow is seen to belong to it. */
 const NEAR = 16
+/** Among tight rows, a longer arrowhead would reach into the next. */
+const SMALL_HEAD = 7
+
+const areTight = (rows: readonly Row[]): boolean =>
+  rows.every(({ node, height }) => !node || height < 2 * LABEL_HEIGHT)
 
 interface Arrow extends Span {
   readonly item: Item
@@ -68,7 +82,8 @@ function boundaryOf(
 ): number | undefined {
   const partitions = partitionsAt(moment.model, at)
   const side = ({ node }: Row): string | undefined => node && sideOf(partitions, node)
-  if (moment.model.setup.networks || side(sender) === side(receiver)) return undefined
+  const isShared = sender.members || receiver.members
+  if (moment.model.setup.networks || isShared || side(sender) === side(receiver)) return undefined
   const direction = Math.sign(receiver.y - sender.y)
   const passed = rows.filter(
     (row) => side(row) === side(sender) && (receiver.y - row.y) * direction > 0,
@@ -87,15 +102,15 @@ function edgeAt({ stack, bar }: Row, record: number, side: number): number {
 
 function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, time }: Now): Ray[] {
   // The last row stands for the machines that have none.
-  const rowOf = (node: LessonNode): Row | undefined =>
-    rows.find((row) => row.node === node) ?? rows.find(({ type }) => type === 'rest')
+  const rowOf = (node: LessonNode, record: number): Row | undefined =>
+    rowAt(rows, node, record) ?? rows.find(({ type }) => type === 'rest')
 
   const { model } = plot.moment
   const { trace } = model
-  const sender = rowOf(item.node)
+  const sender = rowOf(item.node, item.at)
   return item.arrivals.flatMap((arrival): Ray[] => {
-    const receiver = rowOf(arrival.to)
-    if (!sender || !receiver || sender === receiver) return []
+    const receiver = rowOf(arrival.to, arrival.at)
+    if (!sender || !receiver || sender.y === receiver.y) return []
     const side = Math.sign(receiver.y - sender.y)
     const [sent, arrives] = [trace.time(item.at), trace.time(arrival.at)]
     const destiny = fateOf(model, item, arrival)
@@ -155,8 +170,10 @@ function anchorsOf(burst: readonly Arrow[], rows: readonly Row[]): Point[] {
       return y + side * Math.min(away, middle)
     }),
   )
+  // Tight rows have no gaps, so a label may lie on an empty one.
+  const used = areTight(rows) ? rows.filter(({ edge }) => edge > 0) : rows
   const isClear = ([, at]: Point): boolean =>
-    !rows.some(({ y, edge }) => Math.abs(y - at) < edge + LABEL_HEIGHT / 2)
+    !used.some(({ y, edge }) => Math.abs(y - at) < edge + LABEL_HEIGHT / 2)
   return samples.flatMap(({ line: [from, to], tip }) => {
     const middle = along(from, tip, 0.5)
     const rise = Math.abs(tip[1] - from[1])
@@ -243,7 +260,9 @@ function labelBurst(
     })
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
   const box = findPlace(plot, look, places, tips)
-  if (!box) return undefined
+  // Among tight rows, a label would hide the whole of a short arrow.
+  const hidesArrows = box && areTight(rows) && costOf(plot, box, tips) >= HEAD_COST
+  if (!box || (hidesArrows && !burst.some(({ isSubject }) => isSubject))) return undefined
   const flight = { at: burst[0]?.at ?? 0, end: Math.max(...burst.map(({ end }) => end)) }
   const placeAt = labelPlace(plot, burst, rows, box, [...placed])
   placed.push(placeAt)
@@ -261,7 +280,8 @@ function labelBurst(
       if (prefix <= flight.end && time < plot.past.to) return
       const { stroke } = TONES[look.tone === 'muted' ? 'plain' : look.tone]
       sketch.line([x, y], [edge, y], { stroke, weight: 1 })
-      sketch.rect(boxAround([x, y], 6, 6), { fill: stroke }, 3)
+      // Among tight rows, a dot would say that the message reaches the nearest.
+      if (!areTight(rows)) sketch.rect(boxAround([x, y], 6, 6), { fill: stroke }, 3)
     })
   return box
 }
@@ -327,7 +347,7 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
   const rays = arrows.flatMap((arrow) => arrow.rays)
   const bursts = burstsOf(arrows)
   const isCrowded = rays.length > MOST_ARROWS || bursts.length > MOST_LABELS
-  const isTight = rows.every(({ node, height }) => !node || height < 2 * LABEL_HEIGHT)
+  const isTight = areTight(rows)
   const most = isCrowded || isTight || arrows.length > FEW_ARROWS ? CROWDED_LABELS : MOST_LABELS
   if (!isCrowded) plot.arrows.push(...rays.map(({ line, tip }) => [line[0], tip] as const))
   else
@@ -343,7 +363,13 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
     if (!isCrowded || arrow.matches.length > 0)
       layers.during(arrow, (layer, now) => {
         for (const ray of raysAt(arrow, now)) {
-          drawRay(layer, arrow.item, ray, rays.length > FEW_ARROWS || isTight ? 1.4 : 2)
+          drawRay(
+            layer,
+            arrow.item,
+            ray,
+            rays.length > FEW_ARROWS || isTight ? 1.4 : 2,
+            isTight ? SMALL_HEAD : undefined,
+          )
           drawStops(layer, arrow.item, ray, rows)
         }
       })

@@ -36,6 +36,8 @@ export interface Plot {
   readonly arrows: (readonly [from: Point, tip: Point])[]
   /** The signs of failure, which no label may hide. */
   readonly signs: Box[]
+  /** The filled bars, in which a label would leave a hole. */
+  readonly filled: Box[]
   /** Times outside the range lie outside the plot. */
   readonly x: Scale
   /** The place of a record within the plot. One that has not happened yet is at the playhead. */
@@ -49,7 +51,20 @@ export function plotOf(sketch: Sketch, moment: Moment, range: TimeRange, x: Scal
     clamp(x(record < prefix ? trace.time(record) : time), left, right)
   const past = { from: range.from, to: Math.min(range.to, moment.time) }
   const layers = new Layers(sketch, moment)
-  return { sketch, layers, moment, range, past, left, right, arrows: [], signs: [], x, xOf }
+  return {
+    sketch,
+    layers,
+    moment,
+    range,
+    past,
+    left,
+    right,
+    arrows: [],
+    signs: [],
+    filled: [],
+    x,
+    xOf,
+  }
 }
 
 /** A band with torn edges, and above it the time that it stands for. */
@@ -108,6 +123,8 @@ export function drawPlayhead({ layers, range, x }: Plot, top: number, bottom: nu
 export const formsOf = ({ label, forms }: Pick<Look, 'label' | 'forms'>): readonly string[] =>
   forms ?? [...new Set([label, label.replace(/\(.*\)/s, ''), label.split(/: | · /)[0] ?? label])]
 
+export const HEAD_COST = 3
+
 /** How much of the arrows a box hides. A head counts most, and an arrow of the label's own least. */
 export function costOf({ arrows }: Plot, box: Box, own: readonly Point[]): number {
   const covers = ([x, y]: Point, by: number): boolean =>
@@ -115,7 +132,9 @@ export function costOf({ arrows }: Plot, box: Box, own: readonly Point[]): numbe
   const middle = box.y + box.height / 2
   return arrows.reduce((cost, [from, tip]) => {
     const crossing = along(from, tip, clamp((middle - from[1]) / (tip[1] - from[1] || 1), 0, 1))
-    return cost + (covers(tip, 5) ? 3 : covers(crossing, 0) ? (own.includes(tip) ? 0.2 : 2) : 0)
+    return (
+      cost + (covers(tip, 5) ? HEAD_COST : covers(crossing, 0) ? (own.includes(tip) ? 0.2 : 2) : 0)
+    )
   }, 0)
 }
 
@@ -151,7 +170,8 @@ export function findPlace(
         width,
         LABEL_HEIGHT,
       )
-      return { ...box, cost: costOf(plot, box, ownTips) + i / 20 }
+      const holes = plot.filled.filter((bar) => overlap(bar, box)).length
+      return { ...box, cost: costOf(plot, box, ownTips) + 2 * holes + i / 20 }
     })
     const box = sketch.firstFree(
       boxes

@@ -10,7 +10,6 @@ import { isTrack, runTracks } from '../../analysis/timeline/run-tracks.ts'
 import { type Span, spansIn, type TimeRange, type Track } from '../../analysis/timeline/track.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
-import { alikeSets } from '../picture/alike.ts'
 import type { Moment } from '../picture/moment.ts'
 import { nodesOf } from '../picture/sequence/lanes.ts'
 import { clamp } from '../picture/sketch.ts'
@@ -39,6 +38,10 @@ export interface Row {
   readonly type: 'track' | 'lane' | 'part' | 'rest'
   readonly name: string
   readonly node?: LessonNode
+  /** The machines that share the row, which then has no `node`. */
+  readonly members?: readonly LessonNode[]
+  /** The transmissions that the row sums up. */
+  readonly network?: Track
   readonly stack?: Stack
   /** Present if the row can be unfolded. `id` is what the store holds. */
   readonly fold?: { readonly id: string; readonly isOpen: boolean } | undefined
@@ -62,7 +65,6 @@ export interface View {
   readonly unfolded: readonly string[]
   readonly isCompared: boolean
   readonly lanesFirst?: readonly string[] | undefined
-  readonly isLive?: boolean | undefined
 }
 
 export function machineOf(
@@ -85,7 +87,7 @@ function rowsOfTracks(
 }
 
 /** The processes that do most in the range, in their own order, and then the machine's resources. */
-function partsOf(view: View, node: LessonNode): Unplaced[] {
+export function partsOf(view: View, node: LessonNode): Unplaced[] {
   const machine = machineOf(view.whole, node)
   const activity = ({ stack }: Unplaced): number => stack?.spans?.length ?? Number.MAX_SAFE_INTEGER
   const processes = rowsOfTracks(view, 'part', machine?.processes() ?? [])
@@ -97,7 +99,7 @@ function partsOf(view: View, node: LessonNode): Unplaced[] {
 }
 
 /** The diagram's lanes, and among them, in the order of the cards, the machines that have no lane. */
-function nodesOfModel(
+export function nodesOfModel(
   { lanes, cards }: LessonModel,
   hidden: readonly LessonNode[] = [],
 ): LessonNode[] {
@@ -111,7 +113,10 @@ function nodesOfModel(
 }
 
 /** A name without a number stands for all the machines of a repeated host. */
-function inAuthorsOrder({ whole, lanesFirst = [] }: View, nodes: LessonNode[]): LessonNode[] {
+export function inAuthorsOrder(
+  { whole, lanesFirst = [] }: View,
+  nodes: LessonNode[],
+): LessonNode[] {
   const placeOf = ({ host }: LessonNode): number => {
     const name = host === NONE ? '' : whole.trace.nameOf(host)
     const places = [name, name.replace(/\d+$/, '')].map((each) => lanesFirst.indexOf(each))
@@ -145,13 +150,7 @@ function chooseNodes(view: View, height: number): LessonNode[] {
       )
     return talking.has(node) ? 2 : Number(isBusy)
   }
-  // While the user types, the rows must not tell which machines of a pool a job is going to use.
-  const pooled = (view.isLive ? alikeSets(model.cards) : [])
-    .filter((set) => set.filter((node) => rankOf(node) > 0).length > 1)
-    .flat()
-  const ranked = all
-    .map((node) => ({ node, rank: rankOf(node) || Number(pooled.includes(node)) }))
-    .sort((a, b) => b.rank - a.rank)
+  const ranked = all.map((node) => ({ node, rank: rankOf(node) })).sort((a, b) => b.rank - a.rank)
   const busy = ranked.filter(({ rank }) => rank > 0).length
   const fitting = Math.max(
     view.isCompared ? 2 : MOST_BUSY,
@@ -224,14 +223,7 @@ function laneRows(view: View, nodes: readonly LessonNode[], isFlat: boolean): Un
     const isWhole =
       isFirst && !isOpen && !isFlat && nodes.every((each) => each === node || each.host !== host)
     const stack = stackOf(view, bars, isFlat ? 1 : undefined, isWhole ? extrasOf(view, node) : [])
-    // A status that never changes would tell that its machine is not going to be used.
-    const isUnused =
-      view.isLive &&
-      bars.spans.all.length === 1 &&
-      bars.spans.all.every(
-        (span) => bars.lookOf(span, 0).isState && span.at < (model.sections[0]?.at ?? 1),
-      )
-    const lane = { type: 'lane', name, node, ...(!isUnused && { stack }) } as const
+    const lane = { type: 'lane', name, node, stack } as const
     const states = (): Unplaced[] => rowsOfTracks(view, 'part', variables)
     // Without other machines, the parts are all that there is to see.
     if (nodes.length === 1) return [lane, ...states(), ...partsOf(view, node)]
@@ -257,7 +249,8 @@ function restRow({ whole, moment, unfolded }: View, shown: number): Unplaced[] {
 export const fixedHeight = ({ type, stack }: Unplaced): number =>
   type === 'lane' ? 0 : (stack?.levels || 1) * ((type === 'track' ? TRACK_BAR : PART_BAR) + 2) + 3
 
-const sum = (values: readonly number[]): number => values.reduce((total, each) => total + each, 0)
+export const sum = (values: readonly number[]): number =>
+  values.reduce((total, each) => total + each, 0)
 
 const levelsOf = ({ stack }: Unplaced): number => Math.max(1, stack?.levels ?? 1)
 

@@ -2,7 +2,7 @@
 
 import type { Item } from '../../analysis/lesson/model.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
-import { atScale } from '../../analysis/timeline/commits.ts'
+import { atScale } from '../../analysis/timeline/detail.ts'
 import { frameAt, growingFrame, rangeOfTopic, roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
@@ -12,7 +12,7 @@ import { keepLast } from '../picture/last-scene.ts'
 import { type CauseMark, forLayout, momentOf, type PictureRun } from '../picture/moment.ts'
 import type { Panel, Size } from '../picture/scene.ts'
 import { clamp, Sketch } from '../picture/sketch.ts'
-import { widest } from '../picture/text.ts'
+import { textWidth } from '../picture/text.ts'
 import { SHORTEST } from '../store/pictures/timeline-zoom.ts'
 import { drawRows } from './draw-rows.ts'
 import { drawWire } from './draw-wire.ts'
@@ -21,6 +21,8 @@ import { AXIS_HEIGHT, drawAxis, INDENT, MARGIN, type Plot, plotOf } from './plot
 import { rangeOfStep, withWholeRounds } from './range.ts'
 import { EVERYTHING, MOST_MESSAGES, type Row, rowsOf, type View } from './rows.ts'
 import { type Fold, foldsOf, padded, type Scale, scaleOf } from './scale.ts'
+import { sessionRows } from './session-rows.ts'
+import { levelsOfMembers, rowAt } from './shared-rows.ts'
 
 const TITLE = 24
 const MANY_MACHINES = 9
@@ -66,6 +68,13 @@ interface FramedRun extends PictureRun {
   /** Its command still runs, so no part of the axis is known to be idle. */
   readonly isGrowing?: boolean
 }
+
+/** Whether the picture is a whole shell session, and not a step's or a topic's part of it. */
+const isSession = ([run, other]: readonly PictureRun[]): boolean =>
+  !!run &&
+  !other &&
+  run.model.sections.length > 0 &&
+  withSubject(run.model, run.step?.show) === run.model
 
 function framed(run: PictureRun, { timeRange, isLive }: Settings): FramedRun {
   const { model, step, title, cursor, isReadOnly = false } = run
@@ -130,10 +139,14 @@ function messagesIn({ moment: { model }, range }: View, isZoomed: boolean): Item
 function arrange(
   runs: readonly FramedRun[],
   { width, height }: Size,
-  { tab, timeRange, unfolded, lanesFirst, isLive }: Settings,
+  { tab, timeRange, unfolded, lanesFirst }: Settings,
 ): LaidOut[] {
   const rowsIn = (view: View, top: number): Row[] =>
-    rowsOf({ ...view, moment: forLayout(view.moment) }, top, height - top - 2)
+    (isSession(runs) ? sessionRows : rowsOf)(
+      { ...view, moment: forLayout(view.moment) },
+      top,
+      height - top - 2,
+    )
   const views = runs.map((run) => {
     const model = withSubject(run.model, run.step?.show)
     const ofStep = momentOf({ ...run, model }, run.step)
@@ -162,7 +175,6 @@ function arrange(
       moment,
       unfolded,
       lanesFirst,
-      isLive,
       range: known,
       outer,
       isCompared: runs.length > 1,
@@ -197,10 +209,12 @@ function layOut(
   settings: Settings,
 ): { run: LaidOut; plotAt(now: Now): Plot }[] {
   const laidOut = arrange(runs, size, settings)
-  const names = laidOut.flatMap(({ rows }) =>
-    rows.filter(({ type }) => type !== 'rest').map(({ name }) => name),
-  )
-  const wanted = MARGIN + INDENT + 12 + widest(names, 15)
+  const widths = laidOut
+    .flatMap(({ rows }) => rows.filter(({ type }) => type !== 'rest'))
+    .map(({ type, name }) =>
+      type === 'track' ? textWidth(name, 14) : INDENT + textWidth(name, 15),
+    )
+  const wanted = MARGIN + 12 + Math.max(INDENT, ...widths)
   const left = clamp(wanted, Math.min(124, size.width * 0.2), Math.min(200, size.width * 0.27))
   return laidOut.map((run) => {
     // Signals change their shape as they spread, so the Wire keeps only its scale.
@@ -236,17 +250,22 @@ function anchor(
   now: Now,
 ): void {
   const isDrawn = records.some((at) => tips.has(at) || targets.some(({ record }) => record === at))
-  const row = rows.find(({ node }) => node && node.name === machine)
+  const node = rows
+    .flatMap((row) => row.members ?? row.node ?? [])
+    .find(({ name }) => name === machine)
   const { trace } = plot.moment.model
   const at = records.find(
     (each) =>
       each < now.prefix && trace.time(each) >= plot.range.from && trace.time(each) <= plot.range.to,
   )
+  const row = node && rowAt(rows, node, at ?? 0)
   if (!isDrawn && row && at !== undefined) tips.set(at, [plot.xOf(at, now), row.y])
 }
 
 /** How much the picture is magnified in a box. It leaves room for many machines, or for two runs. */
 export function timelineScale(runs: readonly PictureRun[], { width, height }: Size): number {
+  // A session's machines share rows before its type shrinks.
+  if (isSession(runs)) return clamp(Math.min(width / 950, height / 250), 0.9, 3)
   const isCrowded = runs.length > 1 || (runs[0]?.model.cards.length ?? 0) > MANY_MACHINES
   return clamp(Math.min(width / 800, height / (isCrowded ? 440 : 370)), 0.9, 3)
 }
@@ -276,6 +295,7 @@ export function timelineScenes(): (
           ? { machine: model.trace.nameOf(node.host), y }
           : [],
       )
+      sketch.rows = [...sketch.rows, ...rows.filter((row) => row.members).flatMap(levelsOfMembers)]
       for (const cause of causes) anchor(cause, sketch, plot, rows, now)
       const name = [title, isWire ? 'Signals on the cable' : 'Events over time']
         .filter(Boolean)

@@ -1,7 +1,7 @@
 /** What a command's messages come to: one arrow for a quorum read, a fan for a round, and no housekeeping. */
 
 import type { Arrival, EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
-import { countWhile, pushTo } from '../../../analysis/api.ts'
+import { countWhile, hostName, pushTo } from '../../../analysis/api.ts'
 import { isInjected } from '../../../analysis/lesson/defaults.ts'
 import { labelled } from './message-names.ts'
 import { type Named, type Round, roundsOf } from './rounds.ts'
@@ -139,7 +139,10 @@ function readDescriber(lesson: Lesson): (reads: readonly PlainRead[]) => void {
     )
     const round = shown[0]?.round
     if (!round) return
-    const arrivals = arrivalsOf(round).sort((a, b) => a.to - b.to)
+    // The arrow ends at the last machine. A restarted server's process is newer than the others, wherever it stands.
+    const placeOf = ({ to }: Arrival<EntityId>): number =>
+      lesson.trace.find(hostName(lesson.trace, to))
+    const arrivals = arrivalsOf(round).sort((a, b) => placeOf(a) - placeOf(b))
     const stale = transaction?.stale
     const old = shown.find(({ result }) => result?.path === stale?.path)
     lesson.summary(round.first.sent, round.first.from, arrivals.slice(-1), {

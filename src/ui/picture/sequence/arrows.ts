@@ -159,12 +159,19 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
 
 export const pathOf = ({ line, tip, wait }: Ray): string => pathThrough(line[0], tip, ...wait)
 
-export function drawRay(sketch: Sketch, { tone, dashed }: Item, ray: Ray, weight: number): void {
+export function drawRay(
+  sketch: Sketch,
+  { tone, dashed }: Item,
+  ray: Ray,
+  weight: number,
+  headLength?: number,
+): void {
   const { line, tip, lost, wait } = ray
   const stroke = tone === 'muted' ? 'edge' : TONES[tone].stroke
   const [corner, end] = wait
   for (const at of [ray.at, ...(ray.twins ?? [])]) sketch.tips.set(at, tip)
-  if (!lost && !corner && !ray.isInFlight) sketch.arrow(line[0], tip, tone, { weight, dashed })
+  if (!lost && !corner && !ray.isInFlight)
+    sketch.arrow(line[0], tip, tone, { weight, dashed }, headLength)
   else sketch.line(line[0], tip, { stroke, weight, dashed })
   // An arrowhead would seem to point at whichever lane the message is passing.
   if (ray.isInFlight) sketch.rect(boxAround(tip, 8, 8), { fill: stroke }, 4)

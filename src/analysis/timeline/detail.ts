@@ -1,18 +1,39 @@
-/** In a session, a commit that is too short to read becomes one mark on each server that votes for it. */
+/** Leaves out of a session what is too short to read at the Timeline's scale. */
 
 import { groupBy } from '../../trace/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
+import { NS_PER_MS } from '../../trace/time-units.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
-import { Intervals } from '../lesson/sorted.ts'
+import { Intervals, latest } from '../lesson/sorted.ts'
 import { isTrack } from './run-tracks.ts'
+import { kindOf } from './session-tracks.ts'
 import { spansIn, type TimeRange } from './track.ts'
 
 /** In pixels: the room that the rounds of a commit need, and that one message needs. */
 const COMMIT_WIDTH = 170
 const MESSAGE_WIDTH = 36
 
-/** The run in as much detail as the scale `x` leaves legible. */
+/** In a longer range, the reads and writes of a build's programs would form knots. */
+const BUILD_DETAIL_NS = 300 * NS_PER_MS
+
+/** Of a build's messages, those that start, move or stop a program remain, and the first that each fault stops. */
+function withoutFileTraffic(model: LessonModel, items: readonly Item[]): Item[] {
+  const faults = [...model.outages, ...model.partitions]
+  const stopped = new Set<string>()
+  return items.filter(({ type, at, node, arrivals, via = [], isReply, tone }) => {
+    if (type !== 'message' || latest(model.sections, at + 1)?.figure !== 'activity') return true
+    const loss = arrivals.find(({ lost }) => lost)
+    if (loss && tone !== 'group') {
+      const key = `${loss.to.name} ${faults.filter((fault) => fault.at < loss.at).length}`
+      return !stopped.has(key) && stopped.add(key)
+    }
+    const ends = [node, ...via, ...arrivals.map(({ to }) => to)].map((each) => kindOf(model, each))
+    return tone === 'loss' || !(isReply || ends.includes('file-server') || ends.includes('remote'))
+  })
+}
+
+/** The run in as much detail as the scale `x` leaves legible. A short commit becomes a mark on each server that votes for it. */
 export function atScale(
   model: LessonModel,
   range: TimeRange,
@@ -22,7 +43,8 @@ export function atScale(
   if (!model.overview) return model
   const most = (x(range.to) - x(range.from)) / MESSAGE_WIDTH
   const isCrowded = spansIn(trace, model.unfolded, range, most + 1).length > most
-  const items = (isCrowded ? model.overview : model.unfolded).all
+  const { all } = isCrowded ? model.overview : model.unfolded
+  const items = range.to - range.from > BUILD_DETAIL_NS ? withoutFileTraffic(model, all) : all
   const byTransaction = groupBy(items, ({ at }) =>
     topics.get(at)?.find((topic) => topic.startsWith('transaction ')),
   )
@@ -34,7 +56,8 @@ export function atScale(
     if (x(trace.time(bar.end)) - x(trace.time(first)) > COMMIT_WIDTH) return own
     const [label = ''] = bar.label.split(':')
     return own.flatMap((item): Item[] => {
-      if (item.at < first || item === bar || item.tone === 'loss') return [item]
+      const fails = item.tone === 'loss' || item.arrivals.some(({ lost }) => lost)
+      if (item.at < first || item === bar || fails) return [item]
       if (item.type !== 'span') return []
       const stages = [
         { at: item.at, text: `${label} · prepared`, tone: 'timer' as const },

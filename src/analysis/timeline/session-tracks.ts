@@ -1,0 +1,61 @@
+/** The tracks of a shell session: its jobs, the programs of each machine, and the collisions on its cables. */
+import { NONE } from '../../trace/record.ts'
+import type { Trace } from '../../trace/trace.ts'
+import type { LessonModel, LessonNode } from '../lesson/model.ts'
+import { count } from '../numbers.ts'
+import { membersOf } from './group-tracks.ts'
+import { laneTracks } from './lane-tracks.ts'
+import { isTrack } from './run-tracks.ts'
+import { cached, type Span, spansIn, type TimeRange, type Track, trackOf } from './track.ts'
+
+export type MachineKind = 'workstation' | 'pool' | 'file-server' | 'remote' | 'other'
+
+export function kindOf({ setup }: LessonModel, { host }: LessonNode): MachineKind {
+  const { role, roleLabel = '' } = setup.hosts.find(({ entity }) => entity === host) ?? {}
+  if (role === 'file-server') return roleLabel.startsWith('remote') ? 'remote' : role
+  return role === 'workstation' || role === 'pool' ? role : 'other'
+}
+
+const LIST = new Intl.ListFormat('en-GB')
+
+/** A job has one bar. It names the present members, and after its end all that it has had. */
+export const jobTrack = cached((model: LessonModel): Track => {
+  const jobs = model.unfolded.all
+    .filter(({ node }) => isTrack(node) && node.name === 'Group')
+    .map((item) => ({ ...item, members: membersOf(model, item) }))
+  return trackOf('Group', jobs, ({ label: name, end, members, entity }, prefix) => {
+    const hasEnded = end < prefix
+    const named = members.filter((each) => hasEnded || (each.at < prefix && prefix <= each.end))
+    const hosts = [...new Set(named.map(({ host }) => host))]
+    const start = `${name} ${hasEnded ? 'ran' : 'is now'} on`
+    const label = `${start} ${LIST.format(hosts)}`
+    const forms = [
+      label,
+      `${name}: ${hosts.join(', ')}`,
+      `${start} ${count(hosts.length, 'machine')}`,
+      hasEnded ? name : hosts.join(', '),
+      name.split(' ', 2).join(' '),
+    ]
+    return { label, forms, tone: 'group', entity, stages: [] }
+  })
+})
+
+/** A machine's bars without statuses such as “idle”. A program in the pool is filled, as its processor is on the stage. */
+export function programTrack(model: LessonModel, node: LessonNode): Track {
+  const { name, spans, lookOf } = laneTracks(model)(node).bars
+  const isFilled = kindOf(model, node) === 'pool'
+  const shown = spans.all.filter((span) => {
+    const { isState, tone } = lookOf(span, 0)
+    return !isState || tone === 'loss'
+  })
+  return trackOf(name, shown, (span, prefix) => {
+    const look = lookOf(span, prefix)
+    return isFilled && look.tone === 'muted' ? { ...look, tone: 'strong' } : look
+  })
+}
+
+/** The transmissions of a network's track that end in a collision. */
+export const collisionsIn = (trace: Trace, network: Track, range: TimeRange): Span[] =>
+  spansIn(trace, network.spans, range, NONE).filter(
+    ({ end }) => end !== NONE && trace.field(end, 'transmitClose', 'outcome') === 'jammed',
+  )

@@ -1,0 +1,159 @@
+/** The rows of a shell session. They depend only on the machines and the height, so no command or fault moves one. */
+import type { LessonNode } from '../../analysis/lesson/model.ts'
+import { runTracks } from '../../analysis/timeline/run-tracks.ts'
+import {
+  jobTrack,
+  kindOf,
+  type MachineKind,
+  programTrack,
+} from '../../analysis/timeline/session-tracks.ts'
+import type { Track } from '../../analysis/timeline/track.ts'
+import { groupBy } from '../../trace/group-by.ts'
+import { NS_PER_MS } from '../../trace/time-units.ts'
+import { rangeName } from '../picture/alike.ts'
+import { clamp } from '../picture/sketch.ts'
+import { stackOf } from './bars.ts'
+import {
+  EVERYTHING,
+  fixedHeight,
+  inAuthorsOrder,
+  nodesOfModel,
+  partsOf,
+  type Row,
+  sum,
+  type Unplaced,
+  type View,
+} from './rows.ts'
+import { sharedStack } from './shared-rows.ts'
+
+/** The least height of a level whose bars have labels. */
+const LEVEL = 14
+const THICKEST_BAR = 24
+/** In a longer range, single frames cannot be told apart. */
+const FRAMES_NS = 40 * NS_PER_MS
+
+/** The height that a row needs, and the one that it should have. */
+type Heights = readonly [least: number, good: number]
+
+const THIN: Heights = [12, 15]
+/** Two jobs or transactions often overlap, so their rows should hold two levels. */
+const TRACK: Heights = [LEVEL + 1, 2 * LEVEL + 6]
+
+/** The heights of a machine's own row, and of the row that all of its kind share. */
+const HEIGHTS: Readonly<Record<MachineKind, { own: Heights; shared: Heights }>> = {
+  workstation: { own: [LEVEL + 1, 22], shared: [2 * LEVEL, 3 * LEVEL] },
+  pool: { own: [18, 19], shared: [4 * LEVEL, 7 * LEVEL] },
+  'file-server': { own: THIN, shared: [LEVEL, 2 * LEVEL] },
+  remote: { own: THIN, shared: THIN },
+  other: { own: THIN, shared: THIN },
+}
+/** While the rows do not fit, the machines of one more kind share a row. */
+const SHARING: readonly MachineKind[] = ['other', 'pool', 'remote', 'workstation', 'file-server']
+/** Four compilers and a crashed processor each have a level in a shared row. */
+const SHARED_LEVELS = 5
+
+interface Planned {
+  readonly heights: Heights
+  fill(height: number): Unplaced
+}
+
+const levelsIn = (height: number): number => Math.max(1, Math.floor(height / LEVEL))
+
+function trackRow(view: View, name: string, track: Track): Planned {
+  const fill = (): Unplaced => ({ type: 'track', name, stack: stackOf(view, track, Infinity) })
+  return { heights: TRACK, fill }
+}
+
+function networkRows(view: View): Planned[] {
+  const { networks, partitions } = runTracks(view.whole)
+  const showsFrames = view.range.to - view.range.from < FRAMES_NS
+  return networks.map((network, i) => ({
+    heights: [12, 18],
+    fill: () => ({
+      type: 'track',
+      name: i === 0 ? 'Ethernet' : `Ethernet ${i + 1}`,
+      ...(showsFrames
+        ? { stack: stackOf(view, network, 1) }
+        : { network, ...(i === 0 && { stack: stackOf(view, partitions, 1) }) }),
+    }),
+  }))
+}
+
+function ownRow(view: View, kind: MachineKind, node: LessonNode): Planned {
+  const { name } = node
+  const fold = { id: name, isOpen: view.unfolded.includes(name) }
+  const fill = (height: number): Unplaced => {
+    // One filled bar would hide another.
+    const levels = kind === 'pool' ? Infinity : levelsIn(height)
+    const stack = stackOf(view, programTrack(view.moment.model, node), levels)
+    return { type: 'lane', name, node, fold, stack }
+  }
+  return { heights: HEIGHTS[kind].own, fill }
+}
+
+function sharedRow(view: View, kind: MachineKind, members: readonly LessonNode[]): Planned {
+  const name = kind === 'other' ? members.map((each) => each.name).join(', ') : rangeName(members)
+  const fill = (height: number): Unplaced => ({
+    type: 'lane',
+    name: kind === 'other' && members.length > 2 ? 'Others' : name,
+    members,
+    fold: { id: EVERYTHING, isOpen: false },
+    stack: sharedStack(view, members, Math.min(SHARED_LEVELS, levelsIn(height))),
+  })
+  return { heights: HEIGHTS[kind].shared, fill }
+}
+
+function plan(view: View, sharing: readonly MachineKind[]): Planned[] {
+  const { whole, unfolded } = view
+  const nodes = inAuthorsOrder(view, nodesOfModel(whole))
+  const machines = [...groupBy(nodes, (node) => kindOf(whole, node))].flatMap(([kind, members]) => {
+    const { own, shared } = HEIGHTS[kind]
+    const isOpen = unfolded.some((id) => id === EVERYTHING || members.some((it) => it.name === id))
+    return sharing.includes(kind) && !isOpen && shared[0] < members.length * own[0]
+      ? sharedRow(view, kind, members)
+      : members.map((node) => ownRow(view, kind, node))
+  })
+  return [
+    trackRow(view, 'Group', jobTrack(whole)),
+    ...machines,
+    trackRow(view, 'Transactions', runTracks(whole).transactions),
+    ...networkRows(view),
+  ]
+}
+
+const total = (rows: readonly Planned[], which: 0 | 1): number =>
+  sum(rows.map(({ heights }) => heights[which]))
+
+const FOLD_AGAIN: Unplaced = {
+  type: 'rest',
+  name: 'Fewer rows',
+  fold: { id: EVERYTHING, isOpen: true },
+}
+
+/** The rows fill the height exactly. Only those that the user unfolds make the Timeline scroll. */
+export function sessionRows(view: View, top: number, height: number): Row[] {
+  const folded = { ...view, unfolded: [] }
+  const sharing =
+    SHARING.map((_, i) => SHARING.slice(0, i + 1)).find(
+      // Idle processors must not take the second level of the tracks.
+      (kinds) => total(plan(folded, kinds), 0) + (kinds.includes('pool') ? 0 : 3 * LEVEL) <= height,
+    ) ?? SHARING
+  const usual = plan(folded, sharing)
+  const [least, good] = [total(usual, 0), total(usual, 1)]
+  const share = clamp((height - least) / (good - least), 0, 1)
+  const stretch = height / clamp(height, least, good)
+  let y = top
+  const place = (row: Unplaced, own = fixedHeight(row)): Row => {
+    const levels = row.stack?.levels ?? 0
+    const bar = clamp(own / Math.max(1, levels) - 2, 1, THICKEST_BAR)
+    y += own
+    return { ...row, bar, y: y - own / 2, height: own, edge: (levels * (bar + 2)) / 2 }
+  }
+  const rows = plan(view, sharing).flatMap(({ heights: [low, high], fill }) => {
+    const own = (low + share * (high - low)) * stretch
+    const row = place(fill(own), own)
+    const parts = row.node && row.fold?.isOpen ? partsOf(view, row.node) : []
+    return [row, ...parts.map((part) => place(part))]
+  })
+  return view.unfolded.includes(EVERYTHING) ? [...rows, place(FOLD_AGAIN)] : rows
+}

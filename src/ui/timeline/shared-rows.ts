@@ -1,0 +1,73 @@
+/** A row that several machines share. Each bar names its machine, and arrows lead to that bar. */
+import type { LessonNode } from '../../analysis/lesson/model.ts'
+import { laneTracks } from '../../analysis/timeline/lane-tracks.ts'
+import { programTrack } from '../../analysis/timeline/session-tracks.ts'
+import { ownLook, type Span, spansIn, type Track, trackOf } from '../../analysis/timeline/track.ts'
+import type { RecordIndex } from '../../trace/record.ts'
+import { MOST_SPANS, type Stack } from './bars.ts'
+import type { Row, View } from './rows.ts'
+
+const withMachineName = (track: Track): Track => ({
+  ...track,
+  lookOf(span, prefix) {
+    const look = track.lookOf(span, prefix)
+    const words = [look.label, ...look.label.split(' ').slice(-1)]
+    return { ...look, forms: [...words.map((each) => `${track.name}: ${each}`), track.name] }
+  },
+})
+
+/** A bar follows its machine's last one, or takes the level that has been free longest. If none is free, it adds one. */
+export function sharedStack(
+  { moment: { model }, range }: View,
+  members: readonly LessonNode[],
+  levels: number,
+): Stack {
+  const found = members
+    .flatMap((node) => [programTrack(model, node), laneTracks(model)(node).marks])
+    .map(withMachineName)
+    .flatMap((track) =>
+      spansIn(model.trace, track.spans, range, MOST_SPANS).map((span) => ({ span, track })),
+    )
+    .sort((a, b) => a.span.at - b.span.at)
+  const last = Array.from({ length: levels }, (_, level) => ({ level, end: -1, name: '' }))
+  const spans = found.map(({ span, track }) => {
+    const free = last.filter(({ end }) => end <= span.at).sort((a, b) => a.end - b.end)
+    const own = (span.at === span.end ? last : free).find(({ name }) => name === track.name)
+    const { level = last.length, end = 0 } = own ?? free[0] ?? {}
+    last[level] = { level, end: Math.max(end, span.end), name: track.name }
+    return [span, level, track] as const
+  })
+  return { track: trackOf('', [], ownLook), spans, levels: last.length }
+}
+
+export const isRowOf = (row: Row, node: LessonNode): boolean =>
+  row.node === node || !!row.members?.includes(node)
+
+/** The row of a machine. Of a shared row, it is the level with the machine's bar that is nearest to the record. */
+export function rowAt(
+  rows: readonly Row[],
+  node: LessonNode,
+  record: RecordIndex,
+): Row | undefined {
+  const row = rows.find((each) => isRowOf(each, node))
+  if (!row?.members || !row.stack?.spans) return row
+  const distance = ({ at, end }: Span): number => Math.max(0, at - record, record - end)
+  const [nearest] = row.stack.spans
+    .filter(([, , track]) => track.name === node.name)
+    .sort(([a], [b]) => distance(a) - distance(b))
+  if (!nearest) return row
+  const [span, level, track] = nearest
+  const height = row.bar + 2
+  const y = row.y + (level + 0.5 - row.stack.levels / 2) * height
+  return { ...row, y, height, stack: { track, spans: [[span, 0, track]], levels: 1 } }
+}
+
+/** Where each machine of a shared row has its bars. */
+export function levelsOfMembers(row: Row): { machine: string; y: number }[] {
+  const { stack, bar, members = [], y } = row
+  if (!stack?.spans || stack.levels === 1) return members.map(({ name }) => ({ machine: name, y }))
+  return stack.spans.map(([, level, track]) => ({
+    machine: track.name,
+    y: y + (level + 0.5 - stack.levels / 2) * (bar + 2),
+  }))
+}
