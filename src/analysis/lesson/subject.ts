@@ -86,6 +86,8 @@ export interface Subject {
   readonly keepsLanes?: boolean
   /** The stage's part of the picture, in place of the one that it declares. */
   readonly stageShare?: number
+  /** The page's tabs lie over the picture, just below that part. Not a field of steps. */
+  readonly hasTabsBelow?: boolean
   /** Not a field of steps. */
   readonly seating?: Seating
   /** Not a field of steps. */

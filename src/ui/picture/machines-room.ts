@@ -10,7 +10,7 @@ import type { PictureRun } from './moment.ts'
 import type { Size } from './scene.ts'
 import { LANE_PITCH } from './sequence/lanes.ts'
 import { type Box, clamp } from './sketch.ts'
-import { type StageRoom, stageRoom } from './stage/room.ts'
+import { belowTabs, type StageRoom, stageRoom } from './stage/room.ts'
 import { stageLayout } from './stage/stage.ts'
 
 /** What a diagram needs besides its lanes. */
@@ -79,6 +79,10 @@ export function machinesRoom(content: Content, box: Box, extra: number): StageRo
   const steady = { ...box, height: box.height - extra }
   const origin = originOf(content, box.width)
   const room = stageRoom(origin ?? content, steady, content.moment.show.stageShare)
+  if (!room && belowTabs(content, box)) {
+    const height = box.height * (content.moment.show.stageShare ?? 1)
+    return cardsOf({ ...sizingOf(content, origin, box), figures: [] }, { ...box, height })
+  }
   if (!room) return cardsOf(sizingOf(content, origin, box), steady)
   const { layout, stage, history, wanted } = room
   return {

@@ -14,7 +14,7 @@ import { PAN_PER_ITEM } from './sequence/history-controls.ts'
 import { LANE_PITCH } from './sequence/lanes.ts'
 import { magnification } from './sequence/magnify.ts'
 import { type Box, clamp, Sketch } from './sketch.ts'
-import type { StageRoom } from './stage/room.ts'
+import { belowTabs, type StageRoom } from './stage/room.ts'
 import { drawHistoryButton, hasHistoryButton } from './stage/seating.ts'
 import { drawStage } from './stage/stage.ts'
 
@@ -179,8 +179,10 @@ function panelsOf(
     )
   const room = machinesRoom(final, rest, box.extra ?? 0)
   const isCards = Array.isArray(room)
-  const addMachines = (): Box =>
-    isCards ? addCards(content, room, rest, add) : addStage(content, room, add)
+  const addMachines = (): Box => {
+    const left = isCards ? addCards(content, room, rest, add) : addStage(content, room, add)
+    return belowTabs(content, rest) ?? left
+  }
   const boxes = parts || divide(addMachines(), final, other && { ...other, moment: other.end })
   const machines = panels.findLast(({ sketch }) => sketch.isStage)
   if (machines && hasHistoryButton(moment.show) && moment.figures?.includes('sequence'))

@@ -24,7 +24,7 @@ import { useMagnifying } from '../store/pictures/use-magnifying.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
 import { tabHere } from '../store/runs/on-screen.ts'
 import { replacesCards } from '../store/scenario.ts'
-import { useSideTerminals } from '../story/system-panels.tsx'
+import { type StageShare, useStageShare } from './stage-share.ts'
 
 const TIMED = ['sequence', 'topology', 'gantt', 'space-time']
 
@@ -64,13 +64,8 @@ const detailed = ({ model, cursor, title, isReadOnly = false }: PictureRun): Pic
   step: { to: cursor, figures: ['topology'], place: 'right' },
 })
 
-/** Beside the terminals the picture is high, and the stage leaves the Timeline room for a row for each machine. */
-const SHARE_BESIDE_TERMINALS = 0.44
-
-const withStageShare = (run: PictureRun, stageShare: number | undefined): PictureRun =>
-  run.step && stageShare
-    ? { ...run, step: { ...run.step, show: { ...run.step.show, stageShare } } }
-    : run
+const withStageShare = (run: PictureRun, share: StageShare | undefined): PictureRun =>
+  run.step && share ? { ...run, step: { ...run.step, show: { ...run.step.show, ...share } } } : run
 
 export function Picture(): ReactElement {
   const store = useAppStore()
@@ -81,9 +76,7 @@ export function Picture(): ReactElement {
   const model = lessonModelOf(state.run)
   usePlots()
   const magnifying = useMagnifying()
-  const share = useSideTerminals()
-    ? Math.min(SHARE_BESIDE_TERMINALS, model?.stage?.share ?? 1)
-    : undefined
+  const share = useStageShare()
   if (!model || (awaitsExplanation(state) && state.refused === null))
     return <p className="picture-wait">{state.refused ?? 'Simulating…'}</p>
   const onPick = (picked: Picked): void => pick(store, model, picked)
@@ -136,7 +129,7 @@ export function Picture(): ReactElement {
         <div
           className="machines-place"
           data-figure={figure}
-          style={stage && { flexBasis: `${100 * (share ?? shareOf(stage))}%` }}
+          style={stage && { flexBasis: `${100 * (share?.stageShare ?? shareOf(stage))}%` }}
         >
           <LessonPicture
             {...magnifying}

@@ -7,36 +7,48 @@ import { stepFocus } from '../store/pictures/step-focus.ts'
 import { hasWire, tabHere } from '../store/runs/on-screen.ts'
 import { hasShell } from '../story/system-panels.tsx'
 import { TimelineButtons } from '../timeline/buttons.tsx'
-
-const SHELL_FIGURES: Readonly<Record<string, string>> = {
-  sequence: 'Messages',
-  activity: 'Activity',
-  replicas: 'Files',
-}
+import { useStageShare } from './stage-share.ts'
 
 export function Tabs(): ReactElement {
   const { setState } = useAppStore()
   const tab = useApp(tabHere)
   const isWired = useApp(hasWire)
-  const figures = useApp(hasShell) ? SHELL_FIGURES : undefined
-  const figure = useApp((s) => figures && stepFocus(s).figures?.[0])
+  const isShell = useApp(hasShell)
+  const figure = useApp(
+    (s) => isShell && tab === 'diagram' && (stepFocus(s).figures?.[0] ?? 'sequence'),
+  )
+  const isWholeSession = useApp((s) => s.mode.kind === 'shell' && s.topic === null)
+  const { stageShare = 0, hasTabsBelow = false } = useStageShare() ?? {}
   const button = (label: string, isOn: boolean, change: Partial<AppState>): ReactElement => (
-    <Button key={label} aria-pressed={isOn} onClick={() => setState(change)}>
+    <Button aria-pressed={isOn} onClick={() => setState(change)}>
       {label}
     </Button>
   )
+  const figureButton = (label: string, name: string): ReactElement =>
+    button(label, name === figure, { tab: 'diagram', figure: name })
   return (
-    <div className="tabs" role="group" aria-label="Picture">
-      {figures
-        ? Object.entries(figures).map(([name, label]) =>
-            button(label, tab === 'diagram' && name === (figure ?? 'sequence'), {
-              tab: 'diagram',
-              figure: name,
-            }),
-          )
-        : button('Diagram', tab === 'diagram', { tab: 'diagram', figure: null })}
+    <div
+      className="tabs"
+      role="group"
+      aria-label="Picture"
+      data-below-stage={hasTabsBelow}
+      style={hasTabsBelow ? { top: `${100 * stageShare}%` } : undefined}
+    >
+      {isShell ? null : button('Diagram', tab === 'diagram', { tab: 'diagram', figure: null })}
       {button('Timeline', tab === 'timeline', { tab: 'timeline' })}
+      {isShell ? figureButton('Messages', 'sequence') : null}
       {isWired ? button('Wire', tab === 'wire', { tab: 'wire' }) : null}
+      {isShell ? figureButton('Files', 'replicas') : null}
+      {/* A stored step or link may still show this figure. */}
+      {figure === 'activity' ? figureButton('Activity', figure) : null}
+      {hasTabsBelow && isWholeSession && tab === 'timeline' ? (
+        <span className="timeline-hint">
+          <span>Click a transaction to see its votes.</span>
+          <span>
+            <b>▼</b> collision
+          </span>
+        </span>
+      ) : null}
       {tab === 'diagram' ? null : <TimelineButtons />}
     </div>
   )

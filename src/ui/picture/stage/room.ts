@@ -30,6 +30,15 @@ const MACHINES_SHARE = 0.56
 
 export const shareOf = ({ share = 0.5 }: Division): number => share
 
+const TABS_HEIGHT = 30
+
+/** The room of the chart, if the tabs stand between it and the stage. */
+export function belowTabs({ moment: { show }, finalFigures }: Shown, box: Box): Box | undefined {
+  if (!show.hasTabsBelow || finalFigures.length === 0) return undefined
+  const above = box.height * (show.stageShare ?? 0) + TABS_HEIGHT
+  return { ...box, y: box.y + above, height: box.height - above }
+}
+
 export interface StageRoom {
   readonly layout: StageLayout
   readonly stage: Box
@@ -67,7 +76,7 @@ function roomFor(
   box: Box,
 ): StageRoom | undefined {
   const { model, show } = moment
-  const isFlat = model.sections.length > 0 && box.width > FLAT * box.height
+  const isFlat = model.sections.length > 0 && !show.hasTabsBelow && box.width > FLAT * box.height
   const [whole, history] = finalFigures.length === 0 ? [box, box] : split(plan, box, isFlat)
   const [stage, beside] = splitOffFigure(plan, whole)
   // A phone makes its picture as high as it must be, so only the width limits the stage there.

@@ -1,0 +1,39 @@
+/** Divides a shell's picture between its stage and its chart, and says whether the tabs stand between the two. */
+import { lessonModelOf } from '../picture/load-model.ts'
+import { isHistoryFolded } from '../picture/stage/seating.ts'
+import type { AppState } from '../store/app-state.ts'
+import { useApp } from '../store/context.ts'
+import { secondRunOf, stepFocus } from '../store/pictures/step-focus.ts'
+import { useMagnifying } from '../store/pictures/use-magnifying.ts'
+import { shownState } from '../store/runs/held.ts'
+import { useSideTerminals } from '../story/system-panels.tsx'
+
+/** Beside the terminals the picture is high, and the stage leaves the Timeline room for a row for each machine. */
+const SHARE_BESIDE_TERMINALS = 0.44
+
+/** Whether every tab has one chart below the stage. A teacher's steps may each divide the picture in their own way. */
+function hasOneChart(state: AppState): boolean {
+  const model = lessonModelOf(state.run)
+  if (!model?.stage || model.sections.length === 0 || state.annotation) return false
+  if (state.pane === 'run' || secondRunOf(state)) return false
+  const { figures = [], show } = stepFocus(state)
+  const hasChart = figures.length === 1 && figures[0] !== 'topology' && !isHistoryFolded(show)
+  return hasChart && show?.cards !== false
+}
+
+export interface StageShare {
+  readonly stageShare: number
+  readonly hasTabsBelow: boolean
+}
+
+/** Undefined if the stage has the share that it declares. */
+export function useStageShare(): StageShare | undefined {
+  const isBeside = useSideTerminals()
+  const declared = useApp((s) => lessonModelOf(shownState(s).run)?.stage?.share ?? 1)
+  const isDivided = useApp((s) => isBeside && hasOneChart(shownState(s)))
+  const { enlarging, pageZoom } = useMagnifying()
+  // A magnified picture would slide under the tabs.
+  const hasTabsBelow = isDivided && !enlarging.enlargement && pageZoom === 1
+  const stageShare = Math.min(SHARE_BESIDE_TERMINALS, declared)
+  return isBeside ? { stageShare, hasTabsBelow } : undefined
+}
