@@ -315,9 +315,11 @@ export function placeCauses(
     // Standing beside its event matters more than standing in order.
     const ordered = [...between, ...after, ...(isSession ? [] : free)]
     const near = ordered.filter((each) => distanceTo(box, centreOf(each)) <= NEAR * radius)
+    // Among thin rows, a number may touch the labels of the next.
+    const isFreeInRow = (each: Box): boolean => !!sketch.firstFree([boxAround(centreOf(each), 2 * radius, radius)])
     const covering = cause.isFault ? ordered[0] : undefined
     const place = onRow
-      ? (sketch.firstFree(free) ?? (cause.isFault ? free[0] : undefined))
+      ? (sketch.firstFree(free) ?? free.find(isFreeInRow) ?? (cause.isFault ? free[0] : undefined))
       : (sketch.firstFree(before) ??
         before[0] ??
         sketch.firstFree([...near, ...ordered]) ??

@@ -54,7 +54,10 @@ export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
     const place = plot.sketch.firstFree([...clear, ...uncovered, ...places])
     if (!place) return true
     plot.layers.during(bar.life, (sketch, now) => {
-      const room = box.x + boxAt(plot, bar, now).width - place.x - PADDING + 0.01
+      const reached = box.x + boxAt(plot, bar, now).width - PADDING
+      // The label of a fault cannot wait for a distant place, so it travels there with the bar's end.
+      const x = bar.tone === 'loss' ? clamp(reached - width, box.x + PADDING, place.x) : place.x
+      const room = reached - x + 0.01
       const text = fitting(now, room)
       if (!text) return
       const { fill, ink } = TONES[bar.lookAt(now.prefix).tone]
@@ -63,11 +66,11 @@ export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
       // Lines that cross the bar pass behind its label.
       if (level === undefined)
         sketch.rect(
-          { x: place.x - 1, y: y - backing / 2, width: covered + 2, height: backing },
+          { x: x - 1, y: y - backing / 2, width: covered + 2, height: backing },
           { fill },
           0,
         )
-      sketch.text([place.x, y], text, { size, room, bold: true, ink })
+      sketch.text([x, y], text, { size, room, bold: true, ink })
     })
     return false
   })

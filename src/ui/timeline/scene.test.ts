@@ -214,7 +214,7 @@ test('a build has one layout from its start until the next command with messages
   expect(bars(/^Transaction: T1 on P1: main\.o · ends in commit/)).toHaveLength(1)
   const texts = panels[0].sketch.shapes.map(({ text }) => text)
   expect(texts).toEqual(
-    expect.arrayContaining(['T1 main.o', expect.stringMatching(/make”: W1, P1, P2, P4, P6$/)]),
+    expect.arrayContaining(['T2 eval.o ✓', 'job 1 “make” ran on W1, P1, P2, P3, P4, P5 and P6']),
   )
   expect(model.sections.map(({ figure }) => figure)).toEqual(['activity', 'activity'])
 })

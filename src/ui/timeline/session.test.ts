@@ -1,0 +1,185 @@
+import { describe, expect, test } from 'vitest'
+import { explain } from '../../experiment/explain.ts'
+import { sessionBaseline } from '../../experiment/session-baseline.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { labelProblems } from '../../testing/audit/labels.ts'
+import { explainedRun } from '../../testing/experiments.ts'
+import { trial } from '../../testing/trial.ts'
+import { placeCauses } from '../picture/cause-places.ts'
+import { loadLessonModel } from '../picture/load-model.ts'
+import { timelineScale, timelineScenes } from './scene.ts'
+
+const document = libraryDocument('whole-system')
+const type = (ms, text, target = 'W1') => ({ time: ms * 1e6, action: 'type', target, text })
+const fault = (ms, action, target) => ({ time: ms * 1e6, action, target })
+const modelOf = (interventions, parameters = {}) =>
+  loadLessonModel(
+    trial(document, {
+      parameters: { ...document.sessionParameters, ...parameters },
+      interventions,
+    }),
+  )
+
+const LAPTOP = { width: 950, height: 340 }
+const PHONE = { width: 390, height: 200 }
+/** The Timeline's box in px: on two laptops, on two projectors and on a phone. */
+const BOXES = [
+  LAPTOP,
+  { width: 864, height: 313 },
+  { width: 744, height: 280 },
+  { width: 1395, height: 400 },
+  PHONE,
+]
+
+function drawn(model, ms, box = LAPTOP, { causes, ...settings } = {}) {
+  const runs = [{ model, cursor: { time: ms * 1e6, ordinal: -1 }, causes }]
+  const scale = timelineScale(runs, box)
+  const scene = timelineScenes()(
+    runs,
+    { width: box.width / scale, height: box.height / scale },
+    { tab: 'timeline', timeRange: null, unfolded: [], isLive: true, ...settings },
+  )
+  const [panel] = scene.panels
+  const { shapes, targets } = panel.sketch
+  return {
+    ...scene,
+    panel,
+    overflow: scene.height * scale - box.height,
+    names: panel.rows.map(({ name }) => name),
+    places: panel.rows.map(({ name, y }) => [name, y]),
+    text: shapes.flatMap(({ text }) => text ?? []).join('\n'),
+    arrows: targets.filter(({ path }) => path),
+    barsOf: (owner) => targets.filter(({ bar }) => bar?.owner === owner),
+  }
+}
+
+const MAKE = [type(0, 'make')]
+const CONFLICT = [
+  type(100, 'begin; echo one >> note'),
+  type(400, 'begin; echo two >> note', 'W2'),
+  type(700, 'commit'),
+  type(1000, 'commit', 'W2'),
+]
+const build = await modelOf(MAKE)
+
+describe.each([
+  ['a build', MAKE, fault(1543, 'crash', 'P2'), 3500, [/RUN cc × 4/, /cc util\.c/, /T6.* calc/]],
+  [
+    'a saved file',
+    [type(100, 'echo hi > note')],
+    fault(165, 'crash', 'F1'),
+    300,
+    [/WRITE/, /PREPARE/, /YES/, /COMMIT/],
+  ],
+  [
+    'a pipeline',
+    [type(100, 'cat main.c | sort | wc')],
+    fault(150, 'crash', 'P2'),
+    200,
+    [/^sort$/m, /ran on W1, P1, P2 and P4/],
+  ],
+  [
+    'a migration',
+    [type(100, 'primes 100000 @ P1 &'), type(400, 'migrate %1 P3')],
+    fault(600, 'crash', 'P3'),
+    1000,
+    [/PAGE ×/, /now on W1 and P3/],
+  ],
+  ['Ctrl-C', [...MAKE, type(800, '^C')], fault(600, 'crash', 'P2'), 900, [/KILL/, /killed/]],
+  ['a conflict', CONFLICT, fault(650, 'crash', 'F1'), 1200, [/T1.*commit/, /CONFLICT/, /abort T2/]],
+])('%s', (_, lines, crash, ms, words) => {
+  test.each([false, true])('is legible in fixed rows (with a crash: %s)', async (crashes) => {
+    const model = await modelOf(crashes ? [...lines, crash].sort((a, b) => a.time - b.time) : lines)
+    for (const word of crashes ? [/crashed/] : words) expect(drawn(model, ms).text).toMatch(word)
+    for (const box of BOXES)
+      for (const share of [0.7, 1]) {
+        const { places, overflow, panel } = drawn(model, share * ms, box)
+        expect(places).toEqual(drawn(build, 0, box).places)
+        expect(overflow).toBeCloseTo(0)
+        expect(labelProblems(panel)).toEqual([])
+      }
+  })
+})
+
+test('a build has its group, its starts, its transactions and the Ethernet’s collisions', () => {
+  const { names, arrows, barsOf } = drawn(build, 2100)
+  expect(names.join(' ')).toBe(
+    'Group W1 W2 P1 P2 P3 P4 P5 P6 P7 P8 RS, L1 F1 F2 F3 Transactions Ethernet',
+  )
+  expect(barsOf('Group').map(({ label }) => label)).toEqual([
+    'job 1 “make” is now on W1, P2 and P5',
+  ])
+  expect(arrows.map(({ label }) => label)).toEqual(Array(5).fill('RUN cc'))
+  expect(barsOf('Ethernet').length).toBeGreaterThan(0)
+  for (const { bar } of barsOf('Ethernet'))
+    expect(build.trace.field(bar.end, 'transmitClose', 'outcome')).toBe('jammed')
+})
+
+test.each(BOXES)('in $width px, each transaction stands at its true time', (box) => {
+  const { barsOf, x } = drawn(build, 3500, box)
+  const marks = ['Transaction', 'F1'].flatMap(barsOf)
+  expect(marks).toHaveLength(12)
+  for (const { record, bar, box } of marks) {
+    const [from, to] = [record, bar.end].map((each) => x(build.trace.time(each)))
+    expect(box.x).toBeCloseTo(from)
+    expect(box.width).toBeCloseTo(Math.max(3, to - from))
+  }
+})
+
+test('the largest system fits, and each RUN leads to its compiler in the pool’s shared row', async () => {
+  const model = await modelOf(MAKE, { workstations: 4, fileServers: 5, pool: 16, remoteServers: 3 })
+  for (const box of BOXES) {
+    const { overflow, panel, names, arrows, barsOf } = drawn(model, 1900, box)
+    expect(overflow).toBeCloseTo(0)
+    expect(labelProblems(panel)).toEqual([])
+    expect(names).toEqual(expect.arrayContaining(['P1–P16', 'Transactions', 'Ethernet 2']))
+    expect(arrows).toHaveLength(5)
+    for (const { record } of arrows) {
+      const [{ to, at }] = model.overview.all.find((each) => each.at === record).arrivals
+      const [, y] = panel.sketch.tips.get(at)
+      expect(barsOf(to.name).some(({ box }) => box.y <= y && y <= box.y + box.height)).toBe(true)
+    }
+  }
+  expect(drawn(model, 1900, LAPTOP, { unfolded: ['*'] }).names).toContain('P16')
+  const reads = model.overview.all.filter(({ label }) => label.startsWith('READ'))
+  expect(new Set(reads.flatMap(({ arrivals }) => arrivals.map(({ to }) => to.name[0])))).toEqual(
+    new Set('F'),
+  )
+})
+
+test('a majority read reaches both servers, also after the first has restarted', async () => {
+  const model = await modelOf([
+    type(0, 'cat calc.h'),
+    fault(200, 'crash', 'F1'),
+    fault(300, 'reboot', 'F1'),
+    type(3000, 'cat main.c', 'W2'),
+  ])
+  const { via, arrivals } = model.overview.all.findLast(({ label }) => /^READ main/.test(label))
+  expect([...via, arrivals[0].to].map(({ name }) => name)).toEqual(['F1', 'F2'])
+})
+
+test('the standing groups of servers are not drawn among the jobs', async () => {
+  const model = await modelOf([type(10, 'primes 100000 &'), type(200, 'help', 'W2')])
+  const { text, barsOf } = drawn(model, 235)
+  expect(text).toContain('primes')
+  expect(barsOf('Group')).toEqual([])
+})
+
+test('the numbers of an explanation are in order on each row', async () => {
+  const faults = [
+    fault(1543, 'crash', 'P2'),
+    fault(1543, 'crash', 'F1'),
+    fault(6157, 'reboot', 'F1'),
+  ]
+  const inputs = { parameters: document.sessionParameters, interventions: [...MAKE, ...faults] }
+  const run = await explainedRun(document, inputs)
+  const baseline = await explainedRun(document, sessionBaseline(run.inputs))
+  const { causes, picture } = explain({ document, run, baseline }).steps.at(-1)
+  const { panels } = drawn(run.model, picture.to.time / 1e6, LAPTOP, { causes, isLive: false })
+  const places = placeCauses(panels, causes, run.model)
+  for (const machine of ['W1', 'F1']) {
+    const xs = places.filter(({ cause }) => cause.machine === machine).map(({ at: [x] }) => x)
+    expect(xs.length).toBeGreaterThan(1)
+    expect(xs).toEqual(xs.toSorted((a, b) => a - b))
+  }
+})
