@@ -14,7 +14,6 @@ import {
   canPageExperiment,
   pageExperiment,
   playExperiment,
-  showResult,
 } from '../playback/experiment-playback.ts'
 import { endOf, finishApproach } from '../playback/lesson-playback.ts'
 import {
@@ -119,8 +118,12 @@ export function playScene(store: StoreApi<Store>, scene: Scene): void {
   const cursor = { time: scene.scene[0]?.time ?? 0, ordinal: -1 }
   const mode = modeWith({ ...state, named: null }, inputs, sessionExperiment(inputs))
   const undo = sceneHere(state) ? { back: state.back } : beforeLine(state)
-  changeRun(store, inputs, { ...CLEARED, ...undo, mode, named: null, changes: {}, cursor }, () =>
-    explanationHere(store.getState()) ? playExperiment(store, cursor, 0) : resumeSession(store),
+  changeRun(
+    store,
+    inputs,
+    { ...CLEARED, ...undo, mode, tab: sessionTab(state), named: null, changes: {}, cursor },
+    () =>
+      explanationHere(store.getState()) ? playExperiment(store, cursor, 0) : resumeSession(store),
   )
 }
 
@@ -131,7 +134,8 @@ export function explainFaults(store: StoreApi<Store>): void {
   if (!inputs) return
   const mode = modeWith(state, inputs, sessionExperiment(inputs))
   go(store, { ...CLEARED, mode, back: undoBookmark(state), pane: 'story' }, () => {
-    if (!showResult(store)) resumeSession(store)
+    if (explanationHere(store.getState())) playExperiment(store, null, 0)
+    else resumeSession(store)
   })
 }
 
