@@ -123,6 +123,9 @@ function readLabel(reads: readonly PlainRead[]): string {
 
 function readDescriber(lesson: Lesson): (reads: readonly PlainRead[]) => void {
   const transactionOf = transactionFinder(lesson.trace)
+  const servers = new Set(
+    lesson.setup.hosts.flatMap(({ role, entity }) => (role === 'file-server' ? entity : [])),
+  )
   const directories = new Set(['/', ...lesson.records('replicaStored').map(({ path }) => path)])
   return (reads) => {
     const transaction = reads[0] && transactionOf(reads[0].round.first)
@@ -142,7 +145,12 @@ function readDescriber(lesson: Lesson): (reads: readonly PlainRead[]) => void {
     // The arrow ends at the last machine. A restarted server's process is newer than the others, wherever it stands.
     const placeOf = ({ to }: Arrival<EntityId>): number =>
       lesson.trace.find(hostName(lesson.trace, to))
-    const arrivals = arrivalsOf(round).sort((a, b) => placeOf(a) - placeOf(b))
+    const all = arrivalsOf(round)
+    // A gateway also takes a frame whose receiver's address is not yet known.
+    const atServers = all.filter((arrival) => servers.has(placeOf(arrival)))
+    const arrivals = (atServers.length > 0 ? atServers : all).sort(
+      (a, b) => placeOf(a) - placeOf(b),
+    )
     const stale = transaction?.stale
     const old = shown.find(({ result }) => result?.path === stale?.path)
     lesson.summary(round.first.sent, round.first.from, arrivals.slice(-1), {
