@@ -316,7 +316,8 @@ export function placeCauses(
     const ordered = [...between, ...after, ...(isSession ? [] : free)]
     const near = ordered.filter((each) => distanceTo(box, centreOf(each)) <= NEAR * radius)
     // Among thin rows, a number may touch the labels of the next.
-    const isFreeInRow = (each: Box): boolean => !!sketch.firstFree([boxAround(centreOf(each), 2 * radius, radius)])
+    const isFreeInRow = (each: Box): boolean =>
+      !!sketch.firstFree([boxAround(centreOf(each), 2 * radius, radius)])
     const covering = cause.isFault ? ordered[0] : undefined
     const place = onRow
       ? (sketch.firstFree(free) ?? free.find(isFreeInRow) ?? (cause.isFault ? free[0] : undefined))

@@ -39,7 +39,11 @@ export function drawName(
   const style =
     node || members
       ? { size: Math.min(members ? 14 : 16, height - 0.5, Math.max(12, height - 5)), bold: true }
-      : { size: Math.min(height - 0.5, type === 'track' ? 14 : 13), bold: type === 'track', ink: 'ink-2' }
+      : {
+          size: Math.min(height - 0.5, type === 'track' ? 14 : 13),
+          bold: type === 'track',
+          ink: 'ink-2',
+        }
   const half = hasRole ? 18 : 10
   if (node)
     sketch.highlight(

@@ -261,7 +261,8 @@ function labelBurst(
   const tips = burst.flatMap(({ rays }) => rays.map(({ tip }) => tip))
   const box = findPlace(plot, look, places, tips)
   // Among tight rows, a label would hide the whole of a short arrow.
-  const hidesArrows = box && burst.length === 1 && areTight(rows) && costOf(plot, box, tips) >= HEAD_COST
+  const hidesArrows =
+    box && burst.length === 1 && areTight(rows) && costOf(plot, box, tips) >= HEAD_COST
   if (!box || (hidesArrows && !burst.some(({ isSubject }) => isSubject))) return undefined
   const flight = { at: burst[0]?.at ?? 0, end: Math.max(...burst.map(({ end }) => end)) }
   const placeAt = labelPlace(plot, burst, rows, box, [...placed])

@@ -1,5 +1,12 @@
 /** The Timeline and Wire tabs: the picture's runs to scale, with zooming and rows that unfold. */
-import { type KeyboardEvent, type ReactElement, useLayoutEffect, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  memo,
+  type ReactElement,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
 import { useSize } from '../controls/use-size.ts'
 import { keepLast } from '../picture/last-scene.ts'
 import type { PictureProps } from '../picture/lesson-svg.tsx'
@@ -11,11 +18,14 @@ import { sandboxScene } from './sandbox/scene.ts'
 import { type Settings, timelineScale, timelineScenes } from './scene.ts'
 import { TimelineSvg } from './timeline-svg.tsx'
 import { useGestures } from './use-gestures.ts'
+import { useVisibleChange } from './use-visible-change.ts'
 import './timeline.css'
 
 interface Props extends Pick<PictureProps, 'runs' | 'selection' | 'onPick'> {
   readonly tab: Settings['tab']
 }
+
+const KeptSvg = memo(TimelineSvg)
 
 const PAN_KEYS: Readonly<Record<string, number>> = { ArrowLeft: 0.25, ArrowRight: -0.25 }
 
@@ -57,7 +67,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
   const { width, height } = useSize(ref)
   const [layOut] = useState(() => keepLast(timelineScenes()))
   const [follow] = useState(() => keepLast(sandboxScene))
-  const { runs } = picture
+  const runs = useVisibleChange(picture.runs, settings.isLive)
   const scale = timelineScale(runs, { width, height })
   const isSandbox = tab === 'timeline' && runs.length === 1 && !!runs[0]?.step?.show?.sandbox
   const size = { width: width / scale, height: height / scale }
@@ -98,7 +108,14 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
         onKeyDown={onKeyDown}
       >
         {scene && (
-          <TimelineSvg {...picture} scene={scene} scale={scale} width={width} scrolls={scrolls} />
+          <KeptSvg
+            {...picture}
+            runs={runs}
+            scene={scene}
+            scale={scale}
+            width={width}
+            scrolls={scrolls}
+          />
         )}
       </section>
       {scene && runs[0] && !hidesFuture ? (

@@ -3,7 +3,7 @@
 import { shareOf } from '../picture/stage/room.ts'
 import { shownState } from '../store/runs/held.ts'
 import './stage-place.css'
-import type { ReactElement } from 'react'
+import { type ReactElement, useCallback } from 'react'
 import { detailsOf } from '../../analysis/lesson/details.ts'
 import { LaneGestures } from '../act/lane-gestures.tsx'
 import { pick } from '../act/pick.ts'
@@ -77,9 +77,12 @@ export function Picture(): ReactElement {
   usePlots()
   const magnifying = useMagnifying()
   const share = useStageShare()
+  const onPick = useCallback(
+    (picked: Picked) => void (model && pick(store, model, picked)),
+    [store, model],
+  )
   if (!model || (awaitsExplanation(state) && state.refused === null))
     return <p className="picture-wait">{state.refused ?? 'Simulating…'}</p>
-  const onPick = (picked: Picked): void => pick(store, model, picked)
   const runs = withCauses(state, pictureRuns(state, model)).map((run) => withStageShare(run, share))
   const tab = tabHere(state)
   if (tab === 'diagram' && state.pane === 'run' && state.figure === null)

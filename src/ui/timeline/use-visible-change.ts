@@ -1,0 +1,31 @@
+/** While a message crosses the stage, a session's playhead hardly moves, so most frames need not draw the Timeline again. */
+import { useRef } from 'react'
+import { countBelow } from '../../trace/search.ts'
+import type { PictureRun } from '../picture/moment.ts'
+import { useApp, useAppStore } from '../store/context.ts'
+import { drawnTimeline } from '../store/pictures/timeline-zoom.ts'
+
+/** In px. */
+const LEAST_MOVE = 0.5
+
+const eventsPassed = ({ model, cursor }: PictureRun): number =>
+  countBelow(model.events, model.trace.prefix(cursor))
+
+/** During a session's playback, returns the last runs until an event happens or the playhead moves visibly. */
+export function useVisibleChange(
+  runs: readonly PictureRun[],
+  isLive: boolean,
+): readonly PictureRun[] {
+  const drawn = drawnTimeline.get(useAppStore())
+  const isPlaying = useApp((s) => s.playing)
+  const kept = useRef(runs)
+  const looksAlike = (run: PictureRun, old: PictureRun | undefined): boolean =>
+    !!drawn &&
+    run.model === old?.model &&
+    run.step?.show?.topic === old.step?.show?.topic &&
+    eventsPassed(run) === eventsPassed(old) &&
+    Math.abs(drawn.x(run.cursor.time) - drawn.x(old.cursor.time)) < LEAST_MOVE
+  const mayKeep = isLive && isPlaying && runs.length === kept.current.length
+  if (!mayKeep || !runs.every((run, i) => looksAlike(run, kept.current[i]))) kept.current = runs
+  return kept.current
+}
