@@ -29,12 +29,14 @@ export const jobTrack = cached((model: LessonModel): Track => {
     const hosts = [...new Set(named.map(({ host }) => host))]
     const start = `${name} ${hasEnded ? 'ran' : 'is now'} on`
     const label = `${start} ${LIST.format(hosts)}`
+    const number = name.split(' ', 2).join(' ')
     const forms = [
       label,
       `${name}: ${hosts.join(', ')}`,
+      `${number}: ${hosts.join(', ')}`,
       `${start} ${count(hosts.length, 'machine')}`,
-      hasEnded ? name : hosts.join(', '),
-      name.split(' ', 2).join(' '),
+      name,
+      number,
     ]
     return { label, forms, tone: 'group', entity, stages: [] }
   })

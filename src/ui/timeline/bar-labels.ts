@@ -1,4 +1,4 @@
-/** Labels bars. A label has one place, and says only what is known at the cursor. */
+/** Labels bars. A label says only what is known at the cursor. */
 import { roughLength } from '../../analysis/numbers.ts'
 import type { Look } from '../../analysis/timeline/track.ts'
 import { NONE } from '../../trace/record.ts'
@@ -14,6 +14,7 @@ const REPEAT_GAP = 120
 const PADDING = 4
 const TICK = 4
 const HANDLE = 6
+const NEAR_START = 28
 const SMALLEST_TYPE = 11
 /** A label beside a bar stays this far from the next, so that it is clear which one it names. */
 const CLEARANCE = 8
@@ -39,7 +40,7 @@ export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
     const width = Math.min(box.width - 2 * PADDING, textWidth(last, size))
     const [, y] = centreOf(box)
     const spare = box.width - width - 2 * PADDING
-    const places = [Math.min(4, spare / 2), Math.min(28, spare / 2), spare / 2, spare].map(
+    const places = [Math.min(4, spare / 2), Math.min(NEAR_START, spare / 2), spare / 2, spare].map(
       (offset): Box => ({
         x: box.x + PADDING + offset,
         y: y - size / 2 + 2,
@@ -55,8 +56,11 @@ export function labelInside(plot: Plot, bars: readonly Bar[]): Bar[] {
     if (!place) return true
     plot.layers.during(bar.life, (sketch, now) => {
       const reached = box.x + boxAt(plot, bar, now).width - PADDING
-      // The label of a fault cannot wait for a distant place, so it travels there with the bar's end.
-      const x = bar.tone === 'loss' ? clamp(reached - width, box.x + PADDING, place.x) : place.x
+      // A label cannot wait for a distant place, so it travels there with the bar's end.
+      const x =
+        place.x > box.x + PADDING + NEAR_START
+          ? clamp(reached - width, box.x + PADDING, place.x)
+          : place.x
       const room = reached - x + 0.01
       const text = fitting(now, room)
       if (!text) return

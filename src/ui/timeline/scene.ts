@@ -70,7 +70,7 @@ interface FramedRun extends PictureRun {
 }
 
 /** Whether the picture is a whole shell session, and not a step's or a topic's part of it. */
-const isSession = ([run, other]: readonly PictureRun[]): boolean =>
+export const isSession = ([run, other]: readonly PictureRun[]): boolean =>
   !!run &&
   !other &&
   run.model.sections.length > 0 &&

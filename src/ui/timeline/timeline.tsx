@@ -15,7 +15,7 @@ import { drawnTimeline, moveTimeline } from '../store/pictures/timeline-zoom.ts'
 import { lastTime } from '../store/runs/on-screen.ts'
 import { Overview } from './overview.tsx'
 import { sandboxScene } from './sandbox/scene.ts'
-import { type Settings, timelineScale, timelineScenes } from './scene.ts'
+import { isSession, type Settings, timelineScale, timelineScenes } from './scene.ts'
 import { TimelineSvg } from './timeline-svg.tsx'
 import { useGestures } from './use-gestures.ts'
 import { useVisibleChange } from './use-visible-change.ts'
@@ -76,6 +76,8 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
   const scrolls = scene !== null && scene.height * scale > height + 1
   const time = runs[0]?.cursor.time ?? 0
   const hidesFuture = isSandbox || settings.isLive
+  // The strip would move a session's rows when an explanation opens.
+  const hasOverview = !hidesFuture && !(tab === 'timeline' && isSession(runs))
   const last = hidesFuture ? time : Math.max(0, ...runs.map(({ model }) => lastTime(model.trace)))
   const end = Math.ceil(1.08 * last)
   useLayoutEffect(() => {
@@ -101,7 +103,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
         ref={ref}
         className="timeline"
         data-overflows={scrolls}
-        data-sandbox={hidesFuture}
+        data-sandbox={!hasOverview}
         aria-label={tab === 'wire' ? 'Wire' : 'Timeline'}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls and pans it
         tabIndex={0}
@@ -118,7 +120,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
           />
         )}
       </section>
-      {scene && runs[0] && !hidesFuture ? (
+      {scene && runs[0] && hasOverview ? (
         <Overview
           model={runs[0].model}
           range={scene.range}
