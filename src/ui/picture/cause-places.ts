@@ -318,9 +318,14 @@ export function placeCauses(
     // Among thin rows, a number may touch the labels of the next.
     const isFreeInRow = (each: Box): boolean =>
       !!sketch.firstFree([boxAround(centreOf(each), 2 * radius, radius)])
+    const following = causes.slice(i + 1).filter(({ machine }) => machine === cause.machine).length
+    const leavesRoom = ({ x }: Box): boolean => x + (2 + 2.4 * following) * radius <= sketch.width
     const covering = cause.isFault ? ordered[0] : undefined
     const place = onRow
-      ? (sketch.firstFree(free) ?? free.find(isFreeInRow) ?? (cause.isFault ? free[0] : undefined))
+      ? (sketch.firstFree(free.filter(leavesRoom)) ??
+        free.filter(leavesRoom).find(isFreeInRow) ??
+        free.find(isFreeInRow) ??
+        (cause.isFault ? free[0] : undefined))
       : (sketch.firstFree(before) ??
         before[0] ??
         sketch.firstFree([...near, ...ordered]) ??

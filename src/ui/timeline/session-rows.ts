@@ -27,7 +27,7 @@ import {
 import { sharedStack } from './shared-rows.ts'
 
 /** The least height of a level whose bars have labels. */
-const LEVEL = 14
+const LEVEL = 13
 const THICKEST_BAR = 24
 /** In a longer range, single frames cannot be told apart. */
 const FRAMES_NS = 40 * NS_PER_MS
@@ -35,14 +35,14 @@ const FRAMES_NS = 40 * NS_PER_MS
 /** The height that a row needs, and the one that it should have. */
 type Heights = readonly [least: number, good: number]
 
-const THIN: Heights = [12, 15]
+const THIN: Heights = [11, 15]
 /** Two jobs or transactions often overlap, so their rows should hold two levels. */
-const TRACK: Heights = [LEVEL + 1, 2 * LEVEL + 6]
+const TRACK: Heights = [LEVEL + 1, 2 * LEVEL + 8]
 
 /** The heights of a machine's own row, and of the row that all of its kind share. */
 const HEIGHTS: Readonly<Record<MachineKind, { own: Heights; shared: Heights }>> = {
   workstation: { own: [LEVEL + 1, 22], shared: [2 * LEVEL, 3 * LEVEL] },
-  pool: { own: [18, 19], shared: [4 * LEVEL, 7 * LEVEL] },
+  pool: { own: [18, 19], shared: [4 * LEVEL, 8 * LEVEL] },
   'file-server': { own: THIN, shared: [LEVEL, 2 * LEVEL] },
   remote: { own: THIN, shared: THIN },
   other: { own: THIN, shared: THIN },
@@ -68,7 +68,7 @@ function networkRows(view: View): Planned[] {
   const { networks, partitions } = runTracks(view.whole)
   const showsFrames = view.range.to - view.range.from < FRAMES_NS
   return networks.map((network, i) => ({
-    heights: [12, 18],
+    heights: [11, 18],
     fill: () => ({
       type: 'track',
       name: i === 0 ? 'Ethernet' : `Ethernet ${i + 1}`,
@@ -109,7 +109,7 @@ function plan(view: View, sharing: readonly MachineKind[]): Planned[] {
   const machines = [...groupBy(nodes, (node) => kindOf(whole, node))].flatMap(([kind, members]) => {
     const { own, shared } = HEIGHTS[kind]
     const isOpen = unfolded.some((id) => id === EVERYTHING || members.some((it) => it.name === id))
-    return sharing.includes(kind) && !isOpen && shared[0] < members.length * own[0]
+    return sharing.includes(kind) && !isOpen && shared[0] <= (members.length - 1) * own[0]
       ? sharedRow(view, kind, members)
       : members.map((node) => ownRow(view, kind, node))
   })

@@ -11,7 +11,8 @@ const withMachineName = (track: Track): Track => ({
   ...track,
   lookOf(span, prefix) {
     const look = track.lookOf(span, prefix)
-    const words = [look.label, ...look.label.split(' ').slice(-1)]
+    const fileName = look.label.match(/\S+\.\w+$/) ?? []
+    const words = [look.label, ...fileName]
     return { ...look, forms: [...words.map((each) => `${track.name}: ${each}`), track.name] }
   },
 })
@@ -40,7 +41,10 @@ export function sharedStack(
   return { track: trackOf('', [], ownLook), spans, levels: last.length }
 }
 
-export const isRowOf = (row: Row, node: LessonNode): boolean =>
+const middleOf = ({ y, bar, stack }: Row, level: number): number =>
+  y + (level + 0.5 - (stack?.levels ?? 1) / 2) * (bar + 2)
+
+const isRowOf = (row: Row, node: LessonNode): boolean =>
   row.node === node || !!row.members?.includes(node)
 
 /** The row of a machine. Of a shared row, it is the level with the machine's bar that is nearest to the record. */
@@ -58,16 +62,17 @@ export function rowAt(
   if (!nearest) return row
   const [span, level, track] = nearest
   const height = row.bar + 2
-  const y = row.y + (level + 0.5 - row.stack.levels / 2) * height
+  const y = middleOf(row, level)
   return { ...row, y, height, stack: { track, spans: [[span, 0, track]], levels: 1 } }
 }
 
 /** Where each machine of a shared row has its bars. */
 export function levelsOfMembers(row: Row): { machine: string; y: number }[] {
-  const { stack, bar, members = [], y } = row
-  if (!stack?.spans || stack.levels === 1) return members.map(({ name }) => ({ machine: name, y }))
-  return stack.spans.map(([, level, track]) => ({
-    machine: track.name,
-    y: y + (level + 0.5 - stack.levels / 2) * (bar + 2),
-  }))
+  const { stack, members = [], y } = row
+  return members.flatMap(({ name: machine }) => {
+    const levels = (stack?.spans ?? [])
+      .filter(([, , track]) => track.name === machine)
+      .map(([, level]) => ({ machine, y: middleOf(row, level) }))
+    return levels.length > 0 ? levels : { machine, y }
+  })
 }
