@@ -6,6 +6,7 @@ import { withBrowser } from './browser.ts'
 import { baseSite } from './released-site.ts'
 import { detail, limitedRatio, median, ratioRow } from './statistics.ts'
 
+const BUILD_LIMIT = 0.7
 const PRESENTER_LIMIT = 1.2
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const FRAMES = 240
@@ -24,7 +25,9 @@ export default async function bench(): Promise<void> {
       const [now, before] = times.map(median)
       detail(`A frame of ${id}`, `${now.toFixed(1)} ms`)
       detail(`  at ${other.name}`, `${before.toFixed(1)} ms`)
-      ratioRow(`A frame of ${id}, against ${other.name}`, now / before)
+      const label = `A frame of ${id}, against ${other.name}`
+      if (id === 'whole-system') limitedRatio(label, now / before, BUILD_LIMIT)
+      else ratioRow(label, now / before)
     }
     await comparePresenter(browser, sites[0])
   })
