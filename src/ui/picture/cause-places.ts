@@ -26,6 +26,8 @@ const TOUCHING_STEPS = [0, -0.4, 0.4, -0.8, 0.8]
 const FARTHER_STEPS = [1.5, 2, 2.5, 3, 4, 5].flatMap((step) => [step, -step])
 /** In rows this many radii apart, a number above or below a label is still nearest to its own. */
 const ROOMY_ROW = 4.5
+/** The width of a short label. */
+const LABEL_RADII = 7
 /** The places around an event, in degrees clockwise from its right. */
 const EVENT_ANGLES = [140, 40, 220, 320, 180, 0]
 
@@ -318,8 +320,10 @@ export function placeCauses(
     // Among thin rows, a number may touch the labels of the next.
     const isFreeInRow = (each: Box): boolean =>
       !!sketch.firstFree([boxAround(centreOf(each), 2 * radius, radius)])
-    const following = causes.slice(i + 1).filter(({ machine }) => machine === cause.machine).length
-    const leavesRoom = ({ x }: Box): boolean => x + (2 + 2.4 * following) * radius <= sketch.width
+    // The later numbers of its row need room, before their own instants and before the last label.
+    const later = anchors.filter((each, n) => n > i && each && causes[n]?.machine === cause.machine)
+    const lastX = sketch.width - (LABEL_RADII + 2.4 * later.length) * radius
+    const leavesRoom = ({ x }: Box): boolean => !later[0] || x <= Math.min(later[0][1].x, lastX)
     const covering = cause.isFault ? ordered[0] : undefined
     const place = onRow
       ? (sketch.firstFree(free.filter(leavesRoom)) ??
