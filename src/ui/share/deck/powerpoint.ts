@@ -12,6 +12,7 @@ import {
   PARAGRAPH_GAP,
   sizeOf,
 } from './fitted-text.ts'
+import { languageOf } from './language.ts'
 import { repairedPackage } from './repaired-package.ts'
 import { type Paragraph, plainParagraph, type Slide, type SlidePicture, textOf } from './slide.ts'
 
@@ -85,7 +86,6 @@ function masterOf({ name, title, caption }: Layout): PptxGenJS.SlideMasterProps 
   })
   return {
     title: name,
-    background: { color: 'FFFFFF' },
     objects: [
       placeholder('title', 'Title', title, { bold: true, align: 'left', valign: 'bottom' }),
       placeholder('body', 'Caption', caption, { valign: 'top' }),
@@ -169,9 +169,11 @@ export class Deck {
       const numbering: PptxGenJS.TextPropsOptions | null = firstNumber
         ? { bullet: { type: 'number', numberStartAt: firstNumber, indent: LIST_INDENT * size } }
         : null
+      const lang = isTerminal ? undefined : languageOf(textOf(paragraph))
       const shared: PptxGenJS.TextPropsOptions = {
         fontSize: sizeOf(paragraph, size),
         paraSpaceAfter: hasGapAfter(paragraph, paragraphs[i + 1]) ? PARAGRAPH_GAP * size : 0,
+        ...(lang && { lang }),
         ...(isTerminal && { fontFace: TERMINAL_FONT }),
         ...(!isTerminal &&
           directionOf(textOf(paragraph)) === 'rtl' && { rtlMode: true, align: 'right' }),
