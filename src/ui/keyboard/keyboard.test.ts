@@ -75,3 +75,18 @@ test('keys are told apart by Shift only where that matters', () => {
   expect(keyOf({ key: '?', shiftKey: true })).toBe('?')
   expect(keyOf({ key: 'ArrowLeft', shiftKey: true })).toBe('Shift+ArrowLeft')
 })
+
+test.each([
+  ['US', '.', true],
+  ['French', ':', true],
+  ['Russian', 'ю', true],
+  ['Turkish', 'ç', true],
+  ['Hebrew', 'ץ', true],
+  ['Arabic', 'ز', true],
+  ['Dvorak', 'v', false],
+])('on the %s layout, the full stop key types %s, and blanks the screen: %s', (_, key, blanks) => {
+  const store = opened()
+  store.getState().present(true)
+  press(store, { key, code: 'Period', preventDefault: () => undefined, target: null })
+  expect(store.getState().blank).toBe(blanks)
+})
