@@ -12,6 +12,7 @@ import { listenToWindow } from '../keyboard/keyboard.ts'
 import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { answerHere, isOnPage, placeOf } from '../store/modes/mode.ts'
+import { borrowFrames } from '../store/playback/frame.ts'
 import { codeCoversPage } from '../store/scenario.ts'
 import { PlaceSwitch } from '../story/place-switch.tsx'
 import { LecturePlace } from '../story/progress.tsx'
@@ -45,6 +46,7 @@ export function Presenter({ target }: { readonly target: Window }): ReactElement
   useLayoutEffect(() => {
     target.document.documentElement.dataset.theme = theme
   }, [target, theme])
+  useEffect(() => borrowFrames(target), [target])
   return createPortal(<Page target={target} />, target.document.body)
 }
 

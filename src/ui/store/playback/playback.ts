@@ -12,7 +12,8 @@ const LONGEST_FRAME_S = 0.1
 export function startPlayback(store: StoreApi<Store>): () => void {
   let last: number | null = null
   const onHidden = (): void => {
-    if (document.hidden && store.getState().playing) store.getState().play(false)
+    const { playing, presenterWindow, play } = store.getState()
+    if (document.hidden && playing && !presenterWindow) play(false)
   }
   document.addEventListener('visibilitychange', onHidden)
   const stop = beforeFrame((now) => {
