@@ -259,3 +259,43 @@ test('the progress of an export is in view on a small projector', async ({ app, 
   await button(page, 'Cancel').click()
   await expect(page.getByText('The export was cancelled.')).toBeInViewport({ ratio: 0.9 })
 })
+
+const isFullScreen = (page) => page.evaluate(() => document.fullscreenElement !== null)
+
+test('a remote’s start button keeps full screen, or the lecturer is told what to press', async ({
+  app,
+  page,
+}) => {
+  const presenter = await present(app)
+  await page.evaluate(() => document.fullscreenElement && document.exitFullscreen())
+  const advice = presenter.getByText('click the lesson’s window and press F5')
+  await expect(advice).toBeVisible()
+  await page.keyboard.press('F5')
+  await expect(advice).toHaveCount(0)
+  await presenter.keyboard.press('Escape')
+  await expect(presenter.getByText('Present has ended')).toBeVisible()
+  expect(await isFullScreen(page)).toBe(true)
+  await page.keyboard.press('Escape')
+  await expect.poll(() => isFullScreen(page)).toBe(false)
+})
+
+test('if the browser takes Escape, it closes what is open before it ends Present', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson(lesson.id)
+  await page.keyboard.press('p')
+  await expect.poll(() => isFullScreen(page)).toBe(true)
+  const advice = page.locator('.notice').getByText('Press F5')
+  for (const key of 'xzs') {
+    await page.keyboard.press(key)
+    await page.evaluate(() => document.exitFullscreen())
+    await expect(advice).toBeVisible()
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await expect(screenOf(page)).toHaveAttribute('data-mode', 'presentation')
+    await page.keyboard.press('F5')
+    await expect(advice).toHaveCount(0)
+  }
+  await page.evaluate(() => document.exitFullscreen())
+  await expect(screenOf(page)).toHaveAttribute('data-mode', 'page')
+})

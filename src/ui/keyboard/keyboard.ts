@@ -2,6 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { NONE } from '../../trace/record.ts'
+import { fillScreen, leaveFullScreen } from '../controls/full-screen.ts'
 import type { Mark, RunView, Store } from '../store/app-state.ts'
 import { showsMap } from '../store/changes/what-if.ts'
 import type { Theme } from '../store/first-theme.ts'
@@ -341,8 +342,12 @@ let hasPresented = false
 function pressAnywhere(store: StoreApi<Store>, event: KeyboardEvent): void {
   if (isBrowserShortcut(event)) return
   const state = store.getState()
-  if (event.key === 'F5' && hasPresented && state.screen === 'scenario') state.present(true)
-  else if (!pressInShare(state, keyOf(event), event.target as Element | null)) return
+  // Full screen outlasts a presentation that was ended in the presenter's window.
+  if (event.key === 'Escape' && !state.presenting && event.view === window) leaveFullScreen()
+  if (event.key === 'F5' && hasPresented && state.screen === 'scenario') {
+    if (state.presenting) void fillScreen()
+    state.present(true)
+  } else if (!pressInShare(state, keyOf(event), event.target as Element | null)) return
   event.preventDefault()
 }
 

@@ -7,6 +7,7 @@ import { useShallow } from 'zustand/react/shallow'
 import { NoticeBar, notifiesPresenter } from '../chrome/notice.tsx'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
+import { useCanFillScreen } from '../controls/full-screen.ts'
 import { Paragraphs } from '../controls/paragraphs.tsx'
 import { listenToWindow } from '../keyboard/keyboard.ts'
 import { isMapping } from '../store/changes/what-if.ts'
@@ -114,6 +115,7 @@ function Position(): ReactElement {
 
 /** Says what covers the projected page, because the lecturer may stand with their back to it. */
 function ClassScreen(): ReactElement {
+  const canFillScreen = useCanFillScreen()
   const words = useApp((s) => {
     if (s.blank) return 'The projected screen is blank. Any key brings it back.'
     if (s.dialog === 'share' && s.presenting)
@@ -122,7 +124,8 @@ function ClassScreen(): ReactElement {
     if (s.menu) return 'A menu is open on the projected page. Choose with ↑, ↓ and Enter.'
     if (codeCoversPage(s)) return 'The class sees the code. Next or Back shows the step again.'
     if (!s.presenting) return 'Present has ended. Press P or the remote’s start button to go on.'
-    return isMapping(s) ? 'The map is still filling in, so further cases may appear.' : ''
+    if (isMapping(s)) return 'The map is still filling in, so further cases may appear.'
+    return canFillScreen ? 'For full screen, click the lesson’s window and press F5.' : ''
   })
   return (
     <p className="presenter-status" role="status">

@@ -1,17 +1,16 @@
 /** Full screen and a wake lock while presenting. A browser may refuse either; the presentation works without. */
 import { useEffect, useState } from 'react'
+import type { StoreApi } from 'zustand/vanilla'
+import { fillScreen, leaveFullScreen } from '../controls/full-screen.ts'
+import type { Store } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 
 const refused = (): undefined => undefined
 
 export function usePresentation(): void {
   const presenting = useApp((s) => s.presenting)
-  const { getState } = useAppStore()
-  useEffect(() => {
-    // The browser leaves full screen when the presenter's window opens, and so does a lecturer who moves a window.
-    const onLeave = (): unknown => getState().presenterWindow ?? getState().present(false)
-    return presenting ? enterFullScreen(onLeave) : undefined
-  }, [presenting, getState])
+  const store = useAppStore()
+  useEffect(() => (presenting ? holdFullScreen(store) : undefined), [presenting, store])
   useEffect(() => (presenting ? holdWakeLock() : undefined), [presenting])
 }
 
@@ -43,23 +42,37 @@ export function usePointerActivity(isWatched: boolean): boolean {
   return isActive
 }
 
-function enterFullScreen(onLeave: () => void): () => void {
-  let wanted = true
-  const exit = (): void => {
-    if (!wanted && document.fullscreenElement) document.exitFullscreen().catch(refused)
-  }
-  // In full screen the browser keeps the Escape key to itself.
+const LEFT = { sentence: 'The browser has left full screen. Press F5 to return to it.' }
+
+/** Some browsers keep Escape to themselves in full screen. The page then does what the key would have done. */
+function afterFullScreen(store: StoreApi<Store>): void {
+  const { menu, dialog, enlargement, blank, presenterWindow, present, notify } = store.getState()
+  const isCovered = menu || dialog || enlargement || blank
+  if (dialog) store.getState().show(null)
+  else if (menu) store.setState({ menu: null })
+  else if (enlargement) store.getState().enlarge(null)
+  // The browser also leaves full screen when the presenter's window opens. That window says what to press.
+  if (presenterWindow) return
+  if (isCovered) notify(LEFT)
+  else present(false)
+}
+
+function holdFullScreen(store: StoreApi<Store>): () => void {
+  let isHeld = Boolean(document.fullscreenElement)
+  const dismiss = (): unknown => store.getState().notice === LEFT && store.getState().notify(null)
   const onChange = (): void => {
-    if (!document.fullscreenElement) onLeave()
+    if (document.fullscreenElement) dismiss()
+    // The first change may be the late end of the previous presentation.
+    else if (isHeld) afterFullScreen(store)
+    isHeld = Boolean(document.fullscreenElement)
   }
-  document.documentElement.requestFullscreen?.().then(() => {
-    if (wanted) document.addEventListener('fullscreenchange', onChange)
-    else exit()
-  }, refused)
+  document.addEventListener('fullscreenchange', onChange)
+  fillScreen().then(() => store.getState().presenting || leaveFullScreen())
   return () => {
-    wanted = false
     document.removeEventListener('fullscreenchange', onChange)
-    exit()
+    dismiss()
+    // A press in the presenter's window could not bring full screen back, so it does not end it.
+    if (!store.getState().presenterWindow?.document.hasFocus()) leaveFullScreen()
   }
 }
 
