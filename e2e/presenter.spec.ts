@@ -1,4 +1,5 @@
 // The presenter's window, with two real windows.
+import { choose, openMenu } from './menu.ts'
 import { expect, test } from './page.ts'
 import { libraryDocument } from './product.ts'
 
@@ -121,12 +122,54 @@ test('the keys of the presenter’s window operate the projected menu', async ({
   await expect(page).toHaveURL(/:crash:P1/)
 })
 
-test('the remote leaves a menu’s field', async ({ app, page }) => {
+/** Presents Paxos, and opens a menu that has checkboxes and fields. */
+async function openMoreFaults(app) {
   await app.openLesson('paxos')
-  const menu = page.locator('.action-menu')
-  for (const key of 'px') await page.keyboard.press(key)
-  await button(menu, /^A1/).click()
-  await button(menu, 'More faults').click()
+  await app.page.keyboard.press('p')
+  await openMenu(app.page, 'A1')
+  return choose(app.page, 'More faults')
+}
+
+test('the arrow keys leave a menu’s field, once they cannot move its caret', async ({
+  app,
+  page,
+}) => {
+  const menu = await openMoreFaults(app)
+  const field = menu.getByRole('textbox').first()
+  await field.press('ArrowUp')
+  await expect(menu.locator('form button').first()).toBeFocused()
+  await field.fill('12')
+  for (const key of ['ArrowLeft', 'ArrowRight']) await page.keyboard.press(key)
+  await expect(field).toBeFocused()
+  await page.keyboard.press('ArrowRight')
+  await expect(menu).toHaveCount(0)
+  await expect(app.story).toContainText('Step 2 of')
+})
+
+test('the presenter’s window ticks a menu’s checkbox, and blanking only hides the menu', async ({
+  app,
+  page,
+}) => {
+  const presenter = await present(app)
+  await openMenu(page, 'P1')
+  const menu = await choose(page, 'More faults')
+  const checkbox = menu.getByRole('checkbox', { name: 'P2' })
+  await menu.getByRole('checkbox', { name: 'P1' }).focus()
+  for (const key of ['ArrowDown', 'Space']) await presenter.keyboard.press(key)
+  await expect(checkbox).toBeChecked()
+  for (const focused of [page, presenter])
+    for (const key of ['b', 'Space', 'ArrowDown', 'Escape']) {
+      await focused.keyboard.press('b')
+      await expect(menu).toHaveCSS('opacity', '0')
+      await focused.keyboard.press(key)
+      await expect(menu).toHaveCSS('opacity', '1')
+      await expect(checkbox).toBeFocused()
+      await expect(checkbox).toBeChecked()
+    }
+})
+
+test('the remote leaves a menu’s field', async ({ app, page }) => {
+  const menu = await openMoreFaults(app)
   await menu.locator('input').first().click()
   await page.keyboard.press('PageDown')
   await expect(menu).toHaveCount(0)
@@ -134,11 +177,7 @@ test('the remote leaves a menu’s field', async ({ app, page }) => {
 })
 
 test('a remote that sends arrow keys leaves a menu’s checkbox', async ({ app, page }) => {
-  await app.openLesson('paxos')
-  const menu = page.locator('.action-menu')
-  for (const key of 'px') await page.keyboard.press(key)
-  await button(menu, /^A1/).click()
-  await button(menu, 'More faults').click()
+  const menu = await openMoreFaults(app)
   const checkbox = menu.getByRole('checkbox', { name: 'A2' })
   await checkbox.check()
   await page.keyboard.press('Space')

@@ -12,7 +12,7 @@ import { useFloatingBox } from './use-floating-box.ts'
 
 const BESIDE: readonly Placement[] = ['right-start', 'left-start', 'bottom', 'top']
 /** The arrow keys pass over the buttons of the header, which have keys of their own. */
-const ITEMS = 'button:not(header button)'
+const ITEMS = 'button:not(header button), [type="checkbox"]'
 
 /** A browser shows no focus in an inactive window, as the projected one is while the presenter's has the keys. */
 function markCurrent(item: Element): void {
@@ -69,11 +69,18 @@ export function Popup(props: Props): ReactElement {
   }, [refs, page])
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     const target = event.target as HTMLElement
-    if (target.matches('input, select')) return
-    props.onKeyDown?.(event)
+    const isField = target.matches('input, select')
+    // A line of text has no use for these two arrows, so they lead out of it.
+    const leaves =
+      target.matches('input') &&
+      /^Arrow(Up|Down)$/.test(event.key) &&
+      !event.nativeEvent.isComposing
+    if (isField && !leaves) return
+    if (!isField) props.onKeyDown?.(event)
     if (event.shiftKey) return
     // The items change with the fields, and Tab moves among them too.
-    listRef.current = [...event.currentTarget.querySelectorAll<HTMLElement>(ITEMS)]
+    const controls = [...event.currentTarget.querySelectorAll<HTMLElement>(`${ITEMS}, input`)]
+    listRef.current = controls.filter((each) => each === target || each.matches(ITEMS))
     if (typeof list.item === 'object')
       list.item.onFocus?.({ currentTarget: target } as FocusEvent<HTMLElement>)
     list.floating?.onKeyDown?.(event)

@@ -13,13 +13,7 @@ import { hasWire, runOf } from '../store/runs/on-screen.ts'
 import { pressToEnlarge, toggleEnlargement } from './enlarging-keys.ts'
 import { characterOf } from './key-character.ts'
 import { pressInMap } from './map-keys.ts'
-import {
-  bypassesCheckbox,
-  passToMenu,
-  pressInShare,
-  REMOTE_ARROWS,
-  releaseFocus,
-} from './remote.ts'
+import { bypassesField, passToMenu, pressInShare, REMOTE_ARROWS, releaseFocus } from './remote.ts'
 
 interface Key {
   /** As `KeyboardEvent.key` gives them, `Shift+` before where it matters; letters small. */
@@ -309,7 +303,7 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
     return event.preventDefault()
   }
   const target = event.target as Element | null
-  if (isTaken(target, key) && !bypassesCheckbox(state, key, target)) return
+  if (isTaken(target, key) && !bypassesField(state, key, event)) return
   if (!entry.always && !state.singleKeys) return
   const isPage = ['t', '?'].includes(key)
   if (state.screen !== 'scenario' && !isPage) return
@@ -323,8 +317,9 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
     return event.preventDefault()
   if (entry.act(state, meant) === false) return
   event.preventDefault()
-  // Like a press beside it, a key of the page dismisses the menu.
-  if (state.menu && store.getState().menu === state.menu) store.setState({ menu: null })
+  // Like a press beside it, a key of the page dismisses the menu. A blank screen only hides it.
+  const { menu, blank } = store.getState()
+  if (menu && menu === state.menu && !blank) store.setState({ menu: null })
 }
 
 /** Keys for the page as a whole. */
@@ -342,6 +337,11 @@ let hasPresented = false
 function pressAnywhere(store: StoreApi<Store>, event: KeyboardEvent): void {
   if (isBrowserShortcut(event)) return
   const state = store.getState()
+  if (state.blank && state.menu && event.key !== 'F5') {
+    // The hidden menu has the focus, and must not act on the key that brings it back.
+    event.stopPropagation()
+    return press(store, event)
+  }
   // Full screen outlasts a presentation that was ended in the presenter's window.
   if (event.key === 'Escape' && !state.presenting && event.view === window) leaveFullScreen()
   if (event.key === 'F5' && hasPresented && state.screen === 'scenario') {
@@ -358,7 +358,11 @@ export function listenToWindow(store: StoreApi<Store>, target: Window): () => vo
     const onKeyDown = (event: KeyboardEvent): void => {
       // A browser's autofill sends events that have no key.
       if (event.defaultPrevented || !event.key) return
-      if (!capture && !isBrowserShortcut(event) && passToMenu(store.getState(), event))
+      if (
+        !capture &&
+        !isBrowserShortcut(event) &&
+        passToMenu(store.getState(), event, keyOf(event))
+      )
         return event.preventDefault()
       handle(store, event)
       if (event.defaultPrevented) releaseFocus(store.getState(), keyOf(event), target.document)

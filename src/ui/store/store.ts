@@ -53,7 +53,7 @@ type ViewActions = Pick<
   | 'setBlank'
 >
 
-const CLOSES_MENU = ['tab', 'dialog', 'presenting', 'topic', 'figure', 'blank'] as const
+const CLOSES_MENU = ['tab', 'dialog', 'presenting', 'topic', 'figure'] as const
 
 /** An answer appears only at the end of its motion, so whatever stops playback goes there first. */
 function finishAnswer(store: StoreApi<Store>): void {
@@ -102,7 +102,8 @@ function viewActions(store: StoreApi<Store>): ViewActions {
     },
     // Playback stops while the screen is blank.
     setBlank: (blank) => {
-      if (blank) finishAnswer(store)
+      // An open menu acts at the instant on screen, so that must not move.
+      if (blank && !store.getState().menu) finishAnswer(store)
       store.setState(blank ? { blank, playing: false } : { blank })
     },
   }
