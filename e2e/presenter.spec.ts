@@ -212,10 +212,21 @@ for (const [width, height] of [
     await app.more('Share, with a QR code')
     const code = page.getByRole('img', { name: 'The link as a QR code' })
     const warning = page.getByText('only on this computer')
-    for (const part of [code, warning, button(page, 'Address and exports')])
+    for (const part of [
+      code,
+      warning,
+      button(page, 'Copy link'),
+      button(page, 'Address and exports'),
+    ])
       await expect(part).toBeInViewport({ ratio: 0.99 })
     expect((await code.boundingBox()).height).toBeGreaterThan(0.7 * height)
-    await expect(page.getByRole('dialog').getByRole('button')).toHaveCount(2)
+    await expect(page.getByRole('dialog').getByRole('button')).toHaveCount(3)
+    await page.keyboard.press('Space')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await page.keyboard.press('s')
+    await expect(page.getByRole('textbox', { name: 'The link' })).toHaveValue(
+      /#s=.*two-phase-commit/,
+    )
     await page.keyboard.press('PageDown')
     await expect(page.getByRole('dialog')).toHaveCount(0)
     await expect(app.story).toContainText('Step 1 of')

@@ -6,12 +6,15 @@ import { useAppStore } from '../store/context.ts'
 export function Dialog({
   title,
   wide = false,
+  focusesClose = false,
   onClose,
   children,
 }: {
   readonly title: string
   /** As wide as a picture wants it. */
   readonly wide?: boolean
+  /** Whether Close has the focus at first, so that Space and Enter put the dialog away. */
+  readonly focusesClose?: boolean
   /** For a dialog that is not in the store. */
   readonly onClose?: () => void
   readonly children: ReactNode
@@ -23,8 +26,9 @@ export function Dialog({
   useLayoutEffect(() => {
     const element = dialog.current
     element?.showModal()
+    if (focusesClose) element?.querySelector<HTMLElement>('.dialog-close')?.focus()
     return () => element?.close()
-  }, [])
+  }, [focusesClose])
   const close = onClose ?? ((): void => store.getState().show(null))
   return (
     <dialog

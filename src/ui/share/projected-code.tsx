@@ -3,6 +3,7 @@
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { Dialog } from '../dialogs/dialog.tsx'
+import { CopyField } from './copy-field.tsx'
 import { QrCode } from './qr-code.tsx'
 
 interface Props {
@@ -15,11 +16,12 @@ interface Props {
 
 export function ProjectedCode({ url, warning, onMore }: Props): ReactElement {
   return (
-    <Dialog title="Open this on your own device" wide>
+    <Dialog title="Open this on your own device" wide focusesClose>
       <div className="projected-code">
         <QrCode url={url} />
         <div>
           <p className="share-warning">{warning}</p>
+          <CopyField label="The link" action="Copy link" text={url} />
           <Button look="line" onClick={onMore}>
             Address and exports…
           </Button>

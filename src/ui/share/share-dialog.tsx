@@ -1,9 +1,8 @@
 /** The link, its QR code and iframe code, and the exports. */
 
-import { type ReactElement, useId, useMemo, useRef, useState } from 'react'
+import { type ReactElement, useId, useMemo, useState } from 'react'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
-import { Button } from '../controls/button.tsx'
 import { Dialog } from '../dialogs/dialog.tsx'
 import { IS_FULL_SITE } from '../loading/offline.ts'
 import { ShareNote } from '../protocol/share-note.tsx'
@@ -14,6 +13,7 @@ import { readPreference, writePreference } from '../store/memory.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
 import { iframeCode, pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
+import { CopyField } from './copy-field.tsx'
 import { Exports } from './exports.tsx'
 import { forStudents } from './for-students.ts'
 import { fromStart } from './from-start.ts'
@@ -116,43 +116,6 @@ export function ShareDialog(): ReactElement {
       </div>
       <Exports page={page} />
     </Dialog>
-  )
-}
-
-interface CopyProps {
-  readonly label: string
-  readonly action: string
-  readonly text: string
-  readonly primary?: boolean
-}
-
-function CopyField({ label, action, text, primary }: CopyProps): ReactElement {
-  const field = useRef<HTMLInputElement>(null)
-  const [result, setResult] = useState({ text, message: '' })
-  const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(text)
-      setResult({ text, message: 'Copied.' })
-    } catch {
-      field.current?.focus()
-      setResult({ text, message: 'No clipboard access: copy the selected text.' })
-    }
-  }
-  return (
-    <div className="row">
-      <Button look={primary ? 'solid' : 'line'} onClick={copy}>
-        {action}
-      </Button>
-      <input
-        ref={field}
-        className="link-text"
-        aria-label={label}
-        readOnly
-        value={text}
-        onFocus={(event) => event.target.select()}
-      />
-      <span role="status">{result.text === text ? result.message : ''}</span>
-    </div>
   )
 }
 
