@@ -113,3 +113,16 @@ test('on a phone, a tap opens the menu beside each machine', async ({ browser, b
   await expectEntries(app, 'crash:P3')
   await page.close()
 })
+
+test('an open menu follows its machine when the window shrinks', async ({ app, page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 })
+  await app.openLesson('two-phase-commit')
+  await machine(page, 'P1').click()
+  const gap = async () => {
+    const [menu, box] = [await menuIn(page).boundingBox(), await machine(page, 'P1').boundingBox()]
+    return Math.max(menu.x - box.x - box.width, box.x - menu.x - menu.width)
+  }
+  await expect.poll(gap).toBeCloseTo(8, -1)
+  await page.setViewportSize({ width: 1100, height: 800 })
+  await expect.poll(gap).toBeCloseTo(8, -1)
+})

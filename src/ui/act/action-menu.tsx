@@ -10,6 +10,7 @@ import {
 import { actWords } from '../../analysis/describe-intervention.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { budgetWords } from '../../search/results/challenge.ts'
+import { type Anchor, anchorIn } from '../controls/anchor.ts'
 import { Button } from '../controls/button.tsx'
 import { Popup } from '../controls/popup.tsx'
 import { keyOf } from '../keyboard/keyboard.ts'
@@ -57,14 +58,14 @@ interface Props {
   readonly model: LessonModel
 }
 
-function machineIn(frame: Element, entity = ''): DOMRect | undefined {
+function machineIn(frame: Element, entity = ''): Anchor | undefined {
   const shape = frame.querySelector(`[data-machine="${CSS.escape(entity)}"] > rect`)
-  return shape?.getBoundingClientRect()
+  return shape ? anchorIn(shape) : undefined
 }
 
-function cornerOf(frame: Element): DOMRect {
+function cornerOf(frame: Element): Anchor {
   const { right, top } = frame.getBoundingClientRect()
-  return new DOMRect(right, top + 8)
+  return anchorIn(frame, new DOMRect(right, top + 8))
 }
 
 /** An action may replace the drawing and its buttons, so the focus goes to the picture's frame, which stays. */

@@ -1,4 +1,5 @@
 import type { ComponentProps, ReactElement } from 'react'
+import { anchorIn } from '../controls/anchor.ts'
 import { Button } from '../controls/button.tsx'
 import type { Mark } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
@@ -12,9 +13,7 @@ export function MenuButton({ subject, ...props }: Props): ReactElement {
     <Button
       {...props}
       aria-haspopup="dialog"
-      onClick={({ currentTarget }) =>
-        openMenu({ subject, anchor: currentTarget.getBoundingClientRect() })
-      }
+      onClick={({ currentTarget }) => openMenu({ subject, anchor: anchorIn(currentTarget) })}
     >
       Choose a fault…
     </Button>

@@ -5,6 +5,7 @@ import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { injectedIn } from '../../analysis/lesson/records.ts'
 import type { Offer } from '../../trace/calls.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
+import { anchorIn } from '../controls/anchor.ts'
 import type { Lane } from '../picture/lanes.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import type { Panel } from '../picture/scene.ts'
@@ -127,7 +128,7 @@ export class Pointing {
     // Beyond the last event, the menu acts at the instant on screen.
     const time = lane.timeAt(at[0]) === null ? {} : { time: this.timeAt(lane, at[0]) }
     // It opens below the lane, so that the lane's events stay in view.
-    const anchor = new DOMRect(x - REACH / 2, y + REACH, REACH, 0)
+    const anchor = anchorIn(svg ?? document.body, new DOMRect(x - REACH / 2, y + REACH, REACH, 0))
     const subject = { entity: lane.machine }
     this.store
       .getState()

@@ -8,6 +8,7 @@ import {
   useLayoutEffect,
   useRef,
 } from 'react'
+import type { Anchor } from './anchor.ts'
 import { useFloatingBox } from './use-floating-box.ts'
 
 const BESIDE: readonly Placement[] = ['right-start', 'left-start', 'bottom', 'top']
@@ -26,7 +27,7 @@ function focusOn(item: HTMLElement | null | undefined, options?: FocusOptions): 
 }
 
 interface Props {
-  readonly anchor: DOMRect
+  readonly anchor: Anchor
   readonly label: string
   readonly className: string
   /** The focus starts again when this changes. */

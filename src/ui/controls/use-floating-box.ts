@@ -10,16 +10,17 @@ import {
   useFloating,
 } from '@floating-ui/react'
 import { useLayoutEffect } from 'react'
+import type { Anchor } from './anchor.ts'
 
 const GAP = 8
 const padding = 4
 
 /**
  * The first of `placements` that has room is used. The popover's style sheet limits its size to `--room-width` and
- * `--room-height`. A rectangle is in the window's coordinates.
+ * `--room-height`.
  */
 export function useFloatingBox(
-  anchor: Element | DOMRect,
+  anchor: Anchor,
   [placement = 'bottom-start', ...fallbackPlacements]: readonly Placement[],
   onOpenChange: () => void = () => undefined,
 ): UseFloatingReturn {
@@ -44,10 +45,6 @@ export function useFloatingBox(
   })
   const { refs } = floating
   useLayoutEffect(() => refs.floating.current?.showPopover?.(), [refs])
-  useLayoutEffect(() => {
-    refs.setPositionReference(
-      anchor instanceof Element ? anchor : { getBoundingClientRect: () => anchor },
-    )
-  }, [refs, anchor])
+  useLayoutEffect(() => refs.setPositionReference(anchor), [refs, anchor])
   return floating
 }

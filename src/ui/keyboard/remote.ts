@@ -53,7 +53,7 @@ export function passToMenu(
   const isField = focused.matches(TEXT_FIELD)
   if (isField && [...SIDEWAYS, ...BLANKING].includes(character)) return false
   const control = isField
-    ? key === 'Enter' && focused.closest('form')?.querySelector('button')
+    ? key === 'Enter' && focused.closest('form')?.querySelector<HTMLElement>('[type="submit"]')
     : [' ', 'Enter'].includes(key) && focused.closest<HTMLElement>('button, input')
   const copy = { key, code, shiftKey, view: window, bubbles: true, cancelable: true }
   if (control) control.click()

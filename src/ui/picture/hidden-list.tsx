@@ -2,12 +2,13 @@
 import type { ReactElement } from 'react'
 import { createPortal } from 'react-dom'
 import { isolated } from '../../trace/text-direction.ts'
+import type { Anchor } from '../controls/anchor.ts'
 import { Popup } from '../controls/popup.tsx'
 import type { Target } from './sketch.ts'
 
 interface Props {
   readonly target: Target
-  readonly anchor: DOMRect
+  readonly anchor: Anchor
   onChoose(entity: string, label: string): void
   onClose(): void
 }

@@ -6,6 +6,7 @@ import {
   type SVGProps,
   useState,
 } from 'react'
+import { type Anchor, anchorIn } from '../controls/anchor.ts'
 import { PRINTED_SIZE } from './footnote.ts'
 import { HiddenList } from './hidden-list.tsx'
 import { pointIn } from './pointer.ts'
@@ -22,7 +23,7 @@ export interface PictureSelection {
 export interface Picked
   extends Pick<Target, 'type' | 'entity' | 'record' | 'label' | 'bar' | 'pan'> {
   readonly comparedRun: 1 | 2
-  readonly anchor: DOMRect
+  readonly anchor: Anchor
   /** It was picked with the secondary button or the menu key. */
   readonly wantsMenu?: boolean
   /** Of a message's arrows, the one that was clicked: the record at which it ends. */
@@ -88,10 +89,12 @@ function pickedOf(panel: Panel, target: Target, element: SVGElement, event?: Mou
   return {
     ...identity,
     comparedRun: panel.comparedRun,
-    anchor:
+    anchor: anchorIn(
+      element.lastElementChild ?? element,
       event?.clientX && !list && !['machine', 'chip'].includes(target.type)
         ? new DOMRect(event.clientX - REACH, event.clientY - REACH, 2 * REACH, 2 * REACH)
-        : (element.lastElementChild ?? element).getBoundingClientRect(),
+        : undefined,
+    ),
     wantsMenu: event?.type === 'contextmenu',
     arrival: target.arrival ?? arrivalAt(panel, target, event),
     isOnLane: !!event?.defaultPrevented && panel.sketch.laneEvents.length === 0,
@@ -137,7 +140,7 @@ const marksOf = ({ sketch }: Panel): Target[] =>
 export function Targets(props: Props): ReactElement {
   const { panel, onPick, isReadOnly } = props
   const targets = isReadOnly ? marksOf(panel) : panel.sketch.targets
-  const [opened, setOpened] = useState<{ entity: string; anchor: DOMRect }>()
+  const [opened, setOpened] = useState<{ entity: string; anchor: Anchor }>()
   const listed = targets.find(({ type, entity }) => type === 'more' && entity === opened?.entity)
   if (opened && !listed) setOpened(undefined)
   const close = (): void => setOpened(undefined)

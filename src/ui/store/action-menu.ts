@@ -1,6 +1,7 @@
 /** The one menu of operations and faults. Playback holds while it is open. */
 import type { StoreApi } from 'zustand/vanilla'
 import type { Intervention } from '../../trace/run-inputs.ts'
+import type { Anchor } from '../controls/anchor.ts'
 import type { AppState, Mark, Store } from './app-state.ts'
 import { readyTimeOf } from './changes/by-hand.ts'
 import { awaitsExplanation } from './changes/experiment.ts'
@@ -13,8 +14,8 @@ export interface ActionMenu {
   /** What Details shows, if that is an event of the subject. */
   readonly details?: Mark
   readonly time: number
-  /** What it opens beside, in the window's coordinates. Without it, the menu finds its machine in the picture. */
-  readonly anchor?: DOMRect | undefined
+  /** What it opens beside. Without it, the menu finds its machine in the picture. */
+  readonly anchor?: Anchor | undefined
   /** Whether the user has pointed at an instant on a lane. */
   readonly isOnLane?: boolean
   /** Where the lane was pointed at, in the picture's coordinates. */
