@@ -126,3 +126,25 @@ test('an open menu follows its machine when the window shrinks', async ({ app, p
   await page.setViewportSize({ width: 1100, height: 800 })
   await expect.poll(gap).toBeCloseTo(8, -1)
 })
+
+test('on the map, X acts at the chosen case’s instant, and otherwise shows the step', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('two-phase-commit')
+  const lines = page.locator('.map-line')
+  await page.keyboard.press('k')
+  await expect(lines.first()).toBeVisible()
+  await expect(await openList(page)).toBeVisible()
+  await expect(machine(page, 'P2')).toBeVisible()
+  await expect(lines).toHaveCount(0)
+  await page.keyboard.press('k')
+  await expect(lines.first()).toBeVisible()
+  await app.settled()
+  await lines.nth(2).click()
+  await expect(page).toHaveURL(/!window=/)
+  const [, instant] = /!window=([^:]+):/.exec(page.url())
+  await openMenu(page, 'P2')
+  await choose(page, 'Isolate P2')
+  await expect(page).toHaveURL(new RegExp(`${instant}:isolate:P2`))
+})

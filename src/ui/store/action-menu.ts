@@ -5,6 +5,7 @@ import type { Anchor } from '../controls/anchor.ts'
 import type { AppState, Mark, Store } from './app-state.ts'
 import { readyTimeOf } from './changes/by-hand.ts'
 import { awaitsExplanation } from './changes/experiment.ts'
+import { mapChoice, showsMap } from './changes/what-if.ts'
 import { isRunComplete } from './runs/on-screen.ts'
 import { whenReady } from './runs/when-ready.ts'
 
@@ -31,11 +32,14 @@ export interface ActionMenu {
 export const instantOnScreen = (state: AppState): number =>
   Math.max(Math.round(state.cursor.time), readyTimeOf(state))
 
-/** By default a menu acts at the instant on screen. */
+/** By default a menu acts at the instant on screen. The map shows only its chosen case's, and without one it gives way to the picture. */
 export function openMenu(store: StoreApi<Store>, menu: Partial<ActionMenu>): void {
+  const isOnMap = showsMap(store.getState())
+  const caseTime = isOnMap ? mapChoice(store.getState())?.window.point.fault.time : undefined
+  if (isOnMap && caseTime === undefined) store.getState().setPane('story')
   const open = (): void => {
     const state = store.getState()
-    if (state.run) store.setState({ menu: { time: instantOnScreen(state), ...menu } })
+    if (state.run) store.setState({ menu: { time: caseTime ?? instantOnScreen(state), ...menu } })
   }
   // A run that is still to arrive will move the cursor, and with it the instant of the menu.
   const state = store.getState()
