@@ -148,3 +148,17 @@ test('on the map, X acts at the chosen case’s instant, and otherwise shows the
   await choose(page, 'Isolate P2')
   await expect(page).toHaveURL(new RegExp(`${instant}:isolate:P2`))
 })
+
+test('a menu without a machine to stand beside leaves the step’s title in view', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('two-phase-commit')
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.keyboard.press('PageDown')
+  await app.settled()
+  const menu = await openMenu(page, /^PREPARE/)
+  await expect(button(menu, 'Details')).toBeVisible()
+  const [box, story] = [await menu.boundingBox(), await app.story.boundingBox()]
+  expect(box.x + box.width).toBeLessThanOrEqual(story.x)
+})

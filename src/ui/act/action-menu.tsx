@@ -91,9 +91,11 @@ function OpenMenu({ frame, ...props }: Props & { readonly frame: HTMLElement }):
   const [listed, setListed] = useState<Menu['subject']>()
   const isMore = expanded !== null && expanded.subject === subject
   const isListed = listed !== undefined && listed === subject
-  const anchor = useMemo(() => {
+  const position = useMemo(() => {
     const machine = isListed || !menu.anchor ? machineIn(frame, subject?.entity) : undefined
-    return machine ?? menu.anchor ?? cornerOf(frame)
+    const anchor = machine ?? menu.anchor
+    // To the right of the picture's corner stands the step's title.
+    return anchor ? { anchor } : { anchor: cornerOf(frame), sides: ['left-start'] as const }
   }, [frame, menu.anchor, subject, isListed])
   useFocusAfterAction(frame)
   const place = placeOf(run, { time, ordinal: -1 }, subject?.entity)
@@ -121,7 +123,8 @@ function OpenMenu({ frame, ...props }: Props & { readonly frame: HTMLElement }):
   const isPointedAt = subject && menu.anchor && !isListed && !expanded
   return (
     <Popup
-      {...{ anchor, onKeyDown }}
+      {...position}
+      onKeyDown={onKeyDown}
       label={title}
       className="action-menu"
       page={`${subject?.entity} ${isMore}`}

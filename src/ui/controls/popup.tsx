@@ -28,6 +28,8 @@ function focusOn(item: HTMLElement | null | undefined, options?: FocusOptions): 
 
 interface Props {
   readonly anchor: Anchor
+  /** The first of these sides that has room is used. */
+  readonly sides?: readonly Placement[] | undefined
   readonly label: string
   readonly className: string
   /** The focus starts again when this changes. */
@@ -40,8 +42,8 @@ interface Props {
 }
 
 export function Popup(props: Props): ReactElement {
-  const { anchor, label, className, page, focus = [], onClose, children } = props
-  const { refs, floatingStyles, context } = useFloatingBox(anchor, BESIDE, onClose)
+  const { anchor, sides = BESIDE, label, className, page, focus = [], onClose, children } = props
+  const { refs, floatingStyles, context } = useFloatingBox(anchor, sides, onClose)
   const listRef = useRef<HTMLElement[]>([])
   const list = useListNavigation(context, {
     listRef,
