@@ -349,3 +349,17 @@ test('if the browser takes Escape, it closes what is open before it ends Present
   await page.evaluate(() => document.exitFullscreen())
   await expect(screenOf(page)).toHaveAttribute('data-mode', 'page')
 })
+
+test('a long list shows its current line on each page of an experiment', async ({ app, page }) => {
+  await app.openLesson('raft-log')
+  await app.playTo('Count only entries of the current term')
+  await page.keyboard.press('p')
+  await openMenu(page, 'S2')
+  await choose(page, 'Crash it')
+  for (const number of [1, 2, 3]) {
+    await expect(app.story).toContainText(`${number} of 3`)
+    await app.settled()
+    await expect(page.locator('.event-list [aria-current]')).toBeInViewport({ ratio: 0.95 })
+    await page.keyboard.press('PageDown')
+  }
+})

@@ -50,3 +50,24 @@ test('each election that the user starts is listed with its winner', async ({ ap
   await press(page, 'Start an election at S3')
   await expect(operations(page)).toHaveText([/S1 leads term 1/, /S3 leads term 2/])
 })
+
+test('in Present, the column follows its newest event, also after a rewind', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 480 })
+  await begin(app, 'raft-log')
+  await page.keyboard.press('p')
+  for (const name of ['S1', 'S3', 'S4']) await act(app, name, 'Crash it')
+  await press(page, 'Write x = 1')
+  await app.settled()
+  await press(page, 'Read x')
+  await app.settled()
+  const newest = page.locator('.sandbox-events li').last()
+  await expect(newest).toBeInViewport({ ratio: 0.95 })
+  await page.locator('.sandbox-text').hover({ position: { x: 2, y: 2 } })
+  await page.mouse.wheel(0, -2000)
+  await expect(newest).not.toBeInViewport({ ratio: 0.95 })
+  await page.keyboard.press('PageUp')
+  await expect(newest).toBeInViewport({ ratio: 0.95 })
+})

@@ -3,6 +3,7 @@ import { type ReactElement, type ReactNode, useLayoutEffect, useRef, useState } 
 import type { Cause } from '../../experiment/explanation.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import { Bold } from '../controls/bold.tsx'
+import { keepInView } from '../controls/keep-in-view.ts'
 import './experiment.css'
 
 interface Props {
@@ -12,7 +13,7 @@ interface Props {
   readonly happened?: number
   /** Repeats are counted up to this record, so that the words and the picture describe the same instant. */
   readonly countedUntil: RecordIndex
-  /** Whether it shows its beginning, and not the line at the cursor. */
+  /** Whether the first line that the lesson did not schedule stays in view, even if the line at the cursor then does not. */
   readonly isAtTop?: boolean
   readonly onChoose?: ((record: RecordIndex) => void) | undefined
 }
@@ -64,9 +65,15 @@ export function EventList({
   useLayoutEffect(() => {
     const box = list.current
     const current = box?.children[Math.min(happened ?? 0, lines.length) - 1]
-    if (!box || !(current instanceof HTMLElement)) return
-    // scrollIntoView would also scroll the page, and so move the picture on a phone.
-    box.scrollTop = isAtTop ? 0 : current.offsetTop + current.offsetHeight - box.clientHeight
+    if (!box || !current) return
+    const first =
+      box.children[
+        Math.max(
+          0,
+          lines.findIndex(({ isGiven }) => !isGiven),
+        )
+      ]
+    return keepInView(box, current, isAtTop ? first : undefined)
   }, [happened, lines, isAtTop])
   if (lines.length === 0) return null
   return (

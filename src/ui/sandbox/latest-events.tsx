@@ -1,10 +1,11 @@
 /** The latest few events of a sandbox with their reasons, and the whole list behind one press. */
-import { type ReactElement, useState } from 'react'
+import { type ReactElement, type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { type EventLine, eventLinesOf } from '../../analysis/sandbox/event-lines.ts'
 import { readyNs } from '../../document/by-hand.ts'
 import { countBelow, countWhile } from '../../trace/search.ts'
 import { Bold } from '../controls/bold.tsx'
+import { keepInView } from '../controls/keep-in-view.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -62,14 +63,38 @@ function Line({ line }: { readonly line: EventLine }): ReactElement {
   )
 }
 
+/** The column follows its newest event. If the user has scrolled back to read, it does so again after an action or a rewind. */
+function useFollowing(isWanted: boolean): RefObject<HTMLElement | null> {
+  const store = useAppStore()
+  const events = useRef<HTMLElement>(null)
+  useLayoutEffect(() => {
+    const section = events.current
+    const column = section?.closest('.sandbox-text')
+    if (!section || !column || !isWanted) return
+    let stop = keepInView(column, section)
+    const unsubscribe = store.subscribe((now, before) => {
+      const hasActed = now.inputs?.interventions.length !== before.inputs?.interventions.length
+      if (!hasActed && now.cursor.time >= before.cursor.time) return
+      stop()
+      stop = keepInView(column, section)
+    })
+    return () => {
+      unsubscribe()
+      stop()
+    }
+  }, [store, isWanted])
+  return events
+}
+
 export function LatestEvents({ most = 4 }: { readonly most?: number }): ReactElement | null {
   const lines = useApp(linesHere)
   const happened = useApp(countHappened)
   const [showsAll, setShowsAll] = useState(false)
   const first = showsAll ? 0 : Math.max(0, happened - most)
+  const events = useFollowing(happened > 0 && !showsAll)
   if (happened === 0) return null
   return (
-    <section className="sandbox-events" aria-label="Events">
+    <section className="sandbox-events" aria-label="Events" ref={events}>
       <header>
         <h2>Events</h2>
         {happened > most ? (
