@@ -20,6 +20,10 @@ async function secondsIn(presenter) {
 async function present(app, title) {
   await app.openLesson(lesson.id)
   if (title) await app.playTo(title)
+  return openPresenter(app)
+}
+
+async function openPresenter(app) {
   await app.settled()
   await app.page.keyboard.press('p')
   const opened = app.page.waitForEvent('popup')
@@ -362,4 +366,24 @@ test('a long list shows its current line on each page of an experiment', async (
     await expect(page.locator('.event-list [aria-current]')).toBeInViewport({ ratio: 0.95 })
     await page.keyboard.press('PageDown')
   }
+})
+
+test('the notes fill the window beside the next picture, which has the user’s parameters', async ({
+  app,
+  page,
+}) => {
+  await app.open(
+    's=1p.two-phase-commit@3~fanOut=parallel~noVotes=3!t=58200000!step=problem!mainSeed=1!print=bde1.ff52!main=noVotes=3!with=noVotes=3.d0ej3k',
+  )
+  const presenter = await openPresenter(app)
+  const picture = presenter.getByRole('region', { name: 'Next' }).locator('svg')
+  await expect(picture).toBeInViewport({ ratio: 1 })
+  await expect(picture).toContainText('NO')
+  const notes = presenter.getByRole('region', { name: 'This step' })
+  await expect(notes).toBeInViewport({ ratio: 1 })
+  const size = await notes.evaluate((each) => getComputedStyle(each).fontSize)
+  expect(Number.parseFloat(size)).toBeGreaterThan(20)
+  const foretold = await picture.locator('desc').allTextContents()
+  await page.keyboard.press('PageDown')
+  await expect(app.picture.locator('desc')).toHaveText(foretold)
 })

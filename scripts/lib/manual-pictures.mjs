@@ -57,6 +57,7 @@ async function presenter(page) {
     await press(window, 'Next')
     await settled(page)
   }
+  await window.locator('.presenter-picture svg').waitFor()
   return window
 }
 

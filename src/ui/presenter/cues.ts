@@ -1,16 +1,15 @@
 /** What the presenter's window says about the page on screen. The class sees none of it. */
 
 import { filledText } from '../../analysis/placeholders.ts'
-import type { Prediction, ScenarioDocument, StoryStep } from '../../document/document.ts'
-import { runKey, runOfStep, TAKEAWAY } from '../../document/pictures.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { TAKEAWAY } from '../../document/pictures.ts'
 import { numbered } from '../../what-if/results/window-list.ts'
 import { placeInPath } from '../gallery/path.ts'
 import { gallery } from '../loading/library.ts'
 import type { AppState } from '../store/app-state.ts'
 import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
-import { doubtsCaption } from '../store/changes/values.ts'
 import { mapChoice, mapLines } from '../store/changes/what-if.ts'
-import { type Bookmark, lastBookmark, questionBookmark } from '../store/modes/bookmark.ts'
+import { type Bookmark, lastBookmark } from '../store/modes/bookmark.ts'
 import {
   answerHere,
   experimentHere,
@@ -25,11 +24,9 @@ import {
   joined,
   pageText,
   takeawayTitle,
-  writtenCaption,
 } from '../store/story/page-text.ts'
 import { missingAnswerReason, questionHere } from '../store/story/questions.ts'
-import { inputsOfStep, mainInputs } from '../store/story/step-runs.ts'
-import { adjacentStep, pageHere, storyOf } from '../store/story/steps.ts'
+import { pageHere } from '../store/story/steps.ts'
 import { textOf } from '../what-if/case-words.ts'
 
 /** Each field is text, so that the window is redrawn only when its words change. A part that is empty is not shown. */
@@ -69,21 +66,6 @@ const ELSEWHERE: Readonly<Record<Place, string>> = {
 
 type OpenLesson = AppState & { readonly document: ScenarioDocument }
 
-/** A step's words depend on its own run, which may not be the one on screen. */
-function nextStepCues(state: OpenLesson, step: StoryStep): Partial<Cues> {
-  const { document, prepared } = state
-  const named = runOfStep(document, step)
-  const inputs =
-    named === null ? mainInputs(state, document) : inputsOfStep(state, document, named, step)
-  if (doubtsCaption({ ...state, named, inputs }, step))
-    return { nextTitle: 'The next step', nextCaption: 'Its words depend on your parameters.' }
-  const key = runKey(document, inputs)
-  const run =
-    state.run && runKey(document, state.run.inputs) === key ? state.run : prepared.get(key)
-  const figures = { ...figuresOfRun({ ...state, run: run ?? null }), turned: inputs.parameters }
-  return { nextTitle: step.title, nextCaption: filledText(writtenCaption(step), figures) }
-}
-
 function answerCues(state: AppState): Partial<Cues> {
   const [asked, { question }] = [questionHere(state), pageText(state)]
   if (!asked || !question) return {}
@@ -107,13 +89,11 @@ function nextLessonCues({ lecture, successor }: AppState): Partial<Cues> {
   }
 }
 
-function nextCues(state: OpenLesson, question: Prediction | null): Partial<Cues> {
-  if (question && !answerHere(state)) return { nextTitle: 'The answer' }
-  // An answer may play past the instant of the next step, but Next goes on from its question.
-  const asked = { ...state, ...questionBookmark(state) }
-  const step = storyOf(state)[adjacentStep(asked, 1) ?? -1]
-  if (step) return nextStepCues(state, step)
-  return { nextTitle: takeawayTitle(state.document) }
+function nextCues(next: AppState | null): Partial<Cues> {
+  if (!next) return {}
+  if (answerHere(next)) return { nextTitle: 'The answer' }
+  const { title, notices, caption } = pageText(next)
+  return { nextTitle: title, nextCaption: isAtTakeaway(next) ? '' : joined(...notices, caption) }
 }
 
 const titleOfPage = (document: ScenarioDocument, id: string | undefined): string =>
@@ -179,7 +159,8 @@ function detourCues(state: OpenLesson): Partial<Cues> {
     : cues
 }
 
-export function cuesOf(appState: AppState): Cues {
+/** `next` is the state of the lesson's next page, once that is known. */
+export function cuesOf(appState: AppState, next: AppState | null = null): Cues {
   const { document, screen } = appState
   if (!document || screen !== 'scenario') return { ...NO_CUES, title: 'No lesson is open' }
   const state = { ...appState, document }
@@ -198,6 +179,6 @@ export function cuesOf(appState: AppState): Cues {
     caption: joined(...notices, caption),
     note,
     ...answerCues(appState),
-    ...(isAtTakeaway(state) ? nextLessonCues(state) : nextCues(state, questionHere(state))),
+    ...(isAtTakeaway(state) ? nextLessonCues(state) : nextCues(next)),
   }
 }

@@ -2,7 +2,7 @@
 
 import { type ReactElement, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { create } from 'zustand'
+import { create, useStore } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
 import { NoticeBar, notifiesPresenter } from '../chrome/notice.tsx'
 import { Bold } from '../controls/bold.tsx'
@@ -21,6 +21,8 @@ import { progressLabel } from '../story/step.tsx'
 import { allSuggestions, SuggestionButtons } from '../story/suggestions.tsx'
 import { useFittedText } from '../story/use-fitted-text.ts'
 import { type Cues, cuesOf } from './cues.ts'
+import { followNextPage, hasNextPage, nextPage } from './next-page.ts'
+import { NextPicture } from './next-picture.tsx'
 import './presenter.css'
 
 /** The rules are copied and not requested again, so the window also works offline and in the single file. */
@@ -48,11 +50,13 @@ export function Presenter({ target }: { readonly target: Window }): ReactElement
     target.document.documentElement.dataset.theme = theme
   }, [target, theme])
   useEffect(() => borrowFrames(target), [target])
+  useEffect(() => followNextPage(store), [store])
   return createPortal(<Page target={target} />, target.document.body)
 }
 
 function Page({ target }: { readonly target: Window }): ReactElement {
-  const cues = useApp(useShallow(cuesOf))
+  const { page } = useStore(nextPage)
+  const cues = useApp(useShallow((s) => cuesOf(s, page)))
   const hasNotices = useApp(notifiesPresenter)
   const isOpen = useApp((s) => s.screen === 'scenario' && s.document !== null)
   return (
@@ -66,19 +70,30 @@ function Page({ target }: { readonly target: Window }): ReactElement {
         {hasNotices ? <NoticeBar /> : null}
       </div>
       {/* The key starts each page at its top. */}
-      <Columns cues={cues} key={cues.title} />
+      <Notes cues={cues} key={cues.title} />
       {isOpen ? <Suggestions /> : null}
       {isOpen ? <Controls /> : null}
     </main>
   )
 }
 
-function Columns({ cues }: { readonly cues: Cues }): ReactElement {
+/** The type takes the largest of these shares of its full size at which everything fits. */
+const FACTORS = Array.from({ length: 18 }, (_, i) => 0.94 ** i)
+
+function Notes({ cues }: { readonly cues: Cues }): ReactElement {
   const box = useRef<HTMLDivElement>(null)
-  useFittedText(box)
+  const { page } = useStore(nextPage)
+  const hasPicture = useApp(hasNextPage)
+  useFittedText(box, FACTORS)
   return (
     <div className="presenter-text" ref={box}>
-      <div className="presenter-columns">
+      <div className="presenter-notes">
+        <div className="presenter-ahead">
+          <Ahead heading="Next" title={cues.nextTitle} caption={cues.nextCaption}>
+            {hasPicture ? <NextPicture page={page} /> : null}
+          </Ahead>
+          <Ahead heading="You return to" title={cues.returnTitle} />
+        </div>
         <section aria-label="This step">
           <div>
             <h2>{cues.title}</h2>
@@ -92,8 +107,6 @@ function Columns({ cues }: { readonly cues: Cues }): ReactElement {
           ) : null}
         </section>
         <Answer cues={cues} />
-        <Ahead heading="Next" title={cues.nextTitle} caption={cues.nextCaption} />
-        <Ahead heading="You return to" title={cues.returnTitle} />
       </div>
     </div>
   )
@@ -153,12 +166,14 @@ interface AheadProps {
   readonly heading: string
   readonly title: string
   readonly caption?: string
+  readonly children?: ReactElement | null
 }
 
-function Ahead({ heading, title, caption = '' }: AheadProps): ReactElement | null {
-  return title ? (
+function Ahead({ heading, title, caption = '', children }: AheadProps): ReactElement | null {
+  return title || children ? (
     <section aria-label={heading}>
       <h3>{heading}</h3>
+      {children}
       <p>
         <b>{title}</b>
       </p>

@@ -180,9 +180,9 @@ test.each([
   'no output of %s with %j keeps the false words of “%s”',
   async (id, values, step, notice, words) => {
     const pages = await pagesOf(libraryDocument(id), values)
-    for (const each of pages) {
+    for (const [i, each] of pages.entries()) {
       expectAgreement(each)
-      const { nextTitle, nextCaption } = cuesOf(each.state)
+      const { nextTitle, nextCaption } = cuesOf(each.state, pages[i + 1]?.state)
       expect(withoutMarks(nextTitle + nextCaption)).not.toContain(words)
     }
     for (const output of outputsOf(pageOfStep(pages, step))) {

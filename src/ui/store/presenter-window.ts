@@ -9,7 +9,7 @@ const BLOCKED =
 export function openPresenterWindow(store: StoreApi<Store>): void {
   const { presenterWindow, notify } = store.getState()
   if (presenterWindow && !presenterWindow.closed) return presenterWindow.focus()
-  const opened = window.open('', '_blank', 'popup,width=960,height=640')
+  const opened = window.open('', '_blank', 'popup,width=1100,height=700')
   if (!opened) return notify({ sentence: BLOCKED })
   const stop = new AbortController()
   const close = (): void => {

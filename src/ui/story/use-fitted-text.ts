@@ -4,24 +4,25 @@ import { type RefObject, useLayoutEffect } from 'react'
 /** The style sheet sets the smallest size; beyond it the text scrolls. */
 const FACTORS = [1, 0.94, 0.88, 0.82, 0.76, 0.7]
 
-export function useFittedText(panel: RefObject<HTMLElement | null>): void {
+export function useFittedText(panel: RefObject<HTMLElement | null>, factors = FACTORS): void {
   useLayoutEffect(() => {
     const element = panel.current
     if (!element) return
     const fit = (): void => {
       const boxes = [element, ...element.querySelectorAll('.step-text')]
-      for (const factor of FACTORS) {
+      for (const factor of factors) {
         element.style.setProperty('--fit', String(factor))
         if (boxes.every((box) => box.scrollHeight <= box.clientHeight)) break
       }
     }
     const content = new MutationObserver(fit)
     content.observe(element, { childList: true, subtree: true, characterData: true })
-    const size = new ResizeObserver(fit)
+    // An observer reports only while its own window is drawn.
+    const size = new (element.ownerDocument.defaultView ?? window).ResizeObserver(fit)
     size.observe(element)
     return () => {
       content.disconnect()
       size.disconnect()
     }
-  }, [panel])
+  }, [panel, factors])
 }
