@@ -8,11 +8,18 @@ import type { RecordingLevel } from '../../trace/record.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSummary } from '../../trace/setup.ts'
 import { sweepFigure } from '../../ui/picture/figures/sweep-figure.ts'
+import { fileCleanups } from '../file-cleanups.ts'
 import { type Recording, recordRun, type Trial, trial, trialOf } from '../trial.ts'
 
 let latest = { id: '', byDocument: new WeakMap<ScenarioDocument, Map<string, unknown>>() }
 
+/** A cached page must not outlive its file's fake client. */
+function forget(): void {
+  latest.byDocument = new WeakMap()
+}
+
 function resultsOf(document: ScenarioDocument): Map<string, unknown> {
+  fileCleanups.add(forget)
   if (latest.id !== document.id) latest = { id: document.id, byDocument: new WeakMap() }
   if (!latest.byDocument.has(document)) latest.byDocument.set(document, new Map())
   return latest.byDocument.get(document)!

@@ -10,15 +10,14 @@ import { type Panel, type Size, scaleFor, sceneOf } from '../../ui/picture/scene
 import { withFixedRows } from '../../ui/picture/sequence/fixed-rows.ts'
 import { layoutOf } from '../../ui/picture/sequence/layout.ts'
 import type { Approach, AppState, EventScale } from '../../ui/store/app-state.ts'
-import { answerHere, isAtTakeaway } from '../../ui/store/modes/mode.ts'
+import { answerHere } from '../../ui/store/modes/mode.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { isAnswerShown } from '../../ui/store/story/questions.ts'
 import { sideOfStep, stepHere } from '../../ui/store/story/steps.ts'
-import { testPage } from '../page.ts'
+import { cachedWalk } from './lesson-walk.ts'
 
 const SCREENS = { laptop: { width: 1006, height: 638 }, phone: { width: 390, height: 350 } }
 const SHARES = [0.15, 0.4, 0.65, 0.9]
-const MOST_PRESSES = 40
 /** A lane is one straight line. The outline of a growing bar may have the same colour. */
 const STRAIGHT = /^M[\d. ]+L[\d. ]+$/
 
@@ -117,16 +116,10 @@ function captionProblems(frame: AppState, end: AppState): string[] {
 }
 
 export async function playbackProblems(document: ScenarioDocument): Promise<string[]> {
-  const { store, state, act, open } = testPage()
+  const { stops } = await cachedWalk(document)
   const problems: string[] = []
-  let way: Approach | null = null
-  store.subscribe(({ approach }) => {
-    way = approach ?? way
-  })
-  await open(document)
-  for (let presses = 0, before = state(); !isAtTakeaway(state()); presses++) {
-    if (presses > MOST_PRESSES) return ['the lesson does not end']
-    const end = state()
+  for (const [i, { state: end, approaches }] of stops.slice(0, -1).entries()) {
+    const [before, way] = [stops[i - 1]?.state ?? end, approaches.at(-1)]
     const frames = way ? framesBefore(end, way) : []
     // The slider comes from the previous step, which is still pinned. It cannot change to another named run.
     const isSameRun = before.run === end.run && before.named === end.named
@@ -141,9 +134,6 @@ export async function playbackProblems(document: ScenarioDocument): Promise<stri
     problems.push(
       ...found.map((each) => `${stepHere(end)?.id}${answerHere(end) ? ' (answer)' : ''}: ${each}`),
     )
-    way = null
-    before = end
-    await act((s) => s.storyStep(1))
   }
   return [...new Set(problems)]
 }

@@ -7,11 +7,12 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
 import type { AppState } from '../../ui/store/app-state.ts'
-import { answerHere, isAtTakeaway } from '../../ui/store/modes/mode.ts'
+import { answerHere } from '../../ui/store/modes/mode.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { stepHere } from '../../ui/store/story/steps.ts'
 import { tiedEventsHere, voiceHere } from '../../ui/store/story/voice.ts'
 import { testPage } from '../page.ts'
+import { cachedWalk } from './lesson-walk.ts'
 import { SLIDE_SIZES } from './slides.ts'
 
 export const hasVoice = ({ story, predictions }: ScenarioDocument): boolean =>
@@ -50,26 +51,23 @@ function pageProblems(state: AppState, from: Cursor): string[] {
   return [...ofTies, ...ofKeywords]
 }
 
+/** Only Play moves through the first step. */
+async function startOfFirstMotion(document: ScenarioDocument): Promise<Cursor | undefined> {
+  const { state, open } = testPage()
+  await open(document)
+  const { play, pinned } = state()
+  play()
+  const { approach } = state()
+  play(false)
+  return approach?.storyStep === pinned ? approach.from : undefined
+}
+
 export async function tieProblems(document: ScenarioDocument): Promise<string[]> {
-  const { store, state, act, open } = testPage()
-  await open(document)
-  // Only Play moves through the first step.
-  const opened = state()
-  opened.play()
-  const { approach: opening } = state()
-  let from = opening?.storyStep === opened.pinned ? opening.from : undefined
-  await open(document)
-  store.subscribe(({ approach }) => {
-    from ??= approach?.from
+  const { stops } = await cachedWalk(document)
+  const start = voiceHere(stops[0].state)?.ties && (await startOfFirstMotion(document))
+  return stops.slice(0, -1).flatMap(({ state, approaches }, i) => {
+    const name = `${stepHere(state)?.id}${answerHere(state) ? ' (answer)' : ''}`
+    const from = i === 0 ? start : approaches[0]?.from
+    return pageProblems(state, from ?? state.cursor).map((each) => `${name}: ${each}`)
   })
-  const problems: string[] = []
-  for (let pages = 2 * document.story.length; pages > 0 && !isAtTakeaway(state()); pages--) {
-    const name = `${stepHere(state())?.id}${answerHere(state()) ? ' (answer)' : ''}`
-    problems.push(
-      ...pageProblems(state(), from ?? state().cursor).map((each) => `${name}: ${each}`),
-    )
-    from = undefined
-    await act((s) => s.storyStep(1))
-  }
-  return problems
 }

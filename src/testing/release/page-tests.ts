@@ -13,6 +13,7 @@ import { StoreContext } from '../../ui/store/context.ts'
 import { linkOf, readLink } from '../../ui/store/links/link.ts'
 import { answerHere, isAtTakeaway } from '../../ui/store/modes/mode.ts'
 import { progressLabel, Step } from '../../ui/story/step.tsx'
+import { cachedWalk } from '../library/lesson-walk.ts'
 import { testPage } from '../page.ts'
 import { onlyInFull } from '../sweep-size.ts'
 import { corpus, RELEASES } from './corpus.ts'
@@ -25,33 +26,29 @@ const placeKey = (link) =>
 const isSamePlace = (one, other) => placeKey(one) === placeKey(other)
 
 /** The text of the story panel's step, with a line for each heading, paragraph and choice. */
-function storyText(store) {
-  const value = { ...store, getInitialState: store.getState }
+function storyText(store, state) {
+  const value = { ...store, getState: () => state, getInitialState: () => state }
   return renderToStaticMarkup(createElement(StoreContext, { value }, createElement(Step)))
     .replace(/<\/(h2|h3|p|button)>/g, '\n')
     .replace(/<[^>]*>/g, '')
 }
 
-const seen = ({ store, state }) => ({
-  progress: progressLabel(state()),
-  text: storyText(store),
-  run: state().run.summary.fingerprint,
-  cursor: state().cursor,
+const seen = ({ store }, state = store.getState()) => ({
+  progress: progressLabel(state),
+  text: storyText(store, state),
+  run: state.run.summary.fingerprint,
+  cursor: state.cursor,
 })
 
 /** What a user sees on each page when pressing Next from the start. */
-export async function walk(page, document) {
-  await page.open(document)
+export async function pagesOf(document) {
+  const { page, stops } = await cachedWalk(document)
   const story = activeSteps(document)
-  const pages = []
-  for (;;) {
-    const { pinned } = page.state()
-    const [finished, answer] = [isAtTakeaway(page.state()), answerHere(page.state())]
-    const step = finished ? null : (answer?.storyStep ?? story[pinned])
-    pages.push({ step, isAnswer: answer !== null, link: linkOf(page.state()), seen: seen(page) })
-    if (finished) return pages
-    await page.act(({ storyStep }) => storyStep(1))
-  }
+  return stops.map(({ state }) => {
+    const answer = answerHere(state)
+    const step = isAtTakeaway(state) ? null : (answer?.storyStep ?? story[state.pinned])
+    return { step, isAnswer: answer !== null, link: linkOf(state), seen: seen(page, state) }
+  })
 }
 
 /** The index of today's page for a recorded one. A question that is still asked is followed to its step. */
@@ -91,8 +88,8 @@ export function testPages(document: ScenarioDocument): void {
   const recorded = corpus('pages').filter(({ scenario }) => scenario === document.id)
 
   test('each page has a link that names it, and every released link opens its page', async () => {
-    const page = testPage()
-    const pages = await walk(page, document)
+    const { page } = await cachedWalk(document)
+    const pages = await pagesOf(document)
     expect(pages.map(({ link }) => link)).toEqual(recordPages(document).map(({ link }) => link))
     for (const { link, step, isAnswer, seen } of pages) {
       expect(link).not.toMatch(/!(t|print|do|seed)=|~/)

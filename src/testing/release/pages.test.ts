@@ -15,7 +15,7 @@ import { command } from '../command.ts'
 import { testPage } from '../page.ts'
 import { sweepCases } from '../sweep-size.ts'
 import { corpus, RELEASES } from './corpus.ts'
-import { follow, stateOf, walk } from './page-tests.ts'
+import { follow, pagesOf, stateOf } from './page-tests.ts'
 
 /** Links of later releases name their page, so the table ends here. */
 const LAST_IN_TABLE = '34b261e1'
@@ -47,7 +47,7 @@ describe('other links', () => {
       expect(linkFingerprint(await fingerprintOf(link)), link).toBe(stateOf(link).fingerprint)
     // The answers of these lessons lie in the question's own run, in another, and at a threshold.
     for (const id of ['lost-reply', 'ethernet-collision', 'parallel-make'])
-      for (const { link, seen } of await walk(testPage(), libraryDocument(id)))
+      for (const { link, seen } of await pagesOf(libraryDocument(id)))
         expect(await fingerprintOf(link), link).toBe(seen.run)
   })
 
