@@ -53,6 +53,7 @@ async function presenter(page) {
   await press(page, 'Presenter')
   const window = await opened
   await window.setViewportSize({ width: 960, height: 600 })
+  await page.keyboard.press('F5')
   while (!(await window.getByText(/^Answer: /).isVisible())) {
     await press(window, 'Next')
     await settled(page)
