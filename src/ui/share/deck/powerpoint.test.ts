@@ -8,7 +8,7 @@ const LANGUAGES = ['en-US', 'ar-SA', 'he-IL', 'zh-CN']
 
 const deck = new Deck('A deck', () => '000000')
 deck.beginSection('A lesson')
-const caption = TEXTS.map(plainParagraph)
+const caption = TEXTS.map((text, i) => ({ ...plainParagraph(text), number: i + 1 }))
 deck.add({ title: 'A step', caption, notes: TEXTS, url: 'https://example.org/' }, null)
 const files = unzipSync(new Uint8Array(await (await deck.write()).arrayBuffer()))
 
@@ -51,3 +51,8 @@ test.each(['slides/slide1', 'notesSlides/notesSlide1'])(
     expect(areRightToLeft).toEqual([false, true, true, false])
   },
 )
+
+test('a list is numbered at the size of its text', () => {
+  expect(part('ppt/slides/slide1.xml')).toContain('<a:buAutoNum')
+  expect(part('ppt/slides/slide1.xml')).not.toContain('<a:buSzPct')
+})

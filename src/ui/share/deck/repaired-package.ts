@@ -20,6 +20,9 @@ const withoutUnusedTypes = (xml: string, files: Unzipped): string =>
     Object.keys(files).some((name) => name.endsWith(`.${extension}`)) ? declaration : '',
   )
 
+/** The library writes a bullet's size in a form that the schema rejects. It is the default size anyway. */
+const withoutBulletSizes = (xml: string): string => xml.replaceAll('<a:buSzPct val="100000"/>', '')
+
 /** Each master needs a theme of its own, so the notes master gets a copy of the slides' theme. */
 const withNotesTheme = (text: string): string => text.replace('theme1.xml', 'theme2.xml')
 
@@ -64,7 +67,7 @@ const REPAIRS: readonly [part: RegExp, repairs: readonly Repair[]][] = [
   [/^\[Content_Types\]\.xml$/, [withoutMissingMasters, withoutUnusedTypes, withBothThemes]],
   [/^ppt\/slideMasters\/\w+\.xml$/, [withBackground, withPlaceholders, withUsualIndexes]],
   [/^ppt\/slideLayouts\/\w+\.xml$/, [withUsualIndexes]],
-  [/^ppt\/slides\/\w+\.xml$/, [withoutRepeatedProperties, withUsualIndexes]],
+  [/^ppt\/slides\/\w+\.xml$/, [withoutRepeatedProperties, withoutBulletSizes, withUsualIndexes]],
   [/^ppt\/notesMasters\/_rels\//, [withNotesTheme]],
   [/^ppt\/notesSlides\/\w+\.xml$/, [withParagraphs]],
 ]
