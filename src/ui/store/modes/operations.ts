@@ -113,6 +113,10 @@ function hasShownAll(state: AppState): boolean {
   return secondsAt(cursor.time) >= secondsAt(lastNs) + ENDLESS_WORK_SECONDS
 }
 
+/** A key also shows the last repeats of a run that ends by itself. */
+const isAtEnd = (state: AppState): boolean =>
+  clockOf(state)?.goesOn ? hasShownAll(state) : !canAdvance(state)
+
 /** Undo returns to the instant of the action, and leaves the clock running or paused. */
 function undoAction(store: StoreApi<Store>): void {
   const state = store.getState()
@@ -130,13 +134,13 @@ export const OPERATIONS: Behaviour = {
     if (leavesEmptySandbox(store, turn)) return
     showText(store)
     if (turn.direction < 0) return turn.isDirect ? state.undo() : goBack(store, turn)
-    if (!hasShownAll(state)) skipToResult(store)
-    else if (holdsKeys(state, turn)) reachEdge(store, turn)
-    else leavePage(store, state.resume)
+    if (hasShownAll(state) && !holdsKeys(state, turn)) leavePage(store, state.resume)
+    else if (isAtEnd(state)) reachEdge(store, turn)
+    else skipToResult(store)
   },
   isAtEdge: (state, turn) =>
     holdsKeys(state, turn) &&
-    (turn.direction > 0 ? hasShownAll(state) : state.cursor.time <= (clockOf(state)?.readyNs ?? 0)),
+    (turn.direction > 0 ? isAtEnd(state) : state.cursor.time <= (clockOf(state)?.readyNs ?? 0)),
   play: (store) => setPaused(store, false),
   showAction(store, { shownNs, at }) {
     // A fault of a message takes effect when that was sent, but the clock does not go back for it.
