@@ -35,7 +35,7 @@ test('Explain shows the reasons, its link shows the same page, and the Sandbox i
     listHere(state())
       .map(({ sentence }) => sentence)
       .join(),
-  ).toContain('C **commits T2**, because every participant has voted YES.')
+  ).toContain('D **commits T2**, because every participant has voted YES.')
   await act((s) => s.storyStep(-1))
   const recipient = await linked(linkOf(state()))
   expect(experimentStep(recipient.state())).toEqual(experimentStep(state()))
@@ -74,4 +74,12 @@ test.each([
 ])('a Sandbox of 1.4.0 with %s does not open its account', (_, fields, packed) => {
   const { state } = decodeLink(signed(`p.paxos@1~byHand=on${fields}!experiment=1`))
   expect(opensAccount({ ...state, ...packed })).toBe(false)
+})
+
+test('the account opens on a result that the user has waited for', async () => {
+  const { store, state, act, open } = testPage()
+  await open(libraryDocument('processor-pool'), { entersSandbox: true })
+  await act(() => press(store, 0))
+  await act(() => openAccount(store))
+  expect(isAtResult(state())).toBe(true)
 })

@@ -2,6 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from '../app-state.ts'
+import { explanationHere } from '../changes/experiment.ts'
 import { showExperimentStep, showResult } from '../playback/experiment-playback.ts'
 import type { Behaviour } from './behaviour.ts'
 import { undoBookmark } from './change-run.ts'
@@ -12,15 +13,22 @@ import { accountMode, newExperiment, operationsMode } from './mode.ts'
 /** The two views draw different histories, so neither takes the other's zoom. */
 const OTHER_VIEW = { selection: null, notice: null, diagramZoom: null } as const
 
-/** A presentation begins on the first page, so that the class can predict the result. */
+/** A class begins on the first page. Otherwise the account rests on its result, unless that lies beyond a wait that is still ahead. */
+function showOpeningPage(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const steps = explanationHere(state)?.steps ?? []
+  const hasSeenResult = steps.every(({ picture }) => picture.to.time <= state.cursor.time)
+  if (state.presenting) showExperimentStep(store, 0, 'jump')
+  else if (hasSeenResult) showExperimentStep(store, steps.length - 1, 'jump')
+  else showResult(store)
+}
+
 export function openAccount(store: StoreApi<Store>): void {
   const state = store.getState()
   if (state.mode.kind !== 'operations' || state.refused !== null) return
   const mode = accountMode(state.mode.experiment)
   const view = { ...OTHER_VIEW, tab: 'diagram', timeRange: null, unfolded: [] } as const
-  go(store, { ...view, mode, back: undoBookmark(state) }, () =>
-    state.presenting ? showExperimentStep(store, 0, 'jump') : showResult(store),
-  )
+  go(store, { ...view, mode, back: undoBookmark(state) }, () => showOpeningPage(store))
 }
 
 /** Returns to the sandbox as it was left. After a link, it is paused at the instant on screen. */

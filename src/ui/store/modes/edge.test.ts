@@ -35,11 +35,12 @@ test.each(Object.keys(DETOURS).flatMap((kind) => [1, -1].map((direction) => [kin
       await act((s) => s.storyStep(direction))
     expect([state().mode.kind, offersToLeave(state(), direction)]).toEqual([kind, true])
     expect(cuesOf(state()).returnTitle).toBe(title)
+    const furthest = Math.max(time, state().cursor.time)
     await act((s) => s.storyStep(direction))
     expect([state().mode.kind, pageHere(state())]).toEqual(['story', page])
     await act(comeBack)
     expect([state().mode.kind, state().inputs.interventions]).toEqual([kind, interventions])
-    if (kind !== 'experiment') expect(state().cursor.time).toBe(time)
+    if (kind !== 'experiment') expect(state().cursor.time).toBe(furthest)
   },
 )
 
