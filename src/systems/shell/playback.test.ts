@@ -44,12 +44,15 @@ function screenOf({ run, cursor }) {
     .join('\n')
 }
 
-function labelsOnStage(state): string[] {
+function stageOf(state) {
   const [run] = pictureRuns(state)
   const step = { ...run.step, figures: ['topology'] }
   const [{ sketch }] = sceneOf([{ ...run, step }], step, { width: 950, height: 290 })
-  return sketch.shapes.flatMap(({ text }) => (text?.includes('→') ? text : []))
+  return sketch
 }
+
+const labelsOnStage = (state): string[] =>
+  stageOf(state).shapes.flatMap(({ text }) => (text?.includes('→') ? text : []))
 
 /** Plays until playback stops, and returns each label in the order of its appearance. */
 function watch({ store, state }) {
@@ -107,7 +110,7 @@ test.each([
   [
     'a pipeline',
     [line(100, 'cat main.c | sort | wc')],
-    /RUN cat.*RUN sort.*RUN wc.*PIPE WRITE.*DATA.*EXIT/,
+    /RUN cat.*RUN sort.*RUN wc.*PIPE WRITE.*DATA.*EOF.*EXIT/,
     crash(150, 'P2'),
     /RUN sort again → P2/,
   ],
@@ -159,6 +162,17 @@ test('a paused stage labels a quiet message too', async () => {
     s.seek({ time: Math.round((trace.time(at) + trace.time(end)) / 2), ordinal: -1 }),
   )
   expect(labelsOnStage(state())).toEqual(['READ Makefile → F1'])
+})
+
+test('a message to an isolated server stops at that server, and not in the middle of the cable', async () => {
+  const isolation = { time: 150e6, action: 'isolate', target: 'F2' }
+  const { store, state } = await session(line(100, 'echo hi > note'), isolation)
+  const { trace, traffic } = clockOf(state()).model
+  const { end } = traffic.all.find(({ arrivals }) => arrivals.some(({ lost }) => lost))
+  store.setState({ cursor: { time: trace.time(end) + 1e6, ordinal: -1 } })
+  const { signs, shapes } = stageOf(state())
+  const [x] = shapes.find(({ text }) => text === 'F2').at
+  expect(signs.at(-1).x + signs.at(-1).width / 2).toBeCloseTo(x, 0)
 })
 
 test('a crashed processor can be restarted for seconds before its caller gives up', async () => {

@@ -28,6 +28,7 @@ function buildsOf(lesson: Lesson): Map<number, RecordIndex> {
 /** A version alone would not say which file a reply is about. */
 function labelOf(packet: Packet, request: Packet, name: string): string {
   if (packet.isRetransmission) return `${name} again`
+  if (packet.request === 'get records' && packet.code === 'refused') return 'EOF'
   if (name === 'v0') return `${request.text}: absent`
   return /^v\d+$/.test(name) ? `${request.text} ${name}` : name
 }

@@ -106,7 +106,9 @@ export function flightsOf(moment: Moment, layout: StageLayout, item: Item): Flig
     const route = stopped || forkOf(layout, from, to, receivers)
     const reach = stopped ? 1 : reachOf(lost, fate)
     const limit =
-      fate === 'cut off' ? partBeforeOutline(moment, layout, [from, to], route, at) : undefined
+      fate === 'cut off' && !stopped
+        ? partBeforeOutline(moment, layout, [from, to], route, at)
+        : undefined
     const end =
       limit ?? (fate && !layout.bus ? clearOfOthers(layout, route, reach, [from, to]) : reach)
     return {

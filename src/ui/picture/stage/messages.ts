@@ -260,6 +260,15 @@ function drawHead(sketch: Sketch, token: Token, box: Box): void {
   })
 }
 
+/** A round's label stays on the cable while its arrowhead goes on, and a message that has arrived leaves only that. */
+const hasLooseHead = ({ roundLabel, label, part }: Token): boolean =>
+  roundLabel !== undefined && (label !== undefined || part === 1)
+
+function drawLooseHead(sketch: Sketch, token: Token): void {
+  const part = Math.min(token.part, 1 - HEAD / lengthOf(token.route))
+  drawHead(sketch, token, boxAround(tipOf({ ...token, part }), 1, 1))
+}
+
 function drawToken(sketch: Sketch, token: Token): Box {
   const { item, label, hasArrived, isWaiting } = token
   const { text = '', box = boxAround(tipOf(token), DOT, DOT) } = label ?? {}
@@ -267,12 +276,8 @@ function drawToken(sketch: Sketch, token: Token): Box {
     if (label) sketch.label(grown(box, -2), text, item.tone)
     return box
   }
-  if (token.roundLabel !== undefined && (label || token.part === 1)) {
-    // The label stays on the cable, and a message that has arrived leaves only its arrowhead.
-    const tip = travelled(token.route, Math.min(token.part, 1 - HEAD / lengthOf(token.route)))
-    if (!token.fate) drawHead(sketch, token, boxAround(tip.at(-1) as Point, 1, 1))
-    if (!label) return box
-  } else if (!isWaiting) drawHead(sketch, token, box)
+  if (hasLooseHead(token) && !label) return box
+  if (!isWaiting && !hasLooseHead(token)) drawHead(sketch, token, box)
   sketch.rect(box, { fill: inkOf(item.tone) }, box.height / 2)
   sketch.text(centreOf(box), text, { size: TYPE, bold: true, anchor: 'middle', ink: 'on-ink' })
   return box
@@ -295,6 +300,7 @@ export function drawMessages(
   sketch.shapes.push(...above)
   if (!layout.bus)
     for (const token of tokens) faded(sketch, token, () => drawCrossings(sketch, token, layout))
+  for (const token of tokens) if (hasLooseHead(token) && !token.fate) drawLooseHead(sketch, token)
   for (const token of tokens.toSorted((a, b) => Number(!!a.label) - Number(!!b.label))) {
     const { item, fate, arrival } = token
     const box = fate ? markFailure(sketch, token, fate, layout) : drawToken(sketch, token)

@@ -120,7 +120,10 @@ export function partBeforeOutline(
   const cut = partitionsAt(moment.model, at).find(
     (each) => sideOf([each], from.node) !== sideOf([each], to.node),
   )
-  return cut && !layout.bus ? partBeforeCut(moment, layout, ends, route, cut) : undefined
+  // In a session, other frames pass a sign on the cable, which would look like a break.
+  return cut && (!layout.bus || moment.playback)
+    ? partBeforeCut(moment, layout, ends, route, cut)
+    : undefined
 }
 
 /** A message stops this far from the middle of a break in the cable. */

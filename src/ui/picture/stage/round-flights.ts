@@ -5,7 +5,7 @@ import { type LabelledRound, labelledRounds } from '../../../analysis/sandbox/la
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import type { Moment } from '../moment.ts'
 import { clamp } from '../sketch.ts'
-import { type Flight, flightsAt, flightsOf, withOneSign } from './flights.ts'
+import { asOneFrame, type Flight, flightsAt, flightsOf, withOneSign } from './flights.ts'
 import type { StageLayout } from './layout.ts'
 import { lengthOf } from './routes.ts'
 
@@ -29,16 +29,22 @@ function opacityOf({ model, prefix, time }: Moment, { arrival, fate, to }: Fligh
   return isRepaired ? 0 : clamp(1 - (time - model.trace.time(arrival)) / FADE_NS, 0, 1)
 }
 
+/** The copy that travels furthest comes first, and so carries the label of a multicast. */
+function copiesOf(moment: Moment, layout: StageLayout, item: Item): Flight[] {
+  const copies = flightsOf(moment, layout, item).sort(
+    (a, b) => lengthOf(b.route) - lengthOf(a.route),
+  )
+  // A lost copy ends early, and the others would then fall back.
+  return item.arrivals.some(({ lost }) => lost) ? copies : asOneFrame(copies)
+}
+
 function flightsOfRound(moment: Moment, layout: StageLayout, round: LabelledRound): Flight[] {
   const { model, prefix } = moment
   const isShown = ({ at }: Item): boolean =>
     at < prefix && model.traffic.overlapping(at, at + 1, 1)[0]?.at === at
   const flights = round.messages
     .filter(isShown)
-    .flatMap((item) =>
-      // The label of a multicast goes with the copy that travels furthest.
-      flightsOf(moment, layout, item).sort((a, b) => lengthOf(b.route) - lengthOf(a.route)),
-    )
+    .flatMap((item) => copiesOf(moment, layout, item))
     .map((flight) => (flight.fate ? { ...flight, opacity: opacityOf(moment, flight) } : flight))
   if (round.end < prefix) return withOneSign(flights).filter(({ opacity = 0 }) => opacity > 0)
   return flights.map((flight, i) => ({ ...flight, roundLabel: i === 0 ? textOf(round) : '' }))
