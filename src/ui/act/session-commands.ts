@@ -32,6 +32,8 @@ function withNewNumber({ inputs }: AppState, text: string): string {
   }
 }
 
+const programOf = (line = ''): string | undefined => line.split(' ')[0]
+
 /** Types on `chosen`, or else on the first workstation that is free. A double click does not start the same work twice. */
 export function runCommand(
   store: StoreApi<Store>,
@@ -47,7 +49,9 @@ export function runCommand(
       .filter((host) => !isDown(state, host, cursor.time))
       .map((host) => ({ host, line: occupyingLine(model, host, run.trace.prefix(cursor)) }))
     const shell =
-      shells.find(({ line }) => line === text) ?? shells.find(({ line }) => !line) ?? shells[0]
+      shells.find(({ line }) => programOf(line) === programOf(text)) ??
+      shells.find(({ line }) => !line) ??
+      shells[0]
     if (!shell)
       return state.notify({ sentence: 'Every workstation is down. Click one to restart it.' })
     if (shell.line)
