@@ -1,4 +1,5 @@
 // The Sandbox of the whole system: one screen, one button, and a clock that the user controls.
+import { settled } from './lessons/walk.ts'
 import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 
@@ -108,4 +109,41 @@ test('menus cut the cable, save a file and repair a server, and the terminal in 
   await expect(app.story).not.toContainText('F3 has missed a write.')
   await button(page, 'Take the guided tour').click()
   await expect(app.story).toContainText('Next begins a short tour.')
+})
+
+test('Present keeps the machines’ size, and a phone has a whole Timeline or a terminal below them', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson('whole-system')
+  await button(page, 'Run the build').click()
+  await app.settled()
+  const timeline = page.getByRole('region', { name: 'Timeline' })
+  const sizeOfP1 = async () => {
+    await settled(page)
+    return (await machine(page, 'P1').boundingBox()).width
+  }
+  for (const [width, height] of [
+    [1024, 768],
+    [1920, 1080],
+  ]) {
+    await page.setViewportSize({ width, height })
+    const outside = await sizeOfP1()
+    await page.keyboard.press('p')
+    await expect(page.locator('.terminal:visible')).toHaveCount(1)
+    expect(await sizeOfP1()).toBeGreaterThanOrEqual(outside)
+    await expect(timeline).toHaveAttribute('data-overflows', 'false')
+    await button(page, 'Exit').press('Enter')
+    await page.waitForFunction(() => !document.fullscreenElement)
+  }
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expect(terminal(page)).toBeHidden()
+  await expect(timeline).toHaveAttribute('data-overflows', 'false')
+  for (const each of [timeline, button(page, 'Stop'), page.locator('.command-caption')])
+    await expect(each).toBeInViewport({ ratio: 0.99 })
+  await button(page, 'Terminal').click()
+  await expect(terminal(page)).toBeInViewport({ ratio: 1 })
+  await expect(timeline).toBeHidden()
+  expect(await app.findings()).toEqual([])
 })

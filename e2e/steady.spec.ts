@@ -119,6 +119,7 @@ test('on a phone, commands leave the machines in place, and a letter on an old l
   await app.openLesson('whole-system')
   const prompt = page.getByLabel('Command on W1')
   const layouts = await watchMachines(page)
+  await button(page, 'Terminal').click()
   for (const line of ['echo one > note', 'crash F1', 'make']) {
     await prompt.fill(line)
     await prompt.press('Enter')

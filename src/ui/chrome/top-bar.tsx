@@ -12,6 +12,7 @@ import { draftOf, isOnlyCode } from '../store/scenario.ts'
 import { finishDraft } from '../store/story/annotating.ts'
 import { PlaceSwitch } from '../story/place-switch.tsx'
 import { SuggestionsButton } from '../story/suggestions.tsx'
+import { useSideTerminals } from '../story/system-panels.tsx'
 import { Glyph } from '../theme/glyphs.tsx'
 import { Tabs } from '../viewer/tabs.tsx'
 import { Home } from './home.tsx'
@@ -21,6 +22,7 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
   const document = useApp((s) => s.document)
   const bare = useApp((s) => s.presenting || s.embed)
   const isMap = useApp((s) => s.mode.kind === 'map')
+  const hasTabsInPicture = useSideTerminals()
   const heading = useHeadingFocus(
     useApp((s) => `${s.document?.id ?? 'protocol'} ${s.lecture?.index}`),
   )
@@ -31,7 +33,7 @@ export function TopBar({ children }: PropsWithChildren): ReactElement {
         {document?.title ?? 'Protocol'}
       </h1>
       <span className="subtitle">{document?.subtitle}</span>
-      {bare && !isMap ? <Tabs /> : null}
+      {bare && !isMap && !hasTabsInPicture ? <Tabs /> : null}
       {children}
       <Comparison />
       <CodeSwitch />

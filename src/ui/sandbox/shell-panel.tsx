@@ -20,6 +20,7 @@ import { shownState } from '../store/runs/held.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { SuggestionsButton } from '../story/suggestions.tsx'
+import { useTerminalTab } from '../story/system-panels.tsx'
 import { LatestEvents, prefixOnScreen } from './latest-events.tsx'
 import { SandboxButtons } from './sandbox-buttons.tsx'
 import { LaterActions, YourOperations } from './your-operations.tsx'
@@ -76,25 +77,32 @@ function TourButton(): ReactElement | null {
 function Session(): ReactElement {
   const questions = useApp((s) => s.document?.byHand?.questions)
   const advice = useApp(adviceHere)
+  const isPresented = useApp((s) => s.presenting)
+  // A phone has room for one sentence, and the list of events would scroll it away.
+  const isBrief = useTerminalTab() || isPresented
   return (
     <>
       <SessionButtons />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
       <div className="sandbox-text session-text" tabIndex={0}>
         <h2 className="aside">Your session</h2>
-        <div className="sandbox-questions">
-          {questions?.map((question) => (
-            <p key={question}>{question}</p>
-          ))}
-          <TourButton />
-        </div>
-        <YourOperations />
+        {isPresented ? null : (
+          <>
+            <div className="sandbox-questions">
+              {questions?.map((question) => (
+                <p key={question}>{question}</p>
+              ))}
+              <TourButton />
+            </div>
+            <YourOperations />
+          </>
+        )}
         <CommandCaption />
         {advice ? <p className="repair-advice">{advice}</p> : null}
         <InvariantList failedOnly />
         <LaterActions />
-        <LatestEvents most={2} />
-        <Done isFolded />
+        {isBrief ? null : <LatestEvents most={2} />}
+        {isPresented ? null : <Done isFolded />}
       </div>
     </>
   )

@@ -1,6 +1,6 @@
 /** The screen of a scenario, which is also the presentation and the embedded view. */
 
-import { type ReactElement, useState } from 'react'
+import { type CSSProperties, type ReactElement, useState } from 'react'
 import { ActionMenu } from '../act/action-menu.tsx'
 import { TopBar } from '../chrome/top-bar.tsx'
 import { Button } from '../controls/button.tsx'
@@ -16,9 +16,11 @@ import {
   SystemPanels,
   useNeedsTerminals,
   useSideTerminals,
+  useTerminalTab,
 } from '../story/system-panels.tsx'
 import { LessonBar } from '../transport/lesson-bar.tsx'
 import { Picture } from '../viewer/picture.tsx'
+import { declaredShare, phoneGrowth } from '../viewer/stage-share.ts'
 import { Tabs } from '../viewer/tabs.tsx'
 import { usePointerActivity, usePresentation } from './use-presentation.ts'
 import './lesson-screen.css'
@@ -26,6 +28,7 @@ import './story-column.css'
 import './presentation.css'
 import './terminals.css'
 import './lesson-small.css'
+import './shell-phone.css'
 
 const CodePanel = part(() => import('../protocol/code-panel.tsx').then((its) => its.CodePanel))
 const Variables = part(() => import('../protocol/variables.tsx').then((its) => its.Variables))
@@ -50,6 +53,14 @@ export function Lesson(): ReactElement {
   const foldsTerminals = useApp((s) => s.presenting && hasShell(s)) && !needsTerminals && !isMap
   const hasSideTerminals = useSideTerminals()
   const [wantsTerminals, setWantsTerminals] = useState(false)
+  const isShellPhone = useTerminalTab() && !isMap
+  const terminalTab = isShellPhone
+    ? { isShown: wantsTerminals, show: setWantsTerminals }
+    : undefined
+  const phoneSizes = {
+    '--stage-share': useApp(declaredShare) ?? 0,
+    '--picture-growth': useApp(phoneGrowth),
+  }
   return (
     <main
       className="lesson-screen"
@@ -59,6 +70,9 @@ export function Lesson(): ReactElement {
       data-code={isCode}
       data-map={isMap}
       data-side-terminals={hasSideTerminals}
+      data-shell-phone={isShellPhone}
+      data-shows-terminal={wantsTerminals}
+      style={isShellPhone ? (phoneSizes as CSSProperties) : undefined}
     >
       <TopBar>
         {foldsTerminals ? (
@@ -74,7 +88,7 @@ export function Lesson(): ReactElement {
       {isCode ? <CodePanel /> : null}
       <div className="picture-place">
         {hasVariables ? <Variables /> : null}
-        {mode === 'page' && !isMap ? <Tabs /> : null}
+        {(mode === 'page' || hasSideTerminals) && !isMap ? <Tabs terminal={terminalTab} /> : null}
         {isMap ? (
           <MapPicture />
         ) : hasDocument ? (

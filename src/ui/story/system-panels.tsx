@@ -6,7 +6,14 @@ import { part } from '../loading/part.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
-import { hasSideTerminals, isLargeWindow, LARGE_WINDOW, offersShell } from '../store/modes/shell.ts'
+import {
+  hasSideTerminals,
+  hasTerminalTab,
+  isWindow,
+  LARGE_WINDOW,
+  offersShell,
+  PHONE_WINDOW,
+} from '../store/modes/shell.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { useOpening } from './suggestions.tsx'
 
@@ -25,14 +32,18 @@ export function useNeedsTerminals(): boolean {
 }
 
 function watchWindow(onChange: () => void): () => void {
-  const query = matchMedia(LARGE_WINDOW)
-  query.addEventListener('change', onChange)
-  return () => query.removeEventListener('change', onChange)
+  addEventListener('resize', onChange)
+  return () => removeEventListener('resize', onChange)
 }
 
 export function useSideTerminals(): boolean {
-  useSyncExternalStore(watchWindow, isLargeWindow)
+  useSyncExternalStore(watchWindow, () => isWindow(LARGE_WINDOW))
   return useApp((s) => hasSideTerminals(s))
+}
+
+export function useTerminalTab(): boolean {
+  useSyncExternalStore(watchWindow, () => isWindow(PHONE_WINDOW))
+  return useApp((s) => hasTerminalTab(s))
 }
 
 export function SystemPanels({ hidden = false }: { readonly hidden?: boolean }): ReactNode {

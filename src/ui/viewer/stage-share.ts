@@ -6,7 +6,7 @@ import { useApp } from '../store/context.ts'
 import { secondRunOf, stepFocus } from '../store/pictures/step-focus.ts'
 import { useMagnifying } from '../store/pictures/use-magnifying.ts'
 import { shownState } from '../store/runs/held.ts'
-import { useSideTerminals } from '../story/system-panels.tsx'
+import { useSideTerminals, useTerminalTab } from '../story/system-panels.tsx'
 
 /** Beside the terminals the picture is high, and the stage leaves the Timeline room for a row for each machine. */
 const SHARE_BESIDE_TERMINALS = 0.44
@@ -26,14 +26,27 @@ export interface StageShare {
   readonly hasTabsBelow: boolean
 }
 
+/** On a phone, a session's picture is this many times as high as the lesson's, and its chart gets all the added room. */
+const SESSION_GROWTH = 1.42
+
+export const phoneGrowth = ({ mode }: AppState): number =>
+  mode.kind === 'shell' ? SESSION_GROWTH : 1
+
+export const declaredShare = (state: AppState): number | undefined =>
+  lessonModelOf(shownState(state).run)?.stage?.share
+
 /** Undefined if the stage has the share that it declares. */
 export function useStageShare(): StageShare | undefined {
   const isBeside = useSideTerminals()
-  const declared = useApp((s) => lessonModelOf(shownState(s).run)?.stage?.share ?? 1)
+  const declared = useApp(declaredShare)
+  const isPhone = useTerminalTab()
+  const growth = useApp(phoneGrowth)
   const isDivided = useApp((s) => isBeside && hasOneChart(shownState(s)))
   const { enlarging, pageZoom } = useMagnifying()
+  if (isPhone && declared && growth > 1)
+    return { stageShare: declared / growth, hasTabsBelow: false }
   // A magnified picture would slide under the tabs.
   const hasTabsBelow = isDivided && !enlarging.enlargement && pageZoom === 1
-  const stageShare = Math.min(SHARE_BESIDE_TERMINALS, declared)
+  const stageShare = Math.min(SHARE_BESIDE_TERMINALS, declared ?? 1)
   return isBeside ? { stageShare, hasTabsBelow } : undefined
 }

@@ -9,7 +9,12 @@ import { hasShell } from '../story/system-panels.tsx'
 import { TimelineButtons } from '../timeline/buttons.tsx'
 import { useStageShare } from './stage-share.ts'
 
-export function Tabs(): ReactElement {
+interface Props {
+  /** Given if the terminal is one of the tabs. */
+  readonly terminal?: { readonly isShown: boolean; show(isShown: boolean): void } | undefined
+}
+
+export function Tabs({ terminal }: Props): ReactElement {
   const { setState } = useAppStore()
   const tab = useApp(tabHere)
   const isWired = useApp(hasWire)
@@ -20,7 +25,13 @@ export function Tabs(): ReactElement {
   const isWholeSession = useApp((s) => s.mode.kind === 'shell' && s.topic === null)
   const { stageShare = 0, hasTabsBelow = false } = useStageShare() ?? {}
   const button = (label: string, isOn: boolean, change: Partial<AppState>): ReactElement => (
-    <Button aria-pressed={isOn} onClick={() => setState(change)}>
+    <Button
+      aria-pressed={isOn && !terminal?.isShown}
+      onClick={() => {
+        terminal?.show(false)
+        setState(change)
+      }}
+    >
       {label}
     </Button>
   )
@@ -36,6 +47,11 @@ export function Tabs(): ReactElement {
     >
       {isShell ? null : button('Diagram', tab === 'diagram', { tab: 'diagram', figure: null })}
       {button('Timeline', tab === 'timeline', { tab: 'timeline' })}
+      {terminal ? (
+        <Button aria-pressed={terminal.isShown} onClick={() => terminal.show(true)}>
+          Terminal
+        </Button>
+      ) : null}
       {isShell ? figureButton('Messages', 'sequence') : null}
       {isWired ? button('Wire', tab === 'wire', { tab: 'wire' }) : null}
       {isShell ? figureButton('Files', 'replicas') : null}
@@ -49,7 +65,7 @@ export function Tabs(): ReactElement {
           </span>
         </span>
       ) : null}
-      {tab === 'diagram' ? null : <TimelineButtons />}
+      {tab === 'diagram' || terminal?.isShown ? null : <TimelineButtons />}
     </div>
   )
 }

@@ -41,22 +41,31 @@ export const offersShell = ({ document }: AppState): boolean =>
   document !== null && runsShell(document)
 
 /** The windows whose side column holds the terminals and a caption. */
-export const LARGE_WINDOW = '(min-width: 1100px) and (min-height: 620px)'
+export const LARGE_WINDOW = '(min-width: 1024px) and (min-height: 620px)'
+export const PHONE_WINDOW = '(max-width: 559px) and (min-height: 480px)'
 
-export const isLargeWindow = (): boolean => globalThis.matchMedia?.(LARGE_WINDOW).matches ?? false
+export const isWindow = (query: string): boolean => globalThis.matchMedia?.(query).matches ?? false
 
-/** Otherwise they are below the picture: a projected caption, a challenge and a teacher's form each need the whole column. */
+/** An embed, a challenge and a teacher's form keep their terminals below the picture. */
+const hasOwnLayout = (state: AppState): boolean =>
+  offersShell(state) && !state.embed && state.challenge === null && state.mode.kind !== 'draft'
+
+/** A lesson's projected caption needs the whole column. */
 export const hasSideTerminals = (state: AppState): boolean =>
-  offersShell(state) &&
-  !state.presenting &&
-  !state.embed &&
-  state.challenge === null &&
-  state.mode.kind !== 'draft' &&
-  isLargeWindow()
+  hasOwnLayout(state) &&
+  (!state.presenting || state.mode.kind === 'shell') &&
+  isWindow(LARGE_WINDOW)
+
+/** On a phone, the terminal is one of the tabs. */
+export const hasTerminalTab = (state: AppState): boolean =>
+  hasOwnLayout(state) && !state.presenting && isWindow(PHONE_WINDOW)
 
 /** A new session opens on the Timeline, if that has room below the machines. */
 export const sessionTab = (state: AppState): AppState['tab'] =>
-  placeOf(state) === 'lesson' && state.tab === 'diagram' && hasSideTerminals(state)
+  placeOf(state) === 'lesson' &&
+  state.tab === 'diagram' &&
+  hasOwnLayout(state) &&
+  [LARGE_WINDOW, PHONE_WINDOW].some(isWindow)
     ? 'timeline'
     : state.tab
 
