@@ -1,11 +1,27 @@
 /** One sentence on what the system is doing now, and on the faults that are in force. */
 
 import type { EntityId, LessonRecord, LessonRun, Trace } from '../../../analysis/api.ts'
-import { countWhile, hostName, perTrace, pushTo, recordsOf } from '../../../analysis/api.ts'
+import {
+  countWhile,
+  hostName,
+  perTrace,
+  programsOf,
+  pushTo,
+  recordsOf,
+} from '../../../analysis/api.ts'
 import { machinesIn } from '../../../trace/run-inputs.ts'
 import { FAULT, INTERRUPTED } from '../records.ts'
 import { inDoubt, type Transaction, transactionsOf, transactionWithId } from './transactions.ts'
-import { baseName, errorOf, isReplicated, jobsOf, lineOf, listed, shortLabel } from './work.ts'
+import {
+  baseName,
+  commandOf,
+  errorOf,
+  isReplicated,
+  jobsOf,
+  lineOf,
+  listed,
+  shortLabel,
+} from './work.ts'
 
 const KINDS = [
   'commandBegun',
@@ -39,7 +55,10 @@ const NEWS_NS = 2.5e7
 const MOST_SEARCHED = 400
 
 const indexOf = perTrace((trace) => {
-  const records = recordsOf(trace, KINDS)
+  // An empty line, such as the one that opens a sandbox, is nothing to tell of.
+  const records = recordsOf(trace, KINDS).filter(
+    (each) => !('command' in each) || lineOf(trace, each.command).trim() !== '',
+  )
   const byEntity = new Map<EntityId, Captioned[]>()
   for (const record of records) pushTo(byEntity, record.entity, record)
   const only = <K extends Captioned['type']>(...types: K[]): Captioned<K>[] =>
@@ -47,6 +66,11 @@ const indexOf = perTrace((trace) => {
   return {
     records,
     byEntity,
+    builds: new Set(
+      only('taskBegun')
+        .filter(({ entity }) => programsOf(trace).get(entity) === 'sh-make')
+        .map(({ command }) => command),
+    ),
     stored: only('replicaStored'),
     power: only('crash', 'reboot'),
     cuts: only('cableCut', 'cableHealed', 'isolated', 'isolationEnded'),
@@ -83,6 +107,15 @@ function changesOf({ writes, deletes }: Transaction, verb: string): string {
   return parts.join(' and ')
 }
 
+/** A build's later commits pass too quickly for a sentence to be read. */
+function isRoutine(trace: Trace, { command, proposed, outcome }: Transaction): boolean {
+  return (
+    outcome === 'committed' &&
+    indexOf(trace).builds.has(command) &&
+    transactionsOf(trace).some((each) => each.command === command && each.proposed < proposed)
+  )
+}
+
 function ofTransaction(
   trace: Trace,
   record: Captioned<'changeProposed' | 'voted' | 'decided'>,
@@ -93,7 +126,7 @@ function ofTransaction(
     trace,
     type === 'changeProposed' ? `T${record.transaction}` : record.name,
   )
-  if (!transaction) return null
+  if (!transaction || isRoutine(trace, transaction)) return null
   const { name, coordinator, votes, stale } = transaction
   const changes = changesOf(transaction, 'write')
   if (type === 'changeProposed')
@@ -119,18 +152,20 @@ function ofTransaction(
 
 function ofRead(
   { trace, setup }: LessonRun,
-  { host, path }: Captioned<'quorumReadBegun'>,
+  { host, path, entity, index }: Captioned<'quorumReadBegun'>,
   prefix: number,
-): string {
+): string | null {
   const servers = isReplicated(setup, path) ? 'a majority of the file servers' : 'the file server'
   const isDirectory = indexOf(trace).stored.some((each) => each.path === `${path}/`)
-  if (isDirectory) return `${host} looks up the directory ${path} at ${servers}.`
   const file = baseName(path)
   const holder = transactionsOf(trace).find(
     (each) => each.writes.includes(file) && inDoubt(each, prefix).length > 0,
   )
-  return holder
-    ? `${host} keeps trying to read ${file}, which ${holder.name} has locked.`
+  if (holder) return `${host} keeps trying to read ${file}, which ${holder.name} has locked.`
+  // A build makes dozens of reads, whose sentences would only flicker.
+  if (indexOf(trace).builds.has(commandOf(trace, entity, index))) return null
+  return isDirectory
+    ? `${host} looks up the directory ${path} at ${servers}.`
     : `${host} asks ${servers} for ${file}.`
 }
 

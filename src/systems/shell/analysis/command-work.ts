@@ -128,13 +128,16 @@ function describeReads(
 /** Where a command's programs run from each record on, apart from its own workstation. */
 function placesOf(trace: Trace, { command, host, index }: Command['begun']): Wait[] {
   const job = jobsOf(trace).find((each) => each.command === command)
-  const members = job?.members.filter((each) => each.host !== host) ?? []
+  const members = job?.members ?? []
   return [index, ...members.flatMap(({ from, to }) => [from, to])]
     .filter((at) => at !== NONE)
     .sort((a, b) => a - b)
     .map((at) => {
       const present = members.filter(({ from, to }) => from <= at && at < to)
-      const hosts = [...new Set(present.map((each) => each.host))].sort()
+      const hosts = [...new Set(present.map((each) => each.host))]
+        .filter((name) => name !== host)
+        .sort()
+      if (at > index && present.length === 0) return { at, words: 'in progress' }
       return { at, words: `runs on ${listed(hosts, 'machines') || host}` }
     })
 }

@@ -282,3 +282,9 @@ test('each server’s doubt ends at its own place, after the last answer has arr
   const [arrival] = tips.get(answer.arrivals[0].at)
   for (const [i, end] of ends.entries()) expect(end).toBeGreaterThan((ends[i - 1] ?? arrival) + 4)
 })
+
+test('the captions of a build tell of its programs and its first commit, and of no read or empty line', async () => {
+  const captions = captionsOf(await session([0, 'W1', ''], [100, 'W1', 'make']))
+  expect(captions).toMatch(/as one process group.*W1 commits T1.*“make” has finished/s)
+  expect(captions).not.toMatch(/a majority|T[2-6]|“”/)
+})

@@ -27,7 +27,7 @@ export function CommandCaption(): ReactElement {
   const paused = useApp(isPaused)
   return (
     <p className="told command-caption">
-      {caption || INVITATION}
+      {caption ?? INVITATION}
       {paused ? <b> The clock is paused.</b> : null}
       {hasJob && !paused ? <b> A job is in the background. Enter skips to its end.</b> : null}
     </p>
