@@ -25,3 +25,11 @@ test.each(['C waits 100 ms.', 'C waits for two seconds.'])(
   '“%s” gives way, because it may state what is still to come',
   async (text) => expect(await keepsText({ noVotes: 1 }, text)).toBe(false),
 )
+
+test('a step that has no event to describe says why its caption is missing', async () => {
+  const run = await explainedRun(document, { parameters: { participants: 5 } })
+  const step = { id: 'start', at: { ms: 0 }, title: 'Start', text: 'There are three participants.' }
+  expect(captionOf(document, step, run, await explainedRun(document, {})).text).toContain(
+    'left out',
+  )
+})

@@ -16,7 +16,7 @@ import { isListFolded, listHere } from '../store/pictures/experiment-focus.ts'
 import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { runsOnScreen } from '../store/runs/on-screen.ts'
 import { isAnswerShown, questionHere, runAnswer } from '../store/story/questions.ts'
-import { sideOfStep } from '../store/story/steps.ts'
+import { captionHere, sideOfStep } from '../store/story/steps.ts'
 import { type Failure, failuresOf } from './failures.ts'
 import { useComposedRuns } from './use-composed-runs.ts'
 
@@ -24,9 +24,7 @@ import { useComposedRuns } from './use-composed-runs.ts'
 export function Announcements(): ReactElement {
   const question = useApp(questionSentence)
   const experiment = useApp(experimentSentence)
-  const title = useApp(({ caption, run }) =>
-    caption?.run === run ? (caption.title ?? caption.step.title) : '',
-  )
+  const title = useApp((s) => captionHere(s)?.title ?? captionHere(s)?.step.title ?? '')
   const result = useApp((s) => latestResult(s)?.sentence ?? '')
   // A result that equals the previous one is heard again.
   const resultNs = useApp((s) => latestResult(s)?.cursor.time)

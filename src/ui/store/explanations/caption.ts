@@ -18,6 +18,9 @@ import { tryToExplain } from './try-to-explain.ts'
 /** A caption has room only for the events just before its own. */
 const CAPTION_SENTENCES = 3
 
+/** Stands where there is no event to describe. */
+const LEFT_OUT = 'The caption of this step is left out, because it was written for other values.'
+
 const NUMBER_WORDS: Readonly<Record<string, number>> = {
   ...{ two: 2, twice: 2, both: 2, three: 3, four: 4, five: 5, six: 6, seven: 7, eight: 8 },
   ...{ nine: 9, ten: 10, twelve: 12 },
@@ -133,6 +136,6 @@ export function captionOf(
   ]
   return {
     title: keepsTitle ? undefined : (answer?.title ?? 'The run with your values'),
-    text: keepsText ? undefined : sentences.join(' ').trim(),
+    text: keepsText ? undefined : sentences.join(' ').trim() || LEFT_OUT,
   }
 }
