@@ -128,7 +128,7 @@ export const allFeedback = ({ choices, feedback }: QuestionText): string =>
     ),
   )
 
-export const writtenCaption = (step: StoryStep): string => `${step.text} ${step.try ?? ''}`.trim()
+const writtenCaption = (step: StoryStep): string => `${step.text} ${step.try ?? ''}`.trim()
 
 function stepText(state: OpenLesson, step: StoryStep): Partial<PageText> {
   const varied = captionHere(state)
