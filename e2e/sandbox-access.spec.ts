@@ -58,7 +58,7 @@ test('in Present, a remote skips ahead and goes back without leaving, and X reac
   await page.keyboard.press('p')
   await press(app, 'Run a transaction')
   const result = app.story.getByRole('row', { name: /T1/ })
-  for (const key of ['PageDown', 'ArrowRight', 'PageDown']) await page.keyboard.press(key)
+  for (const key of ['PageDown', 'ArrowRight']) await page.keyboard.press(key)
   await expect(result).toContainText('committed')
   await page.keyboard.press('PageUp')
   await expect(page.getByRole('timer')).toHaveText('60 ms')
