@@ -111,6 +111,7 @@ export function inOrder(marks: readonly Bar[]): Bar[] {
 /** Writes a label to the left or right of its bar, within the bar's own height. False if there is no room. */
 function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
   const { box, matches } = bar
+  const { model, show } = plot.moment
   const size = clamp(box.height - 2, SMALLEST_TYPE, 14)
   const [, y] = centreOf(box)
   const beside = (width: number, isLeft: boolean): Box => ({
@@ -141,6 +142,16 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
     sketch.rect(grown(own, 2), { fill: 'surface' })
     sketch.highlight(grown(own, 2), matches)
     sketch.text([own.x, y], text, { size, bold: true, ink: inkOf(look.tone) })
+    // A short transaction is hard to hit, so its name opens it too.
+    if (bar.stages && model.topics.has(bar.first) && !show.topic)
+      sketch.targets.push({
+        type: 'event',
+        entity: model.trace.nameOf(model.trace.entity(bar.first)),
+        record: bar.first,
+        label: text,
+        description: `Open ${text}`,
+        box: place,
+      })
   })
   return true
 }

@@ -115,6 +115,12 @@ test('a build has its group, its starts, its transactions and the Ethernet’s c
     expect(build.trace.field(bar.end, 'transmitClose', 'outcome')).toBe('jammed')
 })
 
+test('the name beside a short transaction opens it', () => {
+  const { panel, barsOf } = drawn(build, 3500)
+  const name = panel.sketch.targets.find(({ description }) => description.startsWith('Open T1'))
+  expect(name.record).toBe(barsOf('Transaction')[0].bar.first)
+})
+
 test.each(BOXES)('in $width px, each transaction stands at its true time', (box) => {
   const { barsOf, x } = drawn(build, 3500, box)
   const marks = ['Transaction', 'F1'].flatMap(barsOf)
