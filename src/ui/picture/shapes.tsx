@@ -70,9 +70,11 @@ function elements(
     return made
   }
   const counts = new Map<string, number>()
-  return shapes.map((shape, i) => {
+  // Shapes without an id are counted apart, so that they keep their elements when a layer grows.
+  let plain = 0
+  return shapes.map((shape) => {
     const id = shape.id ?? shape.layer ?? events?.get(shape)?.record
-    if (id === undefined) return kept(shape, i)
+    if (id === undefined) return kept(shape, plain++)
     const name = `${id} ${shape.type}`
     counts.set(name, (counts.get(name) ?? 0) + 1)
     return kept(shape, `${name} ${counts.get(name)}`)

@@ -141,6 +141,9 @@ export function Targets(props: Props): ReactElement {
   const { panel, onPick, isReadOnly } = props
   const targets = isReadOnly ? marksOf(panel) : panel.sketch.targets
   const [opened, setOpened] = useState<{ entity: string; anchor: Anchor }>()
+  const [known] = useState(
+    () => new WeakMap<Target, { inputs: unknown[]; element: ReactElement }>(),
+  )
   const listed = targets.find(({ type, entity }) => type === 'more' && entity === opened?.entity)
   if (opened && !listed) setOpened(undefined)
   const close = (): void => setOpened(undefined)
@@ -190,9 +193,19 @@ export function Targets(props: Props): ReactElement {
       </g>
     )
   }
+  // React skips an element that it has seen. An arrow's button needs the latest panel to find its receiver.
+  const keptButton = (target: Target, i: number): ReactElement => {
+    const inputs = [i, onPick, props.selection]
+    const last = known.get(target)
+    if (last && !target.path && last.inputs.every((each, n) => each === inputs[n]))
+      return last.element
+    const element = button(target, i)
+    known.set(target, { inputs, element })
+    return element
+  }
   return (
     <g>
-      {targets.map(button)}
+      {targets.map(keptButton)}
       {opened && listed && (
         <HiddenList
           target={listed}

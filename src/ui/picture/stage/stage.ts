@@ -25,6 +25,7 @@ import { textWidth } from '../text.ts'
 import { flightsAt } from './flights.ts'
 import { drawGroups } from './groups.ts'
 import { namedMachines } from './highlighted-machines.ts'
+import { drawKept, groupsVersion, machineVersion } from './kept-parts.ts'
 import { TYPE } from './kit.ts'
 import { layOutStage, type StageLayout } from './layout.ts'
 import { addCableTarget, drawLines, drawLink } from './lines.ts'
@@ -152,9 +153,19 @@ function messagesOffStage({ model, prefix }: Moment, { machines }: StageLayout):
 
 export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const hasNetwork = moment.show.network !== false
-  drawHeadings(sketch, moment, layout)
+  const kept = <T>(key: object, version: () => unknown[], draw: () => T): T =>
+    drawKept(sketch, moment, key, version, draw)
+  kept(
+    layout.slots,
+    () => [],
+    () => drawHeadings(sketch, moment, layout),
+  )
   const headings = sketch.shapes.length
-  drawGroups(sketch, moment, layout)
+  kept(
+    layout,
+    () => groupsVersion(moment),
+    () => drawGroups(sketch, moment, layout),
+  )
   drawSets(sketch, moment, layout)
   // The names of groups avoid the headings, and their outlines must not hide them.
   sketch.shapes.push(...sketch.shapes.splice(0, headings))
@@ -170,7 +181,11 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
     sketch.rect(grown(body, 2), { stroke: 'line-strong' }, 10)
   const background = sketch.shapes.length
   const states = [...layout.machines.values()].map((machine) =>
-    drawMachine(sketch, moment, machine, layout.parts),
+    kept(
+      machine,
+      () => machineVersion(moment, machine.node),
+      () => drawMachine(sketch, moment, machine, layout.parts),
+    ),
   )
   drawProcesses(sketch, moment, layout)
   if (hasNetwork) addCableTarget(sketch, moment, layout)

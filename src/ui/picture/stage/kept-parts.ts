@@ -1,0 +1,84 @@
+/** While a session plays, most of its stage is the same from frame to frame, and so it is not drawn again. */
+import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import { latest } from '../../../analysis/lesson/sorted.ts'
+import { cached } from '../../../analysis/timeline/track.ts'
+import { countBelow } from '../../../trace/search.ts'
+import type { Moment } from '../moment.ts'
+import { clamp, type Sketch } from '../sketch.ts'
+
+/** A bar of progress is drawn again at each of this many steps. */
+const PROGRESS_STEPS = 200
+
+const rowsOf = cached(({ rows, stageRows = [] }: LessonNode) => [...rows, ...stageRows])
+
+/** The records at which a machine's state changes. Undefined if a chip computes its own state. */
+const changesOf = cached((node: LessonNode): number[] | undefined => {
+  const chips = node.chips?.all.all ?? []
+  if (chips.some(({ stateAt }) => stateAt)) return undefined
+  const states = [node.roles, node.statuses, ...rowsOf(node).map(({ history }) => history)].flat()
+  const spans = [...chips, ...(node.memberships?.all ?? [])]
+  return [...states.map(({ at }) => at), ...spans.flatMap(({ at, end }) => [at, end])].sort(
+    (a, b) => a - b,
+  )
+})
+
+function changesSoFar({ prefix }: Moment, node: LessonNode): number {
+  const changes = changesOf(node)
+  return changes ? countBelow(changes, prefix) : prefix
+}
+
+/** Values that change whenever the machine looks different. */
+export function machineVersion(moment: Moment, node: LessonNode): unknown[] {
+  const progress = rowsOf(node).map(({ history }) => {
+    const [from, to] = latest(history, moment.prefix)?.during ?? [0, 0]
+    return Math.ceil(PROGRESS_STEPS * clamp((moment.time - from) / Math.max(1, to - from), 0, 1))
+  })
+  return [changesSoFar(moment, node), ...progress]
+}
+
+/** Values that change whenever a group has other members. */
+export function groupsVersion(moment: Moment): unknown[] {
+  const { cards, groups } = moment.model.whole ?? moment.model
+  return [
+    ...cards.map((node) => changesSoFar(moment, node)),
+    ...groups.map(({ membership = [] }) => latest(membership, moment.prefix)),
+  ]
+}
+
+interface Part extends Pick<Sketch, 'shapes' | 'targets' | 'description'> {
+  readonly version: readonly unknown[]
+  readonly result: unknown
+}
+
+const parts = new WeakMap<object, Part>()
+
+/** Repeats what `draw` last added for `key`, which is a part of the layout, until its version changes. */
+export function drawKept<T>(
+  sketch: Sketch,
+  { playback, highlights, model }: Moment,
+  key: object,
+  versionNow: () => readonly unknown[],
+  draw: () => T,
+): T {
+  if (playback !== 'paced' || highlights.patterns.length > 0) return draw()
+  const version = [model, ...versionNow()]
+  const last = parts.get(key)
+  if (last?.version.every((value, i) => value === version[i])) {
+    sketch.shapes.push(...last.shapes)
+    sketch.targets.push(...last.targets)
+    sketch.description += last.description
+    return last.result as T
+  }
+  const [shapes, targets, description] = [sketch.shapes, sketch.targets, sketch.description].map(
+    ({ length }) => length,
+  )
+  const result = draw()
+  parts.set(key, {
+    version,
+    result,
+    shapes: sketch.shapes.slice(shapes),
+    targets: sketch.targets.slice(targets),
+    description: sketch.description.slice(description),
+  })
+  return result
+}
