@@ -33,6 +33,13 @@ function withoutFileTraffic(model: LessonModel, items: readonly Item[]): Item[] 
   })
 }
 
+/** A gateway also takes a frame whose receiver's address is not yet known, but the message is not for it. */
+function withoutGateway(model: LessonModel, item: Item): Item {
+  if (item.arrivals.length < 2 || item.tone === 'group') return item
+  const arrivals = item.arrivals.filter(({ to }) => kindOf(model, to) !== 'other')
+  return arrivals.length > 0 ? { ...item, arrivals } : item
+}
+
 /** The run in as much detail as the scale `x` leaves legible. A short commit becomes a mark on each server that votes for it. */
 export function atScale(
   model: LessonModel,
@@ -66,5 +73,5 @@ export function atScale(
       return [{ ...item, label, stages, isSummary: true }]
     })
   })
-  return { ...model, unfolded: new Intervals(shown) }
+  return { ...model, unfolded: new Intervals(shown.map((item) => withoutGateway(model, item))) }
 }

@@ -114,8 +114,8 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
   const { model, show } = plot.moment
   const size = clamp(box.height - 2, SMALLEST_TYPE, 14)
   const [, y] = centreOf(box)
-  const beside = (width: number, isLeft: boolean): Box => ({
-    x: isLeft ? box.x - width - 3 : box.x + box.width + 3,
+  const beside = (width: number, isLeft: boolean, drawn = box): Box => ({
+    x: isLeft ? box.x - width - 3 : box.x + drawn.width + 3,
     y: y - size / 2 + 2,
     width,
     height: size - 4,
@@ -134,11 +134,11 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
   const places = [formsOf(bar).slice(0, -1), formsOf(bar).slice(-1)].flatMap(placesOf)
   const place = places.find((each) => costOf(plot, each, []) === 0) ?? places[0]
   if (!place) return false
-  plot.layers.during(bar.life, (sketch, { prefix }) => {
-    const look = bar.lookAt(prefix)
+  plot.layers.during(bar.life, (sketch, now) => {
+    const look = bar.lookAt(now.prefix)
     const text = formsOf(look).find((form) => textWidth(form, size) <= place.width)
     if (!text) return
-    const own = beside(textWidth(text, size), place.x < box.x)
+    const own = beside(textWidth(text, size), place.x < box.x, boxAt(plot, bar, now))
     sketch.rect(grown(own, 2), { fill: 'surface' })
     sketch.highlight(grown(own, 2), matches)
     sketch.text([own.x, y], text, { size, bold: true, ink: inkOf(look.tone) })

@@ -79,7 +79,7 @@ function networkRows(view: View): Planned[] {
   }))
 }
 
-function ownRow(view: View, kind: MachineKind, node: LessonNode): Planned {
+function ownRow(view: View, kind: MachineKind, node: LessonNode, count: number): Planned {
   const { name } = node
   const fold = { id: name, isOpen: view.unfolded.includes(name) }
   const fill = (height: number): Unplaced => {
@@ -88,7 +88,10 @@ function ownRow(view: View, kind: MachineKind, node: LessonNode): Planned {
     const stack = stackOf(view, programTrack(view.moment.model, node), levels)
     return { type: 'lane', name, node, fold, stack }
   }
-  return { heights: HEIGHTS[kind].own, fill }
+  const { own, shared } = HEIGHTS[kind]
+  // A small pool runs several programs on each processor, so it has the room of a shared row.
+  const heightOf = (which: 0 | 1): number => Math.max(own[which], shared[which] / count)
+  return { heights: kind === 'pool' ? [heightOf(0), heightOf(1)] : own, fill }
 }
 
 function sharedRow(view: View, kind: MachineKind, members: readonly LessonNode[]): Planned {
@@ -111,7 +114,7 @@ function plan(view: View, sharing: readonly MachineKind[]): Planned[] {
     const isOpen = unfolded.some((id) => id === EVERYTHING || members.some((it) => it.name === id))
     return sharing.includes(kind) && !isOpen && shared[0] <= (members.length - 1) * own[0]
       ? sharedRow(view, kind, members)
-      : members.map((node) => ownRow(view, kind, node))
+      : members.map((node) => ownRow(view, kind, node, members.length))
   })
   return [
     trackRow(view, 'Group', jobTrack(whole)),

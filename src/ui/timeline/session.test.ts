@@ -140,7 +140,8 @@ test('the largest system fits, and each RUN leads to its compiler in the pool’
     expect(labelProblems(panel)).toEqual([])
     expect(names).toEqual(expect.arrayContaining(['P1–P16', 'Transactions', 'Ethernet 2']))
     expect(arrows).toHaveLength(5)
-    for (const { record } of arrows) {
+    for (const { record, path } of arrows) {
+      expect(path.match(/M/g)).toHaveLength(1)
       const [{ to, at }] = model.overview.all.find((each) => each.at === record).arrivals
       const [, y] = panel.sketch.tips.get(at)
       expect(barsOf(to.name).some(({ box }) => box.y <= y && y <= box.y + box.height)).toBe(true)
@@ -151,6 +152,11 @@ test('the largest system fits, and each RUN leads to its compiler in the pool’
   expect(new Set(reads.flatMap(({ arrivals }) => arrivals.map(({ to }) => to.name[0])))).toEqual(
     new Set('F'),
   )
+})
+
+test('the compilers that share one processor each have a name', async () => {
+  const { text } = drawn(await modelOf(MAKE, { pool: 1 }), 1900)
+  expect(text.match(/^cc \w+\.c$/gm)).toHaveLength(4)
 })
 
 test('a majority read reaches both servers, also after the first has restarted', async () => {
