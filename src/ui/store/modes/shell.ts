@@ -44,7 +44,13 @@ export const offersShell = ({ document }: AppState): boolean =>
 export const LARGE_WINDOW = '(min-width: 1024px) and (min-height: 620px)'
 export const PHONE_WINDOW = '(max-width: 559px) and (min-height: 480px)'
 
-export const isWindow = (query: string): boolean => globalThis.matchMedia?.(query).matches ?? false
+/** Every frame asks several times, and a list keeps itself up to date. */
+const mediaLists = new Map<string, MediaQueryList | undefined>()
+
+export function isWindow(query: string): boolean {
+  if (!mediaLists.get(query)) mediaLists.set(query, globalThis.matchMedia?.(query))
+  return mediaLists.get(query)?.matches ?? false
+}
 
 /** An embed, a challenge and a teacher's form keep their terminals below the picture. */
 const hasOwnLayout = (state: AppState): boolean =>
