@@ -16,8 +16,6 @@ export function kindOf({ setup }: LessonModel, { host }: LessonNode): MachineKin
   return role === 'workstation' || role === 'pool' ? role : 'other'
 }
 
-const LIST = new Intl.ListFormat('en-GB')
-
 /** A job has one bar. It names the present members, and after its end all that it has had. */
 export const jobTrack = cached((model: LessonModel): Track => {
   const jobs = model.unfolded.all
@@ -28,7 +26,7 @@ export const jobTrack = cached((model: LessonModel): Track => {
     const named = members.filter((each) => hasEnded || (each.at < prefix && prefix <= each.end))
     const hosts = [...new Set(named.map(({ host }) => host))]
     const start = `${name} ${hasEnded ? 'ran' : 'is now'} on`
-    const label = `${start} ${LIST.format(hosts)}`
+    const label = `${start} ${hosts.join(', ').replace(/, (?=[^,]*$)/, ' and ')}`
     const number = name.split(' ', 2).join(' ')
     const forms = [
       label,

@@ -273,6 +273,21 @@ function isTrueOf({ rows, tips }: Sketch, cause: CauseMark, box: Box, [x, y]: Po
   return !cause.machine || machinesAt(y).some((machine) => own.includes(machine))
 }
 
+/** The first place that covers no label, and if possible leaves room for the `later` numbers of its row. */
+function placeOnRow(
+  sketch: Sketch,
+  places: readonly Box[],
+  later: readonly (Anchor | undefined)[],
+  radius: number,
+): Box | undefined {
+  const lastX = sketch.width - (LABEL_RADII + 2.4 * later.length) * radius
+  const early = places.filter(({ x }) => !later[0] || x <= Math.min(later[0][1].x, lastX))
+  // Among thin rows, a number may touch the labels of the next.
+  const isFreeInRow = (place: Box): boolean =>
+    !!sketch.firstFree([boxAround(centreOf(place), 2 * radius, radius)])
+  return sketch.firstFree(early) ?? [...early, ...places].find(isFreeInRow)
+}
+
 export function placeCauses(
   panels: readonly Panel[],
   causes: readonly CauseMark[],
@@ -317,19 +332,10 @@ export function placeCauses(
     // Standing beside its event matters more than standing in order.
     const ordered = [...between, ...after, ...(isSession ? [] : free)]
     const near = ordered.filter((each) => distanceTo(box, centreOf(each)) <= NEAR * radius)
-    // Among thin rows, a number may touch the labels of the next.
-    const isFreeInRow = (each: Box): boolean =>
-      !!sketch.firstFree([boxAround(centreOf(each), 2 * radius, radius)])
-    // The later numbers of its row need room, before their own instants and before the last label.
     const later = anchors.filter((each, n) => n > i && each && causes[n]?.machine === cause.machine)
-    const lastX = sketch.width - (LABEL_RADII + 2.4 * later.length) * radius
-    const leavesRoom = ({ x }: Box): boolean => !later[0] || x <= Math.min(later[0][1].x, lastX)
     const covering = cause.isFault ? ordered[0] : undefined
     const place = onRow
-      ? (sketch.firstFree(free.filter(leavesRoom)) ??
-        free.filter(leavesRoom).find(isFreeInRow) ??
-        free.find(isFreeInRow) ??
-        (cause.isFault ? free[0] : undefined))
+      ? (placeOnRow(sketch, free, later, radius) ?? (cause.isFault ? free[0] : undefined))
       : (sketch.firstFree(before) ??
         before[0] ??
         sketch.firstFree([...near, ...ordered]) ??

@@ -93,6 +93,11 @@ function scaleOfPart(moment: Moment, part: Box, view: View, isDiagram: boolean):
 const underline = (sketch: Sketch): void =>
   sketch.line([0, sketch.height], [sketch.width, sketch.height], { stroke: 'line', weight: 1 })
 
+function drawTitle(sketch: Sketch, title: string): void {
+  sketch.rect({ x: 2, y: 0, width: sketch.width - 4, height: TITLE }, { fill: 'sunken' }, 0)
+  sketch.text([12, TITLE / 2], title, { size: 16, bold: true, room: sketch.width - 24 })
+}
+
 type AddPanel = (name: string, part: Box, scale: number, sketch?: Sketch) => Sketch
 
 /** Returns the room that is left for the figures. */
@@ -150,11 +155,7 @@ function panelsOf(
   const addDiagram = (part: Box, scale: number): void =>
     drawSequence(add('Sequence diagram', part, scale), moment, Math.round(view.pan / PAN_PER_ITEM))
   const y = box.y + (title ? TITLE : 0)
-  if (title) {
-    const heading = add('', { ...box, height: TITLE })
-    heading.rect({ x: 2, y: 0, width: box.width - 4, height: TITLE }, { fill: 'sunken' }, 0)
-    heading.text([12, TITLE / 2], title, { size: 16, bold: true, room: box.width - 24 })
-  }
+  if (title) drawTitle(add('', { ...box, height: TITLE }), title)
   const height = box.y + box.height - y
   const final = {
     ...content,

@@ -116,6 +116,13 @@ function drawMarks(plot: Plot, { node, y, bar }: Row, withNotes: boolean): Bar[]
   return drawStack(plot, stack, y, bar + 2)
 }
 
+/** Where the messages are too many to draw, a histogram shows when each machine sends. */
+function drawSent(plot: Plot, { node, y, edge }: Row): void {
+  if (!node) return
+  const { sent } = laneTracks(plot.moment.model)(node)
+  drawHistogram(plot, sent, y + (edge && edge + 4), edge ? 6 : 14, 'request')
+}
+
 export function drawRows(
   plot: Plot,
   rows: readonly Row[],
@@ -137,17 +144,7 @@ export function drawRows(
   for (const row of rows) drawTraffic(plot, row)
   plot.filled.push(...bars.flat().flatMap(({ tone, box }) => (tone === 'strong' ? box : [])))
   const isDense = messages.length > MOST_MESSAGES
-  if (isDense) {
-    for (const { node, y, edge } of rows)
-      if (node)
-        drawHistogram(
-          plot,
-          laneTracks(model)(node).sent,
-          y + (edge && edge + 4),
-          edge ? 6 : 14,
-          'request',
-        )
-  }
+  if (isDense) for (const row of rows) drawSent(plot, row)
   const labelMessages = drawMessages(plot, isDense ? [] : messages, rows)
   const withNotes = spansIn(trace, model.unfolded, plot.range, 1).length === 0
   const marks = rows.map((row) => drawMarks(plot, row, withNotes))

@@ -1,20 +1,13 @@
 /** Draws messages as arrows from the time of sending to the time of arrival. */
-import { fateOf, partitionsAt, sideOf } from '../../analysis/lesson/cable.ts'
 import { describeItem } from '../../analysis/lesson/events.ts'
-import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
+import type { Item } from '../../analysis/lesson/model.ts'
 import { moment as timeText } from '../../analysis/numbers.ts'
 import type { Span } from '../../analysis/timeline/track.ts'
 import { cached } from '../../analysis/timeline/track.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { drawFailure } from '../picture/failures.ts'
 import { forLayout, type Moment } from '../picture/moment.ts'
-import {
-  drawFailures,
-  drawRay,
-  pathOf,
-  type Ray,
-  SHORTEST_ARROW,
-} from '../picture/sequence/arrows.ts'
+import { drawFailures, drawRay, pathOf, type Ray } from '../picture/sequence/arrows.ts'
 import { crosses } from '../picture/sequence/grid.ts'
 import { touches } from '../picture/sequence/labels.ts'
 import { hasPassed, placesAtTip } from '../picture/sequence/moving-label.ts'
@@ -40,8 +33,8 @@ import {
   type Plot,
   writeLabel,
 } from './plot.ts'
+import { raysOf } from './rays.ts'
 import type { Row } from './rows.ts'
-import { rowAt } from './shared-rows.ts'
 
 /** With more arrows or labels, arrows are plain lines, and only the labelled ones can be selected. */
 const MOST_ARROWS = 90
@@ -54,8 +47,6 @@ const MOST_FAILURES = 8
 const CROWDED_LABELS = 8
 /** Equal messages that follow each other within this distance share a label. */
 const BURST_GAP = 70
-/** How far short of its receiver a lost message stops. */
-const SHORT = 9
 /** A label within this distance of an arrow is seen to belong to it. */
 const NEAR = 16
 /** Among tight rows, a longer arrowhead would reach into the next. */
@@ -70,67 +61,6 @@ interface Arrow extends Span {
   readonly matches: readonly string[]
   /** It is highlighted at some time in the step. */
   readonly isSubject: boolean
-}
-
-/** Where a message that a partition stops leaves the last row of its sender's side. */
-function boundaryOf(
-  { moment }: Plot,
-  rows: readonly Row[],
-  sender: Row,
-  receiver: Row,
-  at: number,
-): number | undefined {
-  const partitions = partitionsAt(moment.model, at)
-  const side = ({ node }: Row): string | undefined => node && sideOf(partitions, node)
-  const isShared = sender.members || receiver.members
-  if (moment.model.setup.networks || isShared || side(sender) === side(receiver)) return undefined
-  const direction = Math.sign(receiver.y - sender.y)
-  const passed = rows.filter(
-    (row) => side(row) === side(sender) && (receiver.y - row.y) * direction > 0,
-  )
-  const last = passed.at(direction > 0 ? -1 : 0) ?? sender
-  return last.y + (direction * last.height) / 2
-}
-
-/** How far the bars reach from the middle of a row at a record, downwards or upwards. An arrow touches them, or else the row's line. */
-function edgeAt({ stack, bar }: Row, record: number, side: number): number {
-  const reaches = (stack?.spans ?? [])
-    .filter(([{ at, end }]) => at <= record && record <= end)
-    .map(([, level]) => (side * (level + 0.5 - (stack?.levels ?? 1) / 2) + 0.5) * (bar + 2))
-  return Math.max(0, ...reaches)
-}
-
-function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, time }: Now): Ray[] {
-  // The last row stands for the machines that have none.
-  const rowOf = (node: LessonNode, record: number): Row | undefined =>
-    rowAt(rows, node, record) ?? rows.find(({ type }) => type === 'rest')
-
-  const { model } = plot.moment
-  const { trace } = model
-  const sender = rowOf(item.node, item.at)
-  return item.arrivals.flatMap((arrival): Ray[] => {
-    const receiver = rowOf(arrival.to, arrival.at)
-    if (!sender || !receiver || sender.y === receiver.y) return []
-    const side = Math.sign(receiver.y - sender.y)
-    const [sent, arrives] = [trace.time(item.at), trace.time(arrival.at)]
-    const destiny = fateOf(model, item, arrival)
-    const from: Point = [plot.x(sent), sender.y + side * edgeAt(sender, item.at, side)]
-    const boundary =
-      destiny === 'cut off' ? boundaryOf(plot, rows, sender, receiver, arrival.at) : undefined
-    const edge = edgeAt(receiver, arrival.at, -side)
-    // Among narrow rows, the sign must stay nearer to its receiver than to the next row.
-    const short = destiny ? Math.min(edge + SHORT, receiver.height * 0.4) : edge
-    const to: Point = [plot.x(arrives), boundary ?? receiver.y - side * short]
-    const shareAt = (ns: number): number => clamp((ns - sent) / Math.max(1, arrives - sent), 0, 1)
-    const hasEnded = arrival.at < prefix && arrives <= plot.range.to
-    const least = Math.min(1, SHORTEST_ARROW / Math.hypot(to[0] - from[0], to[1] - from[1]))
-    const reach = hasEnded ? 1 : Math.max(least, shareAt(Math.min(time, plot.range.to)))
-    if (arrives < plot.range.from) return []
-    const fate = hasEnded ? destiny : undefined
-    const line = [along(from, to, shareAt(plot.range.from)), to] as const
-    const lost = fate === 'cut off' ? fate : fate && arrival.lost
-    return [{ line, tip: along(from, to, reach), at: arrival.at, fate, lost, wait: [] }]
-  })
 }
 
 const shareAnEnd = ({ item: a }: Arrow, { item: b }: Arrow): boolean =>

@@ -1,0 +1,73 @@
+/** The line from a message's sender to each of its receivers, as far as it has come. */
+import { fateOf, partitionsAt, sideOf } from '../../analysis/lesson/cable.ts'
+import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
+import { type Ray, SHORTEST_ARROW } from '../picture/sequence/arrows.ts'
+import { along, clamp, type Point } from '../picture/sketch.ts'
+import type { Now } from './layers.ts'
+import type { Plot } from './plot.ts'
+import type { Row } from './rows.ts'
+import { rowAt } from './shared-rows.ts'
+
+/** How far short of its receiver a lost message stops. */
+const SHORT = 9
+
+/** Where a message that a partition stops leaves the last row of its sender's side. */
+function boundaryOf(
+  { moment }: Plot,
+  rows: readonly Row[],
+  sender: Row,
+  receiver: Row,
+  at: number,
+): number | undefined {
+  const partitions = partitionsAt(moment.model, at)
+  const side = ({ node }: Row): string | undefined => node && sideOf(partitions, node)
+  const isShared = sender.members || receiver.members
+  if (moment.model.setup.networks || isShared || side(sender) === side(receiver)) return undefined
+  const direction = Math.sign(receiver.y - sender.y)
+  const passed = rows.filter(
+    (row) => side(row) === side(sender) && (receiver.y - row.y) * direction > 0,
+  )
+  const last = passed.at(direction > 0 ? -1 : 0) ?? sender
+  return last.y + (direction * last.height) / 2
+}
+
+/** How far the bars reach from the middle of a row at a record, downwards or upwards. An arrow touches them, or else the row's line. */
+function edgeAt({ stack, bar }: Row, record: number, side: number): number {
+  const reaches = (stack?.spans ?? [])
+    .filter(([{ at, end }]) => at <= record && record <= end)
+    .map(([, level]) => (side * (level + 0.5 - (stack?.levels ?? 1) / 2) + 0.5) * (bar + 2))
+  return Math.max(0, ...reaches)
+}
+
+export function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, time }: Now): Ray[] {
+  // The last row stands for the machines that have none.
+  const rowOf = (node: LessonNode, record: number): Row | undefined =>
+    rowAt(rows, node, record) ?? rows.find(({ type }) => type === 'rest')
+
+  const { model } = plot.moment
+  const { trace } = model
+  const sender = rowOf(item.node, item.at)
+  return item.arrivals.flatMap((arrival): Ray[] => {
+    const receiver = rowOf(arrival.to, arrival.at)
+    if (!sender || !receiver || sender.y === receiver.y) return []
+    const side = Math.sign(receiver.y - sender.y)
+    const [sent, arrives] = [trace.time(item.at), trace.time(arrival.at)]
+    const destiny = fateOf(model, item, arrival)
+    const from: Point = [plot.x(sent), sender.y + side * edgeAt(sender, item.at, side)]
+    const boundary =
+      destiny === 'cut off' ? boundaryOf(plot, rows, sender, receiver, arrival.at) : undefined
+    const edge = edgeAt(receiver, arrival.at, -side)
+    // Among narrow rows, the sign must stay nearer to its receiver than to the next row.
+    const short = destiny ? Math.min(edge + SHORT, receiver.height * 0.4) : edge
+    const to: Point = [plot.x(arrives), boundary ?? receiver.y - side * short]
+    const shareAt = (ns: number): number => clamp((ns - sent) / Math.max(1, arrives - sent), 0, 1)
+    const hasEnded = arrival.at < prefix && arrives <= plot.range.to
+    const least = Math.min(1, SHORTEST_ARROW / Math.hypot(to[0] - from[0], to[1] - from[1]))
+    const reach = hasEnded ? 1 : Math.max(least, shareAt(Math.min(time, plot.range.to)))
+    if (arrives < plot.range.from) return []
+    const fate = hasEnded ? destiny : undefined
+    const line = [along(from, to, shareAt(plot.range.from)), to] as const
+    const lost = fate === 'cut off' ? fate : fate && arrival.lost
+    return [{ line, tip: along(from, to, reach), at: arrival.at, fate, lost, wait: [] }]
+  })
+}
