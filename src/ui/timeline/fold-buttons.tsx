@@ -59,6 +59,7 @@ export function FoldButtons({ scene, scale }: Props): ReactElement {
           aria-label={label}
           title={type === 'rest' ? label : undefined}
           aria-expanded={isOpen}
+          tabIndex={isClose ? -1 : undefined}
           style={{
             top: y,
             height: isClose ? height : Math.max(LEAST_TARGET, height),
