@@ -44,10 +44,10 @@ function screenOf({ run, cursor }) {
     .join('\n')
 }
 
-function stageOf(state) {
+function stageOf(state, size = { width: 950, height: 290 }) {
   const [run] = pictureRuns(state)
   const step = { ...run.step, figures: ['topology'] }
-  const [{ sketch }] = sceneOf([{ ...run, step }], step, { width: 950, height: 290 })
+  const [{ sketch }] = sceneOf([{ ...run, step }], step, size)
   return sketch
 }
 
@@ -55,11 +55,11 @@ const labelsOnStage = (state): string[] =>
   stageOf(state).shapes.flatMap(({ text }) => (text?.includes('→') ? text : []))
 
 /** Plays until playback stops, and returns each label in the order of its appearance. */
-function watch({ store, state }) {
+function watch({ store, state }, labelsOf = labelsOnStage) {
   const labels = []
   let seconds = 0
   for (let shown = []; state().playing; seconds += FRAME_SECONDS) {
-    shown = [...new Set(labelsOnStage(state()))].map(
+    shown = [...new Set(labelsOf(state()))].map(
       (text) => shown.find((each) => each.text === text) ?? { text, from: seconds, seconds: 0 },
     )
     labels.push(...shown.filter((each) => each.seconds === 0))
@@ -90,6 +90,15 @@ test('a build shows its starts, its exits and its first commit, in about 40 seco
 test('after a crash, a build shows the first stopped message and the next commit', async () => {
   const { texts } = watch(await session(line(100, 'make -B'), crash(1700, 'F1')))
   expect(texts.join()).toMatch(/COMMIT → F1, F2, F3.*READ eval.o → F1.*COMMIT → F2, F3/)
+})
+
+test('the cards of a narrow picture draw only the messages that can be read', async () => {
+  const labelsOnCards = (state) =>
+    stageOf(state, { width: 340, height: 600 }).targets.flatMap(({ type, label }) =>
+      type === 'message' ? label : [],
+    )
+  const { texts } = watch(await session(line(100, 'make -B')), labelsOnCards)
+  expect([...new Set(texts)].join()).toBe('RUN cc,WRITE main.o,PREPARE,YES,COMMIT,EXIT,ACK')
 })
 
 const CONFLICT = [

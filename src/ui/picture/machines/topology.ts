@@ -1,4 +1,5 @@
 /** Draws buses, rings and lines, with each message on the network that carries it. */
+
 import { fateOf, hasFailed, partitionsAt, trafficAt } from '../../../analysis/lesson/cable.ts'
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
@@ -24,6 +25,7 @@ import { textWidth } from '../text.ts'
 import { inkOf } from '../tones.ts'
 import { drawCards } from './card.ts'
 import { drawFooter } from './footer.ts'
+import { readableMessages } from './readable-messages.ts'
 import type { PlacedNetwork, Topology } from './topology-placement.ts'
 import { FATES } from './traffic.ts'
 
@@ -166,7 +168,9 @@ function drawMessages(sketch: Sketch, moment: Moment, topology: Topology): void 
     .filter(({ end }) => end < prefix)
     .sort((a, b) => a.at - b.at)
     .map((item) => ({ item, at: drawArrows(sketch, moment, topology, item) }))
-  const inFlight = model.traffic.overlapping(model.trace.firstAt(time), prefix, MESSAGES_SHOWN)
+  const inFlight =
+    readableMessages(moment) ??
+    model.traffic.overlapping(model.trace.firstAt(time), prefix, MESSAGES_SHOWN)
   const carried = carriedOf(moment, inFlight)
   const arrows = inFlight.map((item) => ({
     item,

@@ -1,4 +1,5 @@
 /** The frame that has the cable, the signals on it, and the messages that wait at their machines. */
+
 import {
   type CableSignal,
   type Fate,
@@ -18,6 +19,7 @@ import { along, type Box, boxAround, centreOf, clamp, grown, type Sketch } from 
 import { fits, textWidth } from '../text.ts'
 import { inkOf } from '../tones.ts'
 import type { PlacedCard } from './placement.ts'
+import { readableMessages } from './readable-messages.ts'
 
 export interface Cable {
   readonly cards: readonly PlacedCard[]
@@ -285,7 +287,10 @@ export function drawTraffic(sketch: Sketch, moment: Moment, cable: Cable): void 
   // Stations send frames that are not messages, and the detailed model shows every signal.
   const isExact = model.isDetailed || model.setup.hosts.some(({ station }) => station)
   const signals = isExact ? signalsAt(model, prefix, time) : []
-  const { onCable, atMachines } = trafficAt(model, prefix, time, isExact)
+  const readable = readableMessages(moment)
+  const { onCable, atMachines } = readable
+    ? { onCable: readable, atMachines: [] }
+    : trafficAt(model, prefix, time, isExact)
   drawSignals(sketch, moment, cable, signals)
   const crowdedOut = onCable
     .filter((item) => !drawFrame(sketch, moment, cable, item))
