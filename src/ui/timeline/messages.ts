@@ -112,7 +112,7 @@ function anchorsOf(burst: readonly Arrow[], rows: readonly Row[]): Point[] {
       .filter((offset) => Math.abs(offset) < rise / 2 - LABEL_HEIGHT)
       .map((offset) => along(from, tip, 0.5 + offset / rise))
       .filter(isClear)
-    const onRay = gaps
+    const onRay = [...gaps, ...rows.filter((row) => !used.includes(row)).map(({ y }) => y)]
       .map((y) => (y - from[1]) / (to[1] - from[1]))
       .filter((share) => share > 0 && share < 1)
       .sort((a, b) => a - b)

@@ -2,11 +2,15 @@ import { describe, expect, test } from 'vitest'
 import { explain } from '../../experiment/explain.ts'
 import { sessionBaseline } from '../../experiment/session-baseline.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { signed } from '../../share/signed.ts'
 import { labelProblems } from '../../testing/audit/labels.ts'
 import { explainedRun } from '../../testing/experiments.ts'
+import { testPage } from '../../testing/page.ts'
 import { trial } from '../../testing/trial.ts'
 import { placeCauses } from '../picture/cause-places.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
+import { readLink } from '../store/links/link.ts'
+import { explainFaults } from '../store/modes/shell.ts'
 import { timelineScale, timelineScenes } from './scene.ts'
 
 const document = libraryDocument('whole-system')
@@ -21,13 +25,13 @@ const modelOf = (interventions, parameters = {}) =>
   )
 
 const LAPTOP = { width: 950, height: 340 }
-const PHONE = { width: 390, height: 200 }
+const PHONE = { width: 390, height: 279 }
 /** The Timeline's box in px: on two laptops, on two projectors and on a phone. */
 const BOXES = [
   LAPTOP,
   { width: 864, height: 313 },
-  { width: 744, height: 280 },
-  { width: 1395, height: 400 },
+  { width: 744, height: 363 },
+  { width: 1395, height: 486 },
   PHONE,
 ]
 
@@ -113,6 +117,24 @@ test('a build has its group, its starts, its transactions and the Ethernet’s c
   expect(barsOf('Ethernet').length).toBeGreaterThan(0)
   for (const { bar } of barsOf('Ethernet'))
     expect(build.trace.field(bar.end, 'transmitClose', 'outcome')).toBe('jammed')
+})
+
+test.each(BOXES.slice(0, -1))(
+  'in $width px, the first starts of a build have their label',
+  (box) => {
+    expect(drawn(build, 2240, box).text).toContain('RUN cc × 4')
+  },
+)
+
+test('Explain opens on its first page', async () => {
+  const { store, state, act } = testPage(libraryDocument, { plays: false })
+  const link = signed('p.whole-system@2!do=0ns:type:W1:make!do=1s:crash:P2!t=4000000000!exact=yes')
+  const { opening } = await readLink(link, libraryDocument)
+  await act((page) => page.openRun(opening))
+  await act(() => explainFaults(store))
+  const { step, explanation } = state().mode.experiment
+  expect(explanation.steps.length).toBeGreaterThan(1)
+  expect(step).toBe(0)
 })
 
 test('the name beside a short transaction opens it', () => {
