@@ -58,6 +58,8 @@ export interface MachineSet {
   readonly sets?: string
   readonly optional?: boolean
   readonly background?: boolean
+  /** The parameter that says how many they are. Their label opens a menu that changes it. */
+  readonly countedBy?: string
 }
 
 /** What a protocol's `on_stage` gave after the handler at a record. It lies beside the trace, so it moves no link. */
@@ -75,6 +77,8 @@ export interface StagePlan {
   readonly namesNetwork?: boolean
   /** On a phone, its machines stand on both sides of the cable. */
   readonly wraps?: boolean
+  /** A second cable continues the first, behind a gateway. */
+  readonly secondSite?: { readonly gateway: string; readonly machines: readonly string[] }
   readonly groups?: readonly string[]
   readonly history?: 'below' | 'right'
   readonly share?: number

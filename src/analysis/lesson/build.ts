@@ -18,6 +18,7 @@ import { Nodes } from './nodes.ts'
 import { foldRepeats } from './repeats.ts'
 import { byRecord, Intervals } from './sorted.ts'
 import { spaceTimeOf } from './space-time.ts'
+import { acrossSites } from './two-sites.ts'
 import { collectWork } from './work.ts'
 
 function outagesOf(lesson: Lesson): Outage[] {
@@ -209,7 +210,8 @@ export function buildLessonModel(
   if (added.every(({ length }) => length === 0)) splitLocalLanes(lesson)
   addDefaults(lesson, draft)
   numberTransactions(run, draft)
-  const partitions = partitionsOf(lesson)
+  const cuts = partitionsOf(lesson)
+  const partitions = draft.stage?.secondSite ? acrossSites(cuts, run.setup) : cuts
   const outages = outagesOf(lesson)
   const nodes = new Nodes(run, draft.nodes)
   fillCards(draft, nodes, outages)

@@ -26,16 +26,19 @@ export const ONLY_FRAMES_BLOCKED = 'frames blocked, signals pass'
 /** Machines have the same side if no partition separates them. */
 export const sideOf = (partitions: readonly Partition[], node: LessonNode): string =>
   partitions
-    .map(({ metre, isolated }) => Number(isolated?.includes(node.host) ?? node.metre >= metre))
+    .map(({ metre, isolated, beyond }) =>
+      Number((isolated ?? beyond)?.includes(node.host) ?? node.metre >= metre),
+    )
     .join('')
 
 /** Whether a machine is on the smaller side of a partition. Where there are routers, a broken link isolates nobody. */
 export function isCutOff(model: LessonModel, host: EntityId, prefix: number): boolean {
   const { hosts, networks } = model.setup
   return partitionsAt(model, prefix).some((partition) => {
-    const { isolated, metre } = partition
-    if ((networks && !isolated) || passesSignals(model, partition)) return false
-    const side = isolated ?? hosts.filter((each) => each.metre >= metre).map((each) => each.entity)
+    const { isolated, beyond, metre } = partition
+    if ((networks && !isolated && !beyond) || passesSignals(model, partition)) return false
+    const side =
+      isolated ?? beyond ?? hosts.filter((each) => each.metre >= metre).map((each) => each.entity)
     const isSmaller = 2 * side.length <= hosts.length
     return side.includes(host) === isSmaller
   })

@@ -124,9 +124,9 @@ function addMessages(lesson: Lesson, draft: Draft): Set<EntityId> {
     if (named === null && !packet.arrivals.some(({ at, lost }) => lost && isInjected(lesson, at)))
       continue
     shown.add(packet.entity).add(packet.exchange)
-    const style = styleOf(named ?? defaultStyle(packet))
+    const { arrivals = packet.arrivals, ...style } = styleOf(named ?? defaultStyle(packet))
     if (packet.exchange !== NONE) pushTo(drawn, packet.exchange, [packet, style])
-    lesson.message(packet.sent, packet.from, packet.arrivals, {
+    lesson.message(packet.sent, packet.from, arrivals, {
       ...arrowStyle(packet, style),
       ...outerFrameOf(lesson, packet, hiddenData.get(packet.exchange) ?? []),
     })

@@ -71,6 +71,8 @@ export interface Arrival<Place> {
 export interface MessageStyle {
   readonly label: string
   readonly tone?: Tone
+  /** Where a packet ends, if a gateway carries it on. */
+  readonly arrivals?: readonly Arrival<Where>[]
   /** Drawn dashed, as retransmissions are by default. */
   readonly dashed?: boolean
   /** Lets differently labelled messages collapse: `DATA #1` … `DATA #64` become `DATA × 64`. */

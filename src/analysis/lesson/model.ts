@@ -126,6 +126,8 @@ export interface Partition extends Timed {
   readonly metre: number
   /** The hosts that an isolation separates from the others. It has an entry for each network that it divides. */
   readonly isolated?: readonly EntityId[]
+  /** On a stage with two sites, the hosts behind the cut. Their metres are on different cables. */
+  readonly beyond?: readonly EntityId[]
 }
 
 /** A time during which a machine is down. `end` is NONE if it never restarts. */

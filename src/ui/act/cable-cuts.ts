@@ -1,9 +1,11 @@
 /** The cuts of a cable, named by the machines that they cut off, because a stage does not show metres. */
 import { listed } from '../../analysis/describe-intervention.ts'
 import { cableMenu, type FaultChoice, type Place } from '../../analysis/fault-menu.ts'
-import { networksOf } from '../../trace/networks.ts'
+import { MAIN_NETWORK, networksOf } from '../../trace/networks.ts'
 
 const MOST_NAMED = 5
+
+const isGateway = ({ role }: { readonly role: string }): boolean => role === 'gateway'
 
 /** There is one between each two neighbours, except within the pool. Empty if `name` is no cable. */
 export function namedCuts(place: Place, name: string): FaultChoice[] {
@@ -18,7 +20,11 @@ export function namedCuts(place: Place, name: string): FaultChoice[] {
     const left = taps[i - 1]
     if (!left || right.metre - left.metre < 2) return []
     if (left.role === 'pool' && right.role === 'pool') return []
-    const side = (2 * i <= taps.length ? taps.slice(0, i) : taps.slice(i)).map((tap) => tap.name)
+    // On a further cable, the gateway's side keeps the rest of the system.
+    const isLeft = name === MAIN_NETWORK ? 2 * i <= taps.length : taps.slice(i).some(isGateway)
+    const side = (isLeft ? taps.slice(0, i) : taps.slice(i)).map((tap) =>
+      isGateway(tap) ? `${tap.name} with the site behind it` : tap.name,
+    )
     const label =
       side.length > MOST_NAMED
         ? `Cut it between ${left.name} and ${right.name}`

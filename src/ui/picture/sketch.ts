@@ -56,6 +56,7 @@ export interface Target {
     | 'machine'
     | 'chip'
     | 'network'
+    | 'heading'
     | 'partition'
     | 'message'
     | 'event'

@@ -13,6 +13,7 @@ import { machinesIn } from '../../../trace/run-inputs.ts'
 import { FAULT, INTERRUPTED } from '../records.ts'
 import { inDoubt, type Transaction, transactionsOf, transactionWithId } from './transactions.ts'
 import {
+  atSiteOf,
   baseName,
   commandOf,
   errorOf,
@@ -155,7 +156,8 @@ function ofRead(
   { host, path, entity, index }: Captioned<'quorumReadBegun'>,
   prefix: number,
 ): string | null {
-  const servers = isReplicated(setup, path) ? 'a majority of the file servers' : 'the file server'
+  const asked = isReplicated(setup, path) ? 'a majority of the file servers' : 'the file server'
+  const servers = asked + atSiteOf(setup, path)
   const isDirectory = indexOf(trace).stored.some((each) => each.path === `${path}/`)
   const file = baseName(path)
   const holder = transactionsOf(trace).find(

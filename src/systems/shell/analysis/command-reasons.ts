@@ -1,11 +1,21 @@
 /** The decisions that the whole system's records tell. Its programs state the others. */
+
 import type { Decision, Lesson, RecordIndex, WorkDraft } from '../../../analysis/api.ts'
 import type { Activity } from './activity.ts'
+import { secondSiteOf } from './stage-plan.ts'
 import { type Transaction, transactionsOf } from './transactions.ts'
 import { listed } from './work.ts'
 
 export const commitPointOf = ({ decisions }: Transaction): RecordIndex | undefined =>
   decisions.find(({ source, decision }) => source === 'votes' && decision === 'commit')?.index
+
+/** Empty if the system has only one site. */
+function atSitesOf(lesson: Lesson, servers: readonly string[]): string {
+  const remote = secondSiteOf(lesson)?.machines.filter((name) => servers.includes(name))
+  if (!remote) return ''
+  if (remote.length === 0) return ' at the first site'
+  return remote.length === servers.length ? ' at the second site' : ' at each site'
+}
 
 /** Here the participants are whichever servers answer, so the rule of a commit is the majority. */
 function describeCommits(lesson: Lesson, work: WorkDraft): void {
@@ -17,7 +27,7 @@ function describeCommits(lesson: Lesson, work: WorkDraft): void {
 
     const votes = transaction.votes.filter((vote) => vote.name === ids.at(-1) && vote.index < at)
     const voters = [...new Set(votes.map(({ host }) => host))].sort()
-    const reason = `${voters.length > 1 ? 'a majority of the file servers' : 'the only file server'} (${listed(voters, 'servers')}) has voted YES`
+    const reason = `${voters.length > 1 ? 'a majority of the file servers' : 'the only file server'}${atSitesOf(lesson, voters)} (${listed(voters, 'servers')}) has voted YES`
     commits.set(at, { act: `commits its change to ${listed(writes, 'files')}`, reason })
   }
   work.reword((each) => ({ ...each, ...commits.get(each.at) }))

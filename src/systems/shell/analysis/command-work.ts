@@ -14,7 +14,16 @@ import type { Wait } from '../../../trace/work.ts'
 import { FAILS, INTERRUPTED, Rule } from '../records.ts'
 import { commitPointOf } from './command-reasons.ts'
 import { inDoubt, type Transaction, transactionsOf } from './transactions.ts'
-import { baseName, commandOf, errorOf, isReplicated, jobsOf, listed, outputOf } from './work.ts'
+import {
+  atSiteOf,
+  baseName,
+  commandOf,
+  errorOf,
+  isReplicated,
+  jobsOf,
+  listed,
+  outputOf,
+} from './work.ts'
 
 const LONGEST_LINE = 28
 const LONGEST_ERROR = 44
@@ -118,7 +127,7 @@ function describeReads(
       record.entity,
       act,
       isReplicated(model.setup, record.path)
-        ? `${found} a majority of the file servers`
+        ? `${found} a majority of the file servers${atSiteOf(model.setup, record.path)}`
         : `${found} its only file server`,
       { rule: 'reads' },
     )

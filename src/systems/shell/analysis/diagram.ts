@@ -8,6 +8,7 @@ import { commandTable } from './command-table.ts'
 import { describeCommandWork } from './command-work.ts'
 import { describeHints, showsHints } from './hints.ts'
 import { labelled, messageNamer } from './message-names.ts'
+import { finalArrivals } from './relayed.ts'
 import { describeReplicas, type ReplicaState } from './replica-chips.ts'
 import { describeSmallStage } from './small-stage.ts'
 import { describeStage } from './stage.ts'
@@ -292,9 +293,12 @@ export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables', 'groups', 'timeouts', 'duplicates')
   const nameOf = messageNamer(lesson, lesson.packets)
   const onStage = stageLabeller(lesson)
+  const arrivalsOf = finalArrivals(lesson)
   lesson.nameMessages((packet) => {
     const name = nameOf(packet)
-    return name === null ? null : { ...labelled(name), onStage: onStage(packet, name) }
+    return name === null
+      ? null
+      : { ...labelled(name), onStage: onStage(packet, name), arrivals: arrivalsOf(packet) }
   })
   describeMachines(lesson)
   const { trace } = lesson

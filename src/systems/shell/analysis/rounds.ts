@@ -1,6 +1,8 @@
 /** Groups the session's messages into rounds: one request, as it is put to one server after another or to all at once. */
+
 import { type EntityId, hostName, type Lesson, type Packet, pushTo } from '../../../analysis/api.ts'
 import { messageNamer } from './message-names.ts'
+import { finalArrivals } from './relayed.ts'
 import { isCommitProtocol } from './transactions.ts'
 
 export interface Named extends Packet {
@@ -35,10 +37,11 @@ const LONGEST_ROUND_NS = 2.5e8
 export function roundsOf(lesson: Lesson): Round[] {
   const { trace, packets } = lesson
   const nameOf = messageNamer(lesson, packets)
+  const arrivalsOf = finalArrivals(lesson)
   const exchanges = new Map<EntityId, Named[]>()
   for (const packet of packets) {
     const name = nameOf(packet)
-    if (name) pushTo(exchanges, packet.exchange, { ...packet, name })
+    if (name) pushTo(exchanges, packet.exchange, { ...packet, name, arrivals: arrivalsOf(packet) })
   }
   const receiverOf = ([request]: readonly Packet[]): string =>
     request?.arrivals[0] ? hostName(trace, request.arrivals[0].to) : ''

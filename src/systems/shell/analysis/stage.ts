@@ -1,8 +1,10 @@
 /** The stage of the whole system: commands on the screens, programs in the pool, and files on the servers. */
-import type { Chip, Lesson, RecordIndex, StagePlan } from '../../../analysis/api.ts'
+
+import type { Chip, Lesson, RecordIndex } from '../../../analysis/api.ts'
 import { NONE } from '../../../analysis/api.ts'
 import type { Activity } from './activity.ts'
 import type { ReplicaState } from './replica-chips.ts'
+import { hostsOf, planOf } from './stage-plan.ts'
 import { transactionsOf } from './transactions.ts'
 import { baseName, jobsOf, outputOf } from './work.ts'
 
@@ -11,69 +13,6 @@ const ON_STAGE = { stageOnly: true, durable: true }
 const CRASHED: Chip = { text: 'crashed', tone: 'loss' }
 const SCREEN_CHARACTERS = 12
 const PROCESSOR_CHARACTERS = 8
-/** A larger pool is drawn as a crowd. */
-const MOST_PROCESSORS = 9
-
-const hostsOf = ({ setup }: Lesson, role: string): string[] =>
-  setup.hosts.filter((host) => host.role === role).map(({ name }) => name)
-
-function planOf(lesson: Lesson): StagePlan {
-  const workstations = hostsOf(lesson, 'workstation')
-  const pool = hostsOf(lesson, 'pool')
-  const screen = {
-    shape: 'workstation',
-    label: 'Workstation',
-    width: 110,
-    colour: 'Command',
-    inside: [{ state: 'Command' }, { state: 'Output' }],
-  } as const
-  return {
-    layout: 'cable',
-    share: 0.575,
-    groups: ['job *'],
-    machines: [
-      { ...screen, names: workstations.slice(0, 1) },
-      {
-        names: pool,
-        shape: 'processor',
-        label: 'Processor pool',
-        width: 68,
-        colour: 'Program',
-        inside: [
-          { state: 'Program', width: 62 },
-          { state: 'Progress', as: 'progress' },
-        ],
-        ...(pool.length > MOST_PROCESSORS && { crowd: [600, 100] }),
-      },
-      { ...screen, names: workstations.slice(1), tier: 1 },
-      {
-        names: ['RS'],
-        shape: 'processor',
-        label: 'Run server',
-        tier: 1,
-        width: 76,
-        inside: [{ state: 'status' }],
-      },
-      {
-        names: hostsOf(lesson, 'file-server'),
-        shape: 'server',
-        label: 'File servers',
-        tier: 1,
-        width: 116,
-        colour: 'Replica',
-        inside: [{ state: 'File', as: 'cells', width: 98 }, { state: 'Replica' }],
-      },
-      {
-        names: ['L*'],
-        shape: 'printer',
-        label: 'Printer',
-        tier: 1,
-        width: 76,
-        inside: [{ state: 'Program' }],
-      },
-    ],
-  }
-}
 
 function shortened(text: string, most: number): string {
   const letters = [...text]
@@ -202,14 +141,14 @@ function describeServer(lesson: Lesson, name: string, states: readonly ReplicaSt
   }
 }
 
-/** The stage has one cable, so a system with a second site keeps its cards, which draw both networks. */
 export function describeStage(
   lesson: Lesson,
   programs: readonly Activity[],
   replicas: readonly ReplicaState[],
 ): void {
-  if (hostsOf(lesson, 'gateway').length > 0) return
-  lesson.stage(planOf(lesson))
+  const plan = planOf(lesson)
+  if (!plan) return
+  lesson.stage(plan)
   describeScreens(lesson)
   describeProcessors(lesson, programs)
   for (const name of hostsOf(lesson, 'file-server'))

@@ -161,3 +161,9 @@ export function isReplicated(setup: LessonRun['setup'], path: string): boolean {
   if (isRemote(setup, path)) return Number(remoteCopies) > 1
   return naming !== 'network' && Number(copies) > 1
 }
+
+/** Each site has its own majority. These words say which site keeps a file, and are empty if there is only one. */
+export function atSiteOf(setup: LessonRun['setup'], path: string): string {
+  if (!Number(shellArguments(setup).remoteCopies)) return ''
+  return isRemote(setup, path) ? ' at the second site' : ' at the first site'
+}

@@ -32,6 +32,7 @@ const GAP = 9
 /** From a machine to the middle of the cable. */
 const DROP = 34
 const CABLE = 12
+const SITE_GAP = 44
 /** The least distance between two shapes over which a message can be seen to travel. */
 const WAY = 56
 /** A stage is drawn at the first of these parts of its usual scale at which it fits. */
@@ -72,8 +73,9 @@ function spread(slots: readonly Slot[], room: Box): { xs: number[]; fits: boolea
   return { xs, fits: gap >= GAP }
 }
 
-const alongCable: Arrange = (plan, actors, room) => {
-  const rows = (['above', 'below'] as const).map((side, tier) => {
+/** The rows above and below a cable that lies at the height 0. */
+function rowsAlong(plan: StagePlan, actors: readonly Actor[], room: Box): Arrangement[] {
+  return (['above', 'below'] as const).map((side, tier) => {
     const own = actors.filter((actor) => Math.min(1, tierOf(actor)) === tier)
     const measured = own.map((actor) => slotAt(plan, actor, ORIGIN, side))
     const { xs, fits } = spread(measured, room)
@@ -83,6 +85,31 @@ const alongCable: Arrange = (plan, actors, room) => {
     })
     return { slots, fits }
   })
+}
+
+/** The second site takes the width that it needs, on the right. The gateway stands between the ends of the two cables. */
+function rowsOfSites(plan: StagePlan, actors: readonly Actor[], room: Box): Arrangement[] {
+  const { secondSite } = plan
+  const gateway = actors.find(({ nodes }) => nodes[0]?.name === secondSite?.gateway)
+  if (!secondSite || !gateway) return rowsAlong(plan, actors, room)
+  const far = actors.filter(({ nodes }) => secondSite.machines.includes(nodes[0]?.name ?? ''))
+  const near = actors.filter((actor) => actor !== gateway && !far.includes(actor))
+  const width = Math.max(
+    ...rowsAlong(plan, far, room).map(({ slots }) =>
+      slots.reduce((sum, { extent }) => sum + extent.width + GAP, 1),
+    ),
+  )
+  const x = room.x + room.width - width
+  const between = slotAt(plan, gateway, [x - SITE_GAP / 2, 0], 'above')
+  return [
+    ...rowsAlong(plan, near, { ...room, width: room.width - width - SITE_GAP }),
+    { slots: [between], fits: true },
+    ...rowsAlong(plan, far, { ...room, x, width }),
+  ]
+}
+
+const alongCable: Arrange = (plan, actors, room) => {
+  const rows = rowsOfSites(plan, actors, room)
   const slots = rows.flatMap((row) => row.slots)
   const all = union([
     { ...room, y: -DROP, height: DROP + 26 },
@@ -239,7 +266,7 @@ export function layOutStage(
       node: slot.nodes[i] as LessonNode,
       slot,
       box,
-      port,
+      port: slot.nodes[0]?.name === plan.secondSite?.gateway ? tap : port,
       tap,
     }))
   })

@@ -1,12 +1,14 @@
 /** In a graph of several networks, each network that joins just two machines is a line between them. */
+
 import { duration } from '../../../analysis/durations.ts'
 import { partitionsAt } from '../../../analysis/lesson/cable.ts'
-import type { NetworkSetup } from '../../../trace/networks.ts'
+import { type NetworkSetup, networksOf } from '../../../trace/networks.ts'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import { patternsOf, rateOf } from '../machines/topology.ts'
 import type { Moment } from '../moment.ts'
 import { along, boxAround, centreOf, type Point, pathThrough, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
+import { cablesOf } from './cables.ts'
 import { LINE, TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
 import { distance } from './routes.ts'
@@ -83,15 +85,13 @@ export function drawLines(sketch: Sketch, moment: Moment, layout: StageLayout): 
 }
 
 /** In a system with a shell, a click on the cable opens the menu that cuts it. */
-export function addCableTarget(sketch: Sketch, { model }: Moment, { bus }: StageLayout): void {
+export function addCableTarget(sketch: Sketch, { model }: Moment, layout: StageLayout): void {
+  const { bus } = layout
   const { programs = {}, cable } = model.setup
   if (!bus || !Object.values(programs).some(({ program }) => program === SHELL_PROGRAM)) return
-  const entity = model.trace.nameOf(cable.entity)
-  sketch.targets.push({
-    type: 'network',
-    entity,
-    label: entity,
-    description: 'The cable',
-    box: bus,
-  })
+  for (const [i, box] of cablesOf(layout, bus).entries()) {
+    const entity = model.trace.nameOf((networksOf(model.setup)[i] ?? cable).entity)
+    const description = i === 0 ? 'The cable' : 'The cable of the second site'
+    sketch.targets.push({ type: 'network', entity, label: entity, description, box })
+  }
 }

@@ -22,6 +22,7 @@ import {
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
 import { clearLabel, tipsOf } from './arrow-labels.ts'
+import { gatewayOf } from './cables.ts'
 import type { Flight } from './flights.ts'
 import { TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
@@ -213,7 +214,9 @@ function tokensOf(
   )
   const ofRounds: Token[] = []
   for (const flight of flights.filter(({ roundLabel }) => roundLabel !== undefined)) {
-    const taken = ofRounds.flatMap(({ label }) => label?.box ?? [])
+    const taken = [gatewayOf(layout), ...ofRounds.map(({ label }) => label)].flatMap(
+      (each) => each?.box ?? [],
+    )
     const text = flight.roundLabel
     ofRounds.push(bus && text ? labelledOnCable(sketch, flight, text, bus, taken) : flight)
   }

@@ -18,6 +18,7 @@ import {
   overlap,
   type Point,
   type Sketch,
+  type Target,
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { LINE, TYPE } from './kit.ts'
@@ -25,6 +26,9 @@ import type { PlacedMachine, StageLayout } from './layout.ts'
 import { linesOf } from './lines.ts'
 import { distance, lengthOf, travelled } from './routes.ts'
 import { union } from './slots.ts'
+
+/** The room beside a heading for the sign that it opens a menu. */
+const MENU_SIGN = 10
 
 export const boxOf = ({ slot, box }: PlacedMachine): Box => (slot.set.crowd ? box : slot.box)
 
@@ -47,11 +51,13 @@ export function clusters(
   return found.sort((a, b) => b.length - a.length)
 }
 
+/** Returns the headings that open a menu. They follow the machines in the keyboard's order. */
 export function drawHeadings(
   sketch: Sketch,
   { highlights }: Moment,
   { plan, slots, bus }: StageLayout,
-): void {
+): Target[] {
+  const menus: Target[] = []
   for (const set of plan.machines) {
     const own = slots.filter((slot) => slot.set === set)
     // The cards call like machines `S1–S5`, so a stored step may highlight that name.
@@ -67,7 +73,7 @@ export function drawHeadings(
       : all
     const y = side === 'below' ? row.y + row.height - 8 : row.y + 6
     const [x] = centreOf(all)
-    const arm = (all.width - textWidth(set.label, TYPE)) / 2 - 6
+    const arm = (all.width - textWidth(set.label, TYPE)) / 2 - 6 - (set.countedBy ? MENU_SIGN : 0)
     const tick = side === 'below' ? -6 : 6
     if (bus && own.length > 1 && arm > 0)
       sketch.path(
@@ -75,8 +81,18 @@ export function drawHeadings(
         { stroke: 'line-strong' },
       )
     sketch.text([x, y], set.label, { size: TYPE, anchor: 'middle', ink: 'ink-2' })
-    sketch.highlight(boxAround([x, y], textWidth(set.label, TYPE), TYPE), highlights.of(set.label))
+    const box = boxAround([x, y], textWidth(set.label, TYPE), TYPE)
+    sketch.highlight(box, highlights.of(set.label))
+    if (set.countedBy)
+      menus.push({
+        type: 'heading',
+        entity: set.countedBy,
+        label: set.label,
+        description: `${set.label}: add or remove a machine`,
+        box: { ...box, width: box.width + MENU_SIGN },
+      })
   }
+  return menus
 }
 
 /** Writes a word above or below a box, or on its edge, if possible clear of the signs, and returns the word's place. */

@@ -1,4 +1,5 @@
 /** Frames without a label light the cable and their machines' drops. The light swells and fades, so it does not flash. */
+
 import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { SILENCE_NS } from '../../../analysis/sandbox/labelled-rounds.ts'
@@ -8,6 +9,7 @@ import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, clamp, type Sketch } from '../sketch.ts'
 import { TONES } from '../tones.ts'
+import { cablesOf } from './cables.ts'
 import type { StageLayout } from './layout.ts'
 
 /** The ns between which a machine sends or receives quiet frames without a long silence. */
@@ -41,17 +43,20 @@ function brightnessAt(bursts: readonly Burst[], time: number): number {
 export function drawQuietTraffic(
   sketch: Sketch,
   { model, time }: Moment,
-  { machines }: StageLayout,
+  layout: StageLayout,
   bus: Box,
 ): void {
   const { stroke } = TONES.request
-  const drops = [...machines.values()].map(({ node, port, tap }) => ({
+  const drops = [...layout.machines.values()].map(({ node, port, tap }) => ({
     port,
     tap,
     opacity: brightnessAt(burstsOf(model).get(node) ?? [], time),
   }))
   const lit = drops.filter(({ opacity }) => opacity > 0)
   for (const { port, tap, opacity } of lit) sketch.line(port, tap, { stroke, weight: 4, opacity })
-  const opacity = Math.max(0, ...lit.map((drop) => drop.opacity))
-  if (opacity > 0) sketch.rect(bus, { fill: stroke, opacity }, bus.height / 2)
+  for (const cable of cablesOf(layout, bus)) {
+    const own = lit.filter(({ tap: [x] }) => cable.x <= x && x <= cable.x + cable.width)
+    const opacity = Math.max(0, ...own.map((drop) => drop.opacity))
+    if (opacity > 0) sketch.rect(cable, { fill: stroke, opacity }, bus.height / 2)
+  }
 }

@@ -82,7 +82,8 @@ function roomFor(
   // A phone makes its picture as high as it must be, so only the width limits the stage there.
   const isPhone = box.width < NARROW && !moment.peer
   const room = isPhone ? { width: box.width, height: 2 * box.width } : stage
-  if (stageLayout(moment, plan, room).scale < LEAST_SCALE) return undefined
+  // The cards would draw each site apart, which needs more room than a small stage.
+  if (!plan.secondSite && stageLayout(moment, plan, room).scale < LEAST_SCALE) return undefined
   const hasRange = finalFigures[0] === null && moment.range !== undefined && !show.history
   if (
     hasRange &&

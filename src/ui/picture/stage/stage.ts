@@ -22,6 +22,7 @@ import {
   type Sketch,
 } from '../sketch.ts'
 import { textWidth } from '../text.ts'
+import { cablesOf } from './cables.ts'
 import { flightsAt } from './flights.ts'
 import { drawGroups } from './groups.ts'
 import { namedMachines } from './highlighted-machines.ts'
@@ -63,7 +64,8 @@ export function stageLayout(
   return layout
 }
 
-function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, room: Box): void {
+function drawCable(sketch: Sketch, moment: Moment, layout: StageLayout, room: Box): void {
+  const { machines } = layout
   const drops = [...machines.values()].filter(({ node, slot }) => node === slot.nodes[0])
   for (const { port, tap } of drops) sketch.line(port, tap, { stroke: 'wire', weight: 2 })
   const { model, prefix, time } = moment
@@ -71,7 +73,8 @@ function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, ro
   // Stations send frames that are not messages.
   const hasSignals = model.setup.hosts.some(({ station }) => station)
   const bus = hasSignals ? reachOfSignals(cable, model.setup.cable.metres) : room
-  sketch.rect(bus, { fill: 'coax', stroke: 'wire' }, bus.height / 2)
+  const cables = cablesOf(layout, bus)
+  for (const each of cables) sketch.rect(each, { fill: 'coax', stroke: 'wire' }, bus.height / 2)
   if (hasSignals) {
     const signals = signalsAt(model, prefix, time)
     drawSignals(sketch, moment, cable, signals)
@@ -79,7 +82,12 @@ function drawCable(sketch: Sketch, moment: Moment, { machines }: StageLayout, ro
   }
   const [network] = networksOf(moment.model.setup)
   if (!network || moment.model.setup.protocol) return
-  sketch.highlight(bus, patternsOf(moment, network), bus.height / 2)
+  for (const [i, each] of cables.entries())
+    sketch.highlight(
+      each,
+      patternsOf(moment, networksOf(model.setup)[i] ?? network),
+      bus.height / 2,
+    )
   const title = networkTitle(network)
   const width = textWidth(title, TYPE)
   const lower = drops.filter(({ port }) => port[1] > bus.y).map(({ tap }) => tap[0])
@@ -155,7 +163,7 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   const hasNetwork = moment.show.network !== false
   const kept = <T>(key: object, version: () => unknown[], draw: () => T): T =>
     drawKept(sketch, moment, key, version, draw)
-  kept(
+  const menus = kept(
     layout.slots,
     () => [],
     () => drawHeadings(sketch, moment, layout),
@@ -189,6 +197,7 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   )
   drawProcesses(sketch, moment, layout)
   if (hasNetwork) addCableTarget(sketch, moment, layout)
+  sketch.targets.push(...menus)
   const flightsNow = showsRounds
     ? roundFlightsAt
     : moment.show.sandbox

@@ -24,7 +24,7 @@ export const effects: readonly Effect[] = [
   whenChanged(
     'fileServers',
     [follows('scriptMs')],
-    'Each file server keeps a copy of every file, so a write and its commit involve every server that can be reached. A majority of them must answer.',
+    'Each file server keeps a copy of every file of its site, so a write and its commit involve every server that can be reached. A majority of them must answer.',
   ),
   whenSet(
     'tour',

@@ -81,7 +81,7 @@ export const lesson: Lesson = {
       from: READING,
       at: { kind: 'commandEnded', where: { command: 2 } },
       when: [ON_TOUR, atLeast('workstations', 2)],
-      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the servers. Each of these returns version 1 (v1). Every write needs a majority too. Two majorities share a server, so a read cannot miss the newest version.',
+      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the note’s servers. Each of these returns version 1 (v1). Every write needs a majority too. Two majorities share a server, so a read cannot miss the newest version.',
       note: 'Naming a file without its machine is called **location transparency**. It lets the system use whichever servers answer.\n\nEach committed write gives the file a higher version number, and the reader takes the highest that it hears of. Here a write reaches at least two of the three servers, so it misses at most one, and a read asks two. Asking only one server would be cheaper, but that one might have missed a write.',
       ties: [
         {
@@ -129,7 +129,7 @@ export const lesson: Lesson = {
       at: CRASH,
       figures: ['sequence'],
       show: { ...FIRST_RESULT, messages: ['make -j4', 'cc *'] },
-      text: 'All three servers took part in the last write. Now F1 crashes, before any compiler has saved its result.',
+      text: 'The last write reached every copy of the note. Now F1 crashes, before any compiler has saved its result.',
       note: 'Two-phase commit needs a YES from every participant, but not every server has to be a participant. A compiler that gets no answer from F1 goes on with the servers that do answer, provided that they are a majority. It need not know whether F1 has crashed or is merely cut off, because only one side of a partition can have a majority. The crash does cost time, since silence is noticed only by a timeout.',
       keywords: { 'F1 crashes': 'crashed' },
       ask: 'build',
@@ -149,7 +149,7 @@ export const lesson: Lesson = {
       from: REBOOT,
       at: CAUGHT_UP,
       when: REPLICATED,
-      text: 'F1 reboots, and copies the files that it lacks from the other servers. Now all the disks agree again.\n\nYour turn: in the terminals, type **touch scan.c; make** on W1, and then **crash F2** on W2.',
+      text: 'F1 reboots, and copies the files that it lacks from the other servers. Now all the copies agree again.\n\nYour turn: in the terminals, type **touch scan.c; make** on W1, and then **crash F2** on W2.',
       note: 'Reads would be correct even if F1 stayed behind, because every majority includes F2 or F3. But the new files would have only two copies, so the loss of one more disk would leave just one. Catching up restores the third copy.',
       ties: [{ sentence: 'Now all', at: CAUGHT_UP, highlight: ['F1'] }],
       show: { lanes: ['F*'], messages: ['FETCH*'] },

@@ -6,7 +6,7 @@ export const parameters: readonly Parameter[] = [
     description: 'Each has a terminal and a shell.',
   }),
   numberParameter('fileServers', 'File servers', [1, 3, 5], {
-    description: 'Each holds a replica of every file. A majority must be reachable.',
+    description: 'Each holds a replica of every file of its site. A majority must be reachable.',
   }),
   numberParameter('pool', 'Pool processors', [1, 8, 80], {
     description: 'They run compilers, pipeline stages and commands marked @ *.',

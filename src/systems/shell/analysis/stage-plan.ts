@@ -1,0 +1,140 @@
+/** Where the machines of the whole system stand, however many they are. */
+import type { Lesson, StagePlan } from '../../../analysis/api.ts'
+
+type MachineSet = StagePlan['machines'][number]
+
+/** A larger pool is drawn as a crowd. */
+const MOST_PROCESSORS = 9
+/** The room of a crowd's member that still has a name. */
+const CROWD_PITCH = 50
+const WIDEST_CROWD = 400
+/** Machines that are wider in all would have small type on a projector. */
+const COMFORTABLE_WIDTH = 900
+
+const SCREEN = {
+  shape: 'workstation',
+  countedBy: 'workstations',
+  width: 110,
+  colour: 'Command',
+  inside: [{ state: 'Command' }, { state: 'Output' }],
+} as const
+const PROCESSOR = {
+  shape: 'processor',
+  label: 'Processor pool',
+  countedBy: 'pool',
+  width: 68,
+  colour: 'Program',
+  inside: [
+    { state: 'Program', width: 62 },
+    { state: 'Progress', as: 'progress' },
+  ],
+} as const
+const SERVER = {
+  shape: 'server',
+  width: 116,
+  colour: 'Replica',
+  inside: [{ state: 'File', as: 'cells', width: 98 }, { state: 'Replica' }],
+} as const
+
+export const hostsOf = ({ setup }: Lesson, role: string): string[] =>
+  setup.hosts.filter((host) => host.role === role).map(({ name }) => name)
+
+/** Undefined unless the system is two Ethernets, of which the second has only the gateway and file servers. */
+export function secondSiteOf(lesson: Lesson): StagePlan['secondSite'] {
+  const { networks = [] } = lesson.setup
+  if (networks.length !== 2 || networks.some(({ kind }) => kind !== 'bus')) return undefined
+  const names = networks[1]?.attachments.map(({ host }) => lesson.trace.nameOf(host)) ?? []
+  const machines = hostsOf(lesson, 'file-server').filter((name) => names.includes(name))
+  const gateway = hostsOf(lesson, 'gateway').find((name) => names.includes(name))
+  return gateway && machines.length > 0 && names.length === machines.length + 1
+    ? { gateway, machines }
+    : undefined
+}
+
+/** The first half stands above the cable, and the rest below it. */
+function onBothSides(names: readonly string[]): MachineSet[] {
+  const half = Math.ceil(names.length / 2)
+  return [names.slice(0, half), names.slice(half)].map((own, tier) => ({ names: own, tier }))
+}
+
+/** `tier` is that of the run server and the printers. */
+function firstSite(
+  lesson: Lesson,
+  remote: readonly string[],
+  isCrowd: boolean,
+  tier: number,
+): MachineSet[] {
+  const pool = hostsOf(lesson, 'pool')
+  const named = (pattern: RegExp): string[] =>
+    lesson.setup.hosts.map(({ name }) => name).filter((name) => pattern.test(name))
+  const screens = onBothSides(hostsOf(lesson, 'workstation')).map((set) => ({
+    ...SCREEN,
+    ...set,
+    label: set.names.length > 1 ? 'Workstations' : 'Workstation',
+  }))
+  const crowd = [Math.min(WIDEST_CROWD, CROWD_PITCH * Math.ceil(pool.length / 2)), 2 * CROWD_PITCH]
+  const servers = hostsOf(lesson, 'file-server').filter((name) => !remote.includes(name))
+  return [
+    ...screens.slice(0, 1),
+    { ...PROCESSOR, names: pool, ...(isCrowd && { crowd }) },
+    ...screens.slice(1),
+    {
+      names: named(/^RS$/),
+      shape: 'processor',
+      label: 'Run server',
+      tier,
+      width: 76,
+      inside: [{ state: 'status' }],
+    },
+    { ...SERVER, names: servers, label: 'File servers', countedBy: 'fileServers', tier: 1 },
+    {
+      names: named(/^L/),
+      shape: 'printer',
+      label: 'Printer',
+      tier,
+      width: 76,
+      inside: [{ state: 'Program' }],
+    },
+  ]
+}
+
+/** The width of the machines on the fuller side of the cable. */
+function widthOf(sets: readonly MachineSet[]): number {
+  const rowWidth = (row: number): number =>
+    sets
+      .filter(({ tier = 0 }) => tier === row)
+      .reduce((sum, { names, width = 0, crowd }) => sum + (crowd?.[0] ?? width * names.length), 0)
+  return Math.max(rowWidth(0), rowWidth(1))
+}
+
+/** Undefined for any other arrangement of gateways, which the cards draw. */
+export function planOf(lesson: Lesson): StagePlan | undefined {
+  const secondSite = secondSiteOf(lesson)
+  if (!secondSite && hostsOf(lesson, 'gateway').length > 0) return undefined
+  const remote = secondSite?.machines ?? []
+  const beyond: MachineSet[] = secondSite
+    ? [
+        { names: [secondSite.gateway], shape: 'gateway', width: 56 },
+        ...onBothSides(remote).map((set) => ({
+          ...SERVER,
+          ...set,
+          label: 'Second site',
+          countedBy: 'remoteServers',
+        })),
+      ]
+    : []
+  // To save width, the small servers first move above the cable, and then the pool becomes a crowd.
+  const crowds = hostsOf(lesson, 'pool').length > MOST_PROCESSORS ? [true] : [false, true]
+  const choices = crowds.flatMap((isCrowd) =>
+    [1, 0].map((tier) => firstSite(lesson, remote, isCrowd, tier)),
+  )
+  const room = Math.max(COMFORTABLE_WIDTH - widthOf(beyond), Math.min(...choices.map(widthOf)))
+  const chosen = choices.find((sets) => widthOf(sets) <= room) ?? []
+  return {
+    layout: 'cable',
+    share: 0.575,
+    groups: ['job *'],
+    machines: [...chosen, ...beyond],
+    ...(secondSite && { secondSite }),
+  }
+}

@@ -1,0 +1,18 @@
+/** The cable of each site. They lie on one line, which is the layout's `bus`, and meet at the gateway. */
+import type { Box } from '../sketch.ts'
+import type { PlacedMachine, StageLayout } from './layout.ts'
+
+export const gatewayOf = ({ plan, machines }: StageLayout): PlacedMachine | undefined =>
+  plan.secondSite &&
+  [...machines.values()].find(({ node }) => node.name === plan.secondSite?.gateway)
+
+/** They are in the order of the run's networks. */
+export function cablesOf(layout: StageLayout, bus: Box): Box[] {
+  const box = gatewayOf(layout)?.box
+  if (!box) return [bus]
+  const x = box.x + box.width
+  return [
+    { ...bus, width: box.x - bus.x },
+    { ...bus, x, width: bus.x + bus.width - x },
+  ]
+}
