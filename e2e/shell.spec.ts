@@ -301,3 +301,16 @@ test('a saved session opens at its end and can be continued @fast', async ({ app
   await page.keyboard.press('Home')
   await expect(prompt(page)).toHaveAttribute('placeholder', 'type to insert a line here')
 })
+
+test('the labels of the stage add and remove machines, also by keyboard', async ({ app, page }) => {
+  await type(app, 'ls')
+  await page.getByRole('button', { name: /^File servers: add or remove/ }).click()
+  await choose(page, 'Add a second site')
+  await expect(page.locator('[data-machine="G"]')).toHaveCount(1)
+  await page.getByRole('button', { name: /^Processor pool: add or remove/ }).press('Enter')
+  await expect(page.getByRole('dialog', { name: 'Pool processors: 8' })).toContainText('run again')
+  await page.keyboard.press('ArrowDown')
+  await page.keyboard.press('Enter')
+  await expect(page.locator('[data-machine^="P"]')).toHaveCount(7)
+  await expect(output(page)).toContainText('main.c')
+})

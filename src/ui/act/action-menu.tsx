@@ -1,4 +1,5 @@
 /** The one menu of a machine or a message: its operations, faults and repairs, and the way to its details. */
+
 import {
   type KeyboardEvent,
   type ReactElement,
@@ -22,6 +23,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { offersShell } from '../store/modes/shell.ts'
 import { challengeHere } from '../store/scenario.ts'
 import { namedCuts } from './cable-cuts.ts'
+import { CountMenu } from './count-menu.tsx'
 import { Acts, Faults, hasOnlyStations, type MenuPlace, permitted, placeOf } from './faults.tsx'
 import { MenuList } from './menu-list.tsx'
 import { CableCut, Heal, NetworkFaults } from './network-faults.tsx'
@@ -98,6 +100,7 @@ function OpenMenu({ frame, ...props }: Props & { readonly frame: HTMLElement }):
     return anchor ? { anchor } : { anchor: cornerOf(frame), sides: ['left-start'] as const }
   }, [frame, menu.anchor, subject, isListed])
   useFocusAfterAction(frame)
+  if (menu.count) return <CountMenu parameter={menu.count} {...position} />
   const place = placeOf(run, { time, ordinal: -1 }, subject?.entity)
   const title = titleOf(model, place, menu)
   const machine = subject && machineOf(model, subject.entity)

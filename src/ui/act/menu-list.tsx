@@ -1,4 +1,5 @@
 /** The machines and messages as a list, which leads to their menus without a pointer. */
+
 import type { ReactElement } from 'react'
 import { faultMenu, type Place, shownName } from '../../analysis/fault-menu.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
@@ -10,6 +11,7 @@ import { useAppStore } from '../store/context.ts'
 import { withCauses } from '../store/pictures/experiment-focus.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { challengeHere, mayUse } from '../store/scenario.ts'
+import { CountList } from './count-menu.tsx'
 import { permitted } from './faults.tsx'
 import { processesWithOperations } from './process-operations.tsx'
 import { shownMessages } from './shown-messages.ts'
@@ -55,6 +57,7 @@ export function MenuList({ place, model, onChoose }: Props): ReactElement {
           return item(shownName(place, name), role, { entity: name })
         })}
       </div>
+      <CountList model={model} />
       {processes.length > 0 ? (
         <div className="acts menu-section" role="group" aria-label="Processes">
           {processes.map(({ name, machine, entity }) => item(name, `on ${machine}`, { entity }))}

@@ -26,6 +26,7 @@ export function pick(store: StoreApi<Store>, model: LessonModel, picked: Picked)
     const unfolded = state.unfolded.includes(entity) ? others : [...others, entity]
     return store.setState({ unfolded, menu: null })
   }
+  if (type === 'heading') return state.openMenu({ count: entity, anchor })
   if (type === 'choice')
     return store.setState({ chosenEvent: entity === state.chosenEvent ? null : entity })
   if (type === 'scroll')

@@ -91,7 +91,7 @@ function pickedOf(panel: Panel, target: Target, element: SVGElement, event?: Mou
     comparedRun: panel.comparedRun,
     anchor: anchorIn(
       element.lastElementChild ?? element,
-      event?.clientX && !list && !['machine', 'chip'].includes(target.type)
+      event?.clientX && !list && !['machine', 'chip', 'heading'].includes(target.type)
         ? new DOMRect(event.clientX - REACH, event.clientY - REACH, 2 * REACH, 2 * REACH)
         : undefined,
     ),
@@ -180,6 +180,12 @@ export function Targets(props: Props): ReactElement {
           >
             {target.printed}
           </text>
+        ) : null}
+        {target.type === 'heading' && onPick ? (
+          <path
+            d={`M${area.x + area.width - 12} ${centreOf(area)[1] - 2}h10l-5 6Z`}
+            fill="var(--ink-2)"
+          />
         ) : null}
         {path && <path d={path} fill="none" strokeWidth={10} pointerEvents="stroke" />}
         <rect

@@ -14,6 +14,8 @@ export interface ActionMenu {
   readonly subject?: Mark | undefined
   /** What Details shows, if that is an event of the subject. */
   readonly details?: Mark
+  /** In place of a subject, the parameter that counts the machines of one kind. */
+  readonly count?: string
   readonly time: number
   /** What it opens beside. Without it, the menu finds its machine in the picture. */
   readonly anchor?: Anchor | undefined

@@ -14,6 +14,7 @@ import { experimentHere, newExperiment } from '../modes/mode.ts'
 import { modeWith } from '../modes/recognise.ts'
 import { playExperiment, showResult } from '../playback/experiment-playback.ts'
 import { endOf, jump, playTo } from '../playback/lesson-playback.ts'
+import { removedMachineSentence } from '../runs/removed-machine.ts'
 import { afterRun } from '../runs/when-ready.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { mainInputs, returnToPage, showStep } from '../story/step-runs.ts'
@@ -49,6 +50,14 @@ export function explainChanges(store: StoreApi<Store>, page = pageHere(store.get
   afterRun(store, () => (state.pane === 'story' ? playExperiment(store, null) : showResult(store)))
 }
 
+/** The simulator accepts a line that names a missing machine, so a session is checked before it runs again. */
+function actionInTheWay(state: AppState, values: Values): string | null {
+  const { document, inputs, run } = state
+  if (!document || !inputs || !run || !hasTyped(state)) return null
+  const next = bindDocument(document, inputs.parameters, values)
+  return next.ok ? removedMachineSentence({ ...run, inputs }, next.bound) : null
+}
+
 /** Stays on the step if the new run has its events, and otherwise explains the new run. */
 export function setParameter(store: StoreApi<Store>, key: string, value: ParameterValue): void {
   const state = store.getState()
@@ -57,6 +66,9 @@ export function setParameter(store: StoreApi<Store>, key: string, value: Paramet
   if (!document || !inputs) return
   if (key === 'byHand' && hasStory(state) && !state.base)
     return state.visit(value === 'on' ? 'sandbox' : 'lesson')
+  const obstacle = actionInTheWay(state, { [key]: value })
+  if (obstacle)
+    return store.setState({ menu: null, notice: { sentence: `${obstacle} Nothing was changed.` } })
   const page = pageHere(state)
   const own = withoutChanges({ ...state, document, changes: { [key]: value } }, inputs)
   const isKept = hasStory(state) && !showsCode(state) && !hasTyped(state)

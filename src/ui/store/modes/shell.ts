@@ -86,6 +86,10 @@ export const shellHosts = ({ setup }: RunView): string[] =>
     .filter(([, { program }]) => program === SHELL_PROGRAM)
     .map(([identity]) => identity.split('.')[0] as string)
 
+/** A session that starts again keeps the system that the user has set up. A scene's values are not the user's. */
+const sessionValues = (state: AppState): AppState['changes'] | undefined =>
+  state.mode.kind === 'shell' && !sceneHere(state) ? state.inputs?.parameters : undefined
+
 export function beginShell(store: StoreApi<Store>, along: Partial<AppState>): void {
   const { document, run } = store.getState()
   const [target] = run ? shellHosts(run) : []
@@ -96,6 +100,7 @@ export function beginShell(store: StoreApi<Store>, along: Partial<AppState>): vo
       ...document.sessionParameters,
       ...document.byHand?.values,
       ...store.getState().changes,
+      ...sessionValues(store.getState()),
     },
     interventions: [{ time: 0, action: 'type', target, text: '' } as const],
   }
