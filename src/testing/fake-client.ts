@@ -22,7 +22,7 @@ const fake: Pick<SimulationClient, 'isIdle' | 'run'> = {
   },
 }
 
-function restoreClient(): void {
+export function restoreClient(): void {
   Object.defineProperties(SimulationClient.prototype, real)
   requests.clear()
 }

@@ -5,6 +5,7 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
+import { restoreClient } from '../../testing/fake-client.ts'
 import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'
 import { testPage } from '../../testing/page.ts'
 import { exchange } from '../../testing/trial.ts'
@@ -28,7 +29,7 @@ beforeEach(async () => {
 })
 
 test('a run that cannot be made for what was done to it can be made without', async () => {
-  vi.restoreAllMocks()
+  restoreClient()
   const inputs = defaultInputs(document)
   const notice = async (interventions: RunInputs['interventions']): Promise<Store['notice']> => {
     state().gallery()
