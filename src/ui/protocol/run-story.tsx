@@ -7,6 +7,7 @@ import { failureOf } from '../../analysis/protocol/failure.ts'
 import { changedParameters, valuesOf } from '../../document/parameters.ts'
 import type { Counterexample } from '../../search/results/check.ts'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'
+import { isCall } from '../../trace/calls.ts'
 import { NONE } from '../../trace/record.ts'
 import type { ProtocolError } from '../../trace/setup.ts'
 import { Button } from '../controls/button.tsx'
@@ -68,9 +69,10 @@ export function RunStory({ run, found, goTo }: Props & Pick<CodeHandle, 'goTo'>)
   const { summary, inputs } = run
   const { violation, record } = failureOf(run)
   const missed = summary?.didNotApply.length ?? 0
-  const faults = inputs.interventions.length
+  const calls = inputs.interventions.filter(isCall)
+  const faults = inputs.interventions.length - calls.length
   const runWithoutFaults = (): void => {
-    store.getState().change({ interventions: [] })
+    store.getState().change({ interventions: calls })
     afterRun(store, () => showOutcome(store))
   }
   return (
