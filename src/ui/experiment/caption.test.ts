@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { activeSteps } from '../../document/active-steps.ts'
 import { namedInputs } from '../../document/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { explainedRun } from '../../testing/experiments.ts'
@@ -32,4 +33,20 @@ test('a step that has no event to describe says why its caption is missing', asy
   expect(captionOf(document, step, run, await explainedRun(document, {})).text).toContain(
     'left out',
   )
+})
+
+async function textWith(id, index, values) {
+  const lesson = libraryDocument(id)
+  const step = activeSteps(lesson)[index]
+  const inputs = namedInputs(lesson, step.run)
+  const parameters = { ...inputs.parameters, ...values }
+  const run = await explainedRun(lesson, { ...inputs, parameters })
+  return captionOf(lesson, step, run, await explainedRun(lesson, inputs)).text
+}
+
+test('a generated caption tells the step’s decisions, and no mere arrivals', async () => {
+  const voting = await textWith('two-phase-commit', 1, { noVotes: 1 })
+  expect(voting).toMatch(/P1 .*NO/)
+  expect(voting).not.toContain('receives')
+  expect(await textWith('late-is-lost', 0, { playoutMs: 120 })).not.toContain('#8')
 })

@@ -1,24 +1,26 @@
 /** Decides which of a step's words still hold in a run with other values, and generates the rest. */
 
+import { firstFailure } from '../../../analysis/invariants.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
+import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
-import { subjectOf } from '../../../analysis/lesson/why-subject.ts'
+import { decisionSentence } from '../../../analysis/lesson/work.ts'
 import { stepCursors } from '../../../analysis/story-steps.ts'
 import { breaksAssumption } from '../../../document/active-steps.ts'
 import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
+import { decisionsIn } from '../../../experiment/decisions.ts'
 import { nameOf } from '../../../experiment/events.ts'
 import type { ExplainedRun } from '../../../experiment/explanation.ts'
 import { placeholderParts } from '../../../trace/placeholder.ts'
-import { NONE } from '../../../trace/record.ts'
 import { stepOfPicture } from '../../picture/composition.ts'
 import { momentOf } from '../../picture/moment.ts'
 import type { Caption } from '../app-state.ts'
 import { tryToExplain } from './try-to-explain.ts'
 
-/** A caption has room only for the events just before its own. */
+/** A caption has room only for the last decisions of its step. */
 const CAPTION_SENTENCES = 3
 
-/** Stands where there is no event to describe. */
+/** Stands where there is no decision or violation to tell. */
 const LEFT_OUT = 'The caption of this step is left out, because it was written for other values.'
 
 const NUMBER_WORDS: Readonly<Record<string, number>> = {
@@ -66,7 +68,7 @@ function replacedValues(
 function viewOf(document: ScenarioDocument, step: StoryStep, { model }: ExplainedRun) {
   const to = stepCursors(model.trace, [step])[0] ?? { time: 0, ordinal: 0 }
   const picture = stepOfPicture(document, step, model, to)
-  const { prefix, highlighted, range } = momentOf({ model, cursor: to }, picture)
+  const { prefix, range } = momentOf({ model, cursor: to }, picture)
   const items = withSubject(model, step.show).unfolded.overlapping(
     range?.first ?? 0,
     prefix,
@@ -90,12 +92,23 @@ function viewOf(document: ScenarioDocument, step: StoryStep, { model }: Explaine
   )
   return {
     picture,
+    first: range?.first ?? 0,
     prefix,
     isEmpty: items.length === 0,
     events: JSON.stringify(events),
     kinds: [...new Set(kinds)].sort().join(),
-    highlighted: [...highlighted.values()].flat(),
   }
+}
+
+/** What the machines decide within a step. Of the decisions under one rule, the latest stands for the others. */
+function decisionSentences({ model }: ExplainedRun, first: number, prefix: number): string[] {
+  const made = decisionsIn(model).filter(
+    ({ at, isRoutine }) => !isRoutine && first <= at && at < prefix,
+  )
+  return [...new Map(made.map((each) => [each.rule, each])).values()]
+    .sort(byRecord)
+    .slice(-CAPTION_SENTENCES)
+    .map((each) => decisionSentence(model, each))
 }
 
 /**
@@ -125,17 +138,14 @@ export function captionOf(
   const keepsTitle = isAlike && !isFixed(step.title)
   const keepsText = isSame && !isFixed(`${step.text} ${step.try ?? ''}`)
   if (keepsTitle && keepsText) return {}
-  const subject = subjectOf(run.model, now.prefix, { highlighted: now.highlighted })
-  const answer =
-    subject === NONE
+  const subject = firstFailure(run.model, now.prefix)?.record ?? null
+  const violation =
+    subject === null
       ? undefined
       : tryToExplain({ document, run, baseline: run, picture: now.picture, subject })?.steps.at(-1)
-  const sentences = [
-    ...(answer?.causes ?? []).slice(-CAPTION_SENTENCES).map(({ sentence }) => sentence),
-    answer?.text ?? '',
-  ]
+  const sentences = [...decisionSentences(run, now.first, now.prefix), violation?.text ?? '']
   return {
-    title: keepsTitle ? undefined : (answer?.title ?? 'The run with your values'),
+    title: keepsTitle ? undefined : (violation?.title ?? 'The run with your values'),
     text: keepsText ? undefined : sentences.join(' ').trim() || LEFT_OUT,
   }
 }
