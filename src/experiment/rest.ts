@@ -1,4 +1,5 @@
 /** Finds where the picture of a result comes to rest: on a violation, or after the machines have caught up. */
+import { writeEndOf } from '../analysis/lesson/lane-events.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Operation } from '../trace/work.ts'
 import type { Context } from './context.ts'
@@ -31,19 +32,19 @@ function arrivalsAfter({ run }: Context, record: RecordIndex): RecordIndex[] {
     .flatMap((item) => item.arrivals.map(({ at }) => at))
 }
 
-/** An operation may end while other machines still wait for its outcome, as participants in doubt do. These are the ends of their bars. */
+/** An operation may end while other machines still wait for its outcome, as participants in doubt do. These are the ends of their bars, or of the forced writes that begin there. */
 function waitsAt(
   { run }: Context,
   subject: Operation | undefined,
   record: RecordIndex,
 ): RecordIndex[] {
-  const { unfolded } = run.model
+  const { unfolded, trace } = run.model
   return unfolded
     .overlapping(record, record + 1, unfolded.all.length)
     .filter(
       ({ type, tone, at }) => type === 'span' && tone === 'timer' && at > (subject?.start ?? NONE),
     )
-    .map(({ end }) => end)
+    .map(({ end }) => writeEndOf(trace, end) ?? end)
 }
 
 /**
