@@ -18,8 +18,8 @@ async function historyOf(id, faults, parameters = {}, width = 930) {
   const baseline = await explainedRun(document, { parameters })
   const run = await explainedRun(document, { parameters, interventions: faultsIn(faults) })
   const { picture } = explain({ document, run, baseline }).steps.at(-1)
-  return ({ pan = 0, opened = [] } = {}) => {
-    const show = { ...picture.show, history: { ...picture.show.history, opened } }
+  return ({ pan = 0, opened = [], isStill = false } = {}) => {
+    const show = { ...picture.show, history: { ...picture.show.history, opened, isStill } }
     const runs = [{ model: run.model, cursor: picture.to, step: { ...picture, show } }]
     return sceneOf(runs, undefined, { width, height: 610 }, { zoom: 1, pan }).at(-1).sketch.targets
   }
@@ -52,6 +52,24 @@ test('the count of a fold has a button’s outline', async () => {
   expect(folds).not.toEqual([])
   for (const { box } of folds)
     expect(shapes).toContainEqual(expect.objectContaining({ type: 'rect', box, stroke: 'edge' }))
+})
+
+test('a still history shows the fault, and has no buttons', async () => {
+  const view = await historyOf('two-phase-commit', '1ms:reboot:P3')
+  const showsFault = (targets) => targets.some(({ label }) => /crashed|restart/.test(label))
+  expect(showsFault(view())).toBe(false)
+  expect(showsFault(view({ isStill: true }))).toBe(true)
+  expect(ofType(view({ isStill: true }), 'scroll')).toEqual([])
+})
+
+test('an experiment rests once the write that ends the last doubt is complete', async () => {
+  const document = libraryDocument('two-phase-commit')
+  const baseline = await explainedRun(document, {})
+  const run = await explainedRun(document, { interventions: faultsIn('90ms:crash:P1') })
+  const { to } = explain({ document, run, baseline }).steps.at(-1).picture
+  const { cards, trace } = run.model
+  const { statuses } = cards.find(({ name }) => name === 'P3')
+  expect(statuses.findLast(({ at }) => at < trace.prefix(to)).text).toBe('committed')
 })
 
 test('a fold opens into every retransmission', async () => {

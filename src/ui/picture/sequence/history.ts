@@ -153,6 +153,12 @@ function nextEnd(scroll: Scroll, beginningOf: (end: number) => number): number {
   return ends[Math.max(0, adjoining - 1)] as number
 }
 
+/** The end of the latest page that still holds an item. */
+function lastEndWith(item: number, begun: number, beginningOf: (end: number) => number): number {
+  const ends = Array.from({ length: Math.min(MOST_IN_VIEW, begun - item) }, (_, i) => item + i + 1)
+  return ends[countWhile(ends, (end) => beginningOf(end) <= item) - 1] ?? item + 1
+}
+
 /** `back` is how many items the user has scrolled into the past. */
 export function historyLayout(
   moment: Moment,
@@ -188,6 +194,9 @@ export function historyLayout(
     }
     return endingAt(begun)
   }
+  const entry = begunBy(history.entries[0] ?? NONE)
+  if (history.isStill && atCursor().scroll.earlier > entry)
+    return endingAt(lastEndWith(entry, begun, (end) => endingAt(end).scroll.earlier))
   if (back <= 0) return atCursor()
   const beginningOf = (end: number): number =>
     (end < begun ? endingAt(end) : atCursor()).scroll.earlier

@@ -61,7 +61,7 @@ async function drawCase(
     step: storyOf(origin)[pinned]?.id,
     watch: formatIntervention(fault),
   }
-  return drawDiagram(await visitRun(opening, signal), { isNumbered: false })
+  return drawDiagram(await visitRun(opening, signal), { isCase: true })
 }
 
 const shows = ({ windows }: MapPage, line: MapLine): boolean =>

@@ -1,5 +1,7 @@
 /** Draws the picture of a slide. A deck is white, whatever the page's theme is. */
+
 import { LessonSvg } from '../../picture/lesson-svg.tsx'
+import type { PictureRun } from '../../picture/moment.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { withCauses } from '../../store/pictures/experiment-focus.ts'
 import { figuresHere, pictureRuns } from '../../store/pictures/step-focus.ts'
@@ -63,13 +65,22 @@ function descriptionOf(part: Element): string {
     .join(' ')
 }
 
-/** An experiment's events are numbered only for a slide that lists them. */
+function withStillHistory(run: PictureRun): PictureRun {
+  const { step } = run
+  if (!step?.show?.history) return run
+  const history = { ...step.show.history, isStill: true }
+  return { ...run, step: { ...step, show: { ...step.show, history } } }
+}
+
+/** A case's slide lists no events, so it has no numbers, and its history must show the fault. */
 export async function drawDiagram(
   state: AppState,
-  { isNumbered = true } = {},
+  { isCase = false } = {},
 ): Promise<SlidePicture | null> {
   if (state.document) await loadPlots(state.document, figuresHere(state))
-  const runs = isNumbered ? withCauses(state, pictureRuns(state)) : pictureRuns(state)
+  const runs = isCase
+    ? pictureRuns(state).map(withStillHistory)
+    : withCauses(state, pictureRuns(state))
   if (runs.length === 0) return null
   const svg = rendered(<LessonSvg runs={runs} size={PICTURE_SIZE} />)
   const parts = [...svg.querySelectorAll('[role="graphics-object"]')]
