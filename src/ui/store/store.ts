@@ -10,6 +10,7 @@ import { offersMap } from './changes/what-if.ts'
 import { initialState } from './initial-state.ts'
 import { loadFailure } from './load-failure.ts'
 import { rememberPresenting, writePreference } from './memory.ts'
+import { rewindAccount } from './modes/account.ts'
 import { updateExperiment } from './modes/go.ts'
 import { closeMap } from './modes/map.ts'
 import { answerHere } from './modes/mode.ts'
@@ -77,6 +78,7 @@ function viewActions(store: StoreApi<Store>): ViewActions {
     present: (presenting) => {
       // Presenting and sharing both need the lesson as students will see it.
       if (presenting && !finishDraft(store)) return
+      if (presenting && !store.getState().presenting) rewindAccount(store)
       rememberPresenting(presenting)
       store.setState({
         presenting,

@@ -83,3 +83,10 @@ test('the account opens on a result that the user has waited for', async () => {
   await act(() => openAccount(store))
   expect(isAtResult(state())).toBe(true)
 })
+
+test('Present after Explain begins on the first page too', async () => {
+  const { store, state, act } = await withTwoTransactions()
+  await act(() => openAccount(store))
+  await act((s) => s.present(true))
+  expect([experimentIndex(state()), isAtResult(state())]).toEqual([0, false])
+})

@@ -2,7 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from '../app-state.ts'
-import { explanationHere } from '../changes/experiment.ts'
+import { explanationHere, isAtResult } from '../changes/experiment.ts'
 import { showExperimentStep, showResult } from '../playback/experiment-playback.ts'
 import type { Behaviour } from './behaviour.ts'
 import { undoBookmark } from './change-run.ts'
@@ -21,6 +21,12 @@ function showOpeningPage(store: StoreApi<Store>): void {
   if (state.presenting) showExperimentStep(store, 0, 'jump')
   else if (hasSeenResult) showExperimentStep(store, steps.length - 1, 'jump')
   else showResult(store)
+}
+
+/** An account that rests on its result would end at the class's first press of Next. */
+export function rewindAccount(store: StoreApi<Store>): void {
+  const state = store.getState()
+  if (state.mode.kind === 'account' && isAtResult(state)) showExperimentStep(store, 0, 'jump')
 }
 
 export function openAccount(store: StoreApi<Store>): void {
