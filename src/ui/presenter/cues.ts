@@ -93,7 +93,7 @@ function nextCues(next: AppState | null): Partial<Cues> {
   if (!next) return {}
   if (answerHere(next)) return { nextTitle: 'The answer' }
   const { title, notices, caption } = pageText(next)
-  return { nextTitle: title, nextCaption: isAtTakeaway(next) ? '' : joined(...notices, caption) }
+  return { nextTitle: title, nextCaption: joined(...notices, !isAtTakeaway(next) && caption) }
 }
 
 const titleOfPage = (document: ScenarioDocument, id: string | undefined): string =>
