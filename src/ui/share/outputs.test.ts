@@ -236,3 +236,8 @@ test('a teacher’s lists, powers, repeated paragraphs and placeholders reach ev
   expectAgreement(answer)
   for (const each of await pagesOf(document, { size: 7 }, { authored: true })) expectAgreement(each)
 })
+
+test('every output says when a value leaves steps out', async () => {
+  const [first] = await pagesOf(libraryDocument('whole-system'), { fileServers: 2 })
+  for (const output of outputsOf(first)) expect(output).toContain('has 5 steps instead of 8')
+})

@@ -1,12 +1,14 @@
 /** What a page says about the user's parameters. */
 
 import { literal } from '../../../analysis/marks.ts'
+import { count } from '../../../analysis/numbers.ts'
+import { activeSteps } from '../../../document/active-steps.ts'
 import { applicableParameters } from '../../../document/by-hand.ts'
 import { changedParameters, type Values } from '../../../document/parameters.ts'
 import type { AppState } from '../app-state.ts'
 import { appliedChanges, describeValues, withoutKeys } from '../changes/values.ts'
 import { experimentHere, isAtTakeaway } from '../modes/mode.ts'
-import { stepHere } from './steps.ts'
+import { stepHere, storyOf } from './steps.ts'
 
 /** Leaves out the values that mean nothing in the run on screen. */
 export function applicableValues({ document, inputs }: AppState, values: Values): string {
@@ -29,11 +31,21 @@ function reasonWithout(state: AppState): string {
     : 'The events of this step do not happen with it.'
 }
 
+/** The first step says so if the user's values shorten the lesson. */
+function shortening(state: AppState): string {
+  const story = storyOf(state)
+  if (!state.document || state.mode.kind !== 'story' || stepHere(state) !== story[0]) return ''
+  const usual = activeSteps(state.document).length
+  return story.length < usual
+    ? `, the lesson has ${count(story.length, 'step')} instead of ${usual}.`
+    : ''
+}
+
 /** Says which of the user's values the run on screen has, or why it cannot have them. */
 export function valuesNotice(state: AppState): string {
   const [values, lacking] = [applicableValues(state, state.changes), lackingValues(state)]
   if (lacking) return `Shown without **${literal(lacking)}**. ${reasonWithout(state)}`
-  return values && `With **${literal(values)}**`
+  return values && `With **${literal(values)}**${shortening(state)}`
 }
 
 /** A teacher's steps are tied to instants of one run. */
