@@ -40,6 +40,22 @@ function withoutGateway(model: LessonModel, item: Item): Item {
   return arrivals.length > 0 ? { ...item, arrivals } : item
 }
 
+/** Divides a transaction's items where another attempt to commit it begins. */
+function byAttempt(items: readonly Item[]): Item[][] {
+  const retries = items.filter(({ node }) => isTrack(node)).slice(1)
+  return [...groupBy(items, ({ at }) => retries.findLast((bar) => bar.at <= at)).values()]
+}
+
+/** A server's wait takes its transaction's outcome only if it is short, and ends with the decision. */
+const isBriefDoubt = (
+  { trace }: LessonModel,
+  { at, end }: Item,
+  x: (time: number) => number,
+): boolean =>
+  end !== NONE &&
+  trace.kind(end) === Kind.decided &&
+  x(trace.time(end)) - x(trace.time(at)) < MESSAGE_WIDTH
+
 /** The run in as much detail as the scale `x` leaves legible. A short commit becomes a mark on each server that votes for it. */
 export function atScale(
   model: LessonModel,
@@ -55,23 +71,27 @@ export function atScale(
   const byTransaction = groupBy(items, ({ at }) =>
     topics.get(at)?.find((topic) => topic.startsWith('transaction ')),
   )
-  const shown = [...byTransaction].flatMap(([topic, own]): Item[] => {
+  const summarised = (own: Item[]): Item[] => {
     const bar = own.find(({ node }) => isTrack(node))
     const first = bar?.stages?.find(({ at }) => trace.kind(at) === Kind.changeProposed)?.at
     const outcome = bar?.stages?.at(-1)
-    if (!topic || !bar || !outcome || first === undefined || bar.end === NONE) return own
+    if (!bar || !outcome || first === undefined || bar.end === NONE) return own
     if (x(trace.time(bar.end)) - x(trace.time(first)) > COMMIT_WIDTH) return own
     const [label = ''] = bar.label.split(':')
     return own.flatMap((item): Item[] => {
       const fails = item.tone === 'loss' || item.arrivals.some(({ lost }) => lost)
       if (item.at < first || item === bar || fails) return [item]
       if (item.type !== 'span') return []
+      if (!isBriefDoubt(model, item, x)) return [item]
       const stages = [
         { at: item.at, text: `${label} · prepared`, tone: 'timer' as const },
         { ...outcome, at: item.end },
       ]
       return [{ ...item, label, stages, isSummary: true }]
     })
-  })
+  }
+  const shown = [...byTransaction].flatMap(([topic, own]) =>
+    topic ? byAttempt(own).flatMap(summarised) : own,
+  )
   return { ...model, unfolded: new Intervals(shown.map((item) => withoutGateway(model, item))) }
 }

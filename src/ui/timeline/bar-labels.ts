@@ -120,6 +120,9 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
     width,
     height: size - 4,
   })
+  // A session's transactions follow each other closely, so a full name would run past the next ones.
+  const namesOf = (look: Look): readonly string[] =>
+    formsOf(look).slice(model.overview && bar.stages?.length && bar.tone !== 'group' ? 1 : 0)
   const obstacles = [...row.map((each) => each.box), ...plot.signs]
   const placesOf = (forms: readonly string[]): Box[] =>
     [true, false].flatMap((isLeft) =>
@@ -131,12 +134,12 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
       }),
     )
   // The left comes first, because a label on the right reaches beyond the playhead.
-  const places = [formsOf(bar).slice(0, -1), formsOf(bar).slice(-1)].flatMap(placesOf)
+  const places = [namesOf(bar).slice(0, -1), namesOf(bar).slice(-1)].flatMap(placesOf)
   const place = places.find((each) => costOf(plot, each, []) === 0) ?? places[0]
   if (!place) return false
   plot.layers.during(bar.life, (sketch, now) => {
     const look = bar.lookAt(now.prefix)
-    const text = formsOf(look).find((form) => textWidth(form, size) <= place.width)
+    const text = namesOf(look).find((form) => textWidth(form, size) <= place.width)
     if (!text) return
     const own = beside(textWidth(text, size), place.x < box.x, boxAt(plot, bar, now))
     sketch.rect(grown(own, 2), { fill: 'surface' })

@@ -137,6 +137,38 @@ test('Explain opens on its first page', async () => {
   expect(step).toBe(0)
 })
 
+test.each([LAPTOP, PHONE])(
+  'in $width px, an aborted attempt keeps its own outcome',
+  async (box) => {
+    const model = await modelOf([type(39, 'make'), fault(1400, 'crash', 'F2')])
+    const labelsOf = (owner, ms) =>
+      drawn(model, ms, box)
+        .barsOf(owner)
+        .map(({ label }) => label)
+    const attemptsAt = (ms) => labelsOf('Transaction', ms).filter((label) => label.startsWith('T1'))
+    expect(attemptsAt(2100).join()).toMatch(/abort/)
+    expect(attemptsAt(4000).join()).toMatch(/abort.*commit/)
+    expect(labelsOf('F1', 4000)[0]).toMatch(/in doubt|abort/)
+  },
+)
+
+test('a server that crashes in doubt is not marked as having committed', async () => {
+  const { record, bar } = drawn(build, 3500).barsOf('F2')[0]
+  const ms = Math.round((build.trace.time(record) + build.trace.time(bar.end)) / 2e6)
+  const model = await modelOf([...MAKE, fault(ms, 'crash', 'F2')])
+  expect(
+    drawn(model, 3500)
+      .barsOf('F2')
+      .map(({ label }) => label),
+  ).toEqual(['in doubt', 'crashed'])
+})
+
+test.each(BOXES)('in $width px, the name beside a transaction is short', (box) => {
+  const names = drawn(build, 3500, box).text.match(/^T\d.*/gm)
+  expect(names.length).toBeGreaterThan(1)
+  for (const name of names) expect(name).toMatch(/^T\d( [\w.]+)?( ✓)?$/)
+})
+
 test('the name beside a short transaction opens it', () => {
   const { panel, barsOf } = drawn(build, 3500)
   const name = panel.sketch.targets.find(({ description }) => description.startsWith('Open T1'))

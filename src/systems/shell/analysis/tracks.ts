@@ -107,6 +107,31 @@ function stagesOf(lesson: Lesson, transaction: Transaction, voting: RecordIndex)
 const startOf = ({ host, coordinator, stale, from, proposed }: Transaction): RecordIndex =>
   host !== coordinator && !stale ? proposed : from
 
+/** A vote that ends in abort also ends its bar. The next attempt has another, under the same name. */
+function attemptsOf(
+  lesson: Lesson,
+  transaction: Transaction,
+  prepares: ReadonlyMap<string, RecordIndex>,
+): Transaction[] {
+  const { ids, votes, decisions, coordinator } = transaction
+  const last = ids.slice(0, -1).findIndex((id) => prepares.has(id))
+  const abort = decisions.find(({ host, name }) => host === coordinator && name === ids[last])
+  const retry =
+    abort &&
+    lesson.records('changeProposed').find((each) => `T${each.transaction}` === ids[last + 1])
+  if (!abort || !retry) return [transaction]
+  const only = (own: string[]): Transaction => ({
+    ...transaction,
+    ids: own,
+    votes: votes.filter(({ name }) => own.includes(name)),
+  })
+  const rest = { ...only(ids.slice(last + 1)), from: retry.index, proposed: retry.index }
+  return [
+    { ...only(ids.slice(0, last + 1)), to: abort.index, outcome: 'aborted', stale: undefined },
+    ...attemptsOf(lesson, rest, prepares),
+  ]
+}
+
 function describeTransactions(lesson: Lesson): void {
   const laneFor = trackOf(lesson, 'Transaction', -1)
   const prepares = new Map<string, RecordIndex>(
@@ -115,12 +140,13 @@ function describeTransactions(lesson: Lesson): void {
       .map(({ value, sent }) => [`T${value}`, sent] as const)
       .reverse(),
   )
-  for (const transaction of transactionsOf(lesson.trace).toSorted(
-    (a, b) => startOf(a) - startOf(b),
-  )) {
+  const attempts = transactionsOf(lesson.trace).flatMap((whole) =>
+    attemptsOf(lesson, whole, prepares).map((attempt) => [attempt, whole] as const),
+  )
+  for (const [transaction, whole] of attempts.sort(([a], [b]) => startOf(a) - startOf(b))) {
     const { name, ids, to, writes, votes, decisions, command, coordinator } = transaction
     const topics = (at: RecordIndex): void =>
-      lesson.topic(at, commandTopic(command), ...transactionTopics(transaction))
+      lesson.topic(at, commandTopic(command), ...transactionTopics(whole))
     const from = startOf(transaction)
     const stages = stagesOf(
       lesson,

@@ -33,7 +33,7 @@ export interface Transaction {
   readonly votes: LessonRecord<'voted'>[]
   readonly decisions: LessonRecord<'decided'>[]
   /** The first write by another transaction to a file that this one has read. */
-  stale?: LessonRecord<'replicaStored'>
+  stale?: LessonRecord<'replicaStored'> | undefined
 }
 
 const KINDS = [
