@@ -1,4 +1,5 @@
 /** What a typed session leaves the user to do at one instant: the jobs that can be stopped, and the servers that need repair. */
+import { NONE } from '../../trace/record.ts'
 import { INTERRUPT } from '../../trace/terminal.ts'
 import { partitionsAt } from '../lesson/cable.ts'
 import type { LessonModel } from '../lesson/model.ts'
@@ -22,6 +23,9 @@ const indexOf = perTrace((trace) => ({
     }),
   ),
   input: recordsOf(trace, ['lineTyped', 'commandBegun', 'promptShown', 'crash']),
+  catchUps: recordsOf(trace, ['processCreated', 'processDestroyed']).filter(({ name }) =>
+    name.includes('-catch-up'),
+  ),
 }))
 
 /** Oldest first. */
@@ -54,6 +58,15 @@ export function occupyingLine(
   return (last && 'line' in last && last.line.trim()) || undefined
 }
 
+/** From a server's restart until the end of the thread that copies what it has missed. */
+function isCatchingUp({ trace, outages }: LessonModel, server: string, prefix: number): boolean {
+  const restart = outages.findLast(({ host, end }) => trace.nameOf(host) === server && end < prefix)
+  const [begun, ended] = indexOf(trace).catchUps.filter(
+    ({ host, index }) => host === server && index > (restart?.end ?? NONE),
+  )
+  return begun !== undefined && prefix <= (ended?.index ?? NONE)
+}
+
 /** Those that are down need a restart anyway, and are left out. */
 export function staleServers({ cards, outages }: LessonModel, prefix: number): string[] {
   const lasts = ({ at, end }: { at: number; end: number }): boolean => at < prefix && prefix <= end
@@ -66,6 +79,8 @@ export function staleServers({ cards, outages }: LessonModel, prefix: number): s
 }
 
 export function repairAdvice(model: LessonModel, server: string, prefix: number): string {
+  if (isCatchingUp(model, server, prefix))
+    return `${server} has restarted, and is trying to copy the writes that it missed from the other servers.`
   const subject = partitionsAt(model, prefix).length > 0 ? 'Once the partition is healed, it' : 'It'
   return `${server} has missed a write. ${subject} catches up after a restart, or when a read or write of that file reaches it.`
 }

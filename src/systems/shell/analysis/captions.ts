@@ -146,6 +146,8 @@ function ofTransaction(
   if (host !== coordinator) return null
   if (record.decision === 'commit')
     return `${host} commits ${name}, and tells ${voters} to ${changesOf(transaction, 'keep')}.`
+  if (record.name !== transaction.ids.at(-1))
+    return `${host} aborts this attempt at ${name}, so ${transaction.host} has to try again.`
   return stale && stale.index < record.index
     ? `${host} aborts ${name}, because ${baseName(stale.path)} has changed since ${name} read it.`
     : `${host} aborts ${name}, so no file changes.`
@@ -297,11 +299,36 @@ function isCurrent(trace: Trace, record: Captioned, prefix: number, now: number)
     case 'changeProposed':
     case 'voted': {
       const id = record.type === 'voted' ? record.name : `T${record.transaction}`
-      const { to = 0, coordinator = '' } = transactionWithId(trace, id) ?? {}
-      return prefix <= to && !downAt(trace, prefix).includes(coordinator)
+      const { to = 0, coordinator = '', decisions = [] } = transactionWithId(trace, id) ?? {}
+      const decision = decisions.find(({ host, name }) => host === coordinator && name === id)
+      return (
+        prefix <= Math.min(to, decision?.index ?? to) &&
+        !downAt(trace, prefix).includes(coordinator)
+      )
     }
     default:
       return isNews
+  }
+}
+
+/** Whether the record's sentence is still true when nothing else is going on. */
+function remainsTrue(trace: Trace, record: Captioned, prefix: number): boolean {
+  switch (record.type) {
+    case 'quorumReadBegun':
+    case 'taskBegun':
+    case 'voted':
+    case 'changeProposed':
+    case 'guestFrozen':
+    case 'guestThawed':
+      return false
+    case 'hintFailed':
+    case 'quorumReadEnded':
+    case 'workspaceOpened':
+      return lasts(trace, record, prefix, 'taskEnded', 'commandEnded')
+    case 'decided':
+      return !transactionsOf(trace).some(({ to }) => record.index < to && to < prefix)
+    default:
+      return true
   }
 }
 
@@ -311,13 +338,16 @@ function warningAt(trace: Trace, prefix: number, sentence: string): string {
   const blocked = transactionsOf(trace).find(
     (each) => down.includes(each.coordinator) && inDoubt(each, prefix).length > 0,
   )
-  if (blocked)
-    return `${blocked.name} is in doubt at ${machines(inDoubt(blocked, prefix))} until ${blocked.coordinator} is back.`
   const cut = indexOf(trace).cuts.findLast(({ index }) => index < prefix)
   const partition = cut?.type === 'isolated' || cut?.type === 'cableCut' ? ofFault(cut) : null
-  if (down.length > 0 && sentence !== `${down[0]} has crashed.`)
-    return `${machines(down)} ${down.length > 1 ? 'are' : 'is'} down.`
-  return partition && partition !== sentence ? partition : ''
+  const warnings = partition && partition !== sentence ? [partition] : []
+  if (blocked)
+    warnings.unshift(
+      `${blocked.name} is in doubt at ${machines(inDoubt(blocked, prefix))} until ${blocked.coordinator} is back.`,
+    )
+  else if (down.length > 0 && sentence !== `${down[0]} has crashed.`)
+    warnings.push(`${machines(down)} ${down.length > 1 ? 'are' : 'is'} down.`)
+  return warnings.join(' ')
 }
 
 /** The caption after `prefix` records: the latest thing that is still going on, or else the latest that happened. */
@@ -342,9 +372,6 @@ export function captionAt(run: LessonRun, prefix: number): string {
   }
   const sentence =
     first((record) => isCurrent(trace, record, prefix, now)) ??
-    first(
-      ({ type }) =>
-        !['quorumReadBegun', 'taskBegun', 'voted', 'changeProposed', 'guestThawed'].includes(type),
-    )
+    first((record) => remainsTrue(trace, record, prefix))
   return sentence ?? ''
 }

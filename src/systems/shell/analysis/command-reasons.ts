@@ -17,7 +17,7 @@ function atSitesOf(lesson: Lesson, servers: readonly string[]): string {
   return remote.length === servers.length ? ' at the second site' : ' at each site'
 }
 
-/** Here the participants are whichever servers answer, so the rule of a commit is the majority. */
+/** Here the participants are whichever servers answer, so a commit needs all of them, and they must be a majority. */
 function describeCommits(lesson: Lesson, work: WorkDraft): void {
   const commits = new Map<RecordIndex, Pick<Decision, 'act' | 'reason'>>()
   for (const transaction of transactionsOf(lesson.trace)) {
@@ -27,7 +27,11 @@ function describeCommits(lesson: Lesson, work: WorkDraft): void {
 
     const votes = transaction.votes.filter((vote) => vote.name === ids.at(-1) && vote.index < at)
     const voters = [...new Set(votes.map(({ host }) => host))].sort()
-    const reason = `${voters.length > 1 ? 'a majority of the file servers' : 'the only file server'}${atSitesOf(lesson, voters)} (${listed(voters, 'servers')}) has voted YES`
+    const which = `${atSitesOf(lesson, voters)} (${listed(voters, 'servers')})`
+    const reason =
+      voters.length > 1
+        ? `all participants, a majority of the file servers${which}, have voted YES`
+        : `the only file server${which} has voted YES`
     commits.set(at, { act: `commits its change to ${listed(writes, 'files')}`, reason })
   }
   work.reword((each) => ({ ...each, ...commits.get(each.at) }))

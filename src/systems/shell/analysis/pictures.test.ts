@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { Highlights } from '../../../analysis/lesson/highlights.ts'
+import { labelledRounds } from '../../../analysis/sandbox/labelled-rounds.ts'
+import { repairAdvice } from '../../../analysis/sandbox/session-state.ts'
 import { trial } from '../../../testing/trial.ts'
 import { loadLessonModel } from '../../../ui/picture/load-model.ts'
 import { sceneOf } from '../../../ui/picture/scene.ts'
@@ -15,7 +17,7 @@ function session(...lines) {
   const interventions = lines.map(([ms, first, second]) =>
     /^W\d$/.test(first)
       ? { time: ms * 1e6, action: 'type', target: first, text: second }
-      : { time: ms * 1e6, action: first, target: second },
+      : { time: Math.round(ms * 1e6), action: first, target: second },
   )
   return loadLessonModel(trial(wholeSystem, { interventions, parameters: { fanOut: 'parallel' } }))
 }
@@ -30,6 +32,9 @@ const textShapes = ({ shapes }) => shapes.filter(({ type }) => type === 'text')
 const textsOf = (sketch) => textShapes(sketch).map(({ text }) => text)
 const arrowsOf = ({ targets }) => targets.filter(({ path }) => path).map(({ label }) => label)
 const cardOf = ({ targets }, name) => targets.find(({ entity }) => entity === name).description
+
+const prefixAt = ({ trace }, ms) => trace.prefix({ time: ms * 1e6, ordinal: -1 })
+const captionOf = (run, ms) => captionAt(run, prefixAt(run, ms))
 
 const conflict = await session(
   [100, 'W1', 'begin; echo one >> note'],
@@ -139,7 +144,6 @@ test('a phone keeps the names of the machines, and both tracks', () => {
 })
 
 test('the caption describes what is going on, and names the machines', async () => {
-  const captionOf = (run, ms) => captionAt(run, run.trace.prefix({ time: ms * 1e6, ordinal: -1 }))
   expect(captionOf(build, 1200)).toMatch(/^(P\d, )+P\d and P\d work on “make” for W1/)
   const blocked = await session(
     [100, 'W1', 'echo hi > note'],
@@ -287,4 +291,48 @@ test('the captions of a build tell of its programs and its first commit, and of 
   const captions = captionsOf(await session([0, 'W1', ''], [100, 'W1', 'make']))
   expect(captions).toMatch(/as one process group.*W1 commits T1.*“make” has finished/s)
   expect(captions).not.toMatch(/a majority|T[2-6]|“”/)
+})
+
+/** F2 crashes with T1's PREPARED record on its disk, just before it would vote. */
+const LOST_VOTE = [
+  [0, 'W1', ''],
+  [39, 'W1', 'make -B'],
+  [283.463759, 'crash', 'P2'],
+  [1406.793568, 'crash', 'F2'],
+]
+const lostVote = await session(...LOST_VOTE, [4138, 'reboot', 'F2'])
+
+test('a crashed server shows a prepared file only if that has reached its disk', async () => {
+  expect(drawnOn(lostVote, 2000, 'F2')).toEqual(['main.o', 'crashed'])
+  expect(drawnOn(lostVote, 4175, 'F2')).toEqual(['main.o', 'in doubt'])
+  expect(drawnOn(lostVote, 6000, 'F2')).toEqual(['calc v1'])
+  const earlier = await session(...LOST_VOTE.with(-1, [1400, 'crash', 'F2']))
+  expect(drawnOn(earlier, 2000, 'F2')).toEqual(['7 files', 'crashed'])
+})
+
+test('an abort and the commit of the next attempt follow from one rule', () => {
+  const reasons = lostVote.work().decisions.map(({ reason }) => reason)
+  expect(reasons.join()).toMatch(/needs every participant’s YES.*all participants, a majority/)
+  expect(captionsOf(lostVote)).toContain('W1 aborts this attempt at T1, so P1 has to try again.')
+})
+
+test('a server that is catching up is not told to restart, and only its first file has labels', () => {
+  for (const ms of [4140, 4540])
+    expect(repairAdvice(lostVote, 'F2', prefixAt(lostVote, ms))).toMatch(/^F2 has restarted/)
+  expect(repairAdvice(lostVote, 'F2', prefixAt(lostVote, 4700))).toContain('after a restart')
+  const labels = labelledRounds(lostVote)
+    .all.filter(({ at }) => prefixAt(lostVote, 4400) < at && at < prefixAt(lostVote, 4700))
+    .flatMap(({ messages }) => messages.map(({ label }) => label))
+  expect(labels).toEqual(['FETCH eval.o', 'DATA'])
+})
+
+test('a crash does not hide a partition from the caption', async () => {
+  const model = await session([50, 'crash', 'P2'], [60, 'isolate', 'W1'], [100, 'W1', 'cat main.c'])
+  expect(captionOf(model, 9000)).toMatch(/failed.*W1 is cut off .* P2 is down\.$/)
+})
+
+test('the caption does not return to work that has ended', async () => {
+  const model = await session(...LOST_VOTE, [1573, 'crash', 'W1'])
+  expect(captionOf(model, 5733)).toMatch(/^W1 has crashed\. T1 is in doubt/)
+  expect(captionsOf(build)).not.toMatch(/cc -o calc.*commits T1/s)
 })

@@ -1,6 +1,7 @@
 /**
  * Chooses the messages that carry a label on the moving stage. A short command shows all its rounds. A build shows the
- * starts and exits of its programs, its first transaction, and the first one after each fault.
+ * starts and exits of its programs, its first transaction, and the first one after each fault. A server that catches up
+ * shows its first file.
  */
 import type { Lesson, MessageStyle, Packet, RecordIndex } from '../../../analysis/api.ts'
 import { hostName, NONE, programsOf } from '../../../analysis/api.ts'
@@ -48,6 +49,12 @@ export function stageLabeller(
     const since = faults.flatMap(({ index }) => (build < index && index < sent ? index : []))
     return transaction.proposed < sent && [build, ...since].map(firstAfter).includes(transaction)
   }
+  const firstFetches = new Map(
+    packets
+      .filter(({ request, entity, exchange }) => request === 'fetch entry' && entity !== exchange)
+      .map(({ exchange }) => [trace.parentOf(exchange), exchange] as const)
+      .reverse(),
+  )
   return (packet, name) => {
     const request = requests.get(packet.exchange) ?? packet
     const process = trace.parentOf(request.exchange)
@@ -59,6 +66,8 @@ export function stageLabeller(
       request.sent < build ||
       THROUGHOUT_A_BUILD.has(kind) ||
       (transaction !== undefined && isShown(transaction, build, request))
+    const isRestOfCatchUp =
+      request.program === 'file-replica' && firstFetches.get(process) !== request.exchange
     // Each program has its own start and exit, however like another's they are.
     const subject = kind === 'RUN' || kind === 'EXIT' ? packet.exchange : transaction?.topic
     const attempt = isCommitProtocol(request) ? request.value : ''
@@ -66,7 +75,7 @@ export function stageLabeller(
     return {
       label,
       round: [hostName(trace, request.from), command, subject, attempt, label].join(),
-      isQuiet: !isLabelled || ALWAYS_QUIET.has(name),
+      isQuiet: !isLabelled || isRestOfCatchUp || ALWAYS_QUIET.has(name),
     }
   }
 }

@@ -5,7 +5,7 @@ import { NONE } from '../../../analysis/api.ts'
 import type { Activity } from './activity.ts'
 import type { ReplicaState } from './replica-chips.ts'
 import { hostsOf, planOf } from './stage-plan.ts'
-import { transactionsOf } from './transactions.ts'
+import { transactionWithId } from './transactions.ts'
 import { baseName, jobsOf, outputOf } from './work.ts'
 
 /** The rows are durable so that they can say that their machine has crashed. */
@@ -100,20 +100,49 @@ function describeProcessors(lesson: Lesson, programs: readonly Activity[]): void
 const inOrder = (records: readonly RecordIndex[]): RecordIndex[] =>
   [...new Set(records)].filter((at) => at !== NONE).sort((a, b) => a - b)
 
-/** A server shows the file on which it has voted, or else the one on its card. */
+interface Prepared {
+  /** The coordinator's name for the transaction. */
+  readonly name: string
+  readonly index: RecordIndex
+}
+
+/** A server is prepared when it votes YES, and also if it crashes just before, with PREPARED already on its disk. */
+function preparedAt(lesson: Lesson, server: string): Prepared[] {
+  const isOwn = ({ host }: { readonly host: string }): boolean => host === server
+  const votes = lesson.records('voted').filter((each) => isOwn(each) && each.vote === 'yes')
+  const unsent = lesson
+    .records('crash')
+    .filter(isOwn)
+    .flatMap(({ index }) => {
+      const [force, write] = lesson
+        .records('logForced', 'diskClose', 'logWritten')
+        .filter((each) => isOwn(each) && each.index < index)
+        .slice(-2)
+      const [name = '', state] = force?.type === 'logForced' ? force.contents.split(' ') : []
+      const isOnDisk = write?.type === 'diskClose' && write.outcome === 'done'
+      // After a restart, what the server has read from its log settles the matter.
+      const found = lesson
+        .records('recovered', 'replicaAssigned')
+        .filter((each) => isOwn(each) && each.index > index)
+      const isKept = found.length === 0 || found.some((each) => each.name === name)
+      return state === 'prepared' && isOnDisk && isKept ? { name, index } : []
+    })
+  return [...votes, ...unsent]
+}
+
+/** A server shows the file that it has prepared, or else the one on its card. */
 function describeServer(lesson: Lesson, name: string, states: readonly ReplicaState[]): void {
-  const doubts = transactionsOf(lesson.trace).flatMap(({ votes, decisions, writes }) =>
-    votes
-      .filter(({ host, vote }) => host === name && vote === 'yes')
-      .map((vote) => ({
-        from: vote.index,
-        to: decisions.find((each) => each.host === name && each.name === vote.name)?.index ?? NONE,
-        file:
-          writes.length === 1
-            ? shortened(writes.join(), SCREEN_CHARACTERS)
-            : `${writes.length} files`,
-      })),
-  )
+  const doubts = preparedAt(lesson, name).map(({ name: id, index }) => {
+    const { decisions = [], writes = [] } = transactionWithId(lesson.trace, id) ?? {}
+    return {
+      from: index,
+      to: decisions.find((each) => each.host === name && each.name === id)?.index ?? NONE,
+      file:
+        writes.length === 1
+          ? shortened(writes.join(), SCREEN_CHARACTERS)
+          : `${writes.length} files`,
+    }
+  })
   const health = lesson
     .records('crash', 'reboot', 'replicaDamaged', 'replicaRejoined')
     .filter(({ host }) => host === name)
