@@ -6,7 +6,7 @@ import { injectedIn } from '../../analysis/lesson/records.ts'
 import type { Offer } from '../../trace/calls.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import { anchorIn } from '../controls/anchor.ts'
-import type { Lane } from '../picture/lanes.ts'
+import { isOnLane, type Lane } from '../picture/lanes.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import type { Panel } from '../picture/scene.ts'
 import type { Point } from '../picture/sketch.ts'
@@ -77,9 +77,7 @@ export class Pointing {
 
   laneAt([x, y]: Point, reach = REACH): Lane | undefined {
     return this.lanes
-      .filter(
-        (each) => x >= each.left && x <= each.right && Math.abs(each.y - y) <= each.depth + reach,
-      )
+      .filter((each) => isOnLane(each, [x, y], reach))
       .sort((a, b) => Math.abs(a.y - y) - Math.abs(b.y - y))[0]
   }
 

@@ -2,6 +2,7 @@
 import type { RecordIndex } from '../../trace/record.ts'
 import type { PictureRun } from './moment.ts'
 import type { Panel } from './scene.ts'
+import type { Point } from './sketch.ts'
 
 export interface Lane {
   readonly machine: string
@@ -10,6 +11,8 @@ export interface Lane {
   readonly depth: number
   /** The same for the event at a place that `xOf` has given, where events differ in size. */
   depthAt?(x: number): number
+  /** The height of its row, if other rows lie so close that it can be pointed at only there. */
+  readonly height?: number | undefined
   /** Where it can be pointed at. In a diagram that includes its name. */
   readonly left: number
   readonly right: number
@@ -20,6 +23,11 @@ export interface Lane {
 }
 
 export const LANE_DEPTH = 12
+
+export const isOnLane = (lane: Lane, [x, y]: Point, reach: number): boolean =>
+  lane.left <= x &&
+  x <= lane.right &&
+  Math.abs(lane.y - y) <= (lane.height ? lane.height / 2 : lane.depth + reach)
 
 function lanesOfPanel(run: PictureRun, { sketch, scale, ...panel }: Panel): Lane[] {
   const placed = (x: number): number => panel.x + x * scale

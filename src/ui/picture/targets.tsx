@@ -4,6 +4,8 @@ import {
   type MouseEvent,
   type ReactElement,
   type SVGProps,
+  useLayoutEffect,
+  useRef,
   useState,
 } from 'react'
 import { type Anchor, anchorIn } from '../controls/anchor.ts'
@@ -11,7 +13,16 @@ import { PRINTED_SIZE } from './footnote.ts'
 import { HiddenList } from './hidden-list.tsx'
 import { pointIn } from './pointer.ts'
 import type { Panel } from './scene.ts'
-import { along, type Box, boxAround, centreOf, clamp, type Target } from './sketch.ts'
+import {
+  along,
+  type Box,
+  boxAround,
+  centreOf,
+  clamp,
+  overlap,
+  type Point,
+  type Target,
+} from './sketch.ts'
 import { FONT } from './text.ts'
 
 export interface PictureSelection {
@@ -48,6 +59,13 @@ function areaOf({ type, box }: Target): Box {
   if (type === 'chip') return boxAround(centreOf(box), box.width + 4, box.height + 4)
   const height = type === 'machine' || type === 'partition' ? box.height + 6 : SMALLEST_TARGET
   return boxAround(centreOf(box), box.width + 6, height)
+}
+
+/** The button of a thin bar or its name reaches over the next bars. A click on one of those means that bar. */
+export function targetMeant(targets: readonly Target[], clicked: Target, at: Point): Target {
+  const isHit = ({ box }: Target): boolean => overlap(box, boxAround(at, 2, 2))
+  if (clicked.type !== 'event' || clicked.path || isHit(clicked)) return clicked
+  return targets.findLast((each) => each.bar && isHit(each)) ?? clicked
 }
 
 function isSelected({ type, entity, record }: Target, { panel, selection }: Props): boolean {
@@ -144,6 +162,11 @@ export function Targets(props: Props): ReactElement {
   const [known] = useState(
     () => new WeakMap<Target, { inputs: unknown[]; element: ReactElement }>(),
   )
+  // A kept button outlives the list of targets with which it was made.
+  const latest = useRef(targets)
+  useLayoutEffect(() => {
+    latest.current = targets
+  })
   const listed = targets.find(({ type, entity }) => type === 'more' && entity === opened?.entity)
   if (opened && !listed) setOpened(undefined)
   const close = (): void => setOpened(undefined)
@@ -151,7 +174,11 @@ export function Targets(props: Props): ReactElement {
     const { path, description, list, entity } = target
     const area = areaOf(target)
     const pick = (element: SVGElement, event?: MouseEvent): void => {
-      const picked = pickedOf(panel, target, element, event)
+      const meant =
+        event?.clientX && element instanceof SVGGElement
+          ? targetMeant(latest.current, target, pointIn(element, event))
+          : target
+      const picked = pickedOf(panel, meant, element, event)
       if (list) setOpened({ entity, anchor: picked.anchor })
       else onPick?.(picked)
     }

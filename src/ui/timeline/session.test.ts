@@ -8,9 +8,13 @@ import { explainedRun } from '../../testing/experiments.ts'
 import { testPage } from '../../testing/page.ts'
 import { trial } from '../../testing/trial.ts'
 import { placeCauses } from '../picture/cause-places.ts'
+import { isOnLane } from '../picture/lanes.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
+import { centreOf } from '../picture/sketch.ts'
+import { targetMeant } from '../picture/targets.tsx'
 import { readLink } from '../store/links/link.ts'
 import { explainFaults } from '../store/modes/shell.ts'
+import { lanesOfTimeline } from './lanes.ts'
 import { timelineScale, timelineScenes } from './scene.ts'
 
 const document = libraryDocument('whole-system')
@@ -167,6 +171,17 @@ test.each(BOXES)('in $width px, the name beside a transaction is short', (box) =
   const names = drawn(build, 3500, box).text.match(/^T\d.*/gm)
   expect(names.length).toBeGreaterThan(1)
   for (const name of names) expect(name).toMatch(/^T\d( [\w.]+)?( ✓)?$/)
+})
+
+test('a click on a transaction means neither its neighbour nor the file server above it', () => {
+  const scene = drawn(build, 3500)
+  const lanes = lanesOfTimeline({ model: build }, scene)
+  const machinesAt = ({ box }) =>
+    lanes.filter((lane) => isOnLane(lane, centreOf(box), 13)).map(({ machine }) => machine)
+  const [first, second] = scene.barsOf('Transaction')
+  expect(machinesAt(first)).toEqual([])
+  expect(machinesAt(scene.barsOf('F3')[0])).toEqual(['F3'])
+  expect(targetMeant(scene.panel.sketch.targets, second, centreOf(first.box))).toBe(first)
 })
 
 test('the name beside a short transaction opens it', () => {
