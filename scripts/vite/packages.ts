@@ -9,4 +9,5 @@ export const PAGE_PACKAGES: string[] = [
   'react-dom/client',
   'zustand/react/shallow',
   'zustand/vanilla',
+  'zustand/vanilla/shallow',
 ]
