@@ -24,8 +24,8 @@ export interface History {
   readonly end: number
   /** Whether the user can go on beyond `end`. The answer to “Why?” stops at its event. */
   readonly goesOn?: boolean
-  /** A slide cannot scroll, so it has no buttons, and shows the part that holds the first entry. */
-  readonly isStill?: boolean
+  /** A slide cannot scroll, so it has no buttons, and shows the part with either the first entry or the result. */
+  readonly still?: 'entry' | 'result'
   /** The names of the folds that the user has opened. */
   readonly opened?: readonly string[]
 }

@@ -137,7 +137,7 @@ function invitesComparison(moment: Moment, layout: Layout): boolean {
 
 /** The notes at the right end of the footer. Returns the x at which they begin. */
 function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): number {
-  const hasButtons = frame.scroll && !moment.show.history?.isStill
+  const hasButtons = frame.scroll && !moment.show.history?.still
   const later = frame.until < moment.prefix && !hasButtons ? 'later events ›' : ''
   let right = sketch.width - MARGIN - (hasButtons ? BUTTON_WIDTH + MARGIN : 0)
   for (const text of [later, invitesComparison(moment, frame) ? NOT_TO_SCALE : ''].filter(

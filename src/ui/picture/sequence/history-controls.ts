@@ -35,7 +35,7 @@ export function drawHistoryControls(sketch: Sketch, moment: Moment, layout: Layo
   if (!layout.scroll) return
   const { items, earlier, end, later } = layout.scroll
   sketch.isHistory = true
-  if (moment.show.history?.isStill) return
+  if (moment.show.history?.still) return
   addFolds(sketch, moment, layout)
   const button = (x: number, label: string, description: string, to: Partial<Target>): void => {
     const box = boxAround([x, sketch.height - FOOTER / 2 - 2], BUTTON_WIDTH, FOOTER + 2)

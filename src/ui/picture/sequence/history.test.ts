@@ -18,8 +18,8 @@ async function historyOf(id, faults, parameters = {}, width = 930) {
   const baseline = await explainedRun(document, { parameters })
   const run = await explainedRun(document, { parameters, interventions: faultsIn(faults) })
   const { picture } = explain({ document, run, baseline }).steps.at(-1)
-  return ({ pan = 0, opened = [], isStill = false } = {}) => {
-    const show = { ...picture.show, history: { ...picture.show.history, opened, isStill } }
+  return ({ pan = 0, opened = [], still } = {}) => {
+    const show = { ...picture.show, history: { ...picture.show.history, opened, still } }
     const runs = [{ model: run.model, cursor: picture.to, step: { ...picture, show } }]
     return sceneOf(runs, undefined, { width, height: 610 }, { zoom: 1, pan }).at(-1).sketch.targets
   }
@@ -57,9 +57,9 @@ test('the count of a fold has a button’s outline', async () => {
 test('a still history shows the fault, and has no buttons', async () => {
   const view = await historyOf('two-phase-commit', '1ms:reboot:P3')
   const showsFault = (targets) => targets.some(({ label }) => /crashed|restart/.test(label))
-  expect(showsFault(view())).toBe(false)
-  expect(showsFault(view({ isStill: true }))).toBe(true)
-  expect(ofType(view({ isStill: true }), 'scroll')).toEqual([])
+  expect(showsFault(view({ still: 'result' }))).toBe(false)
+  expect(showsFault(view({ still: 'entry' }))).toBe(true)
+  expect(ofType(view({ still: 'result' }), 'scroll')).toEqual([])
 })
 
 test('an experiment rests once the write that ends the last doubt is complete', async () => {

@@ -195,7 +195,7 @@ export function historyLayout(
     return endingAt(begun)
   }
   const entry = begunBy(history.entries[0] ?? NONE)
-  if (history.isStill && atCursor().scroll.earlier > entry)
+  if (history.still === 'entry' && atCursor().scroll.earlier > entry)
     return endingAt(lastEndWith(entry, begun, (end) => endingAt(end).scroll.earlier))
   if (back <= 0) return atCursor()
   const beginningOf = (end: number): number =>

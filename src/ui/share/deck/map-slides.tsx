@@ -61,7 +61,9 @@ async function drawCase(
     step: storyOf(origin)[pinned]?.id,
     watch: formatIntervention(fault),
   }
-  return drawDiagram(await visitRun(opening, signal), { isCase: true })
+  // A crash or a partition stays in the picture, whereas a restart or a loss would scroll out of it.
+  const lasts = fault.action === 'crash' || fault.action === 'isolate'
+  return drawDiagram(await visitRun(opening, signal), lasts ? 'result' : 'entry')
 }
 
 const shows = ({ windows }: MapPage, line: MapLine): boolean =>

@@ -1,5 +1,6 @@
 /** Draws the picture of a slide. A deck is white, whatever the page's theme is. */
 
+import type { History } from '../../../analysis/lesson/subject.ts'
 import { LessonSvg } from '../../picture/lesson-svg.tsx'
 import type { PictureRun } from '../../picture/moment.ts'
 import type { AppState } from '../../store/app-state.ts'
@@ -65,21 +66,21 @@ function descriptionOf(part: Element): string {
     .join(' ')
 }
 
-function withStillHistory(run: PictureRun): PictureRun {
+function withStillHistory(run: PictureRun, still: NonNullable<History['still']>): PictureRun {
   const { step } = run
   if (!step?.show?.history) return run
-  const history = { ...step.show.history, isStill: true }
+  const history = { ...step.show.history, still }
   return { ...run, step: { ...step, show: { ...step.show, history } } }
 }
 
-/** A case's slide lists no events, so it has no numbers, and its history must show the fault. */
+/** A case's slide lists no events, so it has no numbers. `casePart` is the part of the history that it shows. */
 export async function drawDiagram(
   state: AppState,
-  { isCase = false } = {},
+  casePart?: History['still'],
 ): Promise<SlidePicture | null> {
   if (state.document) await loadPlots(state.document, figuresHere(state))
-  const runs = isCase
-    ? pictureRuns(state).map(withStillHistory)
+  const runs = casePart
+    ? pictureRuns(state).map((run) => withStillHistory(run, casePart))
     : withCauses(state, pictureRuns(state))
   if (runs.length === 0) return null
   const svg = rendered(<LessonSvg runs={runs} size={PICTURE_SIZE} />)
