@@ -58,6 +58,7 @@ export const SLOW = [
 
 /** These files represent the slow folders in the fast tier. */
 export const QUICK = [
+  'experiment/harms.',
   'search/crash-points.',
   'systems/byzantine/library.',
   'systems/rpc/library.',
