@@ -38,7 +38,7 @@ for (const [name, text, sentence] of FILES) {
   })
 }
 
-test('a teacher’s own file opens, runs and can be linked to @fast', async ({ app, browser }) => {
+test('a teacher’s own file opens, runs and can be linked to', async ({ app, browser }) => {
   const { page } = app
   await app.open()
   await app.file('e2e/fixtures/teacher.scenario.json')

@@ -117,7 +117,7 @@ for (const [mode, width, height] of [
     await expect(heading(app)).toHaveText(title)
   })
 
-test('a message of the picture is dropped by keyboard, and the link shows the same experiment @fast', async ({
+test('a message of the picture is dropped by keyboard, and the link shows the same experiment', async ({
   app,
   page,
 }) => {

@@ -142,7 +142,7 @@ test('an old link with parameters can be compared, and a remote dismisses its no
   await expect(page.locator('.notice')).toBeHidden()
 })
 
-test('Next plays to the following step @fast', async ({ app, page }) => {
+test('Next plays to the following step', async ({ app, page }) => {
   await openAt(app, steps[steps.findIndex(({ id }) => id === 'yes') - 1].id)
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await next(app)

@@ -218,7 +218,7 @@ test('a counterexample with too many faults for a link is shown, and a reload ke
   await expect(result(page)).toHaveText('This run violates no invariant.')
 })
 
-test('a lesson shows its code, and an edit keeps its step @fast', async ({ app, page }) => {
+test('a lesson shows its code, and an edit keeps its step', async ({ app, page }) => {
   const story = [6, 12].map((ms) => ({
     id: `at-${ms}`,
     at: { ms },

@@ -73,7 +73,7 @@ for (const where of ['the page', 'Present'])
     await expectOneLayout(layouts)
   })
 
-test('in the Sandbox, an operation, a fault and Undo leave the machines in place @fast', async ({
+test('in the Sandbox, an operation, a fault and Undo leave the machines in place', async ({
   app,
   page,
 }) => {

@@ -24,7 +24,7 @@ async function openMap(app, id): Promise<void> {
   await complete(app.page)
 }
 
-test('the map shows where two-phase commit blocks, and that fault can be watched @fast', async ({
+test('the map shows where two-phase commit blocks, and that fault can be watched', async ({
   app,
   page,
 }) => {
