@@ -17,8 +17,7 @@ export default defineConfig({
   ...(!runsTier('slow') && { grep: /@fast/ }),
   ...(!runsTier('fast') && { grepInvert: /@fast/ }),
   fullyParallel: true,
-  // A test often waits for an animation or for its next poll, so two workers would not fill two cores.
-  workers: 3,
+  workers: 2,
   // A test that passes on the second try has found something.
   retries: 0,
   // Nothing is timed: a busy machine is no failure.
