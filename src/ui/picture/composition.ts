@@ -1,8 +1,7 @@
 /** Locates a step's picture in its runs. The page and the tests of the library both draw what this returns. */
 import { resolveLook } from '../../analysis/lesson/look.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
-import { compareCursors } from '../../analysis/steps.ts'
+import { BEGIN, compareCursors } from '../../analysis/steps.ts'
 import { rangeStart, stepCursors } from '../../analysis/story-steps.ts'
 import { countHappened, tiedEvents } from '../../analysis/tied-events.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
@@ -43,27 +42,15 @@ export function stepOfPicture(
   }
 }
 
-/** The second run keeps pace with the first, and is complete when the first is. */
-function pacedCursor(
-  first: PictureRun,
-  lead: PictureStep,
-  model: LessonModel,
-  step: PictureStep,
-): Cursor {
-  if (!lead.first !== !step.first || compareCursors(first.cursor, lead.to) >= 0) return step.to
-  if (lead.first && step.first) {
-    const time = step.first.time + Math.max(0, first.cursor.time - lead.first.time)
-    // A quicker run follows the same clock. Stretched to end with the first, it would seem to be the slower one.
-    const isQuicker = step.to.time - step.first.time < lead.to.time - lead.first.time
-    if (isQuicker || step.show?.axis === 'time')
-      return time < step.to.time ? { time, ordinal: -1 } : step.to
-  }
-  const begin = lead.first ? positionAt(first.model, lead.first) : 0
-  const share =
-    (positionAt(first.model, first.cursor) - begin) /
-    (positionAt(first.model, lead.to) - begin || 1)
-  const from = step.first ? positionAt(model, step.first) : 0
-  return cursorAt(model, from + Math.max(0, share) * (positionAt(model, step.to) - from))
+/**
+ * The second run follows the clock of the first, because at another pace the slower run could seem to win.
+ * It is complete when the first is.
+ */
+function pacedCursor(cursor: Cursor, lead: PictureStep, step: PictureStep): Cursor {
+  if (!lead.first !== !step.first || compareCursors(cursor, lead.to) >= 0) return step.to
+  const elapsed = Math.max(0, cursor.time - (lead.first ?? BEGIN).time)
+  const time = (step.first ?? BEGIN).time + elapsed
+  return time < step.to.time ? { time, ordinal: -1 } : step.to
 }
 
 /** For a tab without figures: leaves out a second picture that only adds another figure of the same run. */
@@ -90,7 +77,7 @@ export function withSecondRun(
       ? undefined
       : (document.runs?.find(({ id }) => id === run)?.title ?? 'This run')
   const step = { ...stepOfPicture(document, second, model, to), place: picture.compare?.place }
-  const cursor = pacedCursor(first, first.step, model, step)
+  const cursor = pacedCursor(first.cursor, first.step, step)
   return [
     { ...first, title: titleOf(picture) },
     { model, cursor, step, title: titleOf(second), isReadOnly: true },
