@@ -166,11 +166,11 @@ function describeUserCalls(lesson: Lesson): void {
 
 interface TimeSample {
   readonly index: number
-  readonly elapsed: number
+  readonly time: number
   readonly busy: number
 }
 
-/** The time since the benchmark began, and the server's processor time in it, at each call. */
+/** The server's processor time since the benchmark began, at each call and each new phase. */
 function serverTimes(lesson: Lesson): TimeSample[] {
   const phases = lesson.records('benchmarkPhase')
   const start = phases[0]?.time ?? Number.POSITIVE_INFINITY
@@ -179,15 +179,17 @@ function serverTimes(lesson: Lesson): TimeSample[] {
   for (const record of lesson.records(...LOAD_KINDS, 'fileServerCalled', 'benchmarkPhase')) {
     const { index, time } = record
     if (record.type !== 'fileServerCalled' && record.type !== 'benchmarkPhase') load.add(record)
-    else if (time >= start)
-      samples.push({ index, elapsed: time - start, busy: load.totals.processor })
+    else if (time >= start) samples.push({ index, time, busy: load.totals.processor })
   }
   return samples
 }
 
 function describeServerTime(lesson: Lesson, samples: readonly TimeSample[]): void {
+  const start = samples[0]?.time ?? 0
+  const end = samples.at(-1)?.time ?? 0
   lesson.figure('server-time', (now) => {
-    const { elapsed = 0, busy = 0 } = now.past(samples, 1)[0] ?? {}
+    const elapsed = Math.max(0, Math.min(now.time, end) - start)
+    const busy = now.past(samples, 1)[0]?.busy ?? 0
     return {
       type: 'bars',
       title: `Running the benchmark under ${designOf(lesson)}`,
