@@ -48,9 +48,11 @@ function describeJobs(lesson: Lesson): void {
       )
       const abandoned = Math.max(index, first(entity, 'sendClose'))
       lesson.span(index, Math.min(abandoned, end), server, 'job', { tone: 'request' })
-      lesson.span(first(entity, 'sendOpen'), first(entity, 'sendClose'), entity, 'waiting', {
-        tone: 'pending',
-      })
+      // A restarted server receives the request again, but the client waits only once.
+      if (index === first(entity, 'received'))
+        lesson.span(first(entity, 'sendOpen'), first(entity, 'sendClose'), entity, 'waiting', {
+          tone: 'pending',
+        })
       describeProgress(lesson, server, {
         begun: index,
         abandoned,
