@@ -24,11 +24,14 @@ function nameMessages(lesson: Lesson): void {
   const { trace, setup } = lesson
   const codes = setup.formats[0]?.fields.find(({ name }) => name === 'code')?.values
   const showsLocates = lesson.records('attackTried')[0]?.attack === 'listen on P'
+  const firstAction = isRunByHand(lesson) ? lesson.records('intervention')[0] : undefined
   lesson.nameMessages((packet) => {
     const { type, request, program, value } = packet
     if (type === 'REQUEST') return request.replace(' object', '').toUpperCase()
     if (type === 'ACK') return null
     if (type === 'LOCATE' || type === 'HEREIS') {
+      // A Sandbox is drawn from the past alone, so it cannot leave out the lookups that will succeed.
+      if (firstAction && packet.sent > firstAction.index) return transportStyle(packet)
       const succeeds = trace.recordsOf(packet.exchange).some((i) => trace.read(i).type === 'queued')
       if (succeeds && !(showsLocates && program === 'capability-friend')) return null
     }

@@ -77,3 +77,11 @@ test('a call that is not carried out does not move the marks of later calls', as
     [3e9, 'give B read-only'],
   ])
 })
+
+test('a lookup is drawn whether or not its request later arrives', async () => {
+  for (const later of [[], ['52.389ms:isolate:S']]) {
+    const { model } = await sandboxRun(forgedCapability, ['51ms:call:Mallory:write 7', ...later])
+    const sent = model.unfolded.all.filter(({ at }) => model.trace.time(at) > 51e6)
+    expect(sent.slice(0, 3).map(({ label }) => label)).toEqual(['LOCATE', 'HEREIS', 'WRITE'])
+  }
+})
