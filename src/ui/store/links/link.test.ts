@@ -224,6 +224,14 @@ test('a link to a page keeps the zoom of its Diagram', async () => {
   expect(opened.diagramZoom).toEqual(diagramZoom)
 })
 
+test('a link to a map keeps the selection', async () => {
+  const [, opened] = await sharedAfter('lost-reply', async ({ act }) => {
+    await act((s) => s.visit('map'))
+    await act((s) => s.select({ entity: 'S' }))
+  })
+  expect([opened.mode.kind, opened.selection]).toEqual(['map', { entity: 'S' }])
+})
+
 test('a link keeps the event whose concurrent events are shown', async () => {
   const [, opened] = await sharedAfter('lamport-clocks', ({ store }) =>
     store.setState({ chosenEvent: 'b' }),

@@ -115,7 +115,7 @@ function showView(store: StoreApi<Store>, opening: Opening, along: Partial<AppSt
   const { viewpoint, selection = null, compare, inputs, isMap } = opening
   store.setState({ ...viewpoint, selection, ...along })
   if (compare) store.getState().runs.startOther({ ...inputs, ...compare })
-  if (isMap) mapThisRun(store)
+  if (isMap) mapThisRun(store, { selection })
 }
 
 function openInstant(store: StoreApi<Store>, opening: Opening): void {
