@@ -66,7 +66,8 @@ export async function changesByLaterActions(
   const whole = await runOf(calls)
   const [time, target, message] = inFlight(whole.model, random, readyNs)
   const earlier = calls.filter((call) => call.time < time)
-  const action = pick(random, ['crash', 'isolate'] as const)
+  const canIsolate = whole.model.setup.hosts.length > 1
+  const action = canIsolate ? pick(random, ['crash', 'isolate'] as const) : 'crash'
   // A kernel's frame can be struck only before it is sent.
   const onMessage: Intervention[] =
     whole.model.setup.protocol && message
