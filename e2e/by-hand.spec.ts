@@ -203,7 +203,7 @@ test('Annotate makes a lesson of a run by hand', async ({ app, page }) => {
   await page.getByLabel('Caption').fill('A majority has accepted.')
   await page.getByRole('button', { name: 'Share' }).click()
   const link = await page.getByLabel('The link', { exact: true }).inputValue()
-  await page.goto('about:blank')
+  await page.goto('/blank')
   await page.goto(link)
   await app.settled()
   await app.story.getByRole('button', { name: 'Start' }).click()

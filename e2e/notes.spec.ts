@@ -55,7 +55,7 @@ test('the gallery continues where the student stopped, until that is cleared', a
   await app.openLesson(lesson.id)
   await app.playTo(title)
   await app.settled()
-  await page.goto('about:blank')
+  await page.goto('/blank')
   await app.open()
   const mark = page.getByRole('link', { name: `Continue ${lesson.title}` })
   await page.getByRole('button', { name: 'Clear your progress' }).click()

@@ -11,7 +11,10 @@ const AXE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8')
 let cardLinks: string[] | undefined
 const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
 
-/** Reports failed requests, except those that the browser cancels because their page is being left. */
+/**
+ * Reports failed requests, except those that the browser cancels because their page is being left.
+ * A test must leave for `/blank`, because `about:blank` makes no request and so goes unnoticed.
+ */
 function onLostRequest(page: Page, report: (request: Request) => void): void {
   const needed = new Set<Request>()
   let isLeaving = false

@@ -256,7 +256,7 @@ test('an edited lesson’s link is short and opens with its story, and Share adm
     /older code than the editor, because line \d+/,
   )
   await page.keyboard.press('Escape')
-  await page.goto('about:blank')
+  await page.goto('/blank')
   await app.open(paxos)
   await button(page, 'Code').click()
   await expect(page.getByText('This is your earlier draft.')).toBeVisible()
@@ -265,7 +265,7 @@ test('an edited lesson’s link is short and opens with its story, and Share adm
     replace(page, 'def validity():', 'def validity():  # Mine'),
   )
   expect(link.length).toBeLessThan(2000)
-  await page.goto('about:blank')
+  await page.goto('/blank')
   await page.goto(link)
   await expect.poll(() => codeText(page)).toContain('# Mine')
   await button(page, 'Code').click()
