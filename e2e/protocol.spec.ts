@@ -209,8 +209,7 @@ test('a counterexample with too many faults for a link is shown, and a reload ke
   const reason = 'This run does not fit in a link: it has 201 faults, and the limit is 200.'
   await openFile(app, readFileSync('src/testing/fixtures/many-faults.py', 'utf8'))
   await button(page, 'Check').click()
-  // This Check can take over a minute, and much longer on a busy machine.
-  await expect(result(page)).toContainText('Violated: Few errors.', { timeout: 240_000 })
+  await expect(result(page)).toContainText('Violated: Few errors.', { timeout: 90_000 })
   await expect(panel(page)).toContainText('Your faults (201)')
   await expect(panel(page)).toContainText(reason)
   await button(page, 'Share').click()
