@@ -19,9 +19,8 @@ const WRITE_BEGINS = { kind: 'copyWriteBegun' }
 const B_BEGINS = { kind: 'copyReadBegun', entity: 'B/file', nth: 2 }
 const B_FAILS = { kind: 'copyReadRefused', entity: 'B/file' }
 const B_READS_AFTER_A = { kind: 'copyReadEnded', entity: 'B/file', after: A_READS }
-/** In the run with write-back, B’s read after A’s has its three replies, and has written nothing back yet. */
-const B_HAS_REPLIES = { ms: 1203 }
 const OLD_REPLIES = ['S4: v0', 'S5: v0']
+const NO_WRITE_BACK = { label: 'Turn write-back off', set: { writeBack: 'off' } }
 const STALE_READ = { kind: 'violation', entity: 'reads-latest' }
 const LAST_READ = { kind: 'copyReadEnded', entity: 'B/file', nth: -1 }
 const NONE_STALE = metricIs('staleReads', '=', 0)
@@ -151,17 +150,31 @@ export const lesson: Lesson = {
     step('write-back', 'A reader completes the write', {
       run: 'write-back',
       from: A_BEGINS,
-      at: B_HAS_REPLIES,
-      ...onStage('READ', 'A: WRITE-BACK *', 'A reads*'),
-      text: 'Again A finds v1 at S1 alone. With **read write-back**, it copies v1 to the three replicas that it has read, before it returns. These are also a full write quorum, so B’s next read finds v1 at S3.\n\nThe price is a second round of messages whenever the replies differ. B will now write v1 back too.',
+      at: A_READS,
+      ...onStage('A: READ', 'A: WRITE-BACK *', 'A reads*'),
+      text: 'Again A finds v1 at S1 alone. With **read write-back**, it copies v1 to the three replicas that it has read, before it returns. These are also a full write quorum.\n\nThe price is a second round of messages whenever the replies differ.',
       note: 'Why does A not simply ignore a version that only one replica reports? Because a committed write can look just the same: after the write that committed, B also saw one v1 and two v0. A reader cannot tell the two cases apart, so it completes the write. A write that was reported as failed may therefore still take effect.',
       highlight: ['WRITE-BACK v1'],
       ties: [
         { sentence: 'With', at: { ms: 1149 } },
-        { sentence: 'These are', at: B_HAS_REPLIES, highlight: ['S3: v1', ...OLD_REPLIES] },
+        { sentence: 'These are', at: A_READS },
       ],
       keywords: { copies: 'WRITE-BACK v1' },
-      suggestions: [{ label: 'Turn write-back off', set: { writeBack: 'off' } }],
+      suggestions: [NO_WRITE_BACK],
+    }),
+    step('next-read', 'The next read finds v1', {
+      run: 'write-back',
+      from: { ms: 1199 },
+      at: B_READS_AFTER_A,
+      ...onStage('B: READ', 'B: WRITE-BACK *', 'A reads*', 'B reads v1*'),
+      text: 'B’s quorum overlaps A’s at S3, which now has v1. S4 and S5 still reply v0, so B writes v1 back too, and then returns it.\n\nOnce a read has returned v1, no later read can return v0.',
+      highlight: ['S3: v1', ...OLD_REPLIES, 'WRITE-BACK v1'],
+      ties: [
+        { sentence: 'B’s quorum', at: { ms: 1203 } },
+        { sentence: 'S4 and', at: B_READS_AFTER_A },
+      ],
+      keywords: { writes: 'WRITE-BACK v1' },
+      suggestions: [NO_WRITE_BACK],
       invariants: ['linearizable'],
     }),
   ],

@@ -115,9 +115,17 @@ test('an available copy whose disk refuses a write serves no reads until it stor
   expect(last(Kind.copyServed)).toBeGreaterThan(last(Kind.copyHeldBack))
 })
 
-test('the write-back’s page has one write-back, and a read with three replies', async () => {
+test('the write-back’s page has A’s write-back alone', async () => {
   const texts = await textsOfSlide('price-of-consistency', 'write-back')
   const versions = [...texts.matchAll(/S\d \| (v\d)/g)].map(([, version]) => version)
   expect(versions).toEqual(['v1', 'v1', 'v1', 'v0', 'v0'])
-  expect(texts.match(/2\. v\d/g).toSorted()).toEqual(['2. v0', '2. v0', '2. v1'])
+  expect(texts).toContain('WRITE-BACK v1')
+  expect(texts.match(/\w reads v\d/g)).toEqual(['A reads v1'])
+})
+
+test('the next read’s page outlines both quorums, and has three replies before B’s write-back', async () => {
+  const texts = await textsOfSlide('price-of-consistency', 'next-read')
+  expect(texts.match(/\w reads v\d/g).toSorted()).toEqual(['A reads v1', 'B reads v1'])
+  expect(texts.match(/1\. v\d/g).toSorted()).toEqual(['1. v0', '1. v0', '1. v1'])
+  expect(texts).toContain('2. WRITE-BACK v1')
 })
