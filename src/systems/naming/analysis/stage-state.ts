@@ -63,17 +63,11 @@ export function describeStageState(lesson: Lesson, caches: readonly Bindings[]):
     const own = tables.filter((each) => each.host === host)
     const life = lives.filter((each) => each.host === host)
     const reboots = lesson.records('reboot').filter((each) => each.host === host)
-    for (const { index } of [{ index: 0 }, ...own, ...holdings, ...crashes, ...life, ...reboots]) {
+    for (const { index } of [{ index: 0 }, ...own, ...crashes, ...life, ...reboots]) {
       const isGone = life.findLast((each) => each.index <= index)?.type === 'processDestroyed'
       const entries = [...serversAt(host, index)]
         .filter(([name]) => names.includes(name))
-        .map(
-          // Nobody tells a machine that its binding is stale, and a Sandbox has no caption to say who knows it.
-          ([name, server]): Chip =>
-            isByHand || owns(server, name, index)
-              ? { text: `n${name}→${server}`, tone: 'reply' }
-              : { text: `n${name}→${server}: stale`, tone: 'loss' },
-        )
+        .map(([name, server]): Chip => ({ text: `n${name}→${server}`, tone: 'reply' }))
       lesson.row(index, host, 'Bindings', isGone ? [NOT_SERVING] : entries, { stageOnly: true })
     }
   }

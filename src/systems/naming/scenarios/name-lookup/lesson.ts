@@ -63,8 +63,8 @@ export const lesson: Lesson = {
       assumes: [is('hints', 'on')],
       text: 'Operator O moves F1’s files, including n0, to F2. It tells F1 to RELEASE their names, and F2 to TAKE them. Nobody tells C1, whose entry for n0 still points to F1. That entry is now **stale**.',
       show: { lanes: ['O', 'F*'], messages: ['RELEASE', 'TAKE'] },
-      ties: [{ sentence: 'Nobody', at: MOVED, highlight: ['C1: Bindings'] }],
-      keywords: { RELEASE: 'RELEASE', TAKE: 'TAKE', stale: 'C1: Bindings' },
+      ties: [{ sentence: 'Nobody', at: MOVED, highlight: ['C1: Bindings', 'F2: Files'] }],
+      keywords: { RELEASE: 'RELEASE', TAKE: 'TAKE' },
       suggestions: [{ label: 'Crash F2, the new owner', action: 'crash', target: 'F2' }],
     }),
     step('predict', 'What does a stale entry cost?', {
