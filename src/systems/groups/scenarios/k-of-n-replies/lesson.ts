@@ -117,7 +117,7 @@ export const lesson: Lesson = {
       from: START,
       at: TIMEOUT,
       text: 'Now there are three replicas. Their kernels filter retransmissions, but their programs filter nothing. A needs three ACKs, but R1 misses the update. After a timeout, A’s program calls Send again with the same update.',
-      note: 'An operation is idempotent if doing it twice has the same effect as doing it once. “Set x to 1” is idempotent, and “add 1” is not.\n\nWhoever repeats a request must also make the repeat recognisable. The kernel numbers its own retransmissions, but only the application knows that two Sends mean the same update. A replica that skips a repeat must still acknowledge it, since its first ACK may have been lost.',
+      note: 'An operation is idempotent if doing it twice has the same effect as doing it once. “Set x to 1” is idempotent, and “add 1” is not.\n\nA client that repeats a request must also make the repeat recognisable. The kernel numbers its own retransmissions, but only the application knows that two Sends mean the same update. A replica that skips a repeat must still acknowledge it, since its first ACK may have been lost.',
       keywords: { ACKs: 'ACK', timeout: 'timeout' },
       ask: 'twice',
     }),
