@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
+import { libraryDocument } from '../../../registry/catalogue.ts'
 import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
 import { panelsOf, slidesOfStep } from '../../../testing/library/lesson-pages.ts'
+import { slidesOf } from '../../../testing/library/slides.ts'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
+import { records } from '../../../testing/trial.ts'
+import { Kind } from '../../../trace/kinds.ts'
 
 const [run] = (await slidesOfStep('k-of-n-replies', 'end'))[1].runs
 
@@ -31,6 +35,35 @@ test.each([
   ['lost-reply', 'again', 'waited 100 ms'],
 ])('the bar before a timeout in %s gives the time of its timer', async (lesson, step, text) => {
   expect(await textsOfSlide(lesson, step)).toContain(text)
+})
+
+test.each([
+  ['sweep-after-crash', 'answer to in-commit', ['waited 802 ms']],
+  ['ordered-multicast', 'elected', ['waited 553 ms', 'waited 553 ms']],
+])('in %s, each machine that acts on a silence has its bar', async (lesson, slide, bars) => {
+  expect((await textsOfSlide(lesson, slide)).match(/waited \d+ ms/g)).toEqual(bars)
+})
+
+test.each([
+  ['eden-ejects', 'reactivated', ['A', 'H2']],
+  ['two-phase-commit', 'answer to restart', ['C']],
+])('in %s, %s, the caption’s six tries fill each bar', async (lesson, name, lanes) => {
+  const { text, runs } = (await slidesOf(libraryDocument(lesson))).find(
+    (each) => each.name === name,
+  )
+  const { trace } = runs[0].model
+  const items = diagramsOf(runs, panelsOf({ runs }))[0].drawn.map(({ item }) => item)
+  const bars = items.filter(({ label }) => label === 'waiting')
+  expect(text).toMatch(/six (times|tries), 100.ms apart/)
+  expect(bars.map(({ node }) => node.name)).toEqual(lanes)
+  for (const { at } of bars) {
+    // The tries of a message differ only in the number that ends their names.
+    const message = trace.nameOf(trace.entity(at)).replace(/\d+$/, '')
+    const tries = records(trace, Kind.packetOut)
+      .filter((each) => trace.nameOf(trace.entity(each)).startsWith(message))
+      .map((each) => Math.round((trace.time(each) - trace.time(at)) / 100e6) * 100)
+    expect(tries, message).toEqual([0, 100, 200, 300, 400, 500])
+  }
 })
 
 test.each([{ lane: 'Z' }, { from: { kind: 'reboot' } }, { to: { kind: 'reboot' } }])(

@@ -96,8 +96,8 @@ export const lesson: Lesson = {
         ...DELIVERY,
         messages: ['A: READ *', 'timeout', 'H2: CLAIM', 'PROBE', ...REACTIVATION],
       },
-      text: 'A wants to READ the mailbox, but H1 is silent, so A tries H2. K says that the mailbox is AT H1, but H2’s PROBE goes unanswered too. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
-      note: 'Recovery reuses activation: once H1 is presumed dead, the object is loaded from K’s disk, as it was the first time. Nothing happens until a client asks. Most of the delay is spent on timeouts, because a slow node and a dead one look alike. A sends its READ six times, and only the first try is drawn. The same goes for the PROBE, also sent six times. Shorter timeouts would recover sooner, but would more often replace a node that is alive.',
+      text: 'A sends READ to H1 six times, 100 ms apart, and then tries H2. K says that the mailbox is AT H1, but H2’s PROBE also goes unanswered six times. So H2 takes over, and **reactivates** the mailbox from K’s STATE.',
+      note: 'Recovery reuses activation: once H1 is presumed dead, the object is loaded from K’s disk, as it was the first time. Nothing happens until a client asks. Most of the delay is spent on timeouts, because a slow node and a dead one look alike. Only the first READ to H1 and the first PROBE are drawn. Shorter timeouts would recover sooner, but would more often replace a node that is alive.',
       ties: [
         { sentence: 'K says', at: { ms: 3704 } },
         { sentence: 'So H2', at: REACTIVATED },

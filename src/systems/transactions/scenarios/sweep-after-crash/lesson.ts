@@ -197,6 +197,7 @@ export const lesson: Lesson = {
       reveal: {
         to: A_IS_FREE,
         show: PROBES,
+        waits: [A_WAITS],
         highlight: ['Resources'],
         ties: [{ sentence: 'A has', at: RELEASED, highlight: ['A: Resources'] }],
       },

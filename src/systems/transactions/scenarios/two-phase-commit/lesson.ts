@@ -151,7 +151,7 @@ export const lesson: Lesson = {
       from: { ms: 77.5 },
       at: { kind: 'crash' },
       text: 'This time all vote YES, and then P3 crashes. Only its log survives.',
-      note: 'After a restart, a participant acts on its log alone. With no PREPARED record it has promised nothing, so it aborts. With PREPARED and a decision, it carries out that decision. With PREPARED alone it is in doubt, so it takes its locks again and asks C. While P3 is down, C resends COMMIT several times before it times out; the diagram leaves these copies out.',
+      note: 'After a restart, a participant acts on its log alone. With no PREPARED record it has promised nothing, so it aborts. With PREPARED and a decision, it carries out that decision. With PREPARED alone it is in doubt, so it takes its locks again and asks C. The diagram draws only the first COMMIT to P3.',
       highlight: ['P3: Log'],
       keywords: { YES: 'YES', crashes: 'crashed' },
       suggestions: [],
@@ -212,7 +212,7 @@ export const lesson: Lesson = {
         keywords: { 'in doubt': 'in doubt', COMMITTED: 'COMMITTED' },
       },
       because:
-        'C commits, but its COMMIT to P3 times out. P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
+        'C commits, but its COMMIT to P3 times out after six tries, 100 ms apart. P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
     },
     {
       id: 'blocking',
