@@ -256,17 +256,18 @@ function replicaFigure(lesson: Lesson, servers: readonly string[]): FigureSource
       .filter(([path]) => written.size === 0 || written.has(path))
       .map(([label, versions]) => ({
         label,
-        cells: versions.map(
-          (version, i): Chip =>
-            sites[i] !== sites[versions.findIndex(Boolean)]
-              ? { text: 'other site', tone: 'muted' }
-              : {
-                  text: version > 0 ? `v${version}` : version < 0 ? 'deleted' : 'missing',
-                  tone: versions.some((other) => Math.abs(other) > Math.abs(version))
-                    ? 'loss'
-                    : 'plain',
-                },
-        ),
+        cells: versions.map((version, i): Chip => {
+          if (sites[i] !== sites[versions.findIndex(Boolean)])
+            return { text: 'other site', tone: 'muted' }
+          const text = version > 0 ? `v${version}` : version < 0 ? 'deleted' : 'missing'
+          if (versions.every((other) => Math.abs(other) <= Math.abs(version)))
+            return { text, tone: 'plain' }
+          const hasVoted = transactionsOf(lesson.trace).some(
+            (each) =>
+              each.paths.includes(label) && inDoubt(each, now.prefix).includes(servers[i] ?? ''),
+          )
+          return hasVoted ? { text: 'in doubt', tone: 'timer' } : { text, tone: 'loss' }
+        }),
       }))
     return {
       type: 'table',
@@ -291,10 +292,6 @@ function diskFigure(lesson: Lesson, replicas: FigureSource): FigureSource {
         const cell = cells[i] ?? ''
         const isCurrent = chipTone(cell) === 'plain' && chipText(cell) !== 'deleted'
         if (isCurrent) return { text: baseName(label), tone: 'reply' }
-        const hasVoted = transactionsOf(lesson.trace).some(
-          (each) => each.paths.includes(label) && inDoubt(each, now.prefix).includes(server),
-        )
-        if (hasVoted) return { text: 'in doubt', tone: 'timer' }
         return chipText(cell) === 'missing' ? { text: 'absent', tone: 'loss' } : cell
       }),
     }))

@@ -1,6 +1,6 @@
 // What the column, the stage and the Timeline say of a machine follows from its state and the messages that reached it.
 import { expect, test } from 'vitest'
-import { recordsOf } from '../../../analysis/api.ts'
+import { chipText, nowAt, recordsOf } from '../../../analysis/api.ts'
 import { eventLinesOf } from '../../../analysis/sandbox/event-lines.ts'
 import { rowOf } from '../../../analysis/sandbox/operation-rows.ts'
 import { hasOnlyJobsAt, sessionPaceOf } from '../../../analysis/sandbox/session-pace.ts'
@@ -123,6 +123,16 @@ test.each([
   expect(captionAt(model, trace.firstAt(restNs + 1))).toBe(captionAt(model, trace.length))
 })
 
+test('Files tells a copy that is in doubt from one that is missing', async () => {
+  const cellsAfter = async (fault) => {
+    const { figures, trace } = await modelOf([fault, SAVE])
+    return figures.get('replicas')(nowAt(trace.length, 20e9)).rows[0].cells.map(chipText)
+  }
+  const afterVotes = at(0.11331468, 'cut', 'cable', { amount: 370 })
+  expect(await cellsAfter(afterVotes)).toEqual(['v1', 'v1', 'in doubt'])
+  expect(await cellsAfter(at(0.02, 'isolate', 'F3'))).toEqual(['v1', 'v1', 'missing'])
+})
+
 test('a server that restarts in doubt has a second bar, until it hears the decision', async () => {
   const { trace, unfolded } = await modelOf(CRASH_IN_DOUBT)
   const bars = unfolded.all.filter(({ node, label }) => node.name === 'F1' && label === 'in doubt')
@@ -187,12 +197,12 @@ test.each([
   [
     16,
     'make -B',
-    ' It needed only 4 of the 16 processors, because make runs at most 4 programs at once (-\u2060j4).',
+    ' It needed only 4 of the 16 processors at a time, because make runs at most 4 programs at once (-\u2060j4).',
   ],
   [
     16,
     'make -j16',
-    ' It needed only 5 of the 16 processors, because make had at most 5 programs to run at once.',
+    ' It needed only 5 of the 16 processors at a time, because make had at most 5 programs to run at once.',
   ],
   [4, 'make -B', ''],
   [2, 'make -B', ' Up to 4 programs had to share 2 processors.'],

@@ -40,5 +40,5 @@ export function poolUseSentence({ trace, setup }: LessonRun, command: number): s
     most === limit
       ? `make runs at most ${programs} at once (-\u2060j${limit})`
       : `make had at most ${programs} to run at once`
-  return `It needed only ${most} of the ${pool.length} processors, because ${reason}.`
+  return `It needed only ${most} of the ${pool.length} processors at a time, because ${reason}.`
 }
