@@ -15,7 +15,7 @@ export function watchLateStarts(context: FoldContext): (job: number) => KnownLim
     jobs.has(job)
       ? {
           limit: 'duplicate-after-expiry',
-          says: `Job ${job} started twice: a copy of its request was delayed until the duplicate-filter entry had expired.`,
+          says: 'A job started twice: a copy of its request was delayed until the duplicate-filter entry had expired.',
         }
       : null
 }

@@ -14,12 +14,12 @@ export const memoryNotOvercommitted: Checker = {
       used.set(host, now)
       return now
     }
-    context.on('jobInMemory', ({ entity, job, sizeKB, index }) => {
+    context.on('jobInMemory', ({ entity, sizeKB, index }) => {
       verdict.exercised()
       const now = change(entity, sizeKB)
       if (now <= memoryKB) return
       const name = context.nameOf(entity)
-      verdict.broken(`${name} admitted job ${job}: ${now} KB are needed, of ${memoryKB}.`, index)
+      verdict.broken(`${name} admitted a job: ${now} KB are needed, of ${memoryKB}.`, index)
     })
     context.on('jobFinished', ({ entity }) => void change(entity, -jobKB))
     context.on('textDropped', ({ entity, sizeKB }) => void change(entity, -sizeKB))

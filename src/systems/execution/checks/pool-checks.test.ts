@@ -66,13 +66,13 @@ test('accepts exactly full memory', () => {
 test('reports overcommitment', () => {
   filled().end()
   const run = filled().emit(Kind.jobInMemory, 'A.queue', 9, 300)
-  expect(run.told).toEqual(['A.queue admitted job 9: 1100 KB are needed, of 800.'])
+  expect(run.told).toEqual(['A.queue admitted a job: 1100 KB are needed, of 800.'])
 })
 
 test('counts a cached program until it is evicted', () => {
   const run = filled().emit(Kind.jobFinished, 'A.job', 7)
   run.emit(Kind.jobInMemory, 'A.queue', 9, 400)
-  expect(run.told).toEqual(['A.queue admitted job 9: 900 KB are needed, of 800.'])
+  expect(run.told).toEqual(['A.queue admitted a job: 900 KB are needed, of 800.'])
   const other = filled().emit(Kind.jobFinished, 'A.job', 7)
   other.emit(Kind.textDropped, 'A.queue', 1, 100).emit(Kind.jobInMemory, 'A.queue', 9, 400)
   expect(other.told).toEqual([])
