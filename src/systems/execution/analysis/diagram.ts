@@ -79,35 +79,16 @@ function describeJobs(lesson: Lesson, loads: Loads, schedule: Schedule): Sample[
   return samples
 }
 
-/** Each workstation shows how many of its jobs are unfinished. If there are none, it shows whether its last one was rejected. */
+/** A workstation counts the jobs that it has sent, because no message tells it when one ends. */
 function describeUsers(lesson: Lesson): void {
-  const open = new Map<number, { readonly owner: string; holder?: string }>()
-  const rejected = new Set<string>()
-  const show = (record: LessonRecord, owner: string): void => {
-    if (record.type === 'jobSubmitted') rejected.delete(owner)
-    if (record.type === 'jobRefused') rejected.add(owner)
-    const jobs = [...open.values()].filter((each) => each.owner === owner).length
-    if (record.type === 'jobRefused' || (jobs === 0 && rejected.has(owner)))
-      lesson.status(record, owner, 'rejected', 'loss')
-    else lesson.status(record, owner, count(jobs, 'job'), jobs > 0 ? 'pending' : 'plain')
-  }
-  const end = (record: LessonRecord, job: number): void => {
-    const { owner } = open.get(job) ?? {}
-    open.delete(job)
-    if (owner) show(record, owner)
-  }
-  for (const user of lesson.processes('pool-user')) lesson.status(0, user, '0 jobs')
-  const steps = ['jobSubmitted', 'jobQueued', 'jobStarted', 'jobFinished', 'jobRefused'] as const
-  for (const record of lesson.records(...steps, 'crash')) {
+  const sent = new Map<string, number>()
+  for (const user of lesson.processes('pool-user')) lesson.status(0, user, '0 sent')
+  for (const record of lesson.records('jobSubmitted', 'jobRefused')) {
     const { type, host } = record
-    if (type === 'crash') {
-      for (const [job, { holder }] of [...open]) if (holder === host) end(record, job)
-    } else if (type === 'jobSubmitted') {
-      open.set(record.job, { owner: host })
-      show(record, host)
-    } else if (type === 'jobQueued' || type === 'jobStarted')
-      Object.assign(open.get(record.job) ?? {}, { holder: host })
-    else end(record, record.job)
+    const jobs = (sent.get(host) ?? 0) + (type === 'jobSubmitted' ? 1 : -1)
+    sent.set(host, jobs)
+    if (type === 'jobSubmitted') lesson.status(record, host, `${jobs} sent`)
+    else lesson.status(record, host, 'rejected', 'loss')
   }
 }
 

@@ -9,7 +9,14 @@ type MachineSet = StagePlan['machines'][number]
 const ON_STAGE = { stageOnly: true }
 const JOB = { state: 'Job', large: true }
 const QUEUE = { state: 'Queue', as: 'list', label: 'queue', room: 3 } as const
-const LOST = { state: 'Lost', as: 'cells', label: 'lost', room: 2, vacant: false } as const
+const LOST = {
+  state: 'Lost',
+  while: 'Lost',
+  as: 'cells',
+  label: 'lost',
+  room: 2,
+  vacant: false,
+} as const
 
 export const poolLabel = (policy: unknown): string =>
   policy === 'private' ? 'Private processors' : 'Processor pool'

@@ -3,6 +3,7 @@ import { parseFault } from '../../../../search/mutants.ts'
 import { trialDoubled } from '../../../../testing/doubled.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
+import { loadLessonModel } from '../../../../ui/picture/load-model.ts'
 import { processorPool } from './document.ts'
 
 const run = (parameters, ...faults) =>
@@ -42,4 +43,14 @@ test('a placement reserves twice the job’s memory until the next poll', () => 
 test.each(['pooled', 'one-queue'])('two pools are checked separately: %s', (processors) => {
   const { summary } = trialDoubled(processorPool, { parameters: { processors, users: 3, pool: 2 } })
   expect([summary.violations, summary.limits]).toEqual([[], undefined])
+})
+
+test('a workstation’s card changes only when it submits a job or is refused', async () => {
+  const interventions = [{ time: 55e9, action: 'crash', target: 'P4' }]
+  const { cards, trace } = await loadLessonModel(
+    trial(processorPool, { parameters: { processors: 'private' }, interventions }),
+  )
+  const [, ...changes] = cards.find(({ name }) => name === 'W4').statuses
+  expect(changes.slice(0, 4).map(({ text }) => text)).toEqual([1, 2, 3, 4].map((n) => `${n} sent`))
+  for (const { at } of changes) expect(trace.read(at).type).toMatch(/^job(Submitted|Refused)$/)
 })

@@ -29,6 +29,14 @@ test('a job is lost at its processor, its workstation is not told, and a poll fi
   expect(model.work().decisions.at(-1).act).toBe('sets P1’s load to 0')
 })
 
+test('the word “lost” leaves the stage with the job that it labels', async () => {
+  const crash = ['call:W1:submit 20', { afterMs: 500, do: 'crash:P1' }]
+  const [crashed] = await textsAfter(processorPool, crash)
+  const [restarted] = await textsAfter(processorPool, [...crash, 'reboot:P1'])
+  expect(crashed).toContain('lost')
+  expect(restarted).not.toContain('lost')
+})
+
 test('jobs are drawn as they wait, run, finish and are lost', async () => {
   const submissions = [1, 2, 3, 4].map((n) => `${20 + n}s:call:W${n}:submit 20`)
   const { model, stageAt } = await sandboxRun(processorPool, [
