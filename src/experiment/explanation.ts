@@ -138,8 +138,8 @@ export interface Harm {
   readonly usual?: string | undefined
   /** How many operations have this fate. */
   readonly count: number
-  /** Set if it precedes the user's change, or follows the instant at which the picture rests. */
-  readonly when?: 'earlier' | 'later' | undefined
+  /** Set if it precedes the user's change (`earlier`) or the headline's operation (`past`), or follows the instant at which the picture rests. */
+  readonly when?: 'earlier' | 'past' | 'later' | undefined
 }
 
 export interface NextMove {

@@ -94,6 +94,7 @@ function harmedOperations(context: Context, subject: TimedOperation | undefined)
 /** `prefix` is the number of records that have happened when the picture rests. A value that changes only amounts has its metric instead of operations. */
 export function harmsOf(context: Context, account: Account, prefix: number): Harm[] {
   const harmed = account.isMeasured ? [] : harmedOperations(context, account.operation)
+  const isPast = ({ end }: TimedOperation): boolean => end < (account.operation?.start ?? 0)
   const fates = [...groupBy(harmed, fateSentence)]
     .filter(([sentence]) => sentence !== account.words.title)
     .map(
@@ -101,7 +102,9 @@ export function harmsOf(context: Context, account: Account, prefix: number): Har
         kind: 'operation',
         sentence: literal(`${sentence}.`),
         count: alike.length,
-        when: whenOf(context, alike.flatMap(recordsOf), prefix),
+        when:
+          whenOf(context, alike.flatMap(recordsOf), prefix) ??
+          (alike.every(isPast) ? 'past' : undefined),
       }),
     )
   return [...inheritedViolations(context, prefix, account.operation), ...fates]

@@ -7,17 +7,19 @@ import { Bold } from '../controls/bold.tsx'
 /** The rest are folded, so that the list of events stays in view. */
 const MOST_SHOWN = 3
 
-const LEADS = {
+type Words = Readonly<Partial<Record<NonNullable<Harm['when']> | 'now', string>>>
+
+const LEADS: Readonly<Record<Harm['kind'], Words>> = {
   violation: {
     earlier: '**Violation** before your change: ',
     now: '**Violation**, also without your change: ',
     later: '**Later violation**, also without your change: ',
   },
-  operation: { earlier: 'Before your change: ', now: '', later: 'Later: ' },
+  operation: { earlier: 'Before your change: ', past: 'Earlier: ', later: 'Later: ' },
 }
 
 /** For a violation that is itself the headline. */
-const OF_HEADLINE = {
+const OF_HEADLINE: Words = {
   earlier: 'The **violation** comes before your change.',
   now: 'The **violation** also occurs without your change.',
   later: 'The **violation** comes later, also without your change.',
@@ -26,10 +28,12 @@ const OF_HEADLINE = {
 export function harmSentence(harm: Harm, headline: string): string {
   const { kind, sentence, usual, count, when = 'now' } = harm
   if (kind === 'violation' && asTitle(sentence) === headline)
-    return usual ? `This is a **violation**. Without your change: ${usual}` : OF_HEADLINE[when]
+    return usual
+      ? `This is a **violation**. Without your change: ${usual}`
+      : (OF_HEADLINE[when] ?? '')
   return usual
     ? `**Violation**: ${sentence} Without your change: ${usual}`
-    : `${LEADS[kind][when]}${sentence}${count > 1 ? ` (${count}\u00a0times)` : ''}`
+    : `${LEADS[kind][when] ?? ''}${sentence}${count > 1 ? ` (${count}\u00a0times)` : ''}`
 }
 
 interface Props {

@@ -88,15 +88,21 @@ function failedAnyway(state: AppState, picture: Picture | null): InvariantStatus
   return own ? invariantsAt(own, own.trace.length).filter(hasFailed) : []
 }
 
+const assumptionOf = ({ statuses }: ComparedInvariant): string | null | undefined =>
+  statuses.find((each) => each?.state === 'assumption failed')?.sentence
+
 function Invariant({
   invariant: { label, says, statuses },
   composed,
   failsAnyway,
+  isRepeat,
 }: {
   readonly invariant: ComparedInvariant
   readonly composed: readonly ComposedRun[] | null
   /** Whether it fails in the same way without the user's change. */
   readonly failsAnyway: boolean
+  /** Whether a property above it has failed with the same sentence. */
+  readonly isRepeat: boolean
 }): ReactElement {
   const store = useAppStore()
   const other = useApp((s) => s.other)
@@ -119,7 +125,11 @@ function Invariant({
   const sentence = told && model ? inPictureWords(model, told) : told
   // Alone, the name of a guarantee would read as a claim that it holds.
   const happened =
-    status?.state === 'assumption failed' && status.limit !== NOT_EVALUABLE && !composed && !other
+    status?.state === 'assumption failed' &&
+    status.limit !== NOT_EVALUABLE &&
+    !composed &&
+    !other &&
+    !isRepeat
       ? sentence
       : undefined
   return (
@@ -224,12 +234,13 @@ export function InvariantList({
   return (
     <div className="invariant-list" data-awaited={awaited.length > 0}>
       <h3>Properties{challenge ? ' at the end of the run' : ''}</h3>
-      {[...shown, ...awaited].map((each) => (
+      {[...shown, ...awaited].map((each, i, rows) => (
         <Invariant
           key={each.id}
           invariant={each}
           composed={composed}
           failsAnyway={failsAnyway(each)}
+          isRepeat={rows.slice(0, i).some((above) => assumptionOf(above) === assumptionOf(each))}
         />
       ))}
     </div>

@@ -1,7 +1,7 @@
 /** The notice about faults that had no effect. */
 
 import { actWords } from '../../../analysis/describe-intervention.ts'
-import { moment } from '../../../analysis/numbers.ts'
+import { moment, shortTime } from '../../../analysis/numbers.ts'
 import { isByHand } from '../../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../../trace/run-inputs.ts'
 import type { RunView } from '../app-state.ts'
@@ -33,7 +33,7 @@ export function missedFaultsNotice(
     if (time === undefined) continue
     // The machine was down at the time of the call, which need not be the instant on screen.
     const wasDown = !isInvalid && time <= (summary?.simulatedNs ?? 0)
-    return wasDown ? `At ${moment(time)}: ${says}` : says
+    return wasDown ? `At ${shortTime(time)}: ${says}` : says
   }
   if (own.length > 0)
     return `${describeMissed(run, own, 'you')}. Remove it from the list of your faults.`

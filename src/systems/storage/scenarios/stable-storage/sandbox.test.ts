@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { instantWords } from '../../../../analysis/lesson/lane-events.ts'
+import { signed } from '../../../../share/signed.ts'
 import { pausedSandbox } from '../../../../testing/library/sandbox-tests.ts'
+import { pageUser } from '../../../../testing/page-user.ts'
 import { columnAfter, columnOf } from '../../../../testing/sandbox-column.ts'
 import { sandboxRun } from '../../../../testing/sandbox-run.ts'
 import { stableStorage } from './document.ts'
@@ -124,4 +126,18 @@ test('a later request that is refused is named by its time', async () => {
   await act((s) => s.intervene({ time: 700e6, action: 'call', target: 'S', text: 'write 130' }))
   await act((s) => s.intervene({ time: 600e6, action: 'crash', target: 'S' }))
   expect(state().notice.sentence).toMatch(/^At 700\sms: S has crashed.*“write 130”/)
+})
+
+test('Explain tells a loss that a new write has made good as past, and its cause once', async () => {
+  const user = pageUser()
+  const actions = [
+    ...['200ms:decay:S/disk1=1', '200ms:decay:S/disk2=1', '200ms:crash:S', '210ms:reboot:S'],
+    ...['600ms:call:S:write$2010', '750ms:call:S:read'],
+  ]
+  const done = actions.map((each) => `!do=${each}`).join('')
+  const place = '!t=810000000!step=first-safe!experiment=8!account=shown'
+  await user.follow(signed(`p.stable-storage@2~byHand=on${done}${place}`))
+  expect(user.column()).toContain('A read returns the balance 10')
+  expect(user.column()).toContain('Earlier: The balance is lost.')
+  expect(user.column().match(/^!At .*Both copies of block 1 are bad/gm)).toHaveLength(1)
 })
