@@ -116,3 +116,10 @@ test('a network number that does not fit the header is refused', () => {
   expect(() => trial(withArgs(reversePath, 'G2', { network: 300 }))).toThrow('0 to 255')
   expect(() => trial(withArgs(storeAndForward, 'A', { toNetwork: 258 }))).toThrow('1 to 255')
 })
+
+test('the explanation of a loss calls a line by its ends', () => {
+  const interventions = [{ time: 2.1e9, amount: 0, action: 'cut', target: 'line-2' }]
+  const inputs = { parameters: { messagesPerCall: 1 }, interventions }
+  const { limits } = trial(storeAndForward, inputs, 'nothing', { checks: true }).summary
+  expect(JSON.stringify(limits)).toContain('the line between G1 and G2 was cut')
+})

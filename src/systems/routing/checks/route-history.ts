@@ -35,9 +35,12 @@ export class RouteHistory {
       this.changes.set(`${host} ${network}`, changes)
     })
     context.on(['cableCut', 'cableHealed'], ({ entity, time }) => {
-      const { name, attachments } = networkOf(context.setup, entity)
+      const { name, kind, attachments } = networkOf(context.setup, entity)
       const hosts = attachments.map(({ host }) => host)
-      this.outages.push({ hosts, period: [time, time], says: `${name} was cut` })
+      // No picture shows a line's own name.
+      const ends = hosts.map((host) => context.nameOf(host)).join(' and ')
+      const network = kind === 'line' ? `the line between ${ends}` : name
+      this.outages.push({ hosts, period: [time, time], says: `${network} was cut` })
     })
     context.on(['isolated', 'isolationEnded'], ({ time }) => {
       const hosts = context.setup.hosts.map(({ entity }) => entity)
