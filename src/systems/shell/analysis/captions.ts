@@ -6,7 +6,13 @@ import { machinesIn } from '../../../trace/run-inputs.ts'
 import { FAULT, FILE_BYTES_MAX, INTERRUPTED, Rule } from '../records.ts'
 import { poolUseSentence } from './pool-use.ts'
 import { ofTransaction } from './transaction-captions.ts'
-import { inDoubt, remedyAt, transactionsOf, transactionWithId } from './transactions.ts'
+import {
+  inDoubt,
+  remedyAt,
+  type Transaction,
+  transactionsOf,
+  transactionWithId,
+} from './transactions.ts'
 import {
   atSiteOf,
   baseName,
@@ -351,10 +357,12 @@ function warningAt(run: LessonRun, prefix: number, sentence: string): string {
     )
   else if (down.length > 0 && sentence !== `${down[0]} has crashed.`)
     warnings.push(`${machines(down)} ${down.length > 1 ? 'are' : 'is'} down.`)
-  const left = !blocked && transactionsOf(trace).find((each) => remedyAt(run, each, prefix))
+  const remedyFor = (transaction: Transaction): string =>
+    remedyAt(run, transaction, prefix, (machine) => down.includes(machine))
+  const left = !blocked && transactionsOf(trace).find(remedyFor)
   if (left) warnings.push(`${left.name} is still in doubt at ${machines(inDoubt(left, prefix))}.`)
   // During a partition, the question might not arrive.
-  if (left && !partition) warnings.push(remedyAt(run, left, prefix))
+  if (left && !partition) warnings.push(remedyFor(left))
   return warnings.join(' ')
 }
 

@@ -68,6 +68,12 @@ test('following the caption’s advice ends the doubt of a server that no read r
   expect(captionOf(repaired, 30)).not.toContain('in doubt')
 })
 
+test('a server in doubt that has crashed only needs a restart', async () => {
+  const cut = at(0.11331468, 'cut', 'cable', { amount: 370 })
+  const model = await modelOf([SAVE, cut, at(9, 'heal', 'cable'), at(10, 'crash', 'F3')])
+  expect(captionOf(model, 10.5)).toMatch(/If you restart F3, it asks W1 again\.$/)
+})
+
 test('a program that is lost with its processor is not said to run on its workstation', async () => {
   const model = await modelOf([PRIMES, at(2, 'crash', 'P1')])
   expect([1.9, 2.1].map((time) => wordsAt(model, time))).toEqual(['runs on P1', 'in progress'])

@@ -230,6 +230,7 @@ export function remedyAt(
   { trace, setup }: LessonRun,
   transaction: Transaction,
   prefix: number,
+  isDown: (machine: string) => boolean,
 ): string {
   const { paths, coordinator } = transaction
   const stops = stoppedInquiries(trace, transaction).filter(({ index }) => index < prefix)
@@ -237,13 +238,16 @@ export function remedyAt(
     stops.some(({ host }) => host === server),
   )
   if (servers.length === 0) return ''
+  const asks = (names: readonly string[]): string =>
+    `${listed(names, 'servers')}, ${names.length > 1 ? 'they ask' : 'it asks'} ${coordinator} again.`
+  const down = servers.filter(isDown)
+  if (down.length > 0) return `If you restart ${asks(down)}`
   const isEverywhere = setup.hosts.every(
     ({ role, name }) => role !== 'file-server' || servers.includes(name),
   )
   if (isEverywhere && paths[0])
     return `Reading ${paths[0]} with cat makes the servers ask ${coordinator} again.`
-  const ask = servers.length > 1 ? 'they ask' : 'it asks'
-  return `If you crash and restart ${listed(servers, 'servers')}, ${ask} ${coordinator} again.`
+  return `If you crash and restart ${asks(servers)}`
 }
 
 /** On a pool machine the program's own bar shows the time before the write, and several compilers would fill every track. */

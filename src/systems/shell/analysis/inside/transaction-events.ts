@@ -75,7 +75,7 @@ function ofDoubt(model: LessonModel, transaction: Transaction, last: number): Cl
     ? `Try restarting ${coordinator}.`
     : partitions.some(({ at, end }) => at <= last && last < end)
       ? 'Try healing the partition.'
-      : remedyAt(model, transaction, last + 1)
+      : remedyAt(model, transaction, last + 1, isDown)
   const stops: Say = (who, form) => `${who} ${form('stops', 'stop')} asking.`
   const waits: Say = (who, form) => `${who} ${form('is', 'are')} still in doubt. ${remedy}`.trim()
   const missed: Say = (who, form) =>
