@@ -48,13 +48,13 @@ test.each([
   expect(drawn.map(String)).toEqual(labels)
 })
 
-test('the question about two good copies rests on 70 and 100, and its answer on the repair', async () => {
+test('the question about two good copies shows no new copy, and its answer rests on the repair', async () => {
   const { at } = stableStorage.story.find(({ ask }) => ask === 'between')
   const { run, reveal } = stableStorage.predictions.find(({ id }) => id === 'between')
   const shown = trial(stableStorage, namedInputs(stableStorage, run))
   const copies = await figureOf(shown, 'copies')
   const balancesAt = ({ ms }) =>
     copies(shown.trace.firstAt(ms * 1e6)).rows.map(({ cells }) => chipText(cells[0]))
-  expect(balancesAt(at)).toEqual(['70', '100'])
+  expect(balancesAt(at)).toEqual(['100', '100'])
   expect(balancesAt(reveal.to)).toEqual(['70', '70'])
 })

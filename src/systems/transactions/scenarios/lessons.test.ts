@@ -26,9 +26,14 @@ test.each([
 test.each([
   ['answer to cut', 'redo history'],
   ['power', 'X + Y = $195'],
-  ['power', 'X + Y = $200'],
 ])('half-done-work rests at “%s” with the journal still full', async (name, state) => {
   const texts = await textsOfSlide('half-done-work', name)
   expect(texts).toContain(state)
   expect(texts).toContain('X = 95, Y = 105, history = 5')
+})
+
+test('half-done-work shows the journal cleared after recovery', async () => {
+  const [, after] = (await textsOfSlide('half-done-work', 'power')).split('X + Y = $200')
+  expect(after).toContain('Y = 105')
+  expect(after).not.toContain('X = 95, Y = 105, history = 5')
 })

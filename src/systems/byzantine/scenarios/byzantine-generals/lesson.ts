@@ -152,7 +152,7 @@ export const lesson: Lesson = {
       from: START,
       at: DECIDED,
       ...ORDERS,
-      text: 'G1 is loyal, as in run 1. With **signed messages**, a lieutenant checks G1’s signature on every order. G3 cannot forge that signature for RETREAT, so G2 rejects the lie.\n\nA lieutenant obeys if it has seen G1’s signature on exactly one order, and otherwise retreats. So G2 attacks.',
+      text: 'G1 is loyal, as in run 1. With **signed messages**, a lieutenant checks G1’s signature on every order. G3 cannot forge that signature for RETREAT, so G2 rejects the lie.\n\nA lieutenant retreats if it has no valid order, or two that differ. Otherwise it obeys. So G2 attacks.',
       note: 'A lieutenant that relays an order adds its own signature, which the receiver checks too. G3’s own signature on RETREAT is good, but that is not enough: a valid order also needs G1’s, and G1 has signed only ATTACK.',
       highlight: ['*bad signature', 'G2'],
       ties: [
@@ -219,7 +219,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'signatures',
-      question: 'Which condition, if any, will be violated?',
+      question: 'With signatures, which condition is violated?',
       run: 'signed-split',
       metric: 'violatedConditionState',
       choices: [

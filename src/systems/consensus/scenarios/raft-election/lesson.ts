@@ -149,7 +149,7 @@ export const lesson: Lesson = {
       ],
       keywords: { YES: 'YES' },
     }),
-    step.withoutButtons('rules', 'The whole election', {
+    step.withoutButtons('rules', 'The election, rule by rule', {
       run: 'rules',
       from: { ms: 160 },
       at: handled('S2', 'vote', 2),

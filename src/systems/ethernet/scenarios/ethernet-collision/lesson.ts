@@ -108,7 +108,7 @@ export const lesson: Lesson = {
       from: START,
       at: accepted('S1'),
       figures: ['protocol-rules'],
-      text: 'With these rules of CSMA/CD, the stations share one cable. Each station’s tag stands on the rule that it last followed.\n\nEvery station has the same rules. Only their random backoffs separate two that have collided.',
+      text: 'These are our rules for CSMA/CD. Each station’s tag stands on the rule that it last followed.\n\nEvery station has the same rules. Only their random backoffs separate two that have collided.',
     }),
   ],
   predictions: [

@@ -102,7 +102,7 @@ export const lesson: Lesson = {
       from: START,
       at: { ms: 25 },
       figures: ['protocol-rules'],
-      text: 'These rules make a group Send. Each machine’s tag stands on the rule that it last followed.\n\nThe client needs no list of members, and no rule repairs a missed update.',
+      text: 'These are our rules for a group Send. Each machine’s tag stands on the rule that it last followed.\n\nThe client needs no list of members, and no rule repairs a missed update.',
     }),
   ],
   predictions: [

@@ -163,7 +163,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RETURNED,
       figures: ['protocol-rules'],
-      text: 'These rules give at-most-once semantics. Each machine’s tag stands on the rule that it last followed.\n\nThe client’s rules repeat a request that gets no answer. The server’s rules keep it from being executed twice.',
+      text: 'With the filter on disk again, these rules give at-most-once semantics. Each machine’s tag stands on the rule that it last followed.\n\nThe client’s rules repeat a request that gets no answer. The server’s rules keep it from being executed twice.',
     }),
   ],
   predictions: [

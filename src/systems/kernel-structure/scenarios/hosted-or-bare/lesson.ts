@@ -92,7 +92,7 @@ export const lesson: Lesson = {
       run: 'micro-crash',
       at: DONE,
       text: 'Now S has a microkernel again.\n\nThe same bug can damage only the file service’s own address space.\n\nS’s kernel sends the client an ERROR. Mail and print keep running. The extra context switch has bought **fault isolation**.',
-      note: 'The faulty code could damage only its own address space, so the kernel can discard that process and carry on. The service can then be started again without a reboot. Isolation does not hide the failure, however. This read still fails, when A repeats it after 100 ms, and whatever the service kept only in memory is lost.',
+      note: 'The faulty code could damage only its own address space, so the kernel can discard that process and carry on. The service can then be started again without a reboot. Isolation does not hide the failure, however. A repeats its read after 100 ms, and it fails. Whatever the service kept only in memory is lost.',
       suggestions: [{ label: 'Put the file service in the kernel', set: { build: 'monolithic' } }],
       historyFrom: BEGUN,
       from: BEFORE_CRASH,

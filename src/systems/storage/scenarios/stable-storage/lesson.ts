@@ -110,9 +110,9 @@ export const lesson: Lesson = {
     }),
     step('end', 'What if both copies are good?', {
       from: SECOND_PUT,
-      at: { ms: 345 },
+      at: { ms: 322 },
       ...CHART,
-      text: 'This time S crashes between its two writes. Cleanup will find two good copies that differ. The blocks have no timestamps.',
+      text: 'S again writes one disk after the other, and will crash. Cleanup will find two good copies that differ. The blocks have no timestamps.',
       note: 'Either value would be atomic, because StablePut had not returned. What matters is that Cleanup makes the copies equal. Otherwise a reader would get 70 from disk 1 today, and 100 from disk 2 after disk 1 had decayed.\n\nWith this rule, the write takes effect at the moment when disk 1 has a complete new copy.',
       suggestions: [{ label: 'Do not compare good copies', set: { cleanupCompares: 'off' } }],
       ask: 'between',
@@ -164,10 +164,11 @@ export const lesson: Lesson = {
       run: 'between',
       reveal: {
         historyFrom: SECOND_PUT,
-        from: { ms: 345 },
+        from: { ms: 322 },
         to: { ms: 489.2 },
         ...CHART,
         ties: [
+          { sentence: 'S crashes', at: CRASH },
           { sentence: 'Cleanup reads', at: repaired('firstToSecond'), highlight: ['S: Disk 1'] },
           { sentence: 'Cleanup copies', at: { ms: 463.9 }, highlight: ['S: Disk 2'] },
         ],
@@ -189,7 +190,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'Cleanup reads 70 and 100, and knows that StablePut writes disk 1 first. Cleanup copies 70 to disk 2, and so completes the write.',
+        'S crashes between the writes. Cleanup reads 70 and 100, and knows that StablePut writes disk 1 first. Cleanup copies 70 to disk 2.',
     },
   ],
   invariants: ['old-or-new', 'pair-equal'],

@@ -172,7 +172,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: FORGOTTEN,
       figures: ['protocol-rules'],
-      text: 'These rules give two-phase commit. Each machine’s tag stands on the rule that it last followed.\n\nA commit without faults needs only five of them. The others deal with a NO, a silence, a restart or a read.',
+      text: 'These are our rules for two-phase commit. Each machine’s tag stands on the rule that it last followed.\n\nA commit without faults needs only five of them. The others deal with a NO, a silence, a restart or a read.',
     }),
   ],
   predictions: [

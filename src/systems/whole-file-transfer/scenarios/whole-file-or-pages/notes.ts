@@ -4,7 +4,7 @@ import { metricIs } from '../../../../document/shorthand.ts'
 
 export const notes: Notes = {
   problem:
-    'A program reads a file that is stored on another machine. The client can ask for each piece when the program needs it, or fetch the whole file once and work on a local copy. The choice affects the delay, the load on the server, and the moment at which other users see a change.',
+    'A program reads a file that is stored on another machine. The client can ask for each piece when the program needs it, or fetch the whole file once and work on a local copy. The choice affects the delay and the load on the server.',
   prerequisites:
     'A program opens a file, reads or writes it, and closes it. A page is a block of 4 KB. A cache keeps a local copy of data, and a hit is a use of that copy.',
   readFirst: ['page-read'],
