@@ -79,16 +79,28 @@ function describeJobs(lesson: Lesson, loads: Loads, schedule: Schedule): Sample[
   return samples
 }
 
-/** A workstation counts the jobs that it has sent, because no message tells it when one ends. */
+/**
+ * Each workstation shows how many of its jobs are unfinished. If there are none, it shows whether its last one was rejected.
+ * Nobody tells it of a crash, so a lost job stays in its count.
+ */
 function describeUsers(lesson: Lesson): void {
-  const sent = new Map<string, number>()
-  for (const user of lesson.processes('pool-user')) lesson.status(0, user, '0 sent')
-  for (const record of lesson.records('jobSubmitted', 'jobRefused')) {
-    const { type, host } = record
-    const jobs = (sent.get(host) ?? 0) + (type === 'jobSubmitted' ? 1 : -1)
-    sent.set(host, jobs)
-    if (type === 'jobSubmitted') lesson.status(record, host, `${jobs} sent`)
-    else lesson.status(record, host, 'rejected', 'loss')
+  const open = new Map<number, string>()
+  const rejected = new Set<string>()
+  const show = (record: LessonRecord, owner: string): void => {
+    if (record.type === 'jobSubmitted') rejected.delete(owner)
+    if (record.type === 'jobRefused') rejected.add(owner)
+    const jobs = [...open.values()].filter((each) => each === owner).length
+    if (record.type === 'jobRefused' || (jobs === 0 && rejected.has(owner)))
+      lesson.status(record, owner, 'rejected', 'loss')
+    else lesson.status(record, owner, count(jobs, 'job'), jobs > 0 ? 'pending' : 'plain')
+  }
+  for (const user of lesson.processes('pool-user')) lesson.status(0, user, '0 jobs')
+  for (const record of lesson.records('jobSubmitted', 'jobFinished', 'jobRefused')) {
+    const owner = record.type === 'jobSubmitted' ? record.host : open.get(record.job)
+    if (!owner) continue
+    if (record.type === 'jobSubmitted') open.set(record.job, owner)
+    else open.delete(record.job)
+    show(record, owner)
   }
 }
 

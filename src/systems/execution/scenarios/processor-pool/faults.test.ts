@@ -45,12 +45,11 @@ test.each(['pooled', 'one-queue'])('two pools are checked separately: %s', (proc
   expect([summary.violations, summary.limits]).toEqual([[], undefined])
 })
 
-test('a workstation’s card changes only when it submits a job or is refused', async () => {
+test('a workstation still counts the jobs that its processor has lost', async () => {
   const interventions = [{ time: 55e9, action: 'crash', target: 'P4' }]
   const { cards, trace } = await loadLessonModel(
     trial(processorPool, { parameters: { processors: 'private' }, interventions }),
   )
-  const [, ...changes] = cards.find(({ name }) => name === 'W4').statuses
-  expect(changes.slice(0, 4).map(({ text }) => text)).toEqual([1, 2, 3, 4].map((n) => `${n} sent`))
-  for (const { at } of changes) expect(trace.read(at).type).toMatch(/^job(Submitted|Refused)$/)
+  const { statuses } = cards.find(({ name }) => name === 'W4')
+  expect(statuses.findLast(({ at }) => trace.time(at) < 55.1e9).text).toBe('4 jobs')
 })
