@@ -240,14 +240,14 @@ export function remedyAt(
   if (servers.length === 0) return ''
   const asks = (names: readonly string[]): string =>
     `${listed(names, 'servers')}, ${names.length > 1 ? 'they ask' : 'it asks'} ${coordinator} again.`
-  const down = servers.filter(isDown)
-  if (down.length > 0) return `If you restart ${asks(down)}`
+  const running = servers.filter((server) => !isDown(server))
+  if (running.length === 0) return `If you restart ${asks(servers)}`
   const isEverywhere = setup.hosts.every(
     ({ role, name }) => role !== 'file-server' || servers.includes(name),
   )
   if (isEverywhere && paths[0])
     return `Reading ${paths[0]} with cat makes the servers ask ${coordinator} again.`
-  return `If you crash and restart ${asks(servers)}`
+  return `If you crash and restart ${asks(running)}`
 }
 
 /** On a pool machine the program's own bar shows the time before the write, and several compilers would fill every track. */
