@@ -219,7 +219,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'signatures',
-      question: 'With signatures, which condition is violated?',
+      question: 'Which condition, if any, is violated this time?',
       run: 'signed-split',
       metric: 'violatedConditionState',
       choices: [
