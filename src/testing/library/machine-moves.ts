@@ -113,9 +113,11 @@ export const machinePictures = (document: ScenarioDocument) =>
     .filter(({ show, compare }) => show?.cards !== false && !compare)
 
 /** A fault at a step, and then a second one. Undo returns to a picture that has been compared already. */
-export async function movesFromSteps(document: ScenarioDocument): Promise<string[]> {
+export async function movesFromSteps(
+  document: ScenarioDocument,
+  pictures = machinePictures(document),
+): Promise<string[]> {
   const random = new RandomStream(1, document.id)
-  const pictures = machinePictures(document)
   const moves: string[] = []
   for (let i = 0; i < sweepSize({ tiers: 1, full: 5 }) && pictures.length > 0; i++) {
     const [page] = pictures.splice(random.below(pictures.length), 1)

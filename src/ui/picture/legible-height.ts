@@ -45,6 +45,8 @@ function leastHeight(runs: readonly PictureRun[], box: Size, part: Part): number
   return best.height
 }
 
+const showsRules = ({ step }: PictureRun): boolean => step?.figures?.join() === RULES_FIGURE
+
 /** The height that the machines are laid out for, if no action may change it: that of the step, or of the run's beginning. */
 function steadyHeight(run: PictureRun, box: Size): number | undefined {
   const { step } = run
@@ -54,7 +56,8 @@ function steadyHeight(run: PictureRun, box: Size): number | undefined {
   if (!seating || (step.show?.cards === false && !seating.isStandard)) return undefined
   const width = box.width / scaleFor(box)
   const origin = originOf(contentOf(run, undefined, AT_REST, width), width) && seating.origin
-  if (origin) return leastHeight([origin], box, WHOLE)
+  // The rules add their height below the box, and so leave the machines as they are.
+  if (origin) return showsRules(origin) ? box.height : leastHeight([origin], box, WHOLE)
   const beginning = { ...step, first: undefined, until: undefined, to: BEGIN }
   return leastHeight([{ ...run, cursor: BEGIN, step: beginning }], box, MACHINES)
 }
@@ -62,7 +65,7 @@ function steadyHeight(run: PictureRun, box: Size): number | undefined {
 /** Sentences need larger type than labels. Returns the height to add for it, if the rules stand alone below the machines. */
 function heightForRules(runs: readonly PictureRun[], box: Size): number | undefined {
   const [run] = runs
-  if (!run || runs.length > 1 || run.step?.figures?.join() !== RULES_FIGURE) return undefined
+  if (!run || runs.length > 1 || !showsRules(run)) return undefined
   const zoom = scaleFor(box)
   const size = unzoomed(box, zoom)
   const top = sceneOf(runs, undefined, size).at(-1)?.y ?? 0
