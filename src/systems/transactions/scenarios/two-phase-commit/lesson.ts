@@ -172,7 +172,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: FORGOTTEN,
       figures: ['protocol-rules'],
-      text: 'These are our rules for two-phase commit. Each machine’s tag stands on the rule that it last followed.\n\nA commit without faults needs only five of them. The others deal with a NO, a silence, a restart or a read.',
+      text: 'These rules give two-phase commit. Each machine’s tag stands on the rule that it last followed.\n\nA commit without faults needs only five of them. The others deal with a NO, a silence, a restart or a read.',
     }),
   ],
   predictions: [
@@ -212,7 +212,7 @@ export const lesson: Lesson = {
         keywords: { 'in doubt': 'in doubt', COMMITTED: 'COMMITTED' },
       },
       because:
-        'C commits, but its COMMIT to P3 times out after six tries, 100 ms apart. P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
+        'C sends COMMIT six times, 100 ms apart. P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
     },
     {
       id: 'blocking',
