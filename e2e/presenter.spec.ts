@@ -336,6 +336,31 @@ test('a blocked window is reported, and if the browser takes Escape, it closes w
   await expect(screenOf(page)).toHaveAttribute('data-mode', 'page')
 })
 
+test('Present goes on if it begins while the browser is still leaving full screen', async ({
+  app,
+  page,
+}) => {
+  await app.openLesson(lesson.id)
+  await page.keyboard.press('p')
+  await expect.poll(() => isFullScreen(page)).toBe(true)
+  await page.evaluate(() => {
+    document.exitFullscreen = async () => {
+      delete document.exitFullscreen
+      await new Promise((resolve) => Object.assign(window, { letGo: resolve }))
+      await document.exitFullscreen()
+      window.hasLeft = true
+    }
+  })
+  for (const mode of ['page', 'presentation']) {
+    await page.keyboard.press('p')
+    await expect(screenOf(page)).toHaveAttribute('data-mode', mode)
+  }
+  await page.evaluate(() => window.letGo())
+  await page.waitForFunction(() => window.hasLeft)
+  await expect.poll(() => isFullScreen(page)).toBe(true)
+  await expect(screenOf(page)).toHaveAttribute('data-mode', 'presentation')
+})
+
 test('a long list shows its current line on each page of an experiment', async ({ app, page }) => {
   await openStep(app, 'raft-log', 'Count only entries of the current term')
   await page.keyboard.press('p')

@@ -8,8 +8,14 @@ interface KeyboardLock {
   readonly keyboard?: { lock?(codes: string[]): Promise<void> }
 }
 
+/** The request to leave full screen, until the browser has carried it out. */
+let leaving: Promise<void> | null = null
+
+export const staysFullScreen = (): boolean => Boolean(document.fullscreenElement) && !leaving
+
 /** Escape then closes a menu without leaving full screen, if the browser allows that. */
 export async function fillScreen(): Promise<void> {
+  if (leaving) await leaving
   if (document.fullscreenElement) return
   const { keyboard } = navigator as KeyboardLock
   keyboard?.lock?.(['Escape']).catch(refused)
@@ -22,7 +28,11 @@ export async function fillScreen(): Promise<void> {
 }
 
 export function leaveFullScreen(): void {
-  if (document.fullscreenElement) document.exitFullscreen().catch(refused)
+  if (!staysFullScreen()) return
+  const done = (): void => {
+    leaving = null
+  }
+  leaving = document.exitFullscreen().then(done, done)
 }
 
 /** It also matches the full screen of the browser's own menu. */

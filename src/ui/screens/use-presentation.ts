@@ -1,7 +1,7 @@
 /** Full screen and a wake lock while presenting. A browser may refuse either; the presentation works without. */
 import { useEffect, useState } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import { fillScreen, leaveFullScreen } from '../controls/full-screen.ts'
+import { fillScreen, leaveFullScreen, staysFullScreen } from '../controls/full-screen.ts'
 import type { Store } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 
@@ -58,13 +58,13 @@ function afterFullScreen(store: StoreApi<Store>): void {
 }
 
 function holdFullScreen(store: StoreApi<Store>): () => void {
-  let isHeld = Boolean(document.fullscreenElement)
+  let isHeld = staysFullScreen()
   const dismiss = (): unknown => store.getState().notice === LEFT && store.getState().notify(null)
   const onChange = (): void => {
     if (document.fullscreenElement) dismiss()
     // The first change may be the late end of the previous presentation.
     else if (isHeld) afterFullScreen(store)
-    isHeld = Boolean(document.fullscreenElement)
+    isHeld = staysFullScreen()
   }
   document.addEventListener('fullscreenchange', onChange)
   fillScreen().then(() => store.getState().presenting || leaveFullScreen())
