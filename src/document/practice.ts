@@ -21,14 +21,19 @@ export interface Presentation {
   readonly reveal?: PracticePicture & { readonly to?: StoryStep['at'] }
 }
 
-interface Situation extends RuleRun, Partial<Presentation> {
+export interface Citation {
+  /** The id of the rule that decides, which is quoted under the answer, or null for none. A situation's replaces its choice's. */
+  readonly rule?: string | null
+}
+
+interface Situation extends RuleRun, Partial<Presentation>, Citation {
   /** It is unique in the lesson. */
   readonly id: string
   /** Takes the place of the choice's `because`, and of a written case that speaks of other runs too. */
   readonly because?: string
 }
 
-export interface Choice<Condition> {
+export interface Choice<Condition> extends Citation {
   readonly text: string
   /** It is the answer if all of these hold. */
   readonly when: readonly Condition[]

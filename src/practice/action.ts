@@ -4,16 +4,13 @@ import type { LessonModel } from '../analysis/lesson/model.ts'
 import { decisionSentence, machineName } from '../analysis/lesson/work.ts'
 import { findRecord } from '../analysis/matching.ts'
 import { followingsOf, matchesOf } from '../analysis/rules/followings.ts'
-import type { ScenarioDocument } from '../document/document.ts'
 import type { Action, ActionQuestion, ActionSituation, Choice } from '../document/practice.ts'
-import { rulesStep } from '../document/rule-runs.ts'
 import { hasLabel } from '../experiment/cases.ts'
 import type { ExplainedRun } from '../experiment/explanation.ts'
 import type { CaseNames } from '../trace/placeholder.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-import { type RunRule, ruleHighlight, rulesIn } from '../trace/run-rules.ts'
+import { type RunRule, rulesIn } from '../trace/run-rules.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
-import { listed } from '../trace/words.ts'
 import type { Decision } from '../trace/work.ts'
 import { type Instance, rightChoice } from './instance.ts'
 
@@ -76,7 +73,6 @@ function groundsOf(
 }
 
 export function actionInstance(
-  document: ScenarioDocument,
   { model }: ExplainedRun,
   { title, choices, withinMs = 0 }: ActionQuestion,
   { machine, at, because }: ActionSituation,
@@ -110,19 +106,14 @@ export function actionInstance(
     instants,
     (by, record) => isResponse(by, record) && trace.time(record) <= endNs,
   )
-  const numbers = listed(rules.map(({ number }) => String(number)))
-  const citation = rules[0] && `Here ${machine} follows rule${rules[1] ? 's' : ''} ${numbers}.`
-  const { figures, show } = rulesStep(document) ?? {}
   return {
     title,
     eventNs,
     endNs,
     answer,
-    reason: [...sentences, because ?? choice.because, citation].filter(Boolean).join(' '),
+    reason: [...sentences, because ?? choice.because].filter(Boolean).join(' '),
     names: { machine, ...names },
     highlight: names.message ? [machine, `${names.sender}: ${names.message}`] : [machine],
-    // A machine that ignores the event lights no rule, so the picture of the question stays.
-    reveal:
-      rules[0] && figures ? { figures, show: show ?? {}, highlight: rules.map(ruleHighlight) } : {},
+    rules,
   }
 }

@@ -1,6 +1,7 @@
 /** What a run supplies to a practice question. */
 import type { Choice, PracticePicture } from '../document/practice.ts'
 import type { CaseNames } from '../trace/placeholder.ts'
+import type { RunRule } from '../trace/run-rules.ts'
 
 export interface Instance {
   readonly title: string
@@ -10,10 +11,12 @@ export interface Instance {
   /** The index of the right choice. */
   readonly answer: number
   readonly reason: string
+  /** The rules that the machine follows in its response. */
+  readonly rules?: readonly RunRule[]
   readonly names: CaseNames
   /** The labels of what the question is about. */
   readonly highlight: readonly string[]
-  readonly reveal: PracticePicture
+  readonly reveal?: PracticePicture
 }
 
 /** The one choice whose conditions hold, and its index. */

@@ -32,6 +32,7 @@ test.each([
     'Several choices hold: “A” and “B”.',
   ],
   [{ situations: [promise('its', 'A9')] }, 'The run has no machine A9.'],
+  [{ situations: [promise('its', 'A1', { rule: 'gone' })] }, 'Its run has no rule “gone”.'],
   [{ situations: [promise('its', 'P1')] }, 'Its event does not occur.'],
 ])(
   'a situation without exactly one answer is refused with its place: %#',

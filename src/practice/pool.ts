@@ -2,14 +2,14 @@
 
 import type { Prediction, ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
-import type { Pool, PoolQuestion, Practice } from '../document/practice.ts'
+import type { Citation, Pool, PoolQuestion, Practice } from '../document/practice.ts'
 import { inputsOf } from '../document/rule-runs.ts'
 import { rulesOfRun } from '../document/rule-wording.ts'
 import { checksum } from '../share/encoding.ts'
 import { withNames } from '../trace/placeholder.ts'
 import { withRuleNumbers } from '../trace/rule-citations.ts'
 import { withFault } from '../trace/run-inputs.ts'
-import { rulesIn } from '../trace/run-rules.ts'
+import { type RunRule, ruleLabel, rulesIn, ruleText } from '../trace/run-rules.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
 import { recorded } from '../what-if/recorded-run.ts'
 import { actionInstance } from './action.ts'
@@ -30,7 +30,7 @@ async function instanceOf(
   const inputs = inputsOf(document, situation)
   const baseline = await recorded(document, inputs)
   if (question.kind === 'action' && 'machine' in situation)
-    return actionInstance(document, baseline, question, situation)
+    return actionInstance(baseline, question, situation)
   if (question.kind !== 'ending' || !('fault' in situation))
     throw new Error('It is of another kind than its question.')
   const point = pointOf({ document, baseline }, situation.fault)
@@ -41,6 +41,18 @@ async function instanceOf(
     point,
     situation.because,
   )
+}
+
+/** The rule that the author names, or else the only one that the machine follows. */
+function decidingRule(
+  all: readonly RunRule[],
+  { rule: id }: Citation,
+  followed: readonly RunRule[] = [],
+): RunRule | undefined {
+  if (id === undefined) return followed.length === 1 ? followed[0] : undefined
+  const rule = all.find((each) => each.id === id)
+  if (id !== null && !rule) throw new Error(`Its run has no rule “${id}”.`)
+  return rule
 }
 
 function poolQuestion(
@@ -59,6 +71,9 @@ function poolQuestion(
   const { from: revealFrom = historyFrom, ...reveal } = { ...question.reveal, ...situation.reveal }
   // The picture ends just before the event, so that it cannot tell what follows.
   const at = { ms: (eventNs - 1) / NS_PER_MS }
+  const rules = rulesIn(rulesOfRun(document, valuesOf(document, overrides)))
+  const rule = decidingRule(rules, { ...question.choices[answer], ...situation }, instance.rules)
+  const quotation = rule && `**${ruleLabel(rule)}:** “${ruleText(rule)}”`
   const prediction: Prediction = {
     id,
     // An ending is asked in the run without its fault. The other would already lack what the fault interrupts.
@@ -67,7 +82,7 @@ function poolQuestion(
       : { run: id }),
     question: question.question,
     choices: question.choices.map(({ text }, i) => ({ text, correct: i === answer })),
-    because: instance.reason,
+    because: [instance.reason, quotation].filter(Boolean).join('\n\n'),
     reveal: {
       ...{ ...picture, historyFrom: revealFrom, from: at, to: { ms: endNs / NS_PER_MS } },
       ...{ ...instance.reveal, ...reveal },
@@ -76,7 +91,6 @@ function poolQuestion(
   const step = { id, run: id, ask: id, title, text: given, ...picture, from: at, at }
   const run = { id, title, overrides, seed, interventions }
   const named = withNames({ name, run, step, prediction }, instance.names)
-  const rules = rulesIn(rulesOfRun(document, valuesOf(document, overrides)))
   return JSON.parse(withRuleNumbers(JSON.stringify(named), rules))
 }
 

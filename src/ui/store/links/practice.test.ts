@@ -59,14 +59,14 @@ test('a restarted coordinator is not drawn with the votes that arrive for its fo
   expect(user.picture().match(/>YES</g)).toHaveLength(3)
 })
 
-test('the answer to “What does it do?” shows the rule and the machine’s reason', async () => {
+test('the answer to “What does it do?” keeps the picture, gives the machine’s reason and quotes the rule', async () => {
   const user = await userAt(signed('p.paxos@1!practice=late-prepare'))
-  expect(pictureRuns(user.state())[0].step.figures).not.toContain('protocol-rules')
+  const { figures } = pictureRuns(user.state())[0].step
   await user.next()
   expect(user.column()).toMatch(
-    /A2 refuses ballot 11, because it has promised ballot 12\. Here A2 follows rule \d/,
+    /A2 refuses ballot 11, because it has promised ballot 12\.[^\n]*\nRule \d+: “.*NACK/,
   )
-  expect(pictureRuns(user.state())[0].step.figures).toContain('protocol-rules')
+  expect(pictureRuns(user.state())[0].step.figures).toEqual(figures)
 })
 
 test('a link names the questions and the page, and opens them for somebody else', async () => {
