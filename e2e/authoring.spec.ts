@@ -9,7 +9,10 @@ const button = (page, name) => page.getByRole('button', { name, exact: true })
 
 async function addStep(page, position, caption) {
   await expect(button(page, 'Add a step here')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Story' })).toHaveAttribute('data-settled', 'true')
+  await expect(page.getByRole('region', { name: 'Side column' })).toHaveAttribute(
+    'data-settled',
+    'true',
+  )
   await page.getByLabel('Position in the run').fill(String(position))
   await button(page, 'Add a step here').click()
   await expect(page.getByLabel('Caption')).toBeFocused()

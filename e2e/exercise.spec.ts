@@ -46,7 +46,7 @@ test('a teacher sets a repair exercise, a student solves it within its locks, it
   expect(await app.findings()).toEqual([])
   const cheat = await linkAfter(page, () => replace(page, 'loss=True', 'loss=False'))
   await expect(verdict).toContainText('Against the rules. “faults(loss=True)” is locked.')
-  await button(page, 'Start over').click()
+  await button(page, 'Start again').click()
   await expect.poll(() => codeText(page)).toContain('loss=True')
   const answer = await linkAfter(page, async () => {
     await replace(page, 'pass', 'self.set_timer("retry", 10)')

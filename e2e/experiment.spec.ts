@@ -79,14 +79,14 @@ for (const [mode, width, height] of [
       for (let step = 1; step < count; step++) await app.press('PageDown')
     }
     await expect(app.story).toContainText(`${count} of ${count}`)
-    await expect(button(app, 'Resume the story')).toBeInViewport({ ratio: 0.99 })
+    await expect(button(app, 'Back to the lesson')).toBeInViewport({ ratio: 0.99 })
     expect(await app.tooWide()).toBe(0)
     if (mode !== 'phone') {
       expect(await text.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0)
       await expect(button(app, /^Restart P2$/)).toBeInViewport({ ratio: 0.99 })
     }
     expect(await app.findings()).toEqual([])
-    await button(app, 'Resume the story').click()
+    await button(app, 'Back to the lesson').click()
     await expect(heading(app)).toHaveText(title)
   })
 
@@ -114,15 +114,14 @@ test('a message of the picture is dropped by keyboard, and the experiment outlas
 
   // The notice and the things to try both lead back to it.
   const title = await heading(app).textContent()
-  for (const [keys, way] of [
-    [[], 'Return to it'],
-    [['PageDown', 'i'], 'Return to your experiment'],
-  ] as const) {
-    await button(app, 'Resume the story').click()
+  for (const keys of [[], ['PageDown', 'i']]) {
+    await button(app, 'Back to the lesson').click()
     await expect(page.getByText('You have left your experiment.')).toBeVisible()
     await expect(app.story).not.toContainText('Your experiment ·')
     await app.press(...keys)
-    await page.getByRole('button', { name: way }).click()
+    await (keys.length > 0 ? app.story : page)
+      .getByRole('button', { name: 'Back to your experiment' })
+      .click()
     await expect(heading(app)).toHaveText(title)
     await expect(page).toHaveURL(/!experiment=/)
   }
@@ -181,7 +180,7 @@ test('the story’s parameters come first and say why, and no fold hides a chang
   await expect(participants).toBeVisible()
   await readers.fill('2')
   await expect(app.story).toContainText('1 changed')
-  await button(app, 'Back to the story').click()
+  await button(app, 'Back to the lesson').click()
   await button(app, 'What changes?').click()
   await app.settled()
   await expect(app.story).toContainText('has nothing to commit or undo')
@@ -197,5 +196,5 @@ test('a long result is not clipped by the buttons below it', async ({ app }) => 
   await app.settled()
   while (await nextButton(app).isEnabled()) await app.press('PageDown')
   await expect(app.story.getByRole('list', { name: 'Events' })).toBeInViewport({ ratio: 1 })
-  await expect(button(app, 'Resume the story')).toBeInViewport({ ratio: 1 })
+  await expect(button(app, 'Back to the lesson')).toBeInViewport({ ratio: 1 })
 })

@@ -61,7 +61,7 @@ test.use({ reducedMotion: 'reduce' })
 const LINK = linkToLesson('lost-reply')
 
 const finished = (page) =>
-  expect(page.getByRole('region', { name: 'Story' })).toHaveAttribute('aria-busy', 'false')
+  expect(page.getByRole('region', { name: 'Side column' })).toHaveAttribute('aria-busy', 'false')
 const home = (page) => page.getByRole('link', { name: /One Machine/ }).click()
 // Storing takes one request after another, so only the test's own time limit applies.
 const stored = (page) => page.getByText('Available offline').waitFor({ timeout: 0 })

@@ -63,7 +63,7 @@ test('Check finds a bug while the lesson is run by hand, and the staged run can 
   await expect(result(page)).toContainText('Violated', {
     timeout: 60_000,
   })
-  await button(app, 'Return to it').click()
+  await button(app, 'Back to your experiment').click()
   await expect(page).toHaveURL(/call:P1:propose/)
   await button(app, 'Skip ahead').click()
   await expect(page.getByRole('table', { name: 'Your operations' })).toContainText('**y**')

@@ -37,7 +37,7 @@ test('a lesson and an experiment are completed by keyboard alone, in the dark th
   await activate(app, 'Crash the coordinator now')
   await expect(app.story.getByRole('list', { name: 'Events' })).toContainText('crashes')
   expect(await app.findings()).toEqual([])
-  await activate(app, 'Resume the story')
+  await activate(app, 'Back to the lesson')
   expect(await app.playTo()).toBe(2)
   await app.press('PageDown')
   await expect(app.story).toHaveAttribute('data-last', 'true')

@@ -17,7 +17,7 @@ async function sharedLink(page) {
 async function solve(app, position) {
   const { page } = app
   await page.keyboard.press('Escape')
-  await button(page, 'Start over').click()
+  await button(page, 'Start again').click()
   await expect(app.story).toContainText('Not solved')
   await app.settled()
   await expect(button(page, 'Show me')).toHaveCount(0)
@@ -47,7 +47,7 @@ test('a teacher sets a challenge, two students solve it, and an exported spreads
   const bo = await solve(app, 30)
 
   await page.keyboard.press('Escape')
-  await button(page, 'Start over').click()
+  await button(page, 'Start again').click()
   await expect(app.story).toContainText('Not solved')
   await app.more('Mark a class')
   await expect(page.getByLabel('Your link to the challenge')).toHaveValue(/^#s=/)

@@ -52,7 +52,7 @@ export class AppPage {
   constructor(page: Page, baseURL: string) {
     this.page = page
     this.picture = page.locator('.picture-place')
-    this.story = page.getByRole('region', { name: 'Story' })
+    this.story = page.getByRole('region', { name: 'Side column' })
     this.question = this.story.getByText('Predict', { exact: true })
     this.inspector = page.getByRole('region', { name: 'Inspector' })
     const { origin } = new URL(baseURL)
@@ -196,7 +196,10 @@ export class AppPage {
     await this.more('Results and state')
     await this.whole()
     const text = await this.page.getByLabel('Run checksum').innerText()
-    await this.page.getByRole('button', { name: /^Back( to the story)?$/ }).click()
+    await this.page
+      .locator('.pane-buttons, .check-panel')
+      .getByRole('button', { name: /^Back/ })
+      .click()
     return text
   }
 

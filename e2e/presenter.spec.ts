@@ -86,7 +86,7 @@ test('the remote works in either window, and neither leaving full screen nor clo
   // A notice is projected only if there is no presenter's window.
   await presenter.locator('[data-suggestion]').first().click()
   await app.settled()
-  await button(presenter, 'Resume the story').click()
+  await button(presenter, 'Back to the lesson').click()
   await expect(presenter.locator('.notice').getByRole('button')).toHaveCount(2)
   await expect(page.locator('.notice')).toHaveCount(0)
   const sentence = await presenter.locator('.notice p').innerText()

@@ -70,7 +70,7 @@ test('menus cut the cable, save a file, repair a server and add machines, and th
   await expect(app.story).toContainText('F3 has missed a write, and does not know that.')
   const used = await page.getByRole('region', { name: 'Terminal on W2' }).boundingBox()
   expect(used.height).toBeGreaterThan(2 * (await terminal(page).boundingBox()).height)
-  await act(button(page, 'The cable'), 'Reconnect it')
+  await act(button(page, 'The cable'), 'Heal the partition')
   await act(machine(page, 'F3'), 'Restart it')
   await expect(app.story).not.toContainText('F3 has missed a write')
 

@@ -73,7 +73,7 @@ test('typed faults are marked and move no control, and the stage stays above the
   await expect(page.locator('.fault-marks i')).toHaveCount(2)
   expect(await undo.boundingBox()).toEqual(place)
   await page.getByRole('button', { name: 'Explain the fault' }).click()
-  await page.getByRole('button', { name: 'Continue typing' }).click()
+  await page.getByRole('button', { name: 'Back to the Sandbox' }).click()
 
   const height = async () => (await terminal(page, 'W1').boundingBox()).height
   const small = await height()
@@ -187,7 +187,7 @@ test('a saved session opens at its end and can be continued', async ({ app, page
   await type(app, 'cat a')
   await expect(output(page)).toContainText('$ cat a one two')
   await expect(prompt(page)).toHaveAttribute('placeholder', '')
-  await page.getByRole('region', { name: 'Story' }).focus()
+  await page.getByRole('region', { name: 'Side column' }).focus()
   await page.keyboard.press('Home')
   await expect(prompt(page)).toHaveAttribute('placeholder', 'type to insert a line here')
 })

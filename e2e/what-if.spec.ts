@@ -70,7 +70,7 @@ test('the map shows where two-phase commit blocks; in Present it is legible, and
     )
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(18)
   await page.keyboard.press('Enter')
-  await expect(app.story).toContainText('Your experiment · 1 of')
+  await expect(app.story).toContainText('Your experiment · Step 1 of')
   await app.settled()
   const steps = Number(await page.locator('.experiment-text').getAttribute('data-experiment-steps'))
   for (let i = 0; i < steps; i++) await page.keyboard.press('PageDown')

@@ -57,7 +57,7 @@ test('embedded in a sandboxed frame without an origin, it still runs', async ({ 
   )
   await page.goto('./course.html')
   const inside = page.frameLocator('iframe')
-  await expect(inside.getByRole('region', { name: 'Story' })).toHaveAttribute(
+  await expect(inside.getByRole('region', { name: 'Side column' })).toHaveAttribute(
     'data-settled',
     'true',
   )

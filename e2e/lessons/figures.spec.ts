@@ -23,7 +23,7 @@ const step = {
   show: { cards: false },
 }
 const link = linkToDocument({ ...base, predictions: [], sweeps: [sweep], story: [step] })
-const invitation = (page) => page.getByText('You can also click any machine or message')
+const invitation = (page) => page.getByText('You can also select any machine or message')
 
 test('a step that shows a sweep settles when the plot is drawn, and invites no selection', async ({
   app,

@@ -118,7 +118,7 @@ async function crashCoordinator(page, position) {
     .click()
   await page.getByText('✓ Solved').first().waitFor()
   const link = await sharedLink(page)
-  await press(page, 'Start over')
+  await press(page, 'Start again')
   await page.getByText('○ Not solved').first().waitFor()
   return link
 }

@@ -372,7 +372,7 @@ export function cableMenu(
         intervention: { time, action: 'cut', target, amount },
       },
       {
-        label: 'Reconnect it',
+        label: 'Heal the partition',
         vain: isPartitioned || isolatedAt(place).length > 0 ? null : 'it is not cut',
         intervention: { time, action: 'heal', target },
       },

@@ -64,7 +64,7 @@ export function choiceParameter<Value extends string = 'on' | 'off'>(
 export const byHandParameter = (added: readonly string[] = ['byHand']): Parameter =>
   choiceParameter('byHand', 'Workload', {
     description:
-      'By hand, nothing happens until you click a machine and ask it for an operation, and no frame is lost at random.',
+      'By hand, nothing happens until you select a machine and ask it for an operation, and no frame is lost at random.',
     values: { off: 'the lesson’s', on: 'by hand' },
     added,
   })

@@ -81,7 +81,7 @@ export function explainIdle(context: Context): Explanation | null {
   const drags = namesMachine ? ' To send, drag from one line to another.' : ''
   const text =
     refusal ??
-    `Ask for an operation with the buttons above. In the picture, click a machine’s line to act at that point, or an arrow to drop or delay it.${drags}`
+    `Ask for an operation with the buttons above. In the picture, select a machine’s line to act at that point, or an arrow to drop or delay it.${drags}`
   const witness = faults.at(-1)?.at ?? 0
   const figures = context.document.view?.figuresByHand ?? ['sequence']
   const show = showByHand(context.document, model)

@@ -13,7 +13,7 @@ import type { LessonEdit, LinkState } from './state.ts'
 import { changesBetween, withChanges } from './text-changes.ts'
 
 const DEFAULT_PICTURE =
-  'The lesson’s story and picture no longer fit this code, so it is shown with the default picture.'
+  'The lesson’s steps and picture no longer fit this code, so it is shown with the default picture.'
 const PARTS_LEFT_OUT = 'Some of the lesson’s steps do not fit this code, and are left out.'
 const UNKNOWN_EDITION = `This link changes an edition of the lesson that does not exist here. Either that edition was never published, or the link needs ${NEWER_VERSION}.`
 const QUOTED_CHARS_MAX = 300

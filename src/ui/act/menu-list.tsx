@@ -72,7 +72,7 @@ export function MenuList({ place, model, onChoose }: Props): ReactElement {
       </div>
       {challenge && mayStrike && messages.length === 0 ? (
         <div className="menu-section">
-          <p>For a fault on a message, play the run first. Then click the message.</p>
+          <p>For a fault on a message, play the run first. Then select the message.</p>
           <button type="button" className="act" onClick={play}>
             Play the run
           </button>

@@ -33,7 +33,7 @@ const healOf = (place: Place): FaultChoice | undefined =>
 export function Heal({ place }: { readonly place: Place }): ReactElement {
   const heal = healOf(place)
   const state = useAppStore().getState()
-  return <Acts choices={permitted(state, heal && [{ ...heal, label: 'Heal the partition' }])} />
+  return <Acts choices={permitted(state, heal && [heal])} />
 }
 
 /** It replaces the present partition, so that there are two sides, as its label says. */

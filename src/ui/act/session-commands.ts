@@ -55,7 +55,7 @@ export function runCommand(
       shells.find(({ line }) => !line) ??
       shells[0]
     if (!shell)
-      return state.notify({ sentence: 'Every workstation is down. Click one to restart it.' })
+      return state.notify({ sentence: 'Every workstation is down. Select one to restart it.' })
     if (shell.line)
       return state.notify({
         sentence: `${shell.host} is still running “${shell.line}”. Wait for it, or press Skip ahead or Stop.`,

@@ -68,7 +68,7 @@ export function ChallengePane(): ReactElement | null {
       <div className="foot form-row">
         <MenuButton look="solid" />
         <Button look="line" onClick={restart}>
-          Start over
+          Start again
         </Button>
       </div>
       <OperationBar />

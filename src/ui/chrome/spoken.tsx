@@ -9,7 +9,7 @@ export function Spoken(): ReactElement {
   return (
     <p className="aside" aria-live="polite">
       {spoken}
-      {waits ? ' The run waits here for your answer to the question in the story.' : null}
+      {waits ? ' The run waits here for your answer to the question.' : null}
     </p>
   )
 }

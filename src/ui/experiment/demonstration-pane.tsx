@@ -3,20 +3,14 @@
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
-import type { AppState } from '../store/app-state.ts'
 import { demonstrate } from '../store/changes/demonstration.ts'
 import { explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { demonstrationHere, placeOf } from '../store/modes/mode.ts'
+import { demonstrationHere, STORY } from '../store/modes/mode.ts'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { Prose } from '../story/prose.tsx'
+import { returnLabel } from '../story/return-label.ts'
 import { experimentProgress } from './experiment-text.tsx'
-
-function exitLabel({ back }: AppState): string {
-  if (back && placeOf(back) === 'sandbox') return 'Back to the Sandbox'
-  const isExperiment = back?.mode.kind === 'experiment' || back?.mode.kind === 'watch'
-  return isExperiment ? 'Back to your experiment' : 'Back to the lesson'
-}
 
 export function DemonstrationPane(): ReactElement {
   const store = useAppStore()
@@ -28,7 +22,7 @@ export function DemonstrationPane(): ReactElement {
   const playing = useApp((s) => s.playing)
   const isPredicting = useApp((s) => s.presenting) && !playing && !isDecided
   const refused = useApp((s) => s.refused)
-  const exit = useApp(exitLabel)
+  const exit = useApp((s) => returnLabel(s.back ?? { mode: STORY }))
   const isNeed = demonstration !== undefined && demonstration.kind !== 'example'
   const other = demonstration?.kind === 'with' ? 'without' : 'with'
   // One button does both, so that it keeps the focus.

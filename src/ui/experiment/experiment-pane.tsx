@@ -147,7 +147,7 @@ export function ExperimentPane(): ReactElement {
   return (
     <>
       <ExperimentAccount />
-      <PageButtons exit="Resume the story" onExit={resume}>
+      <PageButtons exit="Back to the lesson" onExit={resume}>
         <Button look="line" onClick={movingFocus(undo)}>
           Undo
         </Button>

@@ -36,8 +36,9 @@ export function experimentProgress(state: AppState): string {
   }
   const count = explanationHere(state)?.steps.length ?? 0
   const name =
-    sceneHere(state)?.label ?? (placeOf(state) === 'sandbox' ? 'Your sandbox' : 'Your experiment')
-  return count < 2 ? name : `${name} · ${experimentIndex(state) + 1} of ${count}`
+    sceneHere(state)?.label ?? (placeOf(state) === 'sandbox' ? 'Your Sandbox' : 'Your experiment')
+  if (count < 2) return name
+  return `${name} · ${isAtResult(state) ? 'Result' : `Step ${experimentIndex(state) + 1} of ${count}`}`
 }
 
 /** What the user has just done, while its run is simulated. */

@@ -15,8 +15,8 @@ import { isAtLevelEnd, seekInLevel } from '../store/inside/level-playback.ts'
 import { linkTo } from '../store/links/plain-links.ts'
 import { placeOf } from '../store/modes/mode.ts'
 import { shownState } from '../store/runs/held.ts'
+import { returnLabel } from '../story/return-label.ts'
 import { Fields, MachineTable, TimeShares } from './level-facts.tsx'
-import { outsideName } from './level-path.tsx'
 import { LookInsideButton } from './look-inside-button.tsx'
 import './inside.css'
 
@@ -87,7 +87,7 @@ function LessonLink({ level }: { readonly level: Level }): ReactElement | null {
 
 function backLabel(state: AppState): string {
   const behind = findLevel(state, levelBehind(state))
-  return `Back to ${behind ? `“${behind.label}”` : `the ${outsideName(state)}`}`
+  return behind ? `Back to “${behind.label}”` : returnLabel(state)
 }
 
 /** Later lines are the rule inside an earlier command, so only actions within the level are listed. */

@@ -9,7 +9,7 @@ import { placeOf } from '../store/modes/mode.ts'
 import { shownState } from '../store/runs/held.ts'
 import './inside.css'
 
-export const outsideName = (state: AppState): string =>
+const outsideName = (state: AppState): string =>
   placeOf(state) === 'sandbox' ? 'Sandbox' : 'Lesson'
 
 export function LevelPath(): ReactElement | null {

@@ -76,7 +76,7 @@ export const ENTRIES: Readonly<Record<string, Draw>> = {
   'Partition between lanes or machines': (sketch) =>
     sketch.line([4, 14], [84, 14], { stroke: 'loss', weight: 3, dashed: true }),
   'Member of group 1': chip('① make', 'group'),
-  'Hidden state; click to open': chip('+2', 'muted'),
+  'Hidden state; select to open': chip('+2', 'muted'),
   'Group or pool': (sketch) => sketch.rect(BOX, { fill: 'paper', stroke: 'group' }, 8),
   'Lane shared by several machines': (sketch) =>
     sketch.path('M4 12h80M4 16h80', { stroke: 'edge' }),

@@ -208,7 +208,7 @@ function Controls(): ReactElement {
       <PlaceSwitch />
       {isExperiment ? (
         <Button look="line" onClick={() => resume()}>
-          Resume the story
+          Back to the lesson
         </Button>
       ) : null}
       <Button look="line" onClick={() => show(isSharing ? null : 'share')}>

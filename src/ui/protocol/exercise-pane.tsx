@@ -105,7 +105,7 @@ function Task({
           disabled={text === exercise.starter}
           onClick={() => replaceCode(store, exercise.starter)}
         >
-          Start over
+          Start again
         </Button>
       </div>
       {exercise.successor ? (

@@ -39,7 +39,7 @@ const folding = [
       Object.assign(document.createElement('span'), {
         className: 'cm-foldPlaceholder',
         textContent: `${count(lines, 'line')} folded`,
-        title: 'Click, or move into it with the right arrow key',
+        title: 'Select it, or move into it with the right arrow key',
         onclick,
       }),
   }),

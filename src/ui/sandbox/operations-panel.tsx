@@ -48,7 +48,7 @@ export function OperationsPanel(): ReactElement {
       <Answer />
       <FoldingColumn>
         <Questions>
-          <p data-fold="hint">Click a machine or a message to change it.</p>
+          <p data-fold="hint">Select a machine or a message to change it.</p>
         </Questions>
         <YourOperations />
         <DeadEndAdvice />

@@ -26,7 +26,7 @@ function refusalOf(state: AppState, { machine, text }: Request): string | null {
   if (isDown(shown, machine, time)) return downSentence(machine, call)
   const offer = offersOf(offers, machine).find(({ name }) => name === call.name)
   return offer && !isOffered(lessonModelOf(shown.run), machine, offer, time)
-    ? `${machine} cannot be asked for “${call.text}” now. Click it to see what it can do.`
+    ? `${machine} cannot be asked for “${call.text}” now. Select it to see what it can do.`
     : null
 }
 

@@ -24,7 +24,7 @@ export function Answer(): ReactElement | null {
       <p>
         {answered.answer} {values}{' '}
         <Button className="text-button" onClick={movingFocus(undo)}>
-          Back to your session
+          Back to the Sandbox
         </Button>
       </p>
     </section>
@@ -57,7 +57,7 @@ export function Questions({ children }: PropsWithChildren): ReactElement | null 
       {own ? (
         <p>
           <Button className="text-button" onClick={movingFocus(() => returnToSession(store))}>
-            Back to your session
+            Back to the Sandbox
           </Button>
         </p>
       ) : null}

@@ -131,7 +131,7 @@ function ExplainedSession(): ReactElement {
       {scene ? <SessionButtons /> : null}
       <ExperimentAccount />
       <NextMoves />
-      <PageButtons exit="Continue typing" onExit={() => resumeSession(store)}>
+      <PageButtons exit="Back to the Sandbox" onExit={() => resumeSession(store)}>
         <LookInsideButton isShort />
       </PageButtons>
     </>

@@ -91,7 +91,7 @@ export function LessonPanel(): ReactElement {
       ref={panel}
       tabIndex={-1}
       className="story story-panel"
-      aria-label="Story"
+      aria-label="Side column"
       aria-busy={busy}
       data-lesson-step={index}
       data-settled={!busy && !playing && isPrepared}

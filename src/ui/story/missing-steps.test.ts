@@ -20,12 +20,12 @@ test('beats that do not occur are named where they are few and give nothing away
     return missingWords(store.getState())
   }
   const [first, second] = story.map(({ title }) => `“${title}”`)
-  const one = 'One step of this story does not occur in this run'
+  const one = 'One step of this lesson does not occur in this run'
   expect(words(0)).toBeNull()
   expect(words(1, { stepsLocated: false })).toBeNull()
   expect(words(1)).toBe(`${one}: ${first}.`)
   expect(words(1, { hiddenFrom: 5 })).toBe(`${one}.`)
   expect(words(1, { hiddenFrom: 5, authored: true })).toBe(`${one}: ${first}.`)
-  expect(words(2)).toBe(`2 steps of this story do not occur in this run: ${first}, ${second}.`)
-  expect(words(4)).toBe('4 steps of this story do not occur in this run.')
+  expect(words(2)).toBe(`2 steps of this lesson do not occur in this run: ${first}, ${second}.`)
+  expect(words(4)).toBe('4 steps of this lesson do not occur in this run.')
 })

@@ -13,8 +13,8 @@ export function missingWords(state: AppState): string | null {
   if (!stepsLocated || missing.length === 0) return null
   const what =
     missing.length === 1
-      ? 'One step of this story does not occur in this run'
-      : `${missing.length} steps of this story do not occur in this run`
+      ? 'One step of this lesson does not occur in this run'
+      : `${missing.length} steps of this lesson do not occur in this run`
   const isNamed = missing.length <= NAMED && (authored || hiddenFrom === null)
   return isNamed ? `${what}: ${missing.map(({ title }) => `“${title}”`).join(', ')}.` : `${what}.`
 }

@@ -3,21 +3,22 @@
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isOnPage, placeOf } from '../store/modes/mode.ts'
+import { placeOf } from '../store/modes/mode.ts'
 import { stepWithNote } from '../store/story/notes.ts'
 import { isAsking } from '../store/story/questions.ts'
+import { returnLabel } from './return-label.ts'
 import { SuggestionsButton } from './suggestions.tsx'
 
 export function PaneButtons(): ReactElement | null {
   const { setPane } = useAppStore().getState()
   const pane = useApp((s) => s.pane)
   const place = useApp(placeOf)
-  const isStory = useApp(isOnPage)
+  const exit = useApp(returnLabel)
   if (pane !== 'story')
     return (
       <div className="foot pane-buttons">
         <Button look="solid" onClick={() => setPane('story')}>
-          {isStory ? 'Back to the story' : 'Back'}
+          {exit}
         </Button>
       </div>
     )

@@ -46,7 +46,7 @@ export function progressLabel(state: AppState): string {
 }
 
 const WITHOUT_STEPS =
-  'This scenario has no steps. Press **Play** to watch the run, and click any machine or message.'
+  'This scenario has no steps. Press **Play** to watch the run, and select any machine or message.'
 
 export function Step(): ReactElement {
   const asks = useApp((s) => (s.awaitsLinkCursor ? 'Simulating…' : s.document?.asks))

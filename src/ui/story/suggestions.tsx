@@ -109,13 +109,13 @@ export function SuggestionList(): ReactElement | null {
     >
       {left ? (
         <Button look="line" onClick={movingFocus(() => returnToExperiment(store, left))}>
-          Return to your experiment
+          Back to your experiment
         </Button>
       ) : null}
       <SuggestionButtons select={allSuggestions} />
       <Makefiles />
       <MenuButton look="line" />
-      <small>You can also click any machine or message in the picture.</small>
+      <small>You can also select any machine or message in the picture.</small>
     </div>
   )
 }

@@ -113,7 +113,7 @@ export function Tabs({ terminal }: Props): ReactElement {
       )}
       {hasTabsBelow && isWholeSession && tab === 'timeline' ? (
         <span className="timeline-hint">
-          {offersTransaction ? <span>Click a transaction to look inside.</span> : null}
+          {offersTransaction ? <span>Select a transaction to look inside.</span> : null}
           <span>
             <b>▼</b> collision
           </span>

@@ -12,6 +12,6 @@ export const KIND_QUESTIONS: Readonly<Record<FaultKind, string>> = {
 export const KIND_WORDS: Readonly<Record<FaultKind, string>> = {
   crash: 'it crashes',
   reboot: 'it restarts',
-  isolate: 'it is cut off',
+  isolate: 'it is isolated',
   lose: 'a message is lost',
 }

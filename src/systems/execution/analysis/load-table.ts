@@ -52,7 +52,7 @@ function describeEstimates(
   const lasting = { stageOnly: true, durable: true }
   const isByHand = isRunByHand(lesson)
   // A Sandbox has no caption that explains the mark.
-  const heading = isByHand ? 'Loads (! = wrong)' : 'Run server’s table of loads'
+  const heading = isByHand ? 'Loads (! if wrong)' : 'Run server’s table of loads'
   // Without `changesStage`, the Sandbox's clock would stop before a poll that repeats an earlier correction.
   const explain = (index: number, host: string, load: number): void =>
     lesson.work((work) =>

@@ -13,7 +13,7 @@ const NAMES: Readonly<Record<number, readonly [string, string?]>> = {
   123: ['PREPARE'],
   124: ['COMMIT', 'ACK'],
   125: ['ABORT', 'ACK'],
-  126: ['INQUIRE'],
+  126: ['DECISION?'],
   203: ['PIPE WRITE', 'OK'],
   204: ['PIPE READ', 'DATA'],
   253: ['SEND PAGES', 'OK'],
@@ -45,10 +45,12 @@ export function toneOfReply(packet: Packet): Pick<MessageStyle, 'tone'> {
   return packet.isReply && packet.request === 'get records' ? { tone: 'reply' } : {}
 }
 
-/** Stored steps know every change as a WRITE of its first file, and all data of a migration as PAGE. */
+/** Stored steps know every change as a WRITE of its first file, DECISION? as INQUIRE, and all data of a migration as PAGE. */
 export function labelled(label: string): { label: string; alias?: string } {
   if (label === KERNEL_STATE) return { label, alias: 'PAGE' }
-  const alias = label.replace(/^(?:WRITE|DELETE|CHANGE)\b(.*?)(?: and \d+ more)?$/s, 'WRITE$1')
+  const alias = label
+    .replace(/^(?:WRITE|DELETE|CHANGE)\b(.*?)(?: and \d+ more)?$/s, 'WRITE$1')
+    .replace(/^DECISION\?/, 'INQUIRE')
   return alias === label ? { label } : { label, alias }
 }
 

@@ -9,7 +9,7 @@ import { shownState } from '../../../ui/store/runs/held.ts'
 import { captionAt } from '../analysis/captions.ts'
 
 const INVITATION =
-  'Click a workstation for work to do, or any machine to crash it. In a terminal, help lists the commands.'
+  'Select a workstation for work to do, or any machine to crash it. In a terminal, help lists the commands.'
 
 function captionHere(state: AppState): string | null {
   const { run, cursor } = state

@@ -64,7 +64,7 @@ function useLineEditor({ run, host, state }: PromptProps): LineEditor {
     const faults = lines.map((text) => typedFault(text, host, hostNames(run)))
     const problem =
       state.status === 'down' && faults.includes(null)
-        ? `${host} is down; select it to reboot it, or type reboot ${host}`
+        ? `${host} is down; select it to restart it, or type reboot ${host}`
         : isFull
           ? `a run has at most ${TYPED_LINES_MAX} typed lines`
           : [...lines.map(lineProblem), ...faults].find((each) => typeof each === 'string')
@@ -137,7 +137,7 @@ export function Prompt(props: PromptProps): ReactElement {
   const invitation = state.lines.length === 0 ? 'type a command' : ''
   const hints = {
     ready: isPast ? 'type to insert a line here' : hasJob ? BACKGROUND : invitation,
-    busy: 'Enter skips, Ctrl-C stops',
+    busy: 'Enter skips ahead',
     down: 'down',
   }
   return (

@@ -64,7 +64,7 @@ export function drawLines(sketch: Sketch, moment: Moment, layout: StageLayout): 
         type: 'partition',
         entity: name,
         label: 'partition',
-        description: `Heal the cut in ${name}`,
+        description: `Heal the partition in ${name}`,
         box,
       })
     } else if (moment.show.sandbox) {

@@ -158,7 +158,7 @@ test.each([
   await act(change)
   const [before, link] = [screen(), linkOf(state())]
   await act(state()[leave])
-  expect([shown(), state().notice.action.label]).toEqual(['instant', 'Return to it'])
+  expect([shown(), state().notice.action.label]).toEqual(['instant', 'Back to your experiment'])
   await press()
   expect(state().notice).toBeNull()
   await act(() => returnToExperiment(store, leftExperiment(state())))

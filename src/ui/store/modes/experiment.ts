@@ -42,7 +42,10 @@ export function returnToExperiment(store: StoreApi<Store>, bookmark: Bookmark): 
 }
 
 export function offerReturn(store: StoreApi<Store>, bookmark: Bookmark): void {
-  const action = { label: 'Return to it', run: () => returnToExperiment(store, bookmark) }
+  const action = {
+    label: 'Back to your experiment',
+    run: () => returnToExperiment(store, bookmark),
+  }
   store.setState({ notice: { sentence: LEFT_EXPERIMENT, action } })
 }
 

@@ -86,7 +86,7 @@ test('typed faults answer and are explained, and the session then goes on', asyn
   await type('echo hi > a')
   expect(output()).toContain('No quorum')
   await act(() => explainFaults(store))
-  expect(column()).toMatch(/F1 crashes.*F2 crashes.*Continue typing/s)
+  expect(column()).toMatch(/F1 crashes.*F2 crashes.*Back to the Sandbox/s)
   await act(() => resumeSession(store))
   expect(state().mode).toMatchObject({ kind: 'shell', experiment: null })
 })

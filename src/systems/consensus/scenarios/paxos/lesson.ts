@@ -217,7 +217,7 @@ export const lesson: Lesson = {
   ],
   invariants: ['agreement', 'termination'],
   suggestions: [
-    { label: 'Cut off P2 now', action: 'isolate', target: 'P2' },
+    { label: 'Isolate P2 now', action: 'isolate', target: 'P2' },
     { label: 'Crash P1 now', action: 'crash', target: 'P1' },
   ],
   outcomes: [

@@ -229,7 +229,7 @@ export const lesson: Lesson = {
   invariants: ['election_safety', 'one_leader'],
   suggestions: [
     { label: 'Crash the leader', action: 'crash', target: 'S2' },
-    { label: 'Cut off the follower S5', action: 'isolate', target: 'S5' },
+    { label: 'Isolate the follower S5', action: 'isolate', target: 'S5' },
   ],
   outcomes: [
     outcome('Every vote is split', {

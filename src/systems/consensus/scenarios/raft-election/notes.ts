@@ -23,7 +23,7 @@ export const notes: Notes = {
       answer:
         'It hears no heartbeat, so it starts one election after another, and its term climbs. It cannot win with only its own vote, and the others keep their leader. When it returns, however, its high term forces that leader to step down, and causes a needless election.',
       step: 'heartbeats',
-      suggestion: { label: 'Cut off the follower S5', action: 'isolate', target: 'S5' },
+      suggestion: { label: 'Isolate the follower S5', action: 'isolate', target: 'S5' },
       facts: [metricIs('leadersElected', '=', 1), metricIs('highestTerm', '>', 8)],
     },
   ],

@@ -223,7 +223,7 @@ export const lesson: Lesson = {
   ],
   invariants: ['current-at-open', 'table-covers-belief'],
   suggestions: [
-    { label: 'Cut off W2 before the store', action: 'isolate', ...BEFORE_STORE },
+    { label: 'Isolate W2 before the store', action: 'isolate', ...BEFORE_STORE },
     { label: 'Crash W2 before the store', action: 'crash', ...BEFORE_STORE },
   ],
   outcomes: [

@@ -19,7 +19,7 @@ export const notes: Notes = {
         'F can either hold up the store until the workstation answers, perhaps for ever, or go on without it. This server goes on. W2 is cut off but still running, so it trusts its copy and reads the old version. During a partition, F cannot both accept stores and keep a promise that never expires.',
       step: 'told',
       suggestion: {
-        label: 'Cut off W2 before the store',
+        label: 'Isolate W2 before the store',
         action: 'isolate',
         target: 'W2',
         at: { ms: 1500 },

@@ -31,7 +31,7 @@ export const parameters: readonly Parameter[] = [
   }),
   numberParameter('opens', 'Further opens by each user', [0, 40, 200], {
     description:
-      'After the opens that the story describes, each user opens this many more files at random.',
+      'After the opens that the lesson describes, each user opens this many more files at random.',
   }),
   numberParameter('opensPerMinute', 'Open rate per user', [1, 60, 600], {
     description: 'Each user makes the further opens at this average rate.',

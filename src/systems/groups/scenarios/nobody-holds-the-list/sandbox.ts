@@ -25,7 +25,7 @@ export const byHand: ByHand = {
       shows: ['replies from a1 and b1', 'a reply from a1', 'B tells no other machine'],
     },
     {
-      question: 'What happens to a Send if you click each member and suspend it?',
+      question: 'What happens to a Send if you select each member and suspend it?',
       answer:
         'The Send waits, because the members’ kernels hold the message for them. It gets its reply when a member is resumed, as a1 is here.',
       steps: ['A:suspend a1; B:suspend b1', 'D:multicast', { afterMs: 300, do: 'A:resume a1' }],

@@ -41,7 +41,7 @@ export const parameters: readonly Parameter[] = [
     step: 10,
   }),
   numberParameter('requests', 'Requests', [1, 1, 50], {
-    description: 'How many requests the client makes. The story is about the first.',
+    description: 'How many requests the client makes. The lesson is about the first.',
   }),
   numberParameter('opening', 'Opening balance', [0, 100, 9999], {
     description:

@@ -33,6 +33,6 @@ export const parameters: readonly Parameter[] = [
     description: 'Client processes that ask the one server at the same time.',
   }),
   numberParameter('exchanges', 'Exchanges', [1, 3, 200], {
-    description: 'How many requests each client makes. The story is about the first.',
+    description: 'How many requests each client makes. The lesson is about the first.',
   }),
 ]

@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       show: HEARTBEATS,
       waits: [{ lane: 'A', from: CALLED, to: RETURNED }],
       suggestions: [
-        { label: 'Cut S off during the job', action: 'isolate', target: 'S', at: { ms: 150 } },
+        { label: 'Isolate S during the job', action: 'isolate', target: 'S', at: { ms: 150 } },
       ],
       ties: [
         { sentence: 'This heartbeat', at: HEARD, highlight: ['A: Retries'] },

@@ -27,7 +27,7 @@ export const notes: Notes = {
         'No. They travel over the same network as everything else. If S is cut off during the job, its heartbeats stop arriving and A gives up, although S is running.',
       step: 'pending',
       suggestion: {
-        label: 'Cut S off during the job',
+        label: 'Isolate S during the job',
         action: 'isolate',
         target: 'S',
         at: { ms: 150 },

@@ -56,7 +56,7 @@ export const byHand: ByHand = {
       ],
     },
     {
-      question: 'Crash F3, and click C1. Which files can it still open?',
+      question: 'Crash F3, and select C1. Which files can it still open?',
       answer:
         'It can open all but those of F3. Each server answers for its own names, so a lookup needs no machine besides the file’s owner.',
       steps: ['crash:F3; C1:open n1', 'C1:open n2'],

@@ -178,7 +178,7 @@ export const lesson: Lesson = {
     },
   ],
   invariants: ['adds_survive', 'removals_stay', 'converged'],
-  suggestions: [{ label: 'Cut C off for good', action: 'isolate', target: 'C', at: BEFORE_WRITES }],
+  suggestions: [{ label: 'Isolate C for good', action: 'isolate', target: 'C', at: BEFORE_WRITES }],
   outcomes: [
     outcome('The partition heals, but the carts still differ', {
       when: [metricIs('distinct_states', '>', 1), is('gossip', 'once')],

@@ -11,14 +11,14 @@ export const byHand: ByHand = {
   reasons: ['S accepts', 'refuses', 'S issues', 'new secret', 'gives up', 'calls again'],
   questions: [
     {
-      question: 'Click Mallory, and write. What stops her, with and without a forgery?',
+      question: 'Select Mallory, and write. What stops her, with and without a forgery?',
       answer:
         'Her genuine capability has a valid check, but lacks the right. If she adds the right, S expects another check, which she cannot compute without the secret R.',
       steps: ['Mallory:write 7', 'Mallory:forge'],
       shows: ['↳ S refuses * lacks the right', '↳ S refuses * does not match its rights'],
     },
     {
-      question: 'Can Mallory give B more rights than she has? Click A: can it take them back?',
+      question: 'Can Mallory give B more rights than she has? Select A: can it take them back?',
       answer:
         'She can pass on her own rights without asking A, but S adds none. A can revoke only all capabilities at once, by having S change R.',
       steps: ['Mallory:give B read-write', 'B:write 7', 'A:revoke', 'B:read'],

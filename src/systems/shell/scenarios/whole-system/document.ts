@@ -170,7 +170,7 @@ export const wholeSystem = scenarioDocument({
     questions: [
       {
         question:
-          'During a build, click a machine and crash it, or click the cable and cut it. Does the build still finish?',
+          'During a build, select a machine and crash it, or select the cable and cut it. Does the build still finish?',
         answer:
           'Here the file server F1 crashes, and the build finishes. The other two servers are a majority, so every file still commits.',
         steps: ['type:W1:make -B', { afterMs: 1200, do: 'crash:F1' }],

@@ -30,7 +30,7 @@ export const byHand: ByHand = {
   questions: [
     {
       question:
-        'Click a disk, crash S in its next write, and write. Which balance survives the restart?',
+        'Select a disk, crash S in its next write, and write. Which balance survives the restart?',
       answer:
         'If disk 2’s block is torn, disk 1 already has the new balance. If disk 1’s is torn, disk 2 still has the old one, and Cleanup restores that.',
       steps: [
@@ -48,7 +48,7 @@ export const byHand: ByHand = {
       ],
     },
     {
-      question: 'Click disk 1, and let its block decay. Does a read repair it?',
+      question: 'Select disk 1, and let its block decay. Does a read repair it?',
       answer:
         'No, the read only turns to disk 2. Cleanup repairs the bad copy, and must do so before the other copy decays too.',
       steps: ['S:write 100', 'decay:S/disk1=1; S:read', 'S:cleanup'],
