@@ -34,6 +34,8 @@ test('a lecturer opens a round from the takeaway, goes through it with a remote,
     await app.press('PageDown')
   }
   await expect(app.story).toContainText('That was the last question.')
+  await expect(page.getByRole('button', { name: 'Another round' })).toBeInViewport()
+  await expect(page.locator('.picture-place')).toBeHidden()
   await page.keyboard.press('Escape')
 
   await page.evaluate(() => {

@@ -1,9 +1,12 @@
-/** `sim practice`: all the practice questions of a lesson, with their answers. */
+/** `sim practice`: a lesson's practice questions with their answers, and a link to those that are named. */
 import { withoutMarks } from '../analysis/marks.ts'
-import type { PoolQuestion } from '../document/practice.ts'
+import type { Pool, PoolQuestion } from '../document/practice.ts'
+import { findQuestion } from '../document/practice-round.ts'
 import { BadInput } from '../engine/assert.ts'
 import { poolOf } from '../practice/pool.ts'
 import { libraryDocument, practices } from '../registry/catalogue.ts'
+import { formatPreset } from '../share/preset.ts'
+import { signed } from '../share/signed.ts'
 import type { Printed } from './lab.ts'
 import { PRACTICE_USAGE } from './usage.ts'
 
@@ -21,14 +24,35 @@ function linesOf({ name, step, prediction }: PoolQuestion): string[] {
   ]
 }
 
+function questionNamed(pool: Pool, name: string, lesson: string): PoolQuestion {
+  const question = findQuestion(pool, name)
+  if (question) return question
+  throw new BadInput(
+    `“${lesson}” has no question “${name}”. To list them, run: sim practice ${lesson}`,
+  )
+}
+
 export async function practice(argv: readonly string[]): Promise<Printed> {
   const [id, ...rest] = argv
-  if (id === undefined || rest.length > 0) throw new BadInput(`Usage: ${PRACTICE_USAGE}`)
+  if (id === undefined || rest.some((word) => word.startsWith('-')))
+    throw new BadInput(`Usage: ${PRACTICE_USAGE}`)
   const [document, questions] = [libraryDocument(id), practices[id]]
   if (!document || !questions) {
     const ids = Object.keys(practices).join(', ')
     throw new BadInput(`There is no practice for “${id}”. These lessons have it: ${ids}.`)
   }
   const pool = await poolOf(document, questions)
-  return { text: withoutMarks(pool.flatMap(linesOf).join('\n')), status: 0 }
+  const names = rest.flatMap((word) => word.split(',')).filter(Boolean)
+  const named = [...new Set(names.map((name) => questionNamed(pool, name, id)))]
+  const text = withoutMarks((named.length > 0 ? named : pool).flatMap(linesOf).join('\n'))
+  if (named.length === 0) return { text, status: 0 }
+  const round = {
+    scenario: `${id}@${document.revision}`,
+    practice: named.map(({ step }) => step.id).join(),
+  }
+  const link = signed(`p.${formatPreset(round)}`)
+  return {
+    text: `${text}\nTo open this round, add this to the address of your site:\n${link}`,
+    status: 0,
+  }
 }

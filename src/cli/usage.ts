@@ -9,7 +9,7 @@ export const WHAT_IF_USAGE =
   'sim what-if <scenario | --link URL | --file F> --fault crash|reboot|isolate|lose [--from TIME] [--seed N] [--set key=value]… [--at TIME:ACTION:TARGET]… [--json]'
 export const RULES_USAGE =
   'sim rules <scenario | --link URL | --file F> [--followed] [--seed N] [--set key=value]… [--at TIME:ACTION:TARGET]… [--json]'
-export const PRACTICE_USAGE = 'sim practice <scenario>'
+export const PRACTICE_USAGE = 'sim practice <scenario> [question…]'
 export const LAB_USAGE = 'sim lab [scenario…] [--json | --csv]'
 export const SWEEP_USAGE =
   'sim sweep <scenario | --file F> --switch key[=from..to/step] --metric name [--seeds N] [--set key=value]… [--json | --csv] | sim sweep <scenario | --file F> --plot name [--seeds N] [--json | --csv]'

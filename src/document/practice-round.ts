@@ -6,12 +6,19 @@ import { withExamples } from './rule-runs.ts'
 
 export const ROUND_LENGTH = 5
 
+/** A question is named by its own id, or by its situation's. */
+export const findQuestion = (pool: Pool, id: string): PoolQuestion | undefined =>
+  pool.find(({ name, step }) => id === name || id === step.id)
+
 const runOf = ({ run, prediction }: PoolQuestion): string =>
   JSON.stringify([run.overrides, run.seed, prediction.interventions ?? run.interventions])
 
+const preferring = (pool: Pool, isWanted: (question: PoolQuestion) => boolean): Pool =>
+  pool.some(isWanted) ? pool.filter(isWanted) : pool
+
 /**
  * Draws an answer first and then a situation that has it, so that the commonest answer is no better a guess than any other.
- * No two questions share a run. Those in `seen` are drawn only if no other is left.
+ * No two questions share a run. While it can, it avoids those in `seen`, whose last are the most recent, and then an answer that the round has.
  */
 export function drawRound(pool: Pool, random: () => number, seen: readonly string[] = []): Pool {
   const pick = <Item>(items: readonly Item[]): Item =>
@@ -19,8 +26,10 @@ export function drawRound(pool: Pool, random: () => number, seen: readonly strin
   const round: PoolQuestion[] = []
   while (round.length < ROUND_LENGTH) {
     const left = pool.filter((each) => !round.map(runOf).includes(runOf(each)))
-    const fresh = left.filter(({ step }) => !seen.includes(step.id))
-    const groups = [...groupBy(fresh.length > 0 ? fresh : left, ({ group }) => group).values()]
+    const unseen = preferring(left, ({ step }) => !seen.includes(step.id))
+    const older = preferring(unseen, ({ step }) => !seen.slice(-ROUND_LENGTH).includes(step.id))
+    const varied = preferring(older, ({ group }) => round.every((each) => each.group !== group))
+    const groups = [...groupBy(varied, ({ group }) => group).values()]
     if (groups.length === 0) break
     round.push(pick(pick(groups)))
   }

@@ -1,5 +1,6 @@
 /** “What does it do?”: the run pauses before a machine handles an event, and the trace says how the machine responds. */
 
+import { sentAt } from '../analysis/lesson/highlights.ts'
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import { decisionSentence, machineName } from '../analysis/lesson/work.ts'
 import { findRecord } from '../analysis/matching.ts'
@@ -16,15 +17,22 @@ import { type Instance, rightChoice } from './instance.ts'
 
 interface Event extends Pick<CaseNames, 'message' | 'sender'> {
   readonly record: RecordIndex
+  /** Where its message is sent. */
+  readonly sent?: RecordIndex
 }
 
 /** The drawn messages that reach a machine, in order. */
 function arrivalsAt(model: LessonModel, host: EntityId): Required<Event>[] {
   return model.unfolded.all
-    .flatMap(({ label, node, arrivals }) =>
+    .flatMap(({ label, node, arrivals, at: sent }) =>
       arrivals
         .filter(({ to, at, lost }) => to.host === host && at !== NONE && !lost)
-        .map(({ at }) => ({ record: at, message: label, sender: machineName(model, node.host) })),
+        .map(({ at }) => ({
+          record: at,
+          sent,
+          message: label,
+          sender: machineName(model, node.host),
+        })),
     )
     .sort((a, b) => a.record - b.record)
 }
@@ -80,7 +88,7 @@ export function actionInstance(
   const { trace, setup } = model
   const host = setup.hosts.find(({ entity }) => machineName(model, entity) === machine)?.entity
   if (host === undefined) throw new Error(`The run has no machine ${machine}.`)
-  const { record: first, ...names } = eventOf(model, host, at)
+  const { record: first, sent, ...names } = eventOf(model, host, at)
   const eventNs = trace.time(first)
   const latestNs = eventNs + withinMs * NS_PER_MS
   const isResponse = (by: EntityId, record: RecordIndex): boolean =>
@@ -113,7 +121,10 @@ export function actionInstance(
     answer,
     reason: [...sentences, because ?? choice.because].filter(Boolean).join(' '),
     names: { machine, ...names },
-    highlight: names.message ? [machine, `${names.sender}: ${names.message}`] : [machine],
+    highlight:
+      sent === undefined
+        ? [machine]
+        : [machine, sentAt(`${names.sender}: ${names.message}`, trace.time(sent))],
     rules,
   }
 }

@@ -1,4 +1,5 @@
 /** “How does it end?”: the run pauses before a fault, and is explained as the “What if?” map explains it. */
+import { sentAt } from '../analysis/lesson/highlights.ts'
 import { roundOf } from '../document/case-rounds.ts'
 import type { EndingQuestion } from '../document/practice.ts'
 import { FAULT_KINDS, type FaultKind } from '../document/schema/case-schema.ts'
@@ -55,7 +56,7 @@ export function endingInstance(
     answer,
     reason: because ?? text ?? choice.because ?? '',
     names,
-    highlight: [message ? `${machine}: ${message.label}` : machine],
+    highlight: [message ? sentAt(`${machine}: ${message.label}`, trace.time(from)) : machine],
     reveal: { highlight },
   }
 }

@@ -13,8 +13,13 @@ const MATCHES_KEPT = 12
 
 interface Matcher {
   readonly pattern: string
+  /** Of the messages with this label, it means only those that are sent at this instant. */
+  readonly sentNs: number | undefined
   test(text: string): boolean
 }
+
+/** The pattern for one message among several with the same label. */
+export const sentAt = (pattern: string, ns: number): string => `${pattern} @${ns}ns`
 
 /** Authors need not copy invisible marks, or the spaces between fields. */
 const plain = (text: string): string => withoutIsolates(text).replaceAll(', ', ',')
@@ -35,11 +40,12 @@ export class Highlights {
     this.patterns = patterns
     this.trace = trace
     this.all = patterns.map((pattern) => {
-      const matches = identityMatcher(plain(pattern))
+      const [label = '', ns] = pattern.split(/ @(\d+)ns$/)
+      const matches = identityMatcher(plain(label))
       const hasId = mentionsId(trace, pattern)
       const test = (text: string): boolean =>
         matches(plain(text)) || (hasId && matches(withIds(trace, plain(text))))
-      return { pattern, test }
+      return { pattern, test, sentNs: ns === undefined ? undefined : Number(ns) }
     })
     this.numbers = new Map(setup.scripts?.scripts.map(({ name }, i) => [name, `${i + 1}`]))
     this.ofLabels = this.all.filter(
@@ -81,8 +87,13 @@ export class Highlights {
   }
 
   /** The patterns that match an item's label, or its former one. */
-  ofLabel({ label, alias = '', node }: Item): string[] {
-    return [label, alias].flatMap((each) => this.of(each, node.name))
+  ofLabel(item: Item): string[] {
+    const { label, alias = '', node, repeats = [item] } = item
+    const isMeant = (pattern: string): boolean => {
+      const sentNs = this.all.find((each) => each.pattern === pattern)?.sentNs
+      return sentNs === undefined || repeats.some(({ at }) => this.trace.time(at) === sentNs)
+    }
+    return [label, alias].flatMap((each) => this.of(each, node.name)).filter(isMeant)
   }
 
   /** The patterns that match an item's label, its train, or a loss within the first `prefix` records. */

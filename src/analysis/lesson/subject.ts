@@ -91,6 +91,8 @@ export interface Subject {
   readonly chosenRules?: RulePart | undefined
   /** Whatever the page highlights at some time. The rules among it stay in view. Not a field of steps. */
   readonly pageHighlights?: readonly string[] | undefined
+  /** The rules have neither tags nor light. Not a field of steps. */
+  readonly hasPlainRules?: boolean
   /** The ids of the rules that stand above the picture. Not a field of steps. */
   readonly quotedRules?: readonly string[] | undefined
   /** The name of the level that is open. */

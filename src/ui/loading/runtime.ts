@@ -7,6 +7,7 @@ import { keepSandboxes } from '../store/links/kept-sandboxes.ts'
 import { startPlayback } from '../store/playback/playback.ts'
 import { Runs } from '../store/runs/runs.ts'
 import { addActions } from '../store/store.ts'
+import { keepRounds } from '../store/story/kept-rounds.ts'
 import { recordProgress } from '../store/story/progress.ts'
 import { findScenario } from './library.ts'
 
@@ -23,6 +24,7 @@ export function start(store: StoreApi<Store>, pressed: readonly KeyboardEvent[])
   addActions(store, findScenario, runs)
   startPlayback(store)
   recordProgress(store)
+  keepRounds(store)
   addEventListener('pagehide', keepSandboxes(store))
   for (const event of pressed) press(store, event)
   new Address(store, findScenario).start()

@@ -11,6 +11,7 @@ import { loadWhatIf } from '../loading/parts.ts'
 import { showsMap } from '../store/changes/what-if.ts'
 import { useApp } from '../store/context.ts'
 import { showsCode, showsVariables } from '../store/scenario.ts'
+import { isAtReview } from '../store/story/review.ts'
 import { LessonPanel } from '../story/lesson-panel.tsx'
 import { scrollToPicture } from '../story/page-scrolling.ts'
 import {
@@ -42,6 +43,7 @@ export function Lesson(): ReactElement {
   const mode = useApp((s) => (s.presenting ? 'presentation' : s.embed ? 'embed' : 'page'))
   const isMap = useApp(showsMap)
   const kind = useApp((s) => s.mode.kind)
+  const isReview = useApp((s) => isAtReview(s) && s.pane === 'story' && !s.menu && !s.selection)
   const isInside = useApp((s) => s.inside !== null)
   const isCode = useApp(showsCode)
   const hasVariables = useApp(showsVariables) && !isMap
@@ -80,6 +82,7 @@ export function Lesson(): ReactElement {
       data-pointing={isPointing}
       data-controls={hasControls}
       data-code={isCode}
+      data-review={isReview}
       data-map={isMap}
       data-side-terminals={hasSideTerminals}
       data-shell-phone={isShellPhone}

@@ -101,6 +101,8 @@ export interface Answer {
   readonly revealed: boolean
   /** Typed, where no choice holds in this run. */
   readonly guess?: number
+  /** The choice when the answer was first revealed. It is the one that counts in a round of practice. */
+  readonly first?: number | null | undefined
 }
 
 export interface Source {

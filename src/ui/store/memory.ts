@@ -3,16 +3,18 @@
 const PRESENTING = 'one-machine.presenting'
 
 /** Kept per tab, because some slide remotes send the reload key. */
-export function wasPresenting(): boolean {
-  try {
-    return sessionStorage.getItem(PRESENTING) === 'on'
-  } catch {
-    return false
-  }
-}
+export const wasPresenting = (): boolean => readFromTab(PRESENTING) === 'on'
 
 export function rememberPresenting(presenting: boolean): void {
   keepInTab(PRESENTING, presenting ? 'on' : null)
+}
+
+function readFromTab(key: string): string | null {
+  try {
+    return sessionStorage.getItem(key)
+  } catch {
+    return null
+  }
 }
 
 /** Stores a value for this tab, or removes it for null. False if storage is full or forbidden. */
@@ -49,13 +51,16 @@ const SANDBOX = 'one-machine.sandbox'
 export const rememberSandbox = (scenario: string, link: string | null): boolean =>
   keepInTab(`${SANDBOX}.${scenario}`, link)
 
-export function recallSandbox(scenario: string): string | null {
-  try {
-    return sessionStorage.getItem(`${SANDBOX}.${scenario}`)
-  } catch {
-    return null
-  }
-}
+export const recallSandbox = (scenario: string): string | null =>
+  readFromTab(`${SANDBOX}.${scenario}`)
+
+const PRACTICE = 'one-machine.practice'
+
+/** Keeps a round's answers or a lesson's seen questions for this tab, or removes them for null. False if it cannot. */
+export const rememberPractice = (name: string, value: string | null): boolean =>
+  keepInTab(`${PRACTICE}.${name}`, value)
+
+export const recallPractice = (name: string): string | null => readFromTab(`${PRACTICE}.${name}`)
 
 /** The browser's zoom, with the pixel ratio and the window's width at which it was noted. */
 export interface Zoomed {

@@ -1,26 +1,41 @@
-/** The way from the end of a lesson, or of a round, into a new round of practice. */
+/** The ways from the end of a lesson into a round of practice, and from a round's question to the rules. */
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
+import { movingFocus } from '../controls/focus.ts'
 import { cardsOf } from '../loading/library.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isRound } from '../store/scenario.ts'
+import { offersPlainRules } from '../store/pictures/tab.ts'
+import { scrollToPicture } from './page-scrolling.ts'
 
 export function PracticeButton(): ReactElement | null {
   const { practise } = useAppStore().getState()
-  const isInRound = useApp(isRound)
   // An embed stays with what its host has chosen.
   const id = useApp((s) => (s.authored || s.embed ? '' : (s.document?.id ?? '')))
-  if (!isInRound && !cardsOf([id])[0]?.hasPractice) return null
+  if (!cardsOf([id])[0]?.hasPractice) return null
+  return (
+    <div className="suggestions">
+      <Button look="line" onClick={movingFocus(practise)}>
+        Practise
+      </Button>
+    </div>
+  )
+}
+
+/** A phone keeps its tabs folded away, and an embed has none. */
+export function RulesButton(): ReactElement | null {
+  const { setTab } = useAppStore().getState()
+  const isOpen = useApp((s) => s.tab === 'rules')
+  if (!useApp(offersPlainRules)) return null
   return (
     <div className="suggestions">
       <Button
         look="line"
-        onClick={(event) => {
-          event.currentTarget.closest<HTMLElement>('.story')?.focus({ preventScroll: true })
-          practise()
+        onClick={({ currentTarget }) => {
+          setTab(isOpen ? 'diagram' : 'rules')
+          scrollToPicture(currentTarget)
         }}
       >
-        {isInRound ? 'Another round' : 'Practise'}
+        {isOpen ? 'Back to the diagram' : 'Read the rules'}
       </Button>
     </div>
   )

@@ -96,19 +96,20 @@ function Choices({ question, answer, runs }: AnswerProps): ReactElement {
       {question.choices.map(({ text }, i) => {
         const mine = answer.choice === i
         const right = answer.revealed && runs?.choice === i
-        if (answer.revealed && runs !== null && !mine && !right) return null
+        const wrong = answer.revealed && runs !== null && !right
+        if (wrong && !mine) return null
         return (
           <button
             type="button"
             key={text}
-            className={`choice ${mine ? 'mine' : ''} ${right ? 'right' : ''}`}
+            className={`choice ${mine ? 'mine' : ''} ${right ? 'right' : ''} ${wrong ? 'wrong' : ''}`}
             aria-pressed={mine}
             aria-disabled={answer.revealed}
             onClick={() => store.getState().choose(i)}
           >
             <i>{i + 1}</i>
             <span>{text}</span>
-            <Tags mine={answer.revealed && mine} right={right} />
+            {right || wrong ? <Verdict isRight={right} /> : null}
           </button>
         )
       })}
@@ -126,23 +127,11 @@ function Feedback({ answer }: Pick<AnswerProps, 'answer'>): ReactElement | null 
   ) : null
 }
 
-function Tags({
-  mine,
-  right,
-}: {
-  readonly mine: boolean
-  readonly right: boolean
-}): ReactElement | null {
-  if (!mine && !right) return null
+export function Verdict({ isRight }: { readonly isRight: boolean }): ReactElement {
   return (
-    <span className="tag">
-      {mine && !right ? 'your choice' : null}
-      {right ? (
-        <>
-          <Glyph name="e-ok" size={14} />
-          correct
-        </>
-      ) : null}
+    <span className="tag" data-right={isRight}>
+      <Glyph name={isRight ? 'e-ok' : 'e-drop'} size={14} />
+      {isRight ? 'correct' : 'wrong'}
     </span>
   )
 }

@@ -15,12 +15,14 @@ import { hasStory, isRound } from '../store/scenario.ts'
 import { annotationNotice } from '../store/story/page-notices.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { isAnswerShown, questionHere } from '../store/story/questions.ts'
+import { isAtReview } from '../store/story/review.ts'
 import { currentStep, hasBegun, sideOfStep, stepHere, stepOrder } from '../store/story/steps.ts'
 import { isAnswerTied } from '../store/story/voice.ts'
 import { Caption } from './caption.tsx'
 import { missingWords } from './missing-steps.ts'
 import { PredictionCard } from './prediction-card.tsx'
 import { Prose } from './prose.tsx'
+import { Review } from './review.tsx'
 import { Takeaway } from './takeaway.tsx'
 import './controls.css'
 import './story.css'
@@ -33,7 +35,7 @@ export const awaitsLaterPage = ({ awaitedPage, pinned }: AppState): boolean =>
 export function progressLabel(state: AppState): string {
   if (!hasStory(state) || awaitsLaterPage(state)) return ''
   if (isChangedHere(state)) return hasTyped(state) ? '' : experimentProgress(state)
-  if (isAtTakeaway(state) && isRound(state)) return 'Practice'
+  if (isAtReview(state)) return 'Practice'
   if (isAtTakeaway(state)) return state.document?.takeaway?.title ? 'Takeaway' : 'End of the lesson'
   const place = inStory(state)
   const order = stepOrder(place)
@@ -55,6 +57,7 @@ export function Step(): ReactElement {
   )
   const question = useApp(questionHere)
   const finished = useApp((s) => isAtTakeaway(s))
+  const isReview = useApp(isAtReview)
   const replaying = useApp((s) => answerHere(s) !== null)
   // In a round, the title states the event that the question is about.
   const isDecided = useApp((s) => !isRound(s) && (isAnswerShown(s) || isAnswerTied(s)))
@@ -65,6 +68,7 @@ export function Step(): ReactElement {
   const hasSteps = useApp((s) => s.document?.story.length !== 0)
   const isOpening = useApp(awaitsLaterPage)
   if (isOpening) return <h2>Simulating…</h2>
+  if (isReview) return <Review />
   if (finished)
     return (
       <>

@@ -14,9 +14,10 @@ import { Done } from './done.tsx'
 import { InvariantList } from './invariant-list.tsx'
 import { endOfPage, readOn, useHasUnreadText } from './page-scrolling.ts'
 import { PlayButton } from './play-button.tsx'
-import { PracticeButton } from './practice-button.tsx'
+import { PracticeButton, RulesButton } from './practice-button.tsx'
 import { Progress } from './progress.tsx'
 import { Results } from './results.tsx'
+import { reviewLabel } from './review.tsx'
 import { awaitsLaterPage, progressLabel, Step } from './step.tsx'
 import { StepSuggestions, useOpening } from './suggestions.tsx'
 
@@ -31,9 +32,13 @@ export function StoryPane(): ReactElement {
   const { storyStep, reveal, applySuggestion } = useAppStore().getState()
   const progress = useApp(progressLabel)
   const lecture = useApp((s) => s.lecture)
-  const next = useApp(nextLabel)
+  const next = useApp((s) => reviewLabel(s) ?? nextLabel(s))
   const isLast = useApp(
-    (s) => isAtTakeaway(s) && s.successor === null && !lecture?.lessons[lecture.index + 1],
+    (s) =>
+      isAtTakeaway(s) &&
+      !reviewLabel(s) &&
+      s.successor === null &&
+      !lecture?.lessons[lecture.index + 1],
   )
   const replaying = useApp((s) => answerHere(s) !== null)
   const finished = useApp((s) => isAtTakeaway(s))
@@ -85,7 +90,7 @@ export function StoryPane(): ReactElement {
       <InvariantList failedOnly={asking || finished} />
       {replaying ? null : <Done />}
       {opening || finished || isOnWay ? null : <StepSuggestions />}
-      {finished ? <PracticeButton /> : null}
+      {finished ? <PracticeButton /> : <RulesButton />}
       {finished ? <ChallengeButtons /> : null}
       {finished ? <ExerciseLinks /> : null}
     </>

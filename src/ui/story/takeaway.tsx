@@ -4,7 +4,6 @@ import type { ReactElement } from 'react'
 import { gallery } from '../loading/library.ts'
 import { useApp } from '../store/context.ts'
 import { linkTo, linkToSandbox } from '../store/links/plain-links.ts'
-import { isRound } from '../store/scenario.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { Prose } from './prose.tsx'
 import { Results } from './results.tsx'
@@ -15,13 +14,11 @@ export function Takeaway(): ReactElement {
   const caption = useApp((s) => pageText(s).caption)
   const successor = useApp((s) => s.successor)
   const sandbox = useApp((s) => (s.presenting || s.embed ? null : s.document?.takeaway?.sandbox))
-  const practised = useApp((s) => (isRound(s) && !s.presenting && !s.embed ? s.document?.id : null))
   const inLecture = useApp(({ lecture }) => lecture?.lessons[lecture.index + 1])
   return (
     <>
       <h2>{title}</h2>
       {takeaway ? <Prose text={caption} /> : <Results />}
-      <LessonLink lead="The lesson" id={practised} />
       <LessonLink lead="Sandbox" id={sandbox} link={linkToSandbox} />
       <LessonLink lead="Next lesson" id={successor} />
       {inLecture ? <p className="told">Next lesson: {inLecture.title}</p> : null}

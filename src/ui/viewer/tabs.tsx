@@ -38,7 +38,7 @@ function ProtocolButton({
 }): ReactElement | null {
   const store = useAppStore()
   const isShown = useApp((s) => tabHere(s) === tab)
-  const isWithheld = useApp(withholdsProtocol)
+  const isWithheld = useApp((s) => withholdsProtocol(s, tab))
   if (!useApp((s) => hasTab(shownState(s), tab))) return null
   const reason = `The ${tab} would give the answer away. They appear when you reveal it.`
   const choose = (): void => {

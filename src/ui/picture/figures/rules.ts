@@ -100,7 +100,7 @@ export function fitRules(
   const sketch = new Sketch(panel.width / scale, panel.height / scale)
   if (scale < 1) sketch.problems.push('the rules are too long for their panel')
   drawButtons(sketch, figure, drawn.buttons, open)
-  const rules = placedRules(figure)
+  const rules = placedRules(moment.show.hasPlainRules ? listOf(moment.model) : figure)
   for (const [i, row] of drawn.layout.rows.entries()) {
     const rule = rules.find(({ id }) => id === row.entry.rule?.id)
     const { shapes, targets } = drawnRow(drawn, rule ? `rule ${rule.id}` : `detail ${i}`, row, rule)

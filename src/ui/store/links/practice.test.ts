@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { drawRound } from '../../../document/practice-round.ts'
 import { questionId } from '../../../practice/pool.ts'
 import { entries, libraryDocument } from '../../../registry/catalogue.ts'
@@ -7,9 +7,12 @@ import { command } from '../../../testing/command.ts'
 import { answeringRun, cachedPool } from '../../../testing/library/practice-problems.ts'
 import { pageUser, userOf } from '../../../testing/page-user.ts'
 import { reportResults } from '../../embed/embed-results.ts'
+import { momentOf } from '../../picture/moment.ts'
 import { placesHere } from '../modes/places.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
-import { showTakeaway } from '../story/step-runs.ts'
+import { tabHere } from '../pictures/tab.ts'
+import { keepRounds, seenQuestions } from '../story/kept-rounds.ts'
+import { showStep, showTakeaway } from '../story/step-runs.ts'
 import { linkOf, readLink } from './link.ts'
 
 const COMMIT = entries.find(({ document }) => document.id === 'two-phase-commit')
@@ -17,15 +20,35 @@ const linkTo = (ids: string, rest = '') => signed(`p.two-phase-commit@3!practice
 const TWO = 'crash-after-commit-point,participant-crashes-while-logging'
 const idsOf = ({ document }) => document.story.map(({ id }) => id)
 
-async function userAt(link: string) {
+const stored = new Map<string, string>()
+
+beforeEach(() => {
+  stored.clear()
+  vi.stubGlobal('sessionStorage', {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, value: string) => stored.set(key, value),
+    removeItem: (key: string) => stored.delete(key),
+  })
+})
+afterEach(() => vi.unstubAllGlobals())
+
+async function userAt(link: string, embed = false) {
   const user = pageUser()
+  user.store.setState({ embed })
+  keepRounds(user.store)
   await user.follow(link)
   const next = () => user.act((s) => s.storyStep(1))
   const answer = async (choice: number) => {
     await user.act((s) => s.choose(choice - 1))
     await next()
   }
-  return { ...user, next, answer }
+  const answerAll = async (...choices: number[]) => {
+    for (const choice of choices) {
+      await answer(choice)
+      await next()
+    }
+  }
+  return { ...user, next, answer, answerAll }
 }
 
 test('a round asks its questions, explains them, reports them and counts the right answers', async () => {
@@ -42,9 +65,88 @@ test('a round asks its questions, explains them, reports them and counts the rig
   await user.next()
   await user.answer(1)
   await user.next()
-  expect(user.column()).toContain('You answered 1 of 2 correctly. Look again at question 2.')
+  expect(user.column()).toContain('You answered 1 of 2 correctly')
   expect(user.column()).toContain('Another round')
   expect(reports).toEqual(TWO.split(',').map((id, i) => [questionId(id), i === 0]))
+})
+
+test('the review asks only the missed questions again, and the first answer counts', async () => {
+  const user = await userAt(linkTo(`${TWO},commit-lost`))
+  await user.answer(1)
+  expect(user.column()).toMatch(/All three commitwrong\n.*never decidescorrect/)
+  await user.next()
+  await user.answerAll(2, 2)
+  expect(user.column()).toContain('You chose “All three commit”. wrong')
+  expect(user.column()).toContain('Try the 2 missed questions again')
+  await user.next()
+  expect(user.column()).toContain('question 1 of 3')
+  expect(user.column()).not.toMatch(/wrong|correct/)
+  await user.answerAll(3)
+  expect(user.column()).toContain('question 3 of 3')
+  await user.answerAll(3)
+  expect(user.column()).toContain('Try the missed question again')
+  await user.next()
+  expect(user.column()).toContain('question 3 of 3')
+  await user.answerAll(1)
+  expect(user.column()).toContain('You answered 1 of 3 correctly')
+  expect(user.column().match(/right when you tried again/g)).toHaveLength(2)
+  expect(user.column()).not.toContain('missed')
+  await user.act(() => showStep(user.store, 1))
+  await user.answerAll(1)
+  expect(user.column()).toContain('You answered 1 of 3 correctly')
+})
+
+test('answers survive a reload, the lesson and Present, and belong to one round', async () => {
+  const before = await userAt(linkTo(TWO))
+  await before.answerAll(3)
+  expect(seenQuestions('two-phase-commit')).toEqual(idsOf(before.state()))
+  const user = await userAt(linkOf(before.state()))
+  await user.answerAll(1)
+  const [link, review] = [linkOf(user.state()), user.column()]
+  expect(review).toContain('1 of 2 correctly')
+  await user.open(COMMIT.document)
+  await user.follow(link)
+  expect(user.column()).toBe(review)
+  await user.act((s) => s.present(true))
+  expect(user.column()).not.toMatch(/wrong|correct/)
+  await user.act((s) => s.present(false))
+  expect(user.column()).toBe(review)
+  await user.follow(linkTo(`${TWO},commit-lost`))
+  expect(user.state().answers).toEqual({})
+  for (const key of stored.keys()) stored.set(key, '{"damaged')
+  await user.follow(link)
+  expect(user.state().answers).toEqual({})
+})
+
+test('an embed neither reads nor stores answers', async () => {
+  const link = signed('p.lost-reply@2!practice=qpf7e')
+  await (await userAt(link)).answer(1)
+  const before = new Map(stored)
+  const embed = await userAt(link, true)
+  expect(embed.state().answers).toEqual({})
+  await embed.answer(2)
+  expect(stored).toEqual(before)
+})
+
+test('a question shows the rules without tags, and Reveal returns to its picture', async () => {
+  const user = await userAt(linkTo('crash-after-commit-point'))
+  const rules = () => user.picture().split('aria-label="Rules"')[1]
+  await user.act((s) => s.setTab('states'))
+  expect(tabHere(user.state())).toBe('diagram')
+  await user.act((s) => s.setTab('rules'))
+  expect(rules()).toContain('PREPARE')
+  expect(rules()).not.toContain('P1')
+  await user.act((s) => s.reveal())
+  expect(tabHere(user.state())).toBe('diagram')
+  await user.act((s) => s.setTab('rules'))
+  expect(rules()).toContain('P1')
+})
+
+test('of several messages with one label, a question highlights only its own', async () => {
+  const user = await userAt(signed('p.lost-reply@2!practice=qp4rx'))
+  const [run] = pictureRuns(user.state())
+  const items = [...momentOf(run, run.step).highlighted.values()].flat()
+  expect(items.map(({ label }) => label)).toEqual(['REPLY 105'])
 })
 
 test('the picture of a question has nothing of the fault, not even the lack of the write that it interrupts', async () => {
@@ -110,6 +212,26 @@ test('a round draws each answer equally often, however many situations have it, 
   expect(rounds.map(([{ group }]) => group)).toEqual(groups)
   for (const round of rounds)
     expect(new Set(round.map((each) => JSON.stringify(answeringRun(COMMIT, each)))).size).toBe(5)
+})
+
+test('rounds repeat no question while others are unseen, and a first round repeats no answer', async () => {
+  const pool = await cachedPool(COMMIT)
+  expect(new Set(drawRound(pool, () => 0).map(({ group }) => group)).size).toBe(5)
+  const seen = []
+  while (seen.length < 2 * pool.length)
+    seen.push(...drawRound(pool, () => 0, seen).map(({ step }) => step.id))
+  expect(new Set(seen.slice(0, pool.length)).size).toBe(pool.length)
+  expect(new Set(seen.slice(-10)).size).toBe(10)
+})
+
+test('the command line prints a link to the questions that it is given', async () => {
+  const ids = TWO.split(',').map(questionId)
+  const { out } = await command('practice', 'two-phase-commit', ids[1], TWO)
+  expect(out.trim().split('\n').at(-1)).toBe(linkTo(ids.toReversed().join()))
+  expect(await command('practice', 'paxos', 'gone')).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('no question “gone”'),
+  })
 })
 
 test('the command line prints a pool, and names the lessons that have one', async () => {

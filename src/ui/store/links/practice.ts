@@ -1,7 +1,8 @@
 /** Makes the round of practice that a link names. Nothing of it is loaded until a round is asked for. */
 import { pools } from 'virtual:library'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { drawRound, practiceRound } from '../../../document/practice-round.ts'
+import { drawRound, findQuestion, practiceRound } from '../../../document/practice-round.ts'
+import { forgetAnswers, seenQuestions } from '../story/kept-rounds.ts'
 
 export interface Round {
   readonly document: ScenarioDocument
@@ -9,7 +10,7 @@ export interface Round {
   readonly notice: string
 }
 
-/** The latest round. Its links must find the same document, or a turn of the page would lose the answers. */
+/** The latest round. Its links must find the same document, or a turn of the page would simulate its runs again. */
 let latest: { readonly lesson: ScenarioDocument; readonly document: ScenarioDocument } | undefined
 
 const idsOf = (round?: ScenarioDocument): string[] => round?.story.map(({ id }) => id) ?? []
@@ -23,14 +24,17 @@ export async function loadRound(
   const load = Object.hasOwn(pools, id) ? pools[id] : undefined
   if (!load) return undefined
   const [lesson, { default: pool }] = await Promise.all([loading, load()])
-  const named = [...new Set(ids)].flatMap(
-    (its) => pool.find(({ name, step }) => its === name || its === step.id) ?? [],
-  )
-  const seen = latest?.lesson === lesson ? idsOf(latest.document) : []
-  const questions = named.length > 0 ? named : drawRound(pool, Math.random, seen)
-  if (!latest || questions.map(({ step }) => step.id).join() !== seen.join())
+  const named = [...new Set(ids)].flatMap((its) => findQuestion(pool, its) ?? [])
+  const isNew = named.length === 0
+  const previous = latest?.lesson === lesson ? idsOf(latest.document) : []
+  const questions = isNew
+    ? drawRound(pool, Math.random, [...seenQuestions(id), ...previous])
+    : named
+  if (!latest || isNew || questions.map(({ step }) => step.id).join() !== previous.join())
     latest = { lesson, document: practiceRound(lesson, questions) }
-  const rest = named.length > 0 ? 'so the round is shorter' : 'so this is a new round'
+  // A small pool may give the same round twice.
+  if (isNew) forgetAnswers(latest.document)
+  const rest = isNew ? 'so this is a new round' : 'so the round is shorter'
   const isWhole = named.length === new Set(ids).size
   const notice = isWhole ? '' : `This lesson does not have all the questions of the link, ${rest}.`
   return { document: latest.document, notice }

@@ -43,6 +43,7 @@ export function showAnswer(store: StoreApi<Store>): void {
   const [storyStep, question] = [stepHere(state), questionHere(state)]
   if (answerHere(state) || !storyStep || !question || !inputs || !document) return
   const given = answers[question.id]
+  const { choice = null, first = choice } = given ?? {}
   const isSameRun = isOfThisRun(state, question)
   const threshold = (): unknown => runAnswer(state, question)?.value
   go(
@@ -54,7 +55,7 @@ export function showAnswer(store: StoreApi<Store>): void {
       inputs: isSameRun ? inputs : answeringInputs(document, inputs, question, threshold),
       answers: {
         ...answers,
-        [question.id]: given?.revealed ? given : { choice: null, ...given, revealed: true },
+        [question.id]: given?.revealed ? given : { ...given, choice, first, revealed: true },
       },
       selection: null,
       hiddenFrom: null,

@@ -24,7 +24,7 @@ import { returnToLeftPage } from './left-pages.ts'
 import { closeMap, watchChoice } from './map.ts'
 import { answerHere } from './mode.ts'
 import { resume, visit } from './places.ts'
-import { skipMotion } from './story.ts'
+import { closeRulesOfRound, skipMotion } from './story.ts'
 
 type ModeActions = Pick<AppActions, 'storyStep' | 'play' | 'undo' | 'resume' | 'visit'> &
   Pick<AppActions, 'choose' | 'guess' | 'reveal' | 'watchChoice' | 'setPane' | 'listSuggestions'> &
@@ -52,7 +52,12 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
         : fromOutside(() => visit(store, place)),
     choose: (choice) => showHiddenQuestion(store) || answer(store, { choice }),
     guess: (guess) => answer(store, { guess }),
-    reveal: () => showHiddenQuestion(store) || fromOutside(() => showAnswer(store)),
+    reveal: () =>
+      showHiddenQuestion(store) ||
+      fromOutside(() => {
+        closeRulesOfRound(store)
+        showAnswer(store)
+      }),
     watchChoice: () => watchChoice(store),
     setPane: (pane) => {
       if (pane !== 'story' && pane !== 'events') leaveTo(store, null)
@@ -121,7 +126,11 @@ function answer(store: StoreApi<Store>, change: Partial<Answer>): void {
     (change.choice ?? 0) >= question.choices.length
   )
     return
-  store.setState({
-    answers: { ...state.answers, [question.id]: { choice: null, revealed: false, ...change } },
-  })
+  const given = {
+    choice: null,
+    revealed: false,
+    first: state.answers[question.id]?.first,
+    ...change,
+  }
+  store.setState({ answers: { ...state.answers, [question.id]: given } })
 }

@@ -9,7 +9,14 @@ import { endOf, finishApproach, jump, playTo } from '../playback/lesson-playback
 import { playRun } from '../playback/run-playback.ts'
 import { playStory } from '../playback/story-playback.ts'
 import { afterThisMove } from '../runs/when-ready.ts'
+import { isRound } from '../scenario.ts'
 import { isAnswerShown, questionHere } from '../story/questions.ts'
+import {
+  answersForSecondTry,
+  isReviewing,
+  missedQuestions,
+  nextOpenQuestion,
+} from '../story/review.ts'
 import { showStep, showTakeaway, stepAhead } from '../story/step-runs.ts'
 import { adjacentStep, currentStep, sideOfStep, stepOrder } from '../story/steps.ts'
 import { leaveAnswer, showAnswer } from './answer.ts'
@@ -18,9 +25,16 @@ import { go } from './go.ts'
 import { leaveLesson } from './left-pages.ts'
 import { answerHere, STORY } from './mode.ts'
 
+/** The rules take the place of the history, which the next question or answer needs. */
+export function closeRulesOfRound(store: StoreApi<Store>): void {
+  const state = store.getState()
+  if (isRound(state) && state.tab === 'rules') state.setTab('diagram')
+}
+
 /** A turn of the page shows its text, in place of a pane or the inspector. */
 export function showText(store: StoreApi<Store>): void {
   store.setState({ selection: null, pane: 'story', listsSuggestions: false })
+  closeRulesOfRound(store)
 }
 
 /** A press that skips an animation must not also skip its text. False if nothing is being played to a page. */
@@ -36,9 +50,9 @@ export function skipMotion(store: StoreApi<Store>): boolean {
   return true
 }
 
-function showNextStep(store: StoreApi<Store>): void {
+function showNextStep(store: StoreApi<Store>, find = stepAhead): void {
   const state = store.getState()
-  const index = stepAhead(state)
+  const index = find(state)
   if (index !== null) showStep(store, index, 1)
   else if (userFaults(state).length > 0) playTo(store, endOf(state))
   else showTakeaway(store)
@@ -99,20 +113,29 @@ export const ANSWER: Behaviour = {
   turn(store, { direction }) {
     showText(store)
     leaveAnswer(store)
-    if (direction > 0) showNextStep(store)
+    if (direction > 0)
+      showNextStep(store, isReviewing(store.getState()) ? nextOpenQuestion : stepAhead)
   },
   isAtEdge: () => false,
+}
+
+function leaveTakeaway(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const [missed] = missedQuestions(state)
+  if (!missed) return leaveLesson(store)
+  store.setState({ answers: answersForSecondTry(state) })
+  showStep(store, missed.index)
 }
 
 export const TAKEAWAY_PAGE: Behaviour = {
   ...PAGE,
   turn(store, turn) {
     showText(store)
-    if (turn.direction > 0) return leaveLesson(store)
+    if (turn.direction > 0) return leaveTakeaway(store)
     returnToAnswer(store, turn)
     const state = store.getState()
     if (state.document?.takeaway?.picture) showStep(store, stepOrder(state).at(-1) ?? 0, -1)
     else go(store, { mode: STORY })
   },
-  isAtEdge: (_, { direction }) => direction > 0,
+  isAtEdge: (state, { direction }) => direction > 0 && missedQuestions(state).length === 0,
 }

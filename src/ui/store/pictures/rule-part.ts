@@ -1,10 +1,11 @@
-/** Tells a picture of the rules what decides its open part. */
+/** Tells a picture of the rules what decides its open part, and whether it has tags. */
 import { drawsRules } from '../../picture/draws-rules.ts'
 import type { PictureRun } from '../../picture/moment.ts'
 import type { AppState } from '../app-state.ts'
 import { experimentStep } from '../changes/experiment.ts'
 import { experimentHere, runModeOf } from '../modes/mode.ts'
 import { pictureHere, storyOf } from '../story/steps.ts'
+import { offersPlainRules } from './tab.ts'
 
 /** A picture has its highlights only within its range, but the part stays open before and after that too. */
 function pageHighlights(state: AppState): readonly string[] {
@@ -21,6 +22,7 @@ export function withRulePart(state: AppState, run: PictureRun): PictureRun {
     rules: storyOf(state).find(({ id }) => id === experimentHere(state)?.page)?.show?.rules,
     ...run.step.show,
     pageHighlights: pageHighlights(state),
+    ...(offersPlainRules(state) && { hasPlainRules: true }),
     ...(state.rulePart && { chosenRules: state.rulePart }),
   }
   return { ...run, step: { ...run.step, show } }

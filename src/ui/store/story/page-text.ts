@@ -2,13 +2,12 @@
 
 import { cached } from '../../../analysis/cached.ts'
 import { literal } from '../../../analysis/marks.ts'
-import { count, valueWords } from '../../../analysis/numbers.ts'
+import { valueWords } from '../../../analysis/numbers.ts'
 import { type Figures, filledText } from '../../../analysis/placeholders.ts'
 import { wantsNumber } from '../../../analysis/predictions.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../../document/document.ts'
 import { changedParameters } from '../../../document/parameters.ts'
 import { isPlain, runKey } from '../../../document/pictures.ts'
-import { listed } from '../../../trace/words.ts'
 import type { AppState } from '../app-state.ts'
 import { needsCaption } from '../changes/experiment.ts'
 import { storyInputs } from '../modes/bookmark.ts'
@@ -17,6 +16,7 @@ import { isRound } from '../scenario.ts'
 import { annotationNotice, valuesNotice } from './page-notices.ts'
 import { isLessonRun } from './pages.ts'
 import { questionHere, runAnswer } from './questions.ts'
+import { hasScore, resultsOf } from './review.ts'
 import { preparedRun } from './step-runs.ts'
 import { captionHere, stepHere } from './steps.ts'
 
@@ -154,20 +154,14 @@ function stepText(state: OpenLesson, step: StoryStep): Partial<PageText> {
 export const takeawayTitle = ({ takeaway }: ScenarioDocument): string =>
   takeaway ? (takeaway.title ?? 'Takeaway') : 'Results'
 
-/** How many answers of a round were right. It is empty if none was chosen, as when a class answers aloud. */
-function score({ document: { predictions }, answers }: OpenLesson): string {
-  const results = predictions.flatMap(({ id, choices }, i) => {
-    const { revealed, choice } = answers[id] ?? {}
-    const chosen = revealed && choices[choice ?? -1]
-    return chosen ? { number: String(i + 1), correct: chosen.correct } : []
-  })
-  const right = results.filter(({ correct }) => correct).length
-  const open = predictions.length - results.length
-  if (results.length === 0) return ''
-  const rest = open > 0 ? ` You chose no answer to ${count(open, 'question')}.` : ''
-  const wrong = results.flatMap(({ number, correct }) => (correct ? [] : number))
-  const missed = wrong[0] ? ` Look again at question${wrong[1] ? 's' : ''} ${listed(wrong)}.` : ''
-  return `You answered **${right} of ${predictions.length}** correctly.${missed}${rest}`
+function reviewText(state: OpenLesson): Partial<PageText> {
+  const results = resultsOf(state)
+  if (!hasScore(results)) return {}
+  const right = results.filter(({ isRight }) => isRight).length
+  return {
+    title: `You answered ${right} of ${results.length} correctly`,
+    caption: results.some(({ isCorrected }) => isCorrected) ? 'The first answer counts.' : '',
+  }
 }
 
 function takeawayText(state: OpenLesson): Partial<PageText> {
@@ -178,10 +172,11 @@ function takeawayText(state: OpenLesson): Partial<PageText> {
   return {
     title: takeawayTitle(state.document),
     caption: joined(
-      (isRound(state) && score(state)) || filledHere(state, takeaway?.text),
+      filledHere(state, takeaway?.text),
       filledHere(state, takeaway?.today, 'In use today.'),
     ),
     note: joined(filledHere(state, takeaway?.omits, 'Not modelled.'), ...asked),
+    ...(isRound(state) && reviewText(state)),
   }
 }
 
