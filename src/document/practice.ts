@@ -45,6 +45,8 @@ export interface ActionSituation extends Situation {
   readonly machine: string
   /** The event that the machine is about to handle: the arrival of a drawn message, or a record such as a timer's. */
   readonly at: { readonly receives: string; readonly nth?: number } | RecordPredicate
+  /** Takes the place of the machine's own reasons, where those answer another question. */
+  readonly reason?: string
 }
 
 /** Something that the machine does in response to the event, or with `not` fails to do. */

@@ -83,7 +83,7 @@ function groundsOf(
 export function actionInstance(
   { model }: ExplainedRun,
   { title, choices, withinMs = 0 }: ActionQuestion,
-  { machine, at, because }: ActionSituation,
+  { machine, at, reason, because }: ActionSituation,
 ): Instance {
   const { trace, setup } = model
   const host = setup.hosts.find(({ entity }) => machineName(model, entity) === machine)?.entity
@@ -119,7 +119,7 @@ export function actionInstance(
     eventNs,
     endNs,
     answer,
-    reason: [...sentences, because ?? choice.because].filter(Boolean).join(' '),
+    reason: [reason ?? sentences.join(' '), because ?? choice.because].filter(Boolean).join(' '),
     names: { machine, ...names },
     highlight:
       sent === undefined

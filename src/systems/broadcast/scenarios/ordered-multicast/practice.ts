@@ -47,8 +47,8 @@ const onData: ActionQuestion = {
       text: 'It delivers B1, and another message',
       when: [decision('delivers B1'), decision('delivers A2')],
     },
-    { text: 'It holds B1 back', when: [decision('holds #2 back')] },
-    { text: 'It discards this copy', when: [not(follows('deliver'))] },
+    { text: 'It holds B1 back', rule: 'deliver', when: [decision('holds #2 back')] },
+    { text: 'It discards this copy', rule: 'deliver', when: [not(follows('deliver'))] },
   ],
   situations: [
     {
@@ -103,30 +103,35 @@ const ONE_COPY = { resilience: 1 }
 const SENDS_ACK = follows('acknowledge')
 const SENDS_NACK = follows('ask')
 
-/** These messages need a second one before they can be delivered: ACCEPT after TENTATIVE, or with BB both the data and its number. */
-const inTwoSteps: ActionQuestion = {
+const UNDELIVERED = [
+  { text: 'It delivers nothing, and sends an ACK', when: [SENDS_ACK, not(DELIVERS)] },
+  { text: 'It delivers nothing, and sends a NACK', when: [SENDS_NACK, not(DELIVERS)] },
+  {
+    text: 'It delivers nothing, and sends nothing',
+    when: [not(DELIVERS), not(SENDS_ACK), not(SENDS_NACK)],
+  },
+]
+
+const onTentative: ActionQuestion = {
   ...ALIKE,
   given: R_IS_1,
   picture: only('DATA *', 'TENTATIVE *', 'ACK *', 'ACCEPT *', 'NACK *'),
   withinMs: 0.8,
   choices: [
-    { text: 'It delivers the message', when: [DELIVERS] },
-    { text: 'It delivers nothing, and sends an ACK', when: [SENDS_ACK, not(DELIVERS)] },
-    { text: 'It delivers nothing, and sends a NACK', when: [SENDS_NACK, not(DELIVERS)] },
-    {
-      text: 'It delivers nothing, and sends nothing',
-      when: [not(DELIVERS), not(SENDS_ACK), not(SENDS_NACK)],
-    },
+    { text: 'It delivers the message, and sends an ACK', when: [DELIVERS, SENDS_ACK] },
+    ...UNDELIVERED,
   ],
   situations: [
     {
       id: 'tentative-at-acknowledger',
+      rule: 'deliver',
       ...gets('R2', 'TENTATIVE *'),
       ...run(ONE_COPY, ['R3']),
       because: 'R2 stores B1 and acknowledges it, but may deliver it only after ACCEPT.',
     },
     {
       id: 'tentative-at-sender',
+      rule: 'acknowledge',
       ...gets('R3', 'TENTATIVE *'),
       ...run(ONE_COPY, ['R3'], lose(B1, 'TENTATIVE.1@R2')),
       given: `${R_IS_1} B1 is R3’s own message.`,
@@ -139,6 +144,14 @@ const inTwoSteps: ActionQuestion = {
       ...run(ONE_COPY, ['R3', 'R2'], lose(B1, 'TENTATIVE.1@R2')),
       because: 'An ACK for #2 would tell R1 that R2 has #1 too.',
     },
+  ],
+}
+
+/** Delivery takes two messages: TENTATIVE and ACCEPT, or with BB the data and its number. */
+const inTwoSteps: ActionQuestion = {
+  ...onTentative,
+  choices: [{ text: 'It delivers the message', when: [DELIVERS] }, ...UNDELIVERED],
+  situations: [
     {
       id: 'accept-after-tentative',
       ...gets('R4', 'ACCEPT *'),
@@ -147,6 +160,7 @@ const inTwoSteps: ActionQuestion = {
     },
     {
       id: 'data-without-number',
+      rule: 'deliver',
       ...gets('R4', 'DATA *'),
       ...run({ ordering: 'bb' }, ['R2'], lose(A1, 'BROADCAST.1@R1')),
       given: BB,
@@ -168,8 +182,16 @@ const onRequest: ActionQuestion = {
   picture: only('REQUEST *', 'DATA *'),
   withinMs: 0.8,
   choices: [
-    { text: 'It numbers A1 as #1, and multicasts it', when: [decision('numbers A1 as #1')] },
-    { text: 'It numbers A1 as #2, and multicasts it', when: [decision('numbers A1 as #2')] },
+    {
+      text: 'It numbers A1 as #1, and multicasts it',
+      rule: 'number',
+      when: [decision('numbers A1 as #1')],
+    },
+    {
+      text: 'It numbers A1 as #2, and multicasts it',
+      rule: 'number',
+      when: [decision('numbers A1 as #2')],
+    },
     { text: 'It only sends an earlier DATA again', when: [follows('resend')] },
   ],
   situations: [
@@ -202,8 +224,12 @@ const onAck: ActionQuestion = {
   picture: only('TENTATIVE *', 'ACK *', 'ACCEPT *'),
   withinMs: 1,
   choices: [
-    { text: 'It multicasts ACCEPT, and delivers A1', when: [{ message: 'ACCEPT *' }, DELIVERS] },
-    { text: 'It goes on waiting', when: [not({ message: 'ACCEPT *' })] },
+    {
+      text: 'It multicasts ACCEPT, and delivers A1',
+      rule: 'accept',
+      when: [{ message: 'ACCEPT *' }, DELIVERS],
+    },
+    { text: 'It goes on waiting', rule: 'accept', when: [not({ message: 'ACCEPT *' })] },
   ],
   situations: [
     {
@@ -244,6 +270,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'sequencer-crashes-alone',
+      rule: 'request',
       ...run({}, ['R2'], lose(A1, 'ORDERED.1')),
       fault: fault(50, 'crash', 'R1'),
       because:
@@ -251,6 +278,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'one-survivor-has-it',
+      rule: 'collect-votes',
       ...run({}, ['R1'], lose(OWN, 'ORDERED.1@R2'), lose(OWN, 'ORDERED.1@R3')),
       given: `${PLAIN} C1 is R1’s own message.`,
       fault: fault(4000, 'crash', 'R1'),
@@ -268,4 +296,4 @@ const ending: EndingQuestion = {
   ],
 }
 
-export const practice: Practice = [onData, inTwoSteps, onRequest, onAck, ending]
+export const practice: Practice = [onData, onTentative, inTwoSteps, onRequest, onAck, ending]

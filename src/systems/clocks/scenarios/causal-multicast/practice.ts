@@ -22,7 +22,7 @@ const ALIKE = {
   given:
     'The entries of a vector are for P1, P2 and so on. The label (2.1) marks P2’s first message.',
 }
-const HOLDS_BACK = { text: 'It holds the message back', when: [follows('hold')] }
+const HOLDS_BACK = { text: 'It holds the message back', rule: 'deliver', when: [follows('hold')] }
 
 const withEmptyQueue: ActionQuestion = {
   ...ALIKE,
@@ -96,6 +96,8 @@ const withEmptyQueue: ActionQuestion = {
   ],
 }
 
+const deliversFirst = (message: string, stamp: string): string =>
+  `P3 **delivers ${message}**, because the stamp ${stamp} is one ahead of its clock [0, 0, 0] in the sender’s entry, and ahead in no other.`
 const EMPTIES_QUEUE = changes('queue', '[]')
 
 const withQueue: ActionQuestion = {
@@ -105,10 +107,12 @@ const withQueue: ActionQuestion = {
     { text: 'It delivers only this message', when: [follows('deliver'), not(changes('queue'))] },
     {
       text: 'It delivers this message and part of its queue',
+      rule: 'recheck',
       when: [follows('deliver'), changes('queue'), not(EMPTIES_QUEUE)],
     },
     {
       text: 'It delivers this message and its whole queue',
+      rule: 'recheck',
       when: [follows('deliver'), EMPTIES_QUEUE],
     },
   ],
@@ -117,24 +121,29 @@ const withQueue: ActionQuestion = {
       id: 'releases-a-chain',
       ...gets('P3', 'm1*'),
       ...ofThree(...inTurn('P1', 'P2', 'P1'), delay('P1/post.1@P3', 17)),
+      reason: deliversFirst('m1', '[1, 0, 0]'),
       because: 'Each delivery advances the clock, so m1 releases m2, and m2 releases m3.',
     },
     {
       id: 'queue-is-out-of-order',
       ...gets('P3', 'm1*'),
       ...ofThree(...inTurn('P2', 'P2', 'P1'), delay('P2/post.1@P3', 24), delay('P2/post.2@P3', 11)),
-      because: 'The stamps decide the order of delivery, although m3 arrived before m2.',
+      reason: deliversFirst('m1', '[0, 1, 0]'),
+      because:
+        'That releases m2, stamped [0, 2, 0], and then m3, stamped [1, 2, 0], although m3 arrived first.',
     },
     {
       id: 'gap-remains',
       ...gets('P3', 'm1*'),
       ...ofThree(...inTurn('P1', 'P2', 'P1'), delay('P1/post.1@P3', 17), delay('P2/post.1@P3', 25)),
+      reason: deliversFirst('m1', '[1, 0, 0]'),
       because: 'The queued m3 also depends on P2’s m2, which has not arrived.',
     },
     {
       id: 'passes-the-queue',
       ...gets('P3', 'm3*'),
       ...ofThree(...inTurn('P1', 'P1', 'P2'), delay('P1/post.1', 28)),
+      reason: deliversFirst('m3', '[0, 1, 0]'),
       because:
         'P2 had delivered neither of P1’s messages, so m3 may pass the queue. The queued m2 still waits for m1.',
     },
@@ -146,7 +155,9 @@ const withQueue: ActionQuestion = {
         delay('P1/post.1@P3', 23),
         delay('P1/post.2@P3', 25),
       ),
-      because: 'The queued m4 also depends on P1’s m3, which has not arrived.',
+      reason: deliversFirst('m1', '[1, 0, 0]'),
+      because:
+        'That releases m2, stamped [1, 1, 0]. The queued m4 also depends on P1’s m3, which has not arrived.',
     },
     {
       id: 'releases-the-later-arrival',
@@ -157,7 +168,9 @@ const withQueue: ActionQuestion = {
         delay('P1/post.2@P3', 18),
         delay('P2/post.1@P3', 32),
       ),
-      because: 'The queued m4 arrived before m2, but it still waits for P2’s m3.',
+      reason: deliversFirst('m1', '[1, 0, 0]'),
+      because:
+        'That releases m2, stamped [2, 0, 0]. The queued m4 arrived before m2, but it still waits for P2’s m3.',
     },
     {
       id: 'awaited-message-must-wait',
@@ -188,7 +201,7 @@ const onMulticast: ActionQuestion = {
   kind: 'action',
   title: 'P3 is about to multicast its first message',
   question: 'Which stamp does the message get?',
-  given: 'Every clock began at [0,0,0].',
+  given: 'Every clock began at [0,0,0]. These clocks count multicasts, and no other events.',
   picture: { show: { cards: false } },
   choices: [stamp(0, 0, 1), stamp(1, 0, 1), stamp(1, 1, 1), stamp(1, 1, 3)],
   situations: [

@@ -58,6 +58,7 @@ const onPrepare: ActionQuestion = {
 /** A2 is the first that a message reaches, so no other acceptor's reply gives the answer away. */
 const onAccept: ActionQuestion = {
   ...ALIKE,
+  given: `${ALIKE.given} A proposer may use different majorities in its two phases.`,
   choices: [{ text: 'It accepts the value', when: [follows('accept')] }, REFUSES],
   situations: [
     arrival(
@@ -106,7 +107,7 @@ const onPromise: ActionQuestion = {
   choices: [
     proposes('X'),
     proposes('Y'),
-    { text: 'It sends nothing', when: [not(follows('propose'))] },
+    { text: 'It sends nothing', rule: 'propose', when: [not(follows('propose'))] },
   ],
   situations: [
     arrival(
@@ -178,6 +179,7 @@ const onPromise: ActionQuestion = {
 
 const onAnswer: ActionQuestion = {
   ...OF_PROPOSER,
+  given: `${ALIKE.given} Here a proposer pursues a ballot only while it knows of no higher one.`,
   choices: [
     {
       text: 'It decides',
@@ -185,7 +187,11 @@ const onAnswer: ActionQuestion = {
       because: 'Both replies have now reached {machine}.',
     },
     { text: 'It gives up its ballot', when: [decision('gives up ballot *')] },
-    { text: 'It goes on waiting', when: [not(follows('decide')), not(follows('back-off'))] },
+    {
+      text: 'It goes on waiting',
+      rule: 'decide',
+      when: [not(follows('decide')), not(follows('back-off'))],
+    },
   ],
   situations: [
     arrival(

@@ -35,11 +35,12 @@ const NO = { message: 'NO' }
 
 const onRequest: ActionQuestion = {
   ...ON_ARRIVAL,
-  given: 'The number in a message is its term. All logs are equal.',
+  given:
+    'The number in a message is its term. All logs are equal. A server considers a request even if it knows of a leader.',
   choices: [
     { text: 'It keeps its term, and says YES', when: [YES, not(ADOPTS)] },
-    { text: 'It keeps its term, and says NO', when: [NO, not(ADOPTS)] },
-    { text: 'It changes its term, and says YES', when: [YES, ADOPTS] },
+    { text: 'It keeps its term, and says NO', rule: 'vote', when: [NO, not(ADOPTS)] },
+    { text: 'It changes its term, and says YES', rule: 'adopt', when: [YES, ADOPTS] },
     { text: 'It changes its term, and says NO', when: [NO, ADOPTS] },
   ],
   situations: [
@@ -57,6 +58,7 @@ const onRequest: ActionQuestion = {
     },
     {
       id: 'request-after-restart',
+      rule: 'restart',
       ...gets('S3', 'RequestVote', 2),
       ...ofThree(APART, ...RIVALS, delay('S2/request_vote.1@S3', 6), fault(16, 'reboot', 'S3')),
       because: 'S3 keeps its term and its vote on disk. Otherwise S1 and S2 could both win term 1.',
@@ -123,8 +125,8 @@ const onVote: ActionQuestion = {
   ...ON_ARRIVAL,
   given: 'A YES or a NO carries the term that its sender had when it answered.',
   choices: [
-    { text: 'It becomes the leader', when: [changes('role', 'leader')] },
-    { text: 'It stays a candidate', when: [not(changes('role'))] },
+    { text: 'It becomes the leader', rule: 'count', when: [changes('role', 'leader')] },
+    { text: 'It stays a candidate', rule: 'count', when: [not(changes('role'))] },
     { text: 'It becomes a follower', when: [changes('role', 'follower')] },
   ],
   situations: [
@@ -239,6 +241,7 @@ const onHeartbeat: ActionQuestion = {
     },
     {
       id: 'old-leader-hears-new',
+      rule: 'adopt',
       ...gets('S1', 'heartbeat'),
       ...ofThree(...REPLACED, fault(58, 'heal', 'cable')),
       picture: { from: { ms: 39 } },

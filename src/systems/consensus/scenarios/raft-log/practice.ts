@@ -48,10 +48,19 @@ const ADOPTS = changes('term')
 
 const onRequestVote: ActionQuestion = {
   ...ALIKE,
-  given: 'The number in RequestVote is the candidate’s term.',
+  given:
+    'The number in RequestVote is the candidate’s term. A server considers a request even if it knows of a leader.',
   choices: [
-    { text: 'It adopts the term, and says YES', when: [ADOPTS, { message: 'YES' }] },
-    { text: 'It adopts the term, and says NO', when: [ADOPTS, { message: 'NO' }] },
+    {
+      text: 'It adopts the term, and says YES',
+      rule: 'restrict',
+      when: [ADOPTS, { message: 'YES' }],
+    },
+    {
+      text: 'It adopts the term, and says NO',
+      rule: 'restrict',
+      when: [ADOPTS, { message: 'NO' }],
+    },
     { text: 'It keeps its term, and says NO', when: [not(ADOPTS), { message: 'NO' }] },
   ],
   situations: [
@@ -110,10 +119,18 @@ export const onAppend: ActionQuestion = {
   // Each situation states the fields of its own message.
   given: '',
   choices: [
-    { text: 'It says REJECT', when: [{ message: 'REJECT' }] },
-    { text: 'It says OK, and its entries stay as they are', when: [OK, not(changes('log'))] },
-    { text: 'It says OK, and only adds an entry', when: [OK, changes('log'), not(REPLACES)] },
-    { text: 'It says OK, and overwrites part of its log', when: [OK, REPLACES] },
+    { text: 'It says REJECT', rule: 'check', when: [{ message: 'REJECT' }] },
+    {
+      text: 'It says OK, and its entries stay as they are',
+      rule: 'store',
+      when: [OK, not(changes('log'))],
+    },
+    {
+      text: 'It says OK, and only adds an entry',
+      rule: 'store',
+      when: [OK, changes('log'), not(REPLACES)],
+    },
+    { text: 'It says OK, and overwrites part of its log', rule: 'store', when: [OK, REPLACES] },
   ],
   situations: [
     {
@@ -171,6 +188,7 @@ export const onAppend: ActionQuestion = {
       ...gets('S1', 'heartbeat'),
       ...ofThree(...S1_ALONE, stands(90, 'S2'), heals(104), delay('S2/append.2', 6)),
       given: fields(2, 1, 1),
+      reason: 'S1 steps down and **says OK**.',
       because:
         'The entry at index 1 matches. S1 keeps x=2 until the leader sends an entry that conflicts with it.',
     },
@@ -187,10 +205,10 @@ const onOk: ActionQuestion = {
   question: 'Which entries does {machine} commit now?',
   given: FIRST_OK,
   choices: [
-    { text: 'None', when: [not(decision('commits entry *'))] },
-    { text: 'Only entry 2', when: [COMMITS_2, not(COMMITS_3)] },
+    { text: 'None', rule: 'commit', when: [not(decision('commits entry *'))] },
+    { text: 'Only entry 2', rule: 'commit', when: [COMMITS_2, not(COMMITS_3)] },
     { text: 'Only entry 3', when: [not(COMMITS_2), COMMITS_3] },
-    { text: 'Entries 2 and 3', when: [COMMITS_2, COMMITS_3] },
+    { text: 'Entries 2 and 3', rule: 'commit', when: [COMMITS_2, COMMITS_3] },
   ],
   situations: [
     {
@@ -240,7 +258,11 @@ const onReject: ActionQuestion = {
   ...ALIKE,
   given: 'A REJECT carries its sender’s term.',
   choices: [
-    { text: 'It tries again, one entry further back', when: [decision('lowers its nextIndex *')] },
+    {
+      text: 'It tries again, one entry further back',
+      rule: 'step-back',
+      when: [decision('lowers its nextIndex *')],
+    },
     { text: 'It becomes a follower', when: [decision('steps down')] },
     { text: 'It deletes its own last entry', when: [changes('log')] },
   ],

@@ -82,7 +82,7 @@ const onReply: ActionQuestion = {
   given: PEERS,
   choices: [
     { text: 'It enters', when: [follows('enter')] },
-    { text: 'It goes on waiting', when: [not(follows('enter'))] },
+    { text: 'It goes on waiting', rule: 'enter', when: [not(follows('enter'))] },
   ],
   situations: [
     {
@@ -153,6 +153,7 @@ const atServer: ActionQuestion = {
   situations: [
     {
       id: 'request-before-release',
+      rule: 'queue',
       ...gets('S', 'REQUEST', 2),
       ...central(asks(1, 'P1'), asks(10, 'P2')),
       because: 'P1 has left, but S cannot know that yet.',
@@ -171,6 +172,7 @@ const atServer: ActionQuestion = {
     },
     {
       id: 'release-before-request',
+      rule: 'grant-next',
       ...gets('S', 'RELEASE'),
       ...central(asks(1, 'P1'), asks(12, 'P2')),
       because:
@@ -220,6 +222,7 @@ const afterFault: EndingQuestion = {
   situations: [
     {
       id: 'idle-peer-crashes',
+      rule: 'enter',
       ...peers(asks(1, 'P1')),
       fault: fault(2, 'crash', 'P3'),
       because:
@@ -227,6 +230,7 @@ const afterFault: EndingQuestion = {
     },
     {
       id: 'peer-crashes-after-replying',
+      rule: 'enter',
       ...BEHIND_P2,
       fault: fault(10, 'crash', 'P3'),
       because:
@@ -234,6 +238,7 @@ const afterFault: EndingQuestion = {
     },
     {
       id: 'peer-restarts-inside',
+      rule: 'restart',
       ...BEHIND_P2,
       fault: fault(9, 'reboot', 'P2'),
       because:
@@ -241,6 +246,7 @@ const afterFault: EndingQuestion = {
     },
     {
       id: 'holder-crashes',
+      rule: 'grant-next',
       ...QUEUED,
       fault: fault(8, 'crash', 'P2'),
       because:
@@ -248,12 +254,14 @@ const afterFault: EndingQuestion = {
     },
     {
       id: 'idle-client-crashes',
+      rule: 'grant-next',
       ...QUEUED,
       fault: fault(10, 'crash', 'P3'),
       because: 'S needs nothing from an idle process. It grants P1 the lock when P2 releases it.',
     },
     {
       id: 'idle-member-crashes',
+      rule: 'await-token',
       ...ring(asks(0.5, 'P1')),
       given: noRecovery(RING),
       fault: fault(2, 'crash', 'P3'),

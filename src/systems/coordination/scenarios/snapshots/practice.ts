@@ -29,6 +29,7 @@ const onTransfer: ActionQuestion = {
   choices: [
     {
       text: 'In {sender}’s recorded balance',
+      rule: 'record-channel',
       when: [handling('on_transfer'), not(RECORDS), not(IN_CHANNEL)],
     },
     { text: 'In the channel from {sender} to {machine}', when: [IN_CHANNEL] },
@@ -147,6 +148,7 @@ const onMarker: ActionQuestion = {
     },
     {
       id: 'marker-returns-to-initiator',
+      rule: 'record',
       ...gets('B1', 'MARKER'),
       ...run(starts(1), delay('B3/marker.1@B1', 10)),
       because:
@@ -154,6 +156,7 @@ const onMarker: ActionQuestion = {
     },
     {
       id: 'marker-of-second-initiator',
+      rule: 'record',
       ...gets('B2', 'MARKER'),
       ...run(starts(1), starts(2, 'B2'), delay('B1/marker.1@B3', 6)),
       given: 'B1 and B2 have each started the same snapshot. The channels are FIFO.',
@@ -165,6 +168,7 @@ const onMarker: ActionQuestion = {
 
 const balance = (dollars: number) => ({
   text: `$${dollars}`,
+  rule: 'record',
   when: [decision(`records its balance of $${dollars}`)],
 })
 
@@ -243,6 +247,7 @@ const afterFault: EndingQuestion = {
     },
     {
       id: 'marker-lost',
+      rule: 'close',
       ...TWO_TRANSFERS,
       fault: fault(2, 'lose', 'B1/marker.1@B2'),
       because:

@@ -79,6 +79,7 @@ const howItOpens: ActionQuestion = {
     },
     {
       id: 'invalidated-while-server-is-down',
+      rule: 'resend',
       ...LAST_OPEN,
       ...withCallbacks(opens(1), stores(2), fault(3000, 'crash', 'F'), call(4000, 'W2', 'open')),
       given: STAYS_DOWN,
@@ -86,6 +87,7 @@ const howItOpens: ActionQuestion = {
     },
     {
       id: 'writer-opens-again',
+      rule: 'hold',
       ...LAST_OPEN,
       machine: 'W1',
       ...withCallbacks(opens(1), stores(2), opens(3, 'W1')),
@@ -93,6 +95,7 @@ const howItOpens: ActionQuestion = {
     },
     {
       id: 'workstation-restarted',
+      rule: 'restart',
       ...LAST_OPEN,
       ...withCallbacks(opens(1), fault(2000, 'reboot', 'W2'), opens(3)),
       given: `${CALLBACKS} They keep their copies in memory.`,
@@ -100,18 +103,21 @@ const howItOpens: ActionQuestion = {
     },
     {
       id: 'server-restarted',
+      rule: 'give-up-all',
       ...LAST_OPEN,
       ...withNotice(opens(1), fault(2000, 'reboot', 'F'), opens(3)),
       because: 'RESTARTED took away W2’s callback, but not its copy.',
     },
     {
       id: 'validation-passes',
+      rule: 'validate',
       ...LAST_OPEN,
       ...validating(opens(1), opens(2, 'W1'), opens(3)),
       because: 'W1 has only read the file, so F need not send it again.',
     },
     {
       id: 'hit-does-not-renew',
+      rule: 'use',
       ...LAST_OPEN,
       ...expiring(
         'W2 opened the file at 1 s and at 5 s, and it is now 8 s.',
@@ -134,6 +140,7 @@ const howItOpens: ActionQuestion = {
     },
     {
       id: 'expired-and-changed',
+      rule: 'validate',
       ...LAST_OPEN,
       ...expiring('W2 opened the file at 1 s, and it is now 7 s.', opens(1), stores(6), opens(7)),
       because: 'The time to live has run out, so W2 asks, and learns of W1’s store.',
@@ -159,12 +166,14 @@ const whatItGets: ActionQuestion = {
     },
     {
       id: 'changed-before-validation',
+      rule: 'validate',
       ...LAST_OPEN,
       ...validating(opens(1), stores(2), opens(3)),
       because: 'Without callbacks, F has told nobody of the store, but W2 asks.',
     },
     {
       id: 'invalidation-resent',
+      rule: 'fetch',
       ...LAST_OPEN,
       ...withCallbacks(opens(1), cutOff(1500, 2150), stores(2), opens(3)),
       because: 'The first INVALIDATE did not get through, but F has resent it.',
@@ -173,7 +182,7 @@ const whatItGets: ActionQuestion = {
       id: 'invalidation-missed',
       ...LAST_OPEN,
       ...withCallbacks(opens(1), cutOff(1500, 3500), stores(2), opens(4)),
-      given: `${CALLBACKS} The partition has just healed.`,
+      given: `${CALLBACKS} F has stopped resending, and the partition has just healed.`,
       because:
         'F gave up on INVALIDATE while W2 was cut off, and does not try again. W2 takes the silence to mean “unchanged”, so this is a stale read.',
     },
@@ -209,6 +218,7 @@ const whatItReads: ActionQuestion = {
     },
     {
       id: 'file-is-reopened',
+      rule: 'fetch',
       ...READS,
       ...withCallbacks(opens(1), stores(2), READ),
       given: 'The file has session semantics. The program has closed it, and now opens it again.',
@@ -222,18 +232,19 @@ const invalidates = (machine: string) => ({
   where: { holder: `${machine}*` },
 })
 const [W1, W2, W3] = [invalidates('W1'), invalidates('W2'), invalidates('W3')]
+const UNANNOUNCED = `${CALLBACKS} F keeps its table of them in memory, and does not announce its restarts.`
 const STORES = follows('invalidate')
 const ofThree = (...steps: Steps) => ({
   machine: 'F',
   at: { kind: 'fileCommitted', nth: -1 },
-  ...run(CALLBACKS, { workstations: 3 }, opens(1), opens(1.2, 'W3'), ...steps),
+  ...run(UNANNOUNCED, { workstations: 3 }, opens(1), opens(1.2, 'W3'), ...steps),
 })
 
 const whomItTells: ActionQuestion = {
   ...ALIKE,
   title: 'F has almost written W1’s new version to disk',
   question: 'To whom does F send INVALIDATE?',
-  given: `${CALLBACKS} F does not announce its restarts.`,
+  given: UNANNOUNCED,
   withinMs: 100,
   choices: [
     { text: 'To W1, W2 and W3', when: [STORES, W1, W2, W3] },
@@ -248,6 +259,7 @@ const whomItTells: ActionQuestion = {
     {
       id: 'holder-has-restarted',
       ...ofThree(fault(1500, 'reboot', 'W3'), stores(2)),
+      reason: 'F **sends INVALIDATE to W2 and W3**, because it has recorded a callback for each.',
       because:
         'F goes by its table, and does not know that W3 has lost its copy. The writer needs no INVALIDATE.',
     },
@@ -255,12 +267,16 @@ const whomItTells: ActionQuestion = {
       id: 'second-store',
       ...ofThree(stores(2), opens(3), stores(4)),
       picture: { ...PICTURE, from: { ms: 2100 } },
+      reason:
+        'F **sends INVALIDATE only to W2**. W1 is the writer, so it already has the new version.',
       because:
         'A callback promises one INVALIDATE, and W3 has had it. Only W2 has fetched the file again.',
     },
     {
       id: 'table-is-erased',
+      rule: 'announce',
       ...ofThree(fault(1500, 'reboot', 'F'), stores(3)),
+      reason: 'F **sends no INVALIDATE**, because it knows of no copy but the writer’s.',
       because:
         'The restart has erased the callbacks of W2 and W3 from F’s table. Both go on trusting version 0.',
     },
@@ -300,6 +316,7 @@ const ending: EndingQuestion = {
   situations: [
     {
       id: 'cut-off-with-callback',
+      rule: 'use',
       ...withLaterStore(withCallbacks()),
       fault: fault(3000, 'isolate', 'W2'),
       because:
@@ -307,6 +324,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'cut-off-with-expiry',
+      rule: 'resend',
       ...withLaterStore(expiring('W2 opened the file at 1 s.')),
       fault: fault(5000, 'isolate', 'W2'),
       because:
@@ -314,6 +332,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'restart-without-callbacks',
+      rule: 'validate',
       ...withLaterStore(validating()),
       fault: fault(3000, 'reboot', 'F'),
       reveal: { to: { kind: 'fileOpened', nth: -1 } },

@@ -28,7 +28,8 @@ const BY_HAND = { byHand: 'on' }
 const VOLATILE = { duplicateTable: 'volatile' }
 const CHECKED = { ...VOLATILE, binding: 'checked' }
 const CHECKS = `${IN_MEMORY} It checks the boot number of each request.`
-const LATEST_ONLY = 'The filter holds only the client’s latest request and its reply.'
+const ANSWERS = 'S answers a request unless it knows that the call is over.'
+const LATEST_ONLY = `The filter holds the client’s highest sequence number, and the reply to that request. ${ANSWERS}`
 const ALIKE = { given: ON_DISK, picture: { from: { kind: 'sendOpen', entity: '*/send1' } } }
 const ARRIVES = '{message} from {sender} is about to reach {machine}'
 const request = (nth: number) => ({ machine: 'S', at: { receives: 'ADD*', nth } })
@@ -66,8 +67,10 @@ const onRequest: ActionQuestion = {
     },
     {
       id: 'copy-after-next-call',
+      rule: 'filter',
       ...request(4),
       ...run(LATEST_ONLY, { requests: 2 }, delay(130, 'send1/SEND.2')),
+      reason: 'S **drops ADD 5 (#1)**, because its filter already has a higher number.',
       because: 'A has sent #2, so it no longer waits for a reply to #1.',
     },
     {
@@ -79,7 +82,11 @@ const onRequest: ActionQuestion = {
     {
       id: 'no-reply-saved',
       ...request(2),
-      ...run(`${ON_DISK} It promises at-most-once semantics.`, {}, fault(3.4, 'reboot', 'S')),
+      ...run(
+        `${ON_DISK} It promises at-most-once semantics. ${ANSWERS}`,
+        {},
+        fault(3.4, 'reboot', 'S'),
+      ),
       because:
         'The filter has #1, but no reply. S cannot tell whether it executed #1 before the crash, and must not risk a second execution.',
     },
@@ -93,18 +100,21 @@ const onRequest: ActionQuestion = {
     },
     {
       id: 'client-restarted',
+      rule: 'start-over',
       ...request(2),
       ...run(
         `${ON_DISK} A client gets a new identifier whenever it restarts.`,
         BY_HAND,
         ...[add(1), fault(20, 'reboot', 'A'), add(40)],
       ),
+      reason:
+        'S **executes ADD 5 (#1)**, because its filter has no entry for this client identifier.',
       because: 'The filter’s #1 belongs to A’s old identifier, so this is a new request.',
     },
     {
       id: 'old-boot-number',
       ...request(1),
-      ...run(CHECKS, CHECKED, lose('send1/SEND.1'), fault(50, 'reboot', 'S')),
+      ...run(`${CHECKS} ${ANSWERS}`, CHECKED, lose('send1/SEND.1'), fault(50, 'reboot', 'S')),
       because:
         'The request is for boot 1, and S is in boot 2. S has never executed it, but cannot know that after its restart.',
     },
@@ -193,6 +203,7 @@ const ending: EndingQuestion = {
   situations: [
     {
       id: 'crash-before-executing',
+      rule: 'fail',
       ...run(ON_DISK, {}),
       fault: fault(3.4, 'crash', 'S'),
       because:
@@ -200,6 +211,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'cut-off-with-request',
+      rule: 'fail',
       ...run(ON_DISK, BY_HAND, add(1)),
       fault: fault(4.4, 'isolate', 'S'),
       because:
@@ -207,6 +219,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'restart-before-executing',
+      rule: 'execute',
       ...run(IN_MEMORY, { ...BY_HAND, ...VOLATILE }, add(1)),
       fault: fault(4.4, 'reboot', 'S'),
       because:
@@ -214,6 +227,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'restart-after-executing',
+      rule: 'execute',
       ...run(IN_MEMORY, VOLATILE),
       fault: fault(50, 'reboot', 'S'),
       because:
@@ -221,6 +235,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'restart-with-boot-number',
+      rule: 'boot-number',
       ...run(CHECKS, CHECKED),
       fault: fault(50, 'reboot', 'S'),
       because:
@@ -228,6 +243,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'retransmission-lost',
+      rule: 'execute',
       ...run('S has no duplicate filter. A retransmits up to five times.', {
         duplicateTable: 'off',
       }),

@@ -24,6 +24,7 @@ const run = (parameters: object, ...interventions: Intervention[]) => ({
 
 const REPLACES = 'S is replacing the balance of 100 with 70.'
 const REPLACED = 'S was replacing the balance of 100 with 70.'
+const FORWARDS = 'Cleanup completes an interrupted write if it can.'
 const NO_CHECKSUMS = { checksums: 'off' }
 const AT_ONCE = { copies: 'concurrent' }
 const ALIKE = {
@@ -36,17 +37,18 @@ const ending: EndingQuestion = {
   ...ALIKE,
   kind: 'ending',
   question: 'What does a read return after Cleanup?',
-  given: `${REPLACES} A block changes only in the dark bar that follows the seek.`,
+  given: `${REPLACES} A block changes only in the dark bar that follows the seek. ${FORWARDS}`,
   choices: [
     { text: '100', when: reads('reads 100') },
     { text: '70', when: reads('reads 70') },
     { text: 'An error', when: reads('lost') },
   ],
   situations: [
-    { id: 'head-on-its-way', ...run({}), fault: reboot(310) },
-    { id: 'first-copy-unverified', ...run({}), fault: reboot(340) },
+    { id: 'head-on-its-way', rule: 'leave', ...run({}), fault: reboot(310) },
+    { id: 'first-copy-unverified', rule: 'compare', ...run({}), fault: reboot(340) },
     {
       id: 'first-copy-spoilt',
+      rule: 'repair',
       ...run({}, spoil(1)),
       fault: reboot(340),
       because:
@@ -54,6 +56,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'only-good-copy-torn',
+      rule: 'leave',
       ...run({}, decay(305, 2)),
       given: `${REPLACES} At this instant, half of the block on disk 1 is overwritten.`,
       fault: reboot(325),
@@ -62,6 +65,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'only-good-copy-written',
+      rule: 'repair',
       ...run({}, decay(305, 2)),
       fault: reboot(340),
       because:
@@ -69,6 +73,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'both-at-once-written',
+      rule: 'leave',
       ...run(AT_ONCE),
       given: `${REPLACES} Here it writes both disks at once.`,
       fault: reboot(340),
@@ -77,6 +82,7 @@ const ending: EndingQuestion = {
     },
     {
       id: 'repair-is-torn',
+      rule: 'repair',
       ...run({ cutAfter: 1 }),
       given: `${REPLACED} A crash has torn disk 1’s copy, and Cleanup is now overwriting it.`,
       fault: reboot(501),
@@ -94,7 +100,7 @@ const onCleanup: ActionQuestion = {
   kind: 'action',
   title: 'S has restarted, and is about to run Cleanup',
   question: 'What does Cleanup do?',
-  given: REPLACED,
+  given: `${REPLACED} ${FORWARDS}`,
   withinMs: 160,
   choices: [
     { text: 'It copies disk 1 to disk 2', when: finds('firstToSecond') },
@@ -140,7 +146,7 @@ const onCleanup: ActionQuestion = {
       id: 'torn-without-checksum',
       ...LAST_CLEANUP,
       ...run(NO_CHECKSUMS, crash(325), reboot(360)),
-      given: `${REPLACED} Here the blocks have no checksums.`,
+      given: `${REPLACED} ${FORWARDS} Here the blocks have no checksums.`,
       because:
         'Without a checksum the torn block looks good, so it overwrites the only whole copy.',
     },
@@ -171,22 +177,26 @@ const onReadBack: ActionQuestion = {
   situations: [
     {
       id: 'first-write-went-wrong',
+      rule: 'verify',
       ...endOfAccess(1, 6),
       ...run({}, spoil(1)),
-      because:
-        'The block comes back wrong, so S writes it again. It must not touch disk 2, which has the only good copy.',
+      reason: 'S **writes disk 1 again**, because the block comes back with a wrong checksum.',
+      because: 'It must not touch disk 2, which has the only good copy.',
     },
     {
       id: 'first-write-repeated',
+      rule: 'put',
       ...endOfAccess(1, 8),
       ...run({}, spoil(1)),
       because: 'The second attempt has put 70 on disk 1, so S can now risk the copy on disk 2.',
     },
     {
       id: 'second-write-went-wrong',
+      rule: 'verify',
       ...endOfAccess(2, 5),
       ...run({}, spoil(2)),
-      because: 'Disk 2’s block comes back wrong, so S repeats that write alone. Disk 1 is done.',
+      reason: 'S **writes disk 2 again**, because the block comes back with a wrong checksum.',
+      because: 'Disk 1 already has a good copy of 70.',
     },
     {
       id: 'both-verified',

@@ -45,40 +45,55 @@ const ending: EndingQuestion = {
   choices: [UNCHANGED, MOVED, { text: 'A = 5 and B = 15', when: [FIVE_MISSING, leaves(5)] }],
   situations: [
     strikes('list-is-complete', restart(1406.4), {
+      rule: 'ignore',
       because:
         'Both entries are on disk, but the flag is not set, so recovery ignores them. The transaction has aborted, and the client’s COMMIT comes too late.',
     }),
     strikes('flag-on-one-disk', restart(1460), {
-      ...ONLY_STAGE,
-      given: `${TRANSFER} F has written the flag to the first of its two disks.`,
+      rule: 'restart',
+      // The stage would say whether such a flag counts as set.
+      picture: { ...ALIKE.picture, figures: ['sequence'], show: { cards: false } },
+      reveal: { ...ONLY_STAGE.picture, show: {} },
+      given: `${TRANSFER} F has written the flag to disk 1, but has not touched disk 2’s copy. Of two good copies, stable storage keeps the newer.`,
     }),
     strikes('one-account-updated', restart(1600), {
+      rule: 'redo',
       ...SINCE_COMMIT,
       because:
         'The flag is set, so recovery **redoes** the whole list. Writing 5 to A a second time changes nothing, and B gets its 20.',
     }),
-    strikes('client-crashes-before-commit', fault(1406.4, 'crash', 'A')),
-    strikes('client-crashes-after-commit', fault(1460, 'crash', 'A'), SINCE_COMMIT),
-    strikes('cut-off-with-commit', fault(1420, 'isolate', 'F'), SINCE_COMMIT),
-    strikes('cut-off-without-commit', fault(1390, 'isolate', 'F')),
+    strikes('client-crashes-before-commit', fault(1406.4, 'crash', 'A'), { rule: 'intend' }),
+    strikes('client-crashes-after-commit', fault(1460, 'crash', 'A'), {
+      ...SINCE_COMMIT,
+      rule: 'commit',
+    }),
+    strikes('cut-off-with-commit', fault(1420, 'isolate', 'F'), {
+      ...SINCE_COMMIT,
+      rule: 'commit',
+    }),
+    strikes('cut-off-without-commit', fault(1390, 'isolate', 'F'), { rule: 'intend' }),
     strikes('commit-is-lost', fault(1406.578636, 'lose', 'A.client/send4/SEND.1'), {
+      rule: 'resend',
       ...SINCE_COMMIT,
       given: `${TRANSFER} It resends a request that gets no reply.`,
       because:
         'F keeps the transaction open, and the client resends COMMIT. F then sets the flag and applies the list, as it would have without the loss.',
     }),
     strikes('early-reply', restart(1420), {
+      rule: 'ignore',
       overrides: { reply: 'before' },
       given: `${TRANSFER} Here F replies before it writes the flag.`,
       because:
         'The flag decides, not the reply. It is not set, so recovery ignores the list, although the client has been told COMMITTED.',
     }),
     strikes('early-flag-without-entries', restart(1290), {
+      rule: 'redo',
       ...EARLY_FLAG,
       because:
         'Recovery finds the flag set, but the restart has erased both entries. There is nothing to redo, so a committed transfer is lost.',
     }),
     strikes('early-flag-with-one-entry', restart(1400), {
+      rule: 'redo',
       ...EARLY_FLAG,
       picture: { ...EARLY_FLAG.picture, figures: ['topology'] },
       because:
@@ -101,21 +116,25 @@ const endingWithAmounts: EndingQuestion = {
   ],
   situations: [
     strikes('amounts-not-yet-added', restart(1530), {
+      rule: 'redo',
       ...AMOUNTS,
       because:
         'The flag is set, and F has not changed an account yet. Recovery adds each amount for the first time, so the result happens to be right.',
     }),
     strikes('one-amount-added', restart(1620), {
+      rule: 'redo',
       ...AMOUNTS,
       because:
         'Recovery cannot tell that A is already debited, and redoes the whole list. A loses $5 twice, and B gains $5 once.',
     }),
     strikes('both-amounts-added', restart(1770), {
+      rule: 'redo',
       ...AMOUNTS,
       because:
         'The flag is still set, so recovery adds both amounts again. The total is right, but the money has moved twice.',
     }),
     strikes('amounts-added-and-flag-cleared', restart(1850), {
+      rule: 'ignore',
       ...AMOUNTS,
       ...ONLY_STAGE,
       because:

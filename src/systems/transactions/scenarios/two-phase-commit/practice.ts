@@ -8,7 +8,8 @@ const ONE_DECIDES = { kind: 'decided', entity: 'P*' }
 const VOTES_NO = { kind: 'voted', entity: '{machine}/*', where: { vote: 'no' } }
 const endsAs = (state: string) => metricIs('participantState', '=', state)
 
-const GIVEN = 'A dashed record is not yet on disk. Nothing else fails.'
+const GIVEN =
+  'C resends an unanswered request up to five times, and logs nothing before it decides. Participants never ask each other. A dashed record is not yet on disk. Nothing else fails.'
 const ALIKE = { kind: 'ending', given: GIVEN, picture: { from: { kind: 'commitBegun' } } } as const
 const IN_TURN = {
   overrides: {},
@@ -28,13 +29,16 @@ const ofAll: EndingQuestion = {
   choices: [
     { text: 'All three commit', when: [every('C: transaction', { result: 'committed' })] },
     { text: 'All three abort', when: [every('C: transaction', { result: 'aborted' })] },
-    { text: 'At least one never decides', when: [endsAs('in-doubt')] },
+    { text: 'At least one never decides', rule: 'ask', when: [endsAs('in-doubt')] },
   ],
   situations: [
-    strikes('crash-before-prepare', fault(59, 'crash', 'C'), BEFORE_PREPARE),
+    strikes('crash-before-prepare', fault(59, 'crash', 'C'), {
+      ...BEFORE_PREPARE,
+      rule: 'vote-no',
+    }),
     strikes('crash-while-they-prepare', fault(70, 'crash', 'C')),
     strikes('crash-after-commit-point', fault(95, 'crash', 'C')),
-    strikes('crash-after-all-are-told', fault(105, 'crash', 'C')),
+    strikes('crash-after-all-are-told', fault(105, 'crash', 'C'), { rule: 'obey' }),
     strikes('crash-after-one-is-told', fault(140, 'crash', 'C'), {
       ...IN_TURN,
       because:
@@ -42,22 +46,29 @@ const ofAll: EndingQuestion = {
     }),
     strikes('cut-off-with-all-votes', fault(86, 'isolate', 'C')),
     strikes('restart-while-they-prepare', fault(70, 'reboot', 'C'), {
+      rule: 'redo',
       because:
         'The restarted C has forgotten T1, so it drops the three votes. When the participants ask, it finds no COMMIT record, and answers ABORTED. This is **presumed abort**.',
     }),
     strikes('restart-while-logging', fault(86, 'reboot', 'C'), {
+      rule: 'redo',
       because:
         'The restart erases the votes, and the COMMIT record never reaches the disk. When the participants ask, C finds no record, and answers ABORTED.',
     }),
-    strikes('restart-after-commit-point', fault(95, 'reboot', 'C')),
+    strikes('restart-after-commit-point', fault(95, 'reboot', 'C'), { rule: 'redo' }),
     strikes('restart-after-one-vote', fault(85, 'reboot', 'C'), {
+      rule: 'redo',
       ...IN_TURN,
       because:
         'C restarts without a COMMIT record, so it answers ABORTED when P1 and P2 ask. P3 has not voted, so it times out and aborts alone.',
     }),
-    strikes('restart-after-one-is-told', fault(140, 'reboot', 'C'), IN_TURN),
-    strikes('vote-lost', fault(76.924059, 'lose', 'C.coordinator-call2/send1/REPLY.1')),
-    strikes('commit-lost', fault(97.151878, 'lose', 'C.coordinator-call6/send1/SEND.1')),
+    strikes('restart-after-one-is-told', fault(140, 'reboot', 'C'), { ...IN_TURN, rule: 'redo' }),
+    strikes('vote-lost', fault(76.924059, 'lose', 'C.coordinator-call2/send1/REPLY.1'), {
+      rule: 'resend',
+    }),
+    strikes('commit-lost', fault(97.151878, 'lose', 'C.coordinator-call6/send1/SEND.1'), {
+      rule: 'end',
+    }),
   ],
 }
 
@@ -65,8 +76,8 @@ const ofOthers: EndingQuestion = {
   ...ALIKE,
   question: 'What do the other two participants do in the end?',
   choices: [
-    { text: 'They commit', when: [{ occurs: C_COMMITS }, { occurs: ONE_DECIDES }] },
-    { text: 'They abort', when: [{ never: C_COMMITS }, { occurs: ONE_DECIDES }] },
+    { text: 'They commit', rule: 'commit', when: [{ occurs: C_COMMITS }, { occurs: ONE_DECIDES }] },
+    { text: 'They abort', rule: 'abort', when: [{ never: C_COMMITS }, { occurs: ONE_DECIDES }] },
     { text: 'They stay in doubt, and wait for {machine}', when: [{ never: ONE_DECIDES }] },
   ],
   situations: [
@@ -85,10 +96,15 @@ const afterRestart: EndingQuestion = {
   ...ALIKE,
   question: 'What does {machine} do with T1?',
   choices: [
-    { text: 'It votes NO', when: [{ occurs: VOTES_NO }] },
-    { text: 'It is in doubt, and later commits', when: [endsAs('in-doubt-then-committed')] },
+    { text: 'It votes NO', rule: 'recover', when: [{ occurs: VOTES_NO }] },
+    {
+      text: 'It is in doubt, and later commits',
+      rule: 'recover',
+      when: [endsAs('in-doubt-then-committed')],
+    },
     {
       text: 'It is in doubt, and later aborts',
+      rule: 'recover',
       when: [endsAs('in-doubt-then-aborted')],
       because:
         '{machine} finds PREPARED in its log, so it waits for the decision. P1 has voted NO, so C sends ABORT.',
