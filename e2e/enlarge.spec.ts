@@ -1,4 +1,5 @@
 // Making the picture readable from the back row, and under the browser's zoom.
+import { hiddenParts } from './lessons/phone.ts'
 import { menuIn } from './menu.ts'
 import { expect, test } from './page.ts'
 
@@ -130,6 +131,8 @@ test('the browser’s zoom enlarges the labels, except in Present', async ({
   await press(page, 'p')
   await expect(page.locator('.lesson-drawing')).toHaveAttribute('data-overflows', 'false')
   await press(page, 'p')
+  await zoomTo(3)
+  await expect.poll(() => page.evaluate(hiddenParts)).toEqual([])
   await zoomTo(1)
   await expect.poll(label).toBeCloseTo(usual, 0)
 })

@@ -130,13 +130,21 @@ test('on a phone, commands leave the machines in place, and a letter on an old l
   await app.openControls()
   const layouts = await watchMachines(page)
   await button(page, 'Terminal').click()
+  const { y: promptTop } = await prompt.boundingBox()
   for (const line of ['echo one > note', 'crash F1', 'make']) {
     await prompt.fill(line)
     await prompt.press('Enter')
     await runHasArrived(app)
   }
   await expectOneLayout(layouts)
+  expect((await prompt.boundingBox()).y).toBeCloseTo(promptTop, -1)
+  // An on-screen keyboard takes about half of the window.
+  await page.setViewportSize({ ...PHONE, height: 340 })
+  const bottomOf = async (part) => part.evaluate((each) => each.getBoundingClientRect().bottom)
+  const bar = await page.locator('.playback').boundingBox()
+  await expect.poll(() => bottomOf(prompt)).toBeLessThanOrEqual(bar.y)
   await expect(prompt).toBeInViewport({ ratio: 1 })
+  await page.setViewportSize(PHONE)
   await page.getByRole('log').getByRole('button').last().focus()
   await page.keyboard.type('cat')
   await expect(prompt).toHaveValue('cat')

@@ -118,6 +118,33 @@ test('on a phone the tabs, the inspector and More fit', async ({ app, page }) =>
   await expect(page.getByRole('listbox', { name: 'Events' })).toBeInViewport()
 })
 
+test('on a phone, Play repeats the step, and hurried presses stop at the next question', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize(PHONE)
+  await openStep(app, 'two-phase-commit', 'yes')
+  const step = await app.story.getAttribute('data-lesson-step')
+  for (const faster of ']]') await page.keyboard.press(faster)
+  await button(page, 'Play').click()
+  await expect(button(page, 'Pause')).toBeVisible()
+  await app.settled()
+  await expect(app.story).toHaveAttribute('data-lesson-step', step)
+  // The presses come from the page's own timer, so a busy computer cannot space them out.
+  await page.evaluate(async () => {
+    for (let atQuestion = 0, presses = 0; atQuestion < 20 && presses < 300; presses++) {
+      const next = document.querySelector('.foot .next')
+      if (next.textContent === 'Reveal') atQuestion++
+      next.click()
+      await new Promise((resolve) => setTimeout(resolve, 50))
+    }
+  })
+  const first = libraryDocument('two-phase-commit').story.findIndex(({ ask }) => ask)
+  await expect(app.story).toHaveAttribute('data-lesson-step', String(first))
+  await button(page, 'Reveal').click()
+  await expect(page.locator('.choice.right')).toBeInViewport()
+})
+
 test('at a question the map says why it is closed, and the answer’s footnotes open', async ({
   app,
   page,

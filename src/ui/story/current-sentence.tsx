@@ -20,6 +20,14 @@ function copyOfHeading(panel: Element): Node | undefined {
   return isHidden ? new Text(heading.textContent ?? '') : undefined
 }
 
+/** A Sandbox has no heading, so its latest operation and that operation's result stand there. */
+function copyOfOperation(panel: Element): Node | undefined {
+  const row = panel.querySelector('.sandbox-operations tr[data-state]:last-child')
+  const [label, result] = row?.children ?? []
+  if (!label || !result || !isBelowFoot(result)) return undefined
+  return new Text(`${label.textContent}: ${result.textContent}`)
+}
+
 export function CurrentSentence(): ReactElement {
   const ref = useRef<HTMLDivElement>(null)
   const playing = useApp((s) => s.playing)
@@ -27,7 +35,8 @@ export function CurrentSentence(): ReactElement {
     const [copy, panel] = [ref.current, ref.current?.parentElement]
     if (!copy || !panel) return undefined
     const update = (): void => {
-      const words = playing ? copyOfSentence(panel) : copyOfHeading(panel)
+      const words = copyOfOperation(panel) ?? (playing ? copyOfSentence : copyOfHeading)(panel)
+      copy.classList.toggle('heading', words instanceof Text)
       if (!words) copy.replaceChildren()
       else if (!words.isEqualNode(copy.firstChild)) copy.replaceChildren(words)
     }
@@ -48,7 +57,6 @@ export function CurrentSentence(): ReactElement {
     <div
       ref={ref}
       className="current-sentence causes"
-      data-kind={playing ? 'sentence' : 'heading'}
       aria-hidden="true"
       onClick={({ currentTarget: { parentElement: panel } }) => panel && readOn(panel)}
     />

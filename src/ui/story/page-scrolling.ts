@@ -1,7 +1,7 @@
 /** In a narrow window the page scrolls, so the text may lie below the foot. None of this scrolls a page that embeds ours. */
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
 import { bringIntoView } from '../controls/keep-in-view.ts'
-import { useIsNarrow } from '../controls/use-narrow.ts'
+import { useIsNarrow, watchWindow } from '../controls/use-narrow.ts'
 import type { AppState } from '../store/app-state.ts'
 import { isAtResult } from '../store/changes/experiment.ts'
 import { useApp } from '../store/context.ts'
@@ -66,9 +66,12 @@ const pageName = (state: AppState): string =>
     state.inside,
   ].join()
 
+export const endOfPanel = (text: Element): Element =>
+  text.closest('.story-panel')?.querySelector('.pane-buttons') ?? text
+
 /** A step ends with its text. The takeaway goes on to its practice and its challenges. */
-export const endOfPage = (text: Element): Element =>
-  text.closest('[data-last="true"]')?.querySelector('.pane-buttons') ?? text
+const endOfPage = (text: Element): Element =>
+  text.closest('[data-last="true"]') ? endOfPanel(text) : text
 
 /** Whether the user has yet to scroll to the end of this page's text, such as its last choice. */
 export function useHasUnreadText(text: ElementRef): boolean {
@@ -101,6 +104,8 @@ function wantedPart(state: AppState): string | null {
   return isExample ? '[data-highlight*="rule:"]' : null
 }
 
+const focusedPrompt = (): Element | null => document.querySelector('.terminal input:focus')
+
 /** A new page starts at its picture. Another pane, a verdict that has been played or an example's rule then comes into view. */
 export function usePageScrolling(panel: ElementRef): void {
   const [isNarrow, page] = [useIsNarrow(), useApp(pageName)]
@@ -108,8 +113,11 @@ export function usePageScrolling(panel: ElementRef): void {
   const wanted = useApp((s) => (isNarrow ? wantedPart(s) : null))
   // biome-ignore lint/correctness/useExhaustiveDependencies: a pane stays in place while the user changes the run in it
   useLayoutEffect(() => {
-    if (isNarrow && panel.current && pane === 'story') scrollToPicture(panel.current)
+    if (isNarrow && panel.current && pane === 'story' && !focusedPrompt())
+      scrollToPicture(panel.current)
   }, [panel, isNarrow, page, pane])
+  // Some browsers make room for their keyboard by shrinking the window, which lifts the foot over the prompt.
+  useEffect(() => watchWindow(() => bringIntoView(focusedPrompt())), [])
   // biome-ignore lint/correctness/useExhaustiveDependencies: all panes have the same selector
   useEffect(() => {
     const screen = panel.current && screenOf(panel.current)

@@ -7,12 +7,12 @@ import { KeptValues } from '../experiment/kept-values.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
-import { questionHere } from '../store/story/questions.ts'
+import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { hasBegun, sideOfStep } from '../store/story/steps.ts'
 import { ChallengeButtons, ExerciseLinks } from './activity.tsx'
 import { Done } from './done.tsx'
 import { InvariantList } from './invariant-list.tsx'
-import { endOfPage, readOn, useHasUnreadText } from './page-scrolling.ts'
+import { endOfPanel, readOn, useHasUnreadText } from './page-scrolling.ts'
 import { PlayButton } from './play-button.tsx'
 import { PracticeButton, RulesButton } from './practice-button.tsx'
 import { Progress } from './progress.tsx'
@@ -20,12 +20,22 @@ import { Results } from './results.tsx'
 import { reviewLabel } from './review.tsx'
 import { awaitsLaterPage, progressLabel, Step } from './step.tsx'
 import { StepSuggestions, useOpening } from './suggestions.tsx'
+import { useHold } from './use-hold.ts'
 
 function nextLabel(state: AppState): string {
   if (isAtTakeaway(state)) return 'Next lesson'
   if (!hasBegun(state)) return 'Start'
-  if (sideOfStep(state) === 'before') return state.playing ? 'Skip' : 'Next'
+  const isOnWay = answerHere(state) ? !isAnswerShown(state) : sideOfStep(state) === 'before'
+  if (isOnWay) return state.playing ? 'Skip' : 'Next'
   return questionHere(state) && !answerHere(state) ? 'Reveal' : 'Next'
+}
+
+/** Whether one press too many would reveal a question that has no choice yet, or pass over its answer. */
+function isQuestionAtStake(state: AppState): boolean {
+  if (state.presenting || isAtTakeaway(state)) return false
+  if (answerHere(state)) return true
+  const choice = state.answers[questionHere(state)?.id ?? '']?.choice
+  return nextLabel(state) === 'Reveal' && typeof choice !== 'number'
 }
 
 export function StoryPane(): ReactElement {
@@ -49,8 +59,13 @@ export function StoryPane(): ReactElement {
   const text = useRef<HTMLDivElement>(null)
   const hasUnreadText = useHasUnreadText(text)
   const isOver = isLast && !hasUnreadText
+  const isAtStake = useApp(isQuestionAtStake) && !hasUnreadText
+  const [isHeld, extendHold] = useHold(isAtStake ? `${progress} ${next}` : null)
+  // A press that waited for a run would act on a page that nobody has seen.
+  const isWaiting = useApp((s) => s.waiting.length > 0 && !s.presenting)
   const goOn = (): void => {
-    if (hasUnreadText && text.current) readOn(endOfPage(text.current))
+    if (isHeld || isWaiting) extendHold()
+    else if (hasUnreadText && text.current) readOn(asking ? text.current : endOfPanel(text.current))
     else if (asking) reveal()
     else storyStep(1)
   }
@@ -81,7 +96,7 @@ export function StoryPane(): ReactElement {
         <Button
           look={isOver ? 'line' : 'solid'}
           className="next"
-          aria-disabled={isOver}
+          aria-disabled={isOver || isHeld || isWaiting}
           onClick={goOn}
         >
           {hasUnreadText ? 'Read on' : isLast ? 'Finished' : next}

@@ -31,9 +31,13 @@ function playAnswer(store: StoreApi<Store>, question: Prediction, asked: Cursor 
   const to = playsNothing(question) ? from : (cursorOf(state, reveal?.to ?? until) ?? endOf(state))
   store.setState({ cursor: from })
   updateMode(store, (mode) => (mode.kind === 'answer' ? { ...mode, from, to } : mode))
-  // As a step does, an answer skips what precedes its range, so that it plays in one picture.
-  const first = state.run && rangeStart(state.run.trace, reveal?.from)
-  playTo(store, to, null, first && compareCursors(from, first) < 0 ? first : from)
+  playTo(store, to, null, answerStart(state, question, from))
+}
+
+/** As a step does, an answer skips what precedes its range, so that it plays in one picture. */
+export function answerStart({ run }: AppState, { reveal }: Prediction, from: Cursor): Cursor {
+  const first = run && rangeStart(run.trace, reveal?.from)
+  return first && compareCursors(from, first) < 0 ? first : from
 }
 
 export function showAnswer(store: StoreApi<Store>): void {

@@ -1,16 +1,18 @@
 /** Play in a lesson goes from step to step, with each step's text beside its motion, and stops at a question. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { compareCursors } from '../../../analysis/steps.ts'
 import type { StoryStep } from '../../../document/document.ts'
 import { isComposed } from '../../../document/pictures.ts'
+import type { Cursor } from '../../../trace/cursor.ts'
 import type { Approach, AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
-import { leaveAnswer } from '../modes/answer.ts'
+import { answerStart, leaveAnswer } from '../modes/answer.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../modes/mode.ts'
 import { hasStory, showsCode } from '../scenario.ts'
 import { isAnswerShown, questionHere } from '../story/questions.ts'
 import { motionStart, showStep, showTakeaway, stepAhead } from '../story/step-runs.ts'
-import { currentStep, sideOfStep, stepOrder } from '../story/steps.ts'
+import { adjacentStep, currentStep, sideOfStep, stepOrder } from '../story/steps.ts'
 import { endOf, finishApproach, playTo, readingSeconds } from './lesson-playback.ts'
 
 /** Whoever reads the code or compares runs wants to watch the run that is on screen. */
@@ -62,4 +64,32 @@ export function playStory(store: StoreApi<Store>): boolean {
   else if (!answer && stepAhead(state) === null) return false
   else playAhead(store)
   return true
+}
+
+/** A step without a range of its own plays from the step before it. */
+function stepStart(state: AppState, index: number, to: Cursor): Cursor {
+  const start = motionStart(state, index, to)
+  return (start === to && state.storySteps[adjacentStep(state, -1, index) ?? -1]) || start
+}
+
+/** What remains of the page's motion, or all of it once it has ended. Null if no step or answer is on screen. */
+export function pageMotion(state: AppState): Approach | null {
+  if (!followsStory(state) || sideOfStep(state) === 'after') return null
+  const [answer, question, index] = [answerHere(state), questionHere(state), currentStep(state)]
+  const to = answer ? answer.to : state.storySteps[index]
+  if (!to) return null
+  const start = (): Cursor =>
+    answer?.from && question
+      ? answerStart(state, question, answer.from)
+      : stepStart(state, index, to)
+  const from = compareCursors(state.cursor, to) < 0 ? state.cursor : start()
+  return { from, to, storyStep: answer ? null : index }
+}
+
+/** Plays this page and stays on it, because a phone's reader may have scrolled away from its motion. */
+export function playPage(store: StoreApi<Store>): void {
+  const motion = pageMotion(store.getState())
+  const stay = { seconds: 0, move: () => finishApproach(store) }
+  if (motion) playTo(store, motion.to, motion.storyStep, motion.from, stay)
+  else store.getState().play(true)
 }
