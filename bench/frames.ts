@@ -32,12 +32,15 @@ function play(most: number): Promise<number> {
   })
 }
 
-export async function pageForFrames(browser: Browser, link: string): Promise<Page> {
-  // At this size both releases draw the machines above the Timeline.
-  const page = await browser.newPage({
-    viewport: { width: 1440, height: 900 },
-    serviceWorkers: 'block',
-  })
+/** At this size both releases draw the machines above the Timeline. */
+const LAPTOP = { width: 1440, height: 900 }
+
+export async function pageForFrames(
+  browser: Browser,
+  link: string,
+  viewport = LAPTOP,
+): Promise<Page> {
+  const page = await browser.newPage({ viewport, serviceWorkers: 'block' })
   page.setDefaultTimeout(120_000)
   await page.addInitScript(fixFrameRate)
   await page.goto(link)
