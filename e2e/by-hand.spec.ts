@@ -2,7 +2,7 @@
 
 import { linkToSandbox } from '../src/ui/store/links/plain-links.ts'
 import { linkToCalls } from './lesson-links.ts'
-import { choose, openList, openMenu, openMenuByMore } from './menu.ts'
+import { choose, openList, openMenu, openMenuFromAnywhere } from './menu.ts'
 import { expect, test } from './page.ts'
 import { libraryDocument } from './product.ts'
 
@@ -12,7 +12,7 @@ const rowOf = (app, name) => app.story.getByRole('row', { name })
 const begin = (app, id) => app.openLink(linkToSandbox(libraryDocument(id)))
 
 async function ask(app, machine, name, argument?) {
-  const dialog = await openMenuByMore(app.page, machine)
+  const dialog = await openMenuFromAnywhere(app.page, machine)
   if (argument) await dialog.getByRole('form', { name }).getByRole('textbox').fill(argument)
   await dialog.getByRole('button', { name }).click()
   await app.settled()
@@ -128,7 +128,7 @@ test('a Chord ring is entered, and asked for a key', async ({ app, page }) => {
   await ring.press('Enter')
   await expect(page).toHaveURL(/ring=1/)
   await expect(ring).toHaveValue('1,8,14')
-  await app.story.getByRole('button', { name: 'Back', exact: true }).click()
+  await app.story.getByRole('button', { name: 'Back to the Sandbox' }).click()
   await ask(app, 'N8', 'Look up a key', '10')
   await expect(rowOf(app, /N8.*10/)).toContainText('N14, by N8')
 })

@@ -23,14 +23,12 @@ export async function chooseInList(list: Locator, subject: string | RegExp): Pro
 export const openMenu = async (page: Page, subject: string | RegExp): Promise<Locator> =>
   chooseInList(await openList(page), subject)
 
-/** Opens it through the More menu, which works wherever the focus is. */
-export async function openMenuByMore(
+/** Opens it even if a field has the focus, by first moving that to a button. */
+export async function openMenuFromAnywhere(
   page: Page | FrameLocator,
   subject: string | RegExp,
 ): Promise<Locator> {
-  await page.getByRole('button', { name: 'More', exact: true }).click()
-  const more = page.getByRole('group', { name: 'More' })
-  await more.getByRole('button', { name: 'Choose a fault…' }).click()
+  await page.getByRole('button', { name: 'More', exact: true }).press('x')
   return chooseInList(menuIn(page), subject)
 }
 

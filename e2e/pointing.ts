@@ -1,6 +1,6 @@
 // Helpers for tests that open a step or a Sandbox, and act on its picture.
 import { linkToSandbox, linkToStep } from '../src/ui/store/links/plain-links.ts'
-import { menuIn, openMenuByMore } from './menu.ts'
+import { menuIn, openMenuFromAnywhere } from './menu.ts'
 import { expect } from './page.ts'
 import { activeSteps, libraryDocument } from './product.ts'
 
@@ -52,7 +52,7 @@ export async function press(app, name) {
 
 /** Asks a machine for an operation in its menu. `words` has a value for some of the arguments. */
 export async function ask(app, machine, name, words = {}) {
-  const menu = await openMenuByMore(app.page, machine)
+  const menu = await openMenuFromAnywhere(app.page, machine)
   const form = menu.getByRole('form', { name })
   for (const [label, word] of Object.entries(words)) {
     const field = form.getByLabel(label, { exact: true })

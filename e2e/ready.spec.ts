@@ -17,7 +17,7 @@ test('a bank takes an opening balance, forgets a refusal, and names its client a
   await app.settled()
   await expect(app.picture).toContainText('237')
   await expect(page.getByText('Crash, after the commit begins')).toHaveCount(0)
-  await button(app.story, /^Back$/).click()
+  await button(app.story, 'Back to the Sandbox').click()
   const field = (await openMenu(page, 'Client')).getByRole('textbox').first()
   const { width } = await field.boundingBox()
   await field.fill('123456789')

@@ -25,7 +25,7 @@ test('the header has few controls, and the rest is under More', async ({ app, pa
   ])
   await button(page, 'More').press('Enter')
   const entries = page.getByRole('group', { name: 'More' }).getByRole('button')
-  await expect(entries).toContainText(['Choose a fault…', 'Things to try', 'Parameter sweep'])
+  await expect(entries).toContainText(['Things to try', 'Parameter sweep'])
   await page.keyboard.press('ArrowUp')
   await expect(entries.last()).toBeFocused()
   expect(await app.findings()).toEqual([])

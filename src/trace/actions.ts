@@ -42,7 +42,7 @@ const TABLE = {
   crash: { target: 'machine', words: 'crash a machine', repair: 'reboot' },
   reboot: {
     target: 'machine',
-    words: 'reboot a machine',
+    words: 'restart a machine',
     repairLabel: (name: string) => `Restart ${name}`,
   },
   halt: { target: 'machine', words: 'halt a processor', repair: 'reboot' },
@@ -61,7 +61,7 @@ const TABLE = {
   isolate: { target: 'machines', words: 'isolate machines', repair: 'heal' },
   heal: {
     target: 'network',
-    words: 'reconnect the network',
+    words: 'heal a partition',
     repairLabel: () => 'Heal the partition',
   },
   disconnect: { target: 'link', words: 'break a link', repair: 'reconnect', needsProtocol: true },

@@ -42,7 +42,6 @@ function runItems(state: Store): Item[] {
   // On a phone these lie out of sight, below the story's buttons.
   const isNarrow = isNarrowWindow()
   return [
-    ['Choose a fault…', () => state.openMenu({})],
     ['Things to try', () => state.listSuggestions(true)],
     (isNarrow || presenting) && ['Parameters', () => state.setPane('parameters')],
     !other && runToCompare(state) !== null && ['Compare runs', () => state.compare(true)],

@@ -24,7 +24,7 @@ import {
 import { LessonBar } from '../transport/lesson-bar.tsx'
 import { Picture } from '../viewer/picture.tsx'
 import { declaredShare, phoneGrowth } from '../viewer/stage-share.ts'
-import { Tabs } from '../viewer/tabs.tsx'
+import { TabDescription, Tabs } from '../viewer/tabs.tsx'
 import { usePointerActivity, usePresentation } from './use-presentation.ts'
 import './lesson-screen.css'
 import './story-column.css'
@@ -107,6 +107,7 @@ export function Lesson(): ReactElement {
         {(mode === 'page' || isNarrow || hasSideTerminals || isInside) && !isMap ? (
           <Tabs terminal={terminalTab} />
         ) : null}
+        {isNarrow && hasControls && !isMap && !isShellPhone ? <TabDescription /> : null}
         {isMap ? (
           <MapPicture />
         ) : hasDocument ? (

@@ -1,6 +1,7 @@
 /** Chooses the picture: the diagram or the shell's figures, the rules, the states, the timeline, or the wire. */
 
 import type { ReactElement } from 'react'
+import { capital } from '../../analysis/names.ts'
 import { hasTransaction } from '../../analysis/timeline/has-transaction.ts'
 import { Button } from '../controls/button.tsx'
 import { LevelPath } from '../inside/level-path.tsx'
@@ -20,6 +21,20 @@ import { useStageShare } from './stage-share.ts'
 interface Props {
   /** Given if the terminal is one of the tabs. */
   readonly terminal?: { readonly isShown: boolean; show(isShown: boolean): void } | undefined
+}
+
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
+  Diagram: 'The Diagram shows what happens, and in which order.',
+  Messages: 'This chart shows who sends what, and in which order.',
+  Timeline: 'The Timeline shows to scale how long everything takes.',
+  Wire: 'The Wire shows where each signal is on the cable.',
+  Files: 'This table shows each server’s copies of the files.',
+}
+
+/** A finger cannot call up a tab's tooltip. */
+export function TabDescription(): ReactElement | null {
+  const name = useApp((s) => (hasShell(s) && tabHere(s) === 'diagram' ? '' : capital(tabHere(s))))
+  return name in DESCRIPTIONS ? <p className="tab-description">{DESCRIPTIONS[name]}</p> : null
 }
 
 function showsTransaction(state: AppState): boolean {
@@ -73,6 +88,7 @@ export function Tabs({ terminal }: Props): ReactElement {
   const { stageShare = 0, hasTabsBelow = false } = useStageShare() ?? {}
   const button = (label: string, isOn: boolean, change: Partial<AppState>): ReactElement => (
     <Button
+      title={DESCRIPTIONS[label]}
       aria-pressed={isOn && !terminal?.isShown}
       onClick={() => {
         terminal?.show(false)

@@ -79,7 +79,7 @@ test.each([
 test('a challenge whose rules forbid its author’s faults is not shared', () => {
   const store = drafting(reaching('in-doubt'), [{ time: 120e6, action: 'reboot', target: 'C' }])
   expect(finishDraft(store)).toBe(false)
-  expect(store.getState().notice.sentence).toMatch(/does not allow you to reboot/)
+  expect(store.getState().notice.sentence).toMatch(/does not allow you to restart/)
 })
 
 test('a challenge refuses a fault that it forbids', () => {
