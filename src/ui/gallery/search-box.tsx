@@ -1,4 +1,5 @@
 import { type ReactElement, useEffect, useRef } from 'react'
+import { characterOf, isBrowserShortcut } from '../keyboard/key-character.ts'
 
 /** The search field; the / key focuses it. */
 export function SearchBox({
@@ -15,7 +16,7 @@ export function SearchBox({
     const onKey = (event: KeyboardEvent): void => {
       const typing =
         event.target instanceof Element && event.target.closest('input, textarea, select, dialog')
-      if (event.key !== '/' || typing || event.ctrlKey || event.metaKey) return
+      if (typing || characterOf(event) !== '/' || isBrowserShortcut(event)) return
       event.preventDefault()
       input.current?.focus()
     }

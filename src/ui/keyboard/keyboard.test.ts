@@ -69,6 +69,35 @@ test.each([
   expect(store.getState()).toMatchObject(expected)
 })
 
+test.each([
+  ['Russian', 'х', 'BracketLeft', '['],
+  ['Greek', 'ς', 'KeyW', 'w'],
+  ['Hebrew', 'ר', 'KeyR', 'r'],
+  ['Hebrew', "'", 'KeyW', 'w'],
+  ['Arabic', 'لا', 'KeyB', 'b'],
+  ['AZERTY', '&', 'Digit1', '1'],
+  ['AZERTY', 'é', 'Digit2', '2'],
+  ['AZERTY with AltGr', '[', 'Digit5', '['],
+  ['German', 'ü', 'BracketLeft', 'ü'],
+  ['Dvorak', ',', 'KeyW', ','],
+  ['Dvorak', ';', 'KeyZ', ';'],
+  ['Dvorak', 'w', 'Comma', 'w'],
+  ['an input method', 'Process', 'KeyN', 'n'],
+])('%s: %s on the key %s means %s', (_, key, code, meaning) => {
+  expect(keyOf({ key, code })).toBe(meaning)
+})
+
+test('AZERTY’s 6 chooses an answer at a question, and otherwise zooms out', () => {
+  const store = opened()
+  const done = []
+  store.setState({ choose: (i) => done.push(i), zoomTimeline: () => done.push('zoom') })
+  for (const openQuestion of [null, 'question']) {
+    store.setState({ openQuestion })
+    press(store, { key: '-', code: 'Digit6', preventDefault: () => undefined, target: null })
+  }
+  expect(done).toEqual(['zoom', 5])
+})
+
 test('keys are told apart by Shift only where that matters', () => {
   expect(keyOf({ key: 'W', shiftKey: true })).toBe('Shift+w')
   expect(keyOf({ key: 'W', shiftKey: false })).toBe('w')

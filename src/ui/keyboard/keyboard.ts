@@ -11,7 +11,7 @@ import { isAtTakeaway } from '../store/modes/mode.ts'
 import { RATES } from '../store/playback/lesson-playback.ts'
 import { hasWire, runOf } from '../store/runs/on-screen.ts'
 import { pressToEnlarge, toggleEnlargement } from './enlarging-keys.ts'
-import { characterOf } from './key-character.ts'
+import { characterOf, digitUnderSign, isBrowserShortcut } from './key-character.ts'
 import { pressInMap } from './map-keys.ts'
 import { bypassesField, passToMenu, pressInShare, REMOTE_ARROWS, releaseFocus } from './remote.ts'
 
@@ -258,13 +258,8 @@ const table = new Map<string, Key>(
   KEYS.flatMap((entry) => entry.keys.map((key) => [key, entry] as const)),
 )
 
-/** Many layouts type these signs with Option or AltGr, which Windows reports as Ctrl+Alt. */
-function isBrowserShortcut({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
-  return metaKey || (altKey ? !/^[[\]\\=+?,.-]$/.test(key) : ctrlKey)
-}
-
 export function keyOf(event: KeyboardEvent): string {
-  const key = event.key.length === 1 ? characterOf(event) : event.key
+  const key = characterOf(event)
   const shifted = event.shiftKey && (key.startsWith('Arrow') || /^[a-z]$/.test(key))
   return shifted ? `Shift+${key}` : key
 }
@@ -300,7 +295,7 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
   const state = store.getState()
   // Behind a dialog nothing listens, wherever the focus is.
   if (state.dialog !== null) return
-  const key = keyOf(event)
+  const key = (state.openQuestion !== null && digitUnderSign(event)) || keyOf(event)
   const meant = (state.presenting && REMOTE_ARROWS[key]) || key
   const entry = table.get(meant)
   if (!entry) return
@@ -363,8 +358,8 @@ export function listenToWindow(store: StoreApi<Store>, target: Window): () => vo
   const stop = new AbortController()
   const listen = (handle: typeof press, capture: boolean): void => {
     const onKeyDown = (event: KeyboardEvent): void => {
-      // A browser's autofill sends events that have no key.
-      if (event.defaultPrevented || !event.key) return
+      // A browser's autofill sends events that have no key. An input method needs its keys while it composes.
+      if (event.defaultPrevented || !event.key || event.isComposing) return
       if (
         !capture &&
         !isBrowserShortcut(event) &&
