@@ -28,7 +28,7 @@ import {
 } from './operations.ts'
 import type { Account } from './result.ts'
 import { asTitle, paragraphs, type Words } from './sentences.ts'
-import { subjectByHand, subjectOfFaults, subjectOfValues } from './subject.ts'
+import { failedByHand, subjectByHand, subjectOfFaults, subjectOfValues } from './subject.ts'
 import { delayRow, metricChanges, resultRows } from './table.ts'
 
 function verdictOf({ pairs, decisions }: Context): Verdict {
@@ -279,8 +279,20 @@ export function accountByHand(context: Context): Account {
   const asked = [...context.asked.values()].map(eitherOf)
   const ends = asked.flatMap(({ end }) => (end === NONE ? [] : end))
   const entry = context.entries.at(-1)
+  const latest = accountOf(context, subjectByHand(context), byEntryAndWords)
+  const failed = latest.operation && isGood(latest.operation) && failedByHand(context)?.after
   return withViolation(context, {
-    ...accountOf(context, subjectByHand(context), byEntryAndWords),
+    ...latest,
+    ...(failed && {
+      operation: failed,
+      words: {
+        title: fateSentence(failed),
+        text:
+          asked.length > 1
+            ? `This is operation ${asked.indexOf(failed) + 1} of ${asked.length}.`
+            : '',
+      },
+    }),
     comparison: resultRows(asked),
     // If playback went on, a timeout could abort the open transaction before the user asks for its next write.
     awaitsUser: !context.baseline && !!entry && isCall(entry.intervention),

@@ -95,7 +95,9 @@ export interface Cause {
   /** If none of the records is drawn, its number goes beside this machine. */
   readonly machine?: string | undefined
   readonly isFault: boolean
-  /** A fault of the lesson's own, which the baseline has too. */
+  /** The fault or call that it tells. */
+  readonly intervention?: Pick<Intervention, 'time' | 'action'> | undefined
+  /** A fault that the baseline has too: the lesson's own, or an earlier one of the user's. */
   readonly isGiven?: boolean | undefined
   /** Whether the user's change makes a given fault strike a message that it spares in the baseline. */
   readonly isRedirected?: boolean | undefined

@@ -84,6 +84,7 @@ export function faultPoint(context: Context, fault: Fault): Point {
     label: (mark ?? fault.item)?.label,
     additions: mark && node && !isGiven ? [{ at, host: node.host, ...mark }] : [],
     machine: node && model.trace.nameOf(node.host),
+    intervention: { time: fault.intervention.time, action: fault.intervention.action },
     isFault: !isGiven,
     isGiven,
     ...(isGiven && strikesAnother(context, fault) && { isRedirected: true }),

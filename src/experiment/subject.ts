@@ -103,3 +103,13 @@ export function subjectByHand(context: Context, entries = context.entries): Pair
     subjectByHand(context, entries.slice(0, -1))
   )
 }
+
+/** The first of a sandbox's calls that fails after a fault. The success of a later call would hide it. */
+export function failedByHand({ asked, entries, baseline }: Context): Pair | undefined {
+  const fault = entries.find(({ intervention }) => !isCall(intervention))
+  if (baseline || !fault) return undefined
+  return [...asked.values()].find(
+    ({ after }) =>
+      after?.state === 'failed' && !after.isRefused && !after.revision && after.end >= fault.record,
+  )
+}

@@ -4,6 +4,8 @@ import type { Cause } from '../../experiment/explanation.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import { Bold } from '../controls/bold.tsx'
 import { keepInView } from '../controls/keep-in-view.ts'
+import { useApp } from '../store/context.ts'
+import { isByUser } from '../store/pictures/experiment-focus.ts'
 import './experiment.css'
 
 interface Props {
@@ -27,6 +29,7 @@ function Line({
   const repeats = line.repeats?.filter(({ at }) => at < countedUntil) ?? []
   const isExact = repeats.every(({ sentence }) => sentence === line.sentence)
   const count = isExact && repeats.length > 0 ? ` (${repeats.length + 1}\u00a0times)` : ''
+  const isScheduled = useApp((s) => line.isGiven && !isByUser(s, line))
   const origin = line.isRedirected
     ? 'A fault from the lesson now strikes here: '
     : 'Already scheduled: '
@@ -40,7 +43,7 @@ function Line({
     )
   return (
     <div>
-      {said(line.end ?? line.at, `${line.isGiven ? origin : ''}${line.sentence}${count}`)}
+      {said(line.end ?? line.at, `${isScheduled ? origin : ''}${line.sentence}${count}`)}
       {isExact ? null : (
         <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
           <summary>{repeats.length} more like this</summary>

@@ -1,6 +1,7 @@
 /** A step of an explanation in words. A result appears only when the picture has reached it. */
 
 import type { ReactElement, ReactNode } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import { actWords } from '../../analysis/describe-intervention.ts'
 import { capital } from '../../analysis/names.ts'
 import { moment } from '../../analysis/numbers.ts'
@@ -18,13 +19,13 @@ import {
 import { useApp, useAppStore } from '../store/context.ts'
 import { demonstrationHere, placeOf } from '../store/modes/mode.ts'
 import { sceneHere } from '../store/modes/shell.ts'
-import { countHappened, listHere } from '../store/pictures/experiment-focus.ts'
+import { countShownSoFar, shownLines } from '../store/pictures/experiment-focus.ts'
 import { showEvent } from '../store/playback/experiment-playback.ts'
 import { Prose } from '../story/prose.tsx'
 import { LessonLink } from '../story/takeaway.tsx'
 import { EventList } from './event-list.tsx'
 import { Harms } from './harms.tsx'
-import { PlainFold } from './plain-fold.tsx'
+import { AllEventsButton, PlainFold } from './plain-fold.tsx'
 import './experiment.css'
 
 export function experimentProgress(state: AppState): string {
@@ -103,8 +104,8 @@ export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolea
   const explanation = useApp(explanationHere)
   const here = useApp(experimentStep)
   const isDecided = useApp(isRevealed)
-  const lines = useApp(listHere)
-  const happened = useApp(countHappened)
+  const lines = useApp(useShallow(shownLines))
+  const happened = useApp(countShownSoFar)
   const passedNs = useApp(passedViolationNs)
   const refused = useApp((s) => s.refused)
   const pending = useApp(pendingAction)
@@ -141,9 +142,10 @@ export function ExperimentText({ hasTable = true }: { readonly hasTable?: boolea
         ) : null}
         {isDecided && hasTable ? <Comparison explanation={explanation} /> : null}
         <Harms harms={harms} kind="operation" headline={step.title} />
+        <AllEventsButton />
         <EventList
           label="Events"
-          lines={isDecided ? lines : lines.slice(0, happened)}
+          lines={lines}
           happened={happened}
           countedUntil={countedUntil}
           isAtTop={showsCauses}

@@ -1,30 +1,46 @@
-/** The fold beneath a case, which holds the plain account of the same run. */
+/** An explanation's folds: the plain account beneath a case, and the rest of a long list. */
 
 import type { PropsWithChildren, ReactNode } from 'react'
 import type { Explanation } from '../../experiment/explanation.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { isListFolded, PLAIN_ACCOUNT } from '../store/pictures/experiment-focus.ts'
+import {
+  ALL_EVENTS,
+  countKnown,
+  isListFolded,
+  isListLong,
+  PLAIN_ACCOUNT,
+} from '../store/pictures/experiment-focus.ts'
 import { Prose } from '../story/prose.tsx'
+
+function FoldButton({ name, children }: PropsWithChildren<{ readonly name: string }>): ReactNode {
+  const store = useAppStore()
+  const isOpen = useApp((s) => s.unfolded.includes(name))
+  const toggle = (): void =>
+    store.setState(({ unfolded }) => ({
+      unfolded: isOpen ? unfolded.filter((each) => each !== name) : [...unfolded, name],
+    }))
+  return (
+    <button type="button" className="plain-fold" aria-expanded={isOpen} onClick={toggle}>
+      {children}
+    </button>
+  )
+}
+
+export function AllEventsButton(): ReactNode {
+  const label = `All ${useApp(countKnown)} events`
+  return useApp(isListLong) ? <FoldButton name={ALL_EVENTS}>{label}</FoldButton> : null
+}
 
 /** Without a case, its children stand by themselves. */
 export function PlainFold({
   plain,
   children,
 }: PropsWithChildren<{ readonly plain: Explanation['plain'] }>): ReactNode {
-  const store = useAppStore()
   const isFolded = useApp(isListFolded)
   if (!plain) return children
-  const toggle = (): void =>
-    store.setState(({ unfolded }) => ({
-      unfolded: isFolded
-        ? [...unfolded, PLAIN_ACCOUNT]
-        : unfolded.filter((name) => name !== PLAIN_ACCOUNT),
-    }))
   return (
     <>
-      <button type="button" className="plain-fold" aria-expanded={!isFolded} onClick={toggle}>
-        What happens in this run
-      </button>
+      <FoldButton name={PLAIN_ACCOUNT}>What happens in this run</FoldButton>
       {isFolded ? null : (
         <>
           <h3 className="plain-title">{plain.title}</h3>

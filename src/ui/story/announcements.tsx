@@ -18,7 +18,7 @@ import { experimentStep, explanationHere, isAtResult } from '../store/changes/ex
 import { useApp, useSettledCursor } from '../store/context.ts'
 import { findLevel } from '../store/inside/level-here.ts'
 import { answerHere } from '../store/modes/mode.ts'
-import { isListFolded, listHere } from '../store/pictures/experiment-focus.ts'
+import { isListFolded, shownLines } from '../store/pictures/experiment-focus.ts'
 import { hasClock } from '../store/playback/sandbox-clock.ts'
 import { shownState } from '../store/runs/held.ts'
 import { runsOnScreen } from '../store/runs/on-screen.ts'
@@ -128,7 +128,7 @@ function experimentSentence(state: AppState): string {
     ...harms
       .filter(({ kind }) => isListed || kind === 'violation')
       .map((harm) => harmSentence(harm, step.title)),
-    ...(isListed ? listHere(state).map((cause) => cause.sentence) : []),
+    ...(isListed ? shownLines(state).map((cause) => cause.sentence) : []),
   ]
   return [
     `${experimentProgress(state).replace(' ·', ',')}:`,

@@ -148,7 +148,7 @@ test.each(BOXES.slice(0, -1))(
   },
 )
 
-test('Explain opens on its first page', async () => {
+test('Explain opens with its result', async () => {
   const { store, state, act } = testPage(libraryDocument, { plays: false })
   const link = signed('p.whole-system@2!do=0ns:type:W1:make!do=1s:crash:P2!t=4000000000!exact=yes')
   const { opening } = await readLink(link, libraryDocument)
@@ -156,7 +156,7 @@ test('Explain opens on its first page', async () => {
   await act(() => explainFaults(store))
   const { step, explanation } = state().mode.experiment
   expect(explanation.steps.length).toBeGreaterThan(1)
-  expect(step).toBe(0)
+  expect(step).toBe(explanation.steps.length - 1)
 })
 
 test.each([LAPTOP, PHONE])(

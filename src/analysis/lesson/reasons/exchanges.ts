@@ -158,7 +158,7 @@ function failureOf(
   switch (result) {
     case 'noAnswer':
       return silentFor
-        ? `${server} has shown no sign of life in the last ${silentFor}`
+        ? `the receiving process${peer ? ` on ${peer}` : ''} has shown no sign of life in the last ${silentFor}`
         : `no reply has come${peer ? ` from ${peer}` : ''} in ${waited}`
     case 'noSuchProcess':
       return `the receiving process${peer ? ` on ${peer}` : ''} does not exist`

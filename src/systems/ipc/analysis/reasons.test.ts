@@ -106,7 +106,7 @@ testReasons('slow-or-dead', [
     ],
     { liveness: 'reply-pending', retriesMax: 2, serviceMs: 450 },
     /A’s call fails/,
-    /S has shown no sign of life in the last 30\d ms/,
+    /the receiving process on S has shown no sign of life in the last 30\d ms/,
   ],
 ])
 

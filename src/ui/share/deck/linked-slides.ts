@@ -8,6 +8,7 @@ import { explanationHere } from '../../store/changes/experiment.ts'
 import { isChangedHere } from '../../store/changes/faults.ts'
 import { openedRun } from '../../store/links/opening.ts'
 import { demonstrationHere } from '../../store/modes/mode.ts'
+import { ALL_EVENTS } from '../../store/pictures/experiment-focus.ts'
 import { challengeHere } from '../../store/scenario.ts'
 import { visitRun } from '../walk-lesson.ts'
 import { captionOf, noticesOf, rulesInNotes, terminalOf } from './lesson-slides.ts'
@@ -41,7 +42,7 @@ function experimentSlide(state: AppState, url: string): Slide {
     ],
     notes: rulesInNotes(state),
     url,
-    draw: () => drawDiagram(state),
+    draw: () => drawDiagram({ ...state, unfolded: [...state.unfolded, ALL_EVENTS] }),
   }
 }
 

@@ -8,7 +8,7 @@ import { testPage } from '../../../testing/page.ts'
 import { press } from '../../sandbox/pressing.ts'
 import { experimentIndex, experimentStep, isAtResult } from '../changes/experiment.ts'
 import { linkOf, readLink } from '../links/link.ts'
-import { listHere } from '../pictures/experiment-focus.ts'
+import { ALL_EVENTS, listHere, shownLines } from '../pictures/experiment-focus.ts'
 import { closeAccount, openAccount } from './account.ts'
 import { behaviourOf } from './behaviours.ts'
 
@@ -76,12 +76,23 @@ test.each([
   expect(opensAccount({ ...state, ...packed })).toBe(false)
 })
 
-test('the account opens on a result that the user has waited for', async () => {
-  const { store, state, act, open } = testPage()
-  await open(libraryDocument('processor-pool'), { entersSandbox: true })
-  await act(() => press(store, 0))
+test('a long account opens with the lost job and the user’s faults, and folds the rest', async () => {
+  const jobs = (s) => [1, 2, 3, 4].map((i) => `!do=${s}s:call:W${i}:submit$2020`).join('')
+  const faults = '!do=3s:crash:P1!do=4s:isolate:P2!do=8s:reboot:P1!do=9s:heal:cable'
+  const { revision } = libraryDocument('processor-pool')
+  const { store, state, act } = await linked(
+    signed(
+      `p.processor-pool@${revision}~byHand=on~users=4~pool=3${jobs(1)}${faults}${jobs(12)}!t=13000000000`,
+    ),
+  )
+  await act(() => closeAccount(store))
   await act(() => openAccount(store))
   expect(isAtResult(state())).toBe(true)
+  expect(experimentStep(state()).title).toMatch(/job is lost/)
+  const actions = shownLines(state()).map(({ intervention }) => intervention?.action)
+  expect(actions).toEqual(['crash', 'isolate', 'reboot', 'heal', undefined])
+  store.setState({ unfolded: [ALL_EVENTS] })
+  expect(shownLines(state())).toEqual(listHere(state()))
 })
 
 test('Present after Explain begins on the first page too', async () => {

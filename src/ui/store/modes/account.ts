@@ -2,8 +2,8 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { Store } from '../app-state.ts'
-import { explanationHere, isAtResult } from '../changes/experiment.ts'
-import { showExperimentStep, showResult } from '../playback/experiment-playback.ts'
+import { isAtResult } from '../changes/experiment.ts'
+import { showExperimentStep, showOpeningPage } from '../playback/experiment-playback.ts'
 import type { Behaviour } from './behaviour.ts'
 import { undoBookmark } from './change-run.ts'
 import { EXPERIMENT, resumeStory } from './experiment.ts'
@@ -12,16 +12,6 @@ import { accountMode, newExperiment, operationsMode } from './mode.ts'
 
 /** The two views draw different histories, so neither takes the other's zoom. */
 const OTHER_VIEW = { selection: null, notice: null, diagramZoom: null } as const
-
-/** A class begins on the first page. Otherwise the account rests on its result, unless that lies beyond a wait that is still ahead. */
-function showOpeningPage(store: StoreApi<Store>): void {
-  const state = store.getState()
-  const steps = explanationHere(state)?.steps ?? []
-  const hasSeenResult = steps.every(({ picture }) => picture.to.time <= state.cursor.time)
-  if (state.presenting) showExperimentStep(store, 0, 'jump')
-  else if (hasSeenResult) showExperimentStep(store, steps.length - 1, 'jump')
-  else showResult(store)
-}
 
 /** An account that rests on its result would end at the class's first press of Next. */
 export function rewindAccount(store: StoreApi<Store>): void {

@@ -16,6 +16,7 @@ import {
   canPageExperiment,
   pageExperiment,
   playExperiment,
+  showOpeningPage,
 } from '../playback/experiment-playback.ts'
 import { endOf, finishApproach } from '../playback/lesson-playback.ts'
 import {
@@ -154,7 +155,7 @@ export function explainFaults(store: StoreApi<Store>): void {
   if (!inputs) return
   const mode = modeWith(state, inputs, sessionExperiment(inputs))
   go(store, { ...CLEARED, mode, back: undoBookmark(state), pane: 'story' }, () => {
-    if (explanationHere(store.getState())) playExperiment(store, null, 0)
+    if (explanationHere(store.getState())) showOpeningPage(store)
     else resumeSession(store)
   })
 }

@@ -80,13 +80,16 @@ test('with the clock paused, ps, migrate and kill reach a job, and two transacti
 
 test('typed faults answer and are explained, and the session then goes on', async () => {
   const { store, state, act, column, output, type } = await session({})
+  await type('crash P1')
+  await type('reboot P1')
   await type('crash F1', 'W2')
   await type('crash F2', 'W2')
   expect(output('W2')).toBe('$ crash F1 [F1 crashed] $ crash F2 [F2 crashed]')
   await type('echo hi > a')
   expect(output()).toContain('No quorum')
   await act(() => explainFaults(store))
-  expect(column()).toMatch(/F1 crashes.*F2 crashes.*Back to the Sandbox/s)
+  expect(column()).toMatch(/P1 crashes.*F1 crashes.*F2 crashes.*Back to the Sandbox/s)
+  expect(column()).not.toContain('Already scheduled')
   await act(() => resumeSession(store))
   expect(state().mode).toMatchObject({ kind: 'shell', experiment: null })
 })

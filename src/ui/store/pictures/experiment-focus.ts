@@ -5,14 +5,14 @@ import { cached } from '../../../analysis/cached.ts'
 import { compareCursors } from '../../../analysis/steps.ts'
 import type { Cause, ExplanationStep } from '../../../experiment/explanation.ts'
 import { withRetriesFolded } from '../../../experiment/retries.ts'
-import { isByHand } from '../../../trace/calls.ts'
+import { isByHand, isCall } from '../../../trace/calls.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { RecordIndex } from '../../../trace/record.ts'
 import { countWhile } from '../../../trace/search.ts'
 import type { PictureRun, PictureStep } from '../../picture/moment.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { experimentStep, explanationHere, isRevealed } from '../changes/experiment.ts'
-import { hasTyped } from '../changes/faults.ts'
+import { hasTyped, userFaults } from '../changes/faults.ts'
 import { jump } from '../playback/lesson-playback.ts'
 
 function withOpenFolds(picture: PictureStep, { unfolded: opened }: AppState): PictureStep {
@@ -60,10 +60,51 @@ export function listHere(state: AppState): readonly Cause[] {
 }
 
 /** How many lines of the list have happened at the cursor. */
-export function countHappened(state: AppState): number {
+function countHappened(state: AppState): number {
   const prefix = state.run?.trace.prefix(state.cursor) ?? 0
   return countWhile(listHere(state), ({ at }) => at < prefix)
 }
+
+/** The name in `unfolded` of the rest of a long list. */
+export const ALL_EVENTS = 'all-events'
+const LONGEST_UNFOLDED = 8
+
+/** Before the result, the list ends at the cursor. */
+export const countKnown = (state: AppState): number =>
+  isRevealed(state) ? listHere(state).length : countHappened(state)
+
+/** Beneath a case the whole list is behind a button already, and a counterexample needs each of its handlers. */
+export function isListLong(state: AppState): boolean {
+  const { plain, steps } = explanationHere(state) ?? {}
+  return countKnown(state) > LONGEST_UNFOLDED && !(plain && isRevealed(state)) && !steps?.[0]?.lines
+}
+
+/** Whether a line tells what the user did. The baseline may have that too, as it has a session's earlier faults. */
+export const isByUser = (state: AppState, { isFault, intervention }: Cause): boolean =>
+  isFault ||
+  userFaults(state).some(
+    ({ time, action }) => time === intervention?.time && action === intervention.action,
+  )
+
+const lineAtCursor = (state: AppState): Cause | undefined =>
+  listHere(state)[countHappened(state) - 1]
+
+/** A long list shows only the user's faults and the line at the cursor. The user's calls have their table. */
+export function shownLines(state: AppState): readonly Cause[] {
+  if (isListFolded(state)) return NO_CAUSES
+  const known = listHere(state).slice(0, countKnown(state))
+  if (!isListLong(state) || state.unfolded.includes(ALL_EVENTS)) return known
+  const current = lineAtCursor(state)
+  return known.filter(
+    (line) =>
+      line === current ||
+      (line.intervention && !isCall(line.intervention) && isByUser(state, line)),
+  )
+}
+
+/** How many of the shown lines have happened at the cursor. */
+export const countShownSoFar = (state: AppState): number =>
+  shownLines(state).indexOf(lineAtCursor(state) as Cause) + 1
 
 export const whyStep = ({ pane, whyAnswer }: AppState): ExplanationStep | undefined =>
   pane === 'why' ? whyAnswer?.steps.at(-1) : undefined
@@ -77,8 +118,8 @@ export function withCauses(state: AppState, runs: readonly PictureRun[]): readon
   const [first, ...others] = runs
   if (!first || state.inside || first.model.trace !== state.run?.trace) return runs
   if (!why) {
-    const causes = listHere(state)
-      .slice(0, isListFolded(state) ? 0 : countHappened(state))
+    const causes = shownLines(state)
+      .slice(0, countShownSoFar(state))
       .map(({ repeats: _repeats, ...mark }) => mark)
     return causes.length === 0 ? runs : [{ ...first, causes }, ...others]
   }

@@ -48,6 +48,13 @@ export function showExperimentStep(store: StoreApi<Store>, index: number, motion
   playTo(store, to, null, from, next)
 }
 
+/** Explain opens with the result. A class begins on the first page, so that it can predict. */
+export function showOpeningPage(store: StoreApi<Store>): void {
+  const state = store.getState()
+  const count = explanationHere(state)?.steps.length ?? 0
+  showExperimentStep(store, state.presenting ? 0 : count - 1, 'jump')
+}
+
 /** An experiment on top of an earlier one skips the steps before `from`, which the user has seen. */
 function firstStep(state: Store, from: Cursor | null): number {
   const isOnTop = from && state.back && experimentHere(state.back)?.explanation
