@@ -32,7 +32,7 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 160 },
       show: { axis: 'time' },
-      text: 'Raft needs one leader, but every server starts as a **follower**.\n\nEach ring is a timer, set to a random **election timeout** of 150 to 300 ms. No leader speaks, so the timers run down. S2’s timer will run out first.',
+      text: '**Raft** keeps the same data on several servers, so that a service survives crashes. It needs one leader to order the updates, but every server starts as a **follower**.\n\nEach ring is a timer, set to a random **election timeout** of 150 to 300 ms. No leader speaks, so the timers run down. S2’s timer will run out first.',
       ties: [{ sentence: 'S2’s timer', at: { ms: 150 }, highlight: ['S2'] }],
       keywords: { timer: 'timeout' },
       suggestions: [{ label: 'Make the timeouts equal', set: { randomTimeouts: 'off' } }],

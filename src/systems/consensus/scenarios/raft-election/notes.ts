@@ -4,7 +4,7 @@ import { metricIs } from '../../../../document/shorthand.ts'
 
 export const notes: Notes = {
   problem:
-    'A replicated service is simplest when one leader orders all requests. When the leader falls silent, the others must replace it, without knowing whether it has crashed or is only cut off. The bully algorithm assumes a crash, so a partition can defeat it. Raft needs an election whose result stays safe when that guess is wrong.',
+    'A replicated service is simplest when one leader orders all requests. When the leader falls silent, the others must replace it, without knowing whether it has crashed or is only cut off. If they simply assumed a crash, a partition could leave a leader in charge on each side. Raft needs an election whose result stays safe when that guess is wrong.',
   prerequisites:
     'You should know how heartbeats and timeouts detect failures. A majority means more than half of the servers.',
   readFirst: ['leader-election'],

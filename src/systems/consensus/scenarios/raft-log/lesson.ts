@@ -73,7 +73,7 @@ export const lesson: Lesson = {
       // The stage would show which entries are committed, which gives the answer away.
       figures: ['ballots'],
       show: { cards: false },
-      text: 'S2 has crashed. S1 has been reconnected, learned of term 2, and stepped down. It times out first, and asks S3 for its vote. A server refuses a candidate whose log is less up to date than its own.',
+      text: 'S2 has crashed. S1 has been reconnected, learned of term 2, and stepped down. It times out first, and asks S3 for its vote. A server refuses a candidate whose log is less **up to date** than its own. Such a log ends in an earlier term, or ends in the same term and is shorter.',
       note: 'A voter compares the terms of the two logs’ last entries, and their lengths only if those terms are equal. It refuses a candidate whose log is behind its own. A long log proves little, since a leader that is cut off can append any number of entries that never commit. Because of this restriction, a new leader need not fetch missing entries from its followers.',
       suggestions: [],
       ask: 'restriction',
@@ -98,7 +98,7 @@ export const lesson: Lesson = {
       from: { ms: 184.3 },
       at: { ms: 188.8 },
       ...REPAIR,
-      text: 'The logs match at index 1. So S1 deletes its three conflicting entries, none of which was committed, and stores entry 2. Entry 3 follows, and the two logs are equal.',
+      text: 'The logs match at index 1. So S1 deletes its three conflicting entries, none of which was committed, and stores entry 2. Entry 3 follows, and the two logs are equal.\n\nFor each follower, the leader remembers which entry to send next. This **nextIndex** falls with each refusal, and rises as entries are stored.',
       ties: [
         { sentence: 'So S1', at: { ms: 185.4 } },
         { sentence: 'Entry 3', at: { ms: 187.9 }, highlight: ['S1: term 2'] },
@@ -125,7 +125,7 @@ export const lesson: Lesson = {
       at: { ms: 136 },
       ...TERMS,
       highlight: ['term 2'],
-      text: 'S1 returns, wins term\u00a04, and copies its entry of term\u00a02 to S3. Suppose that its three copies, a majority, commit the entry.',
+      text: 'S1 returns, wins term\u00a04, and copies its entry of term\u00a02 to S3. It also appends a client’s request as an entry of term\u00a04, which no other server has yet.\n\nSuppose that any entry were committed once a majority stored it. The entry of term\u00a02 has three copies, so S1 commits it.',
       suggestions: [],
       ask: 'majority',
     }),
@@ -228,7 +228,7 @@ export const lesson: Lesson = {
         invariants: ['leader_completeness'],
       },
       because:
-        'S5 wins, because its log ends in term\u00a03, and those of S2, S3 and S4 end in earlier terms. It overwrites index\u00a02 everywhere, even at the restarted S1. A committed entry is lost, so this rule is unsafe.',
+        'S5 wins, because its log ends in term\u00a03, and those of S2, S3 and S4 end in earlier terms. It overwrites index\u00a02 everywhere, even at the restarted S1. A committed entry is lost, so it is unsafe to commit an old entry just because a majority stores it.',
     },
   ],
   invariants: ['state_machine_safety', 'leader_completeness', 'linearizability', 'progress'],

@@ -49,7 +49,7 @@ export const lesson: Lesson = {
       run: 'clean',
       from: START,
       at: { ms: 25 },
-      text: 'Client A multicasts an UPDATE that adds 1 to each replica’s counter x, and waits. This **group Send** returns OK with the first ACK. The other ACKs arrive later.',
+      text: 'Each server is a **replica**: it keeps a copy of the counter x. Client A **multicasts** an UPDATE, which means that it sends one message to them all. The update adds 1 to x, and A waits for a reply. This **group Send** returns OK with the first ACK. The other ACKs arrive later.',
       note: 'A process joins a group by telling only its own kernel, so joining and leaving are cheap. The price is that no machine knows how many replies to expect. The kernel could not tell a slow member from one that has left or crashed.\n\nOne reply is also all that many callers need, for example to find any server that offers a service.',
       ties: [{ sentence: 'This', at: RETURNED, highlight: ['A: Counted'] }],
       keywords: { UPDATE: 'UPDATE *', ACK: 'ACK' },

@@ -141,7 +141,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: SENT_AGAIN,
       at: RETURNED,
-      text: 'Now the balance is on disk, but the filter is still in memory. S counts its boots. Above, A has learned this **boot number** by **binding** to S, and sends it with each request.\n\nS is in boot 2, so it refuses the retransmission with a NACK.\n\nThe call fails, and A cannot tell whether it ran. But S has added 5 only once. Below, it adds 5 twice.',
+      text: 'Now the balance is on disk, but the filter is still in memory. S counts its boots. Above, A has learned this **boot number** by **binding** to S, and sends it with each request.\n\nS is in boot 2, so it answers the retransmission with a refusal (NACK).\n\nThe call fails, and A cannot tell whether it ran. But S has added 5 only once. Below, it adds 5 twice.',
       show: { cards: false },
       compare: {
         run: 'unchecked',
@@ -163,7 +163,7 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RETURNED,
       figures: ['protocol-rules'],
-      text: 'With the filter on disk, a call is executed at most once, despite crashes and lost or repeated messages. This assumes that S checks and updates its filter in one step, and that no copy of a request arrives after its entry has expired. A failed call may have been executed.\n\nA machine’s name marks the last rule that it followed.',
+      text: 'With the filter on disk, a call is executed at most once, despite crashes and lost or repeated messages. This assumes that S checks and updates its filter in one step, and that no copy of a request arrives after its entry has expired. A failed call may have been executed.\n\nA sends LOOKUP to find S. A machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

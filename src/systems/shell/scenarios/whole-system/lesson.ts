@@ -66,7 +66,7 @@ export const lesson: Lesson = {
       from: { kind: 'packetOut', entity: 'W1.coordinator/*' },
       at: { kind: 'forgotten' },
       when: [ON_TOUR],
-      text: 'W1 has sent a note to the file servers, and asks them to PREPARE it. Each says YES, and is in doubt until it hears W1’s decision. COMMIT tells them to keep the note. Such an all-or-nothing change is a **transaction**, here T1, and these rounds are **two-phase commit**.',
+      text: 'In the chart, each line is a machine, each arrow is a message, and time runs to the right.\n\nW1 asks the file servers to PREPARE to save a note. Each says YES, and is in doubt until it hears the decision. COMMIT tells them to save it, and each acknowledges with ACK. This is **two-phase commit**, and the all-or-nothing change is a **transaction**, here T1.',
       note: 'If W1 simply sent the note to each server, a crash halfway could leave a change that some readers see and others do not. So the servers first put the change on their disks without showing it. Their YES is a promise to keep it if W1 says so. Only when all who take part have promised may W1 decide to commit. A server is **in doubt** between its promise and the decision, and keeps the file locked.',
       ties: [
         { sentence: 'Each says', at: frame(1, VOTED), highlight: ['in doubt'] },
@@ -83,7 +83,7 @@ export const lesson: Lesson = {
       from: READING,
       at: { kind: 'commandEnded', where: { command: 2 } },
       when: [ON_TOUR, atLeast('workstations', 2)],
-      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the note’s servers. Each of these returns version 1 (v1). Every write needs a majority too. Two majorities share a server, so a read cannot miss the newest version.',
+      text: 'A user on W2 reads the note, and names no server. The READ goes to a **majority** of the note’s servers, which means more than half. Each of these returns version 1 (v1). Every write needs a majority too. Two majorities share a server, so a read cannot miss the newest version.',
       note: 'Naming a file without its machine is called **location transparency**. It lets the system use whichever servers answer.\n\nEach committed write gives the file a higher version number, and the reader takes the highest that it hears of. Here a write reaches at least two of the three servers, so it misses at most one, and a read asks two. Asking only one server would be cheaper, but that one might have missed a write.',
       ties: [
         {
@@ -120,6 +120,7 @@ export const lesson: Lesson = {
       when: [ON_TOUR],
       assumes: [is('runServers', 1), atLeast('pool', 4)],
       text: 'The run server picks an idle processor for each compiler. Any will do, because all see the same files. Now four files compile at once, and the group spans five machines. The option -j4 allows no more, so a larger pool would be no faster.',
+      try: '\n\nTo crash a machine or drop a message yourself, click or tap it.',
       ties: [{ sentence: 'Now four', at: { ...COMPILING, nth: 4 } }],
       keywords: { 'the group': 'job *' },
       figures: ['sequence'],
@@ -151,7 +152,8 @@ export const lesson: Lesson = {
       from: REBOOT,
       at: CAUGHT_UP,
       when: REPLICATED,
-      text: 'F1 reboots, and copies the files that it lacks from the other servers. Now all the copies agree again.\n\nYour turn: in the terminals, type **touch scan.c; make** on W1, and then **crash F2** on W2.',
+      text: 'F1 reboots, and copies the files that it lacks from the other servers. Now all the copies agree again.',
+      try: '\n\nYour turn: in the terminals, type **touch scan.c; make** on W1, and then **crash F2** on W2.',
       note: 'Reads would be correct even if F1 stayed behind, because every majority includes F2 or F3. But the new files would have only two copies, so the loss of one more disk would leave just one. Catching up restores the third copy.',
       ties: [{ sentence: 'Now all', at: CAUGHT_UP, highlight: ['F1'] }],
       show: { lanes: ['F*'], messages: ['FETCH*'] },
@@ -213,7 +215,7 @@ export const lesson: Lesson = {
     },
     sources:
       'The structure is the typical system of Mullender’s 1988 survey, and the kernel follows V. The shell, the file servers and their costs are our own design, and are not fitted to measurements.',
-    text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash. The picture shows main.o being committed.',
+    text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash.',
     today: 'Kubernetes also runs a job on a pool of machines that the user does not name.',
     omits: 'Users, permissions and program loading. The compiler only writes a checksum.',
     next: 'one-machine-image',

@@ -22,7 +22,7 @@ export const STEPS_INSIDE: Lesson['story'] = [
     inside: 'transaction:P1.cc',
     from: { kind: 'changeProposed' },
     at: { kind: 'packetIn', entity: 'W1.coordinator-call6/send1/REPLY.1' },
-    text: 'A new run, without a crash, counts from T1 again. P1 sends main.o to the file servers. This time W1 sends PREPARE to all three at once, which is faster than asking them in turn. Each logs the change, and votes YES. W1 logs its decision, and then tells them.',
+    text: 'A new run, without a crash, counts from T1 again. P1 sends main.o to the file servers. This time W1 sends PREPARE to all three at once, which is faster than asking them in turn. Each logs the change, which means that it adds a record to a **log** on its disk, and votes YES. W1 logs its decision, and then tells them.',
     note: 'The dark bars are writes to a disk, and they take more than half of the time. A server must log the change before it votes, so that it can keep its promise after a crash. W1 must log the decision before it tells anyone, so that it gives the same answer after a crash.',
     ties: [
       { sentence: 'This time', at: SENT },
@@ -35,7 +35,7 @@ export const STEPS_INSIDE: Lesson['story'] = [
     inside: `message:${PREPARE}`,
     from: { kind: 'sendOpen', entity: PREPARE },
     at: RECEIVED,
-    text: 'W1’s kernel, which is busy with all three, puts the PREPARE into a frame, and F1’s kernel takes it out. The message takes 1.9 ms, of which only 4 % is spent on the cable.',
+    text: 'The network carries data in packets called **frames**. W1’s **kernel**, the core of its operating system, is busy with all three PREPAREs. It puts this one into a frame, and F1’s kernel takes it out. The message takes 1.9 ms, of which only 4 % is spent on the cable.',
     note: 'The PREPARE waits on W1 because the same processor is also sending those for F2 and F3. The rest is the kernels’ own work: they run the protocol, copy the frame to and from the network interfaces, and switch to the receiving process.',
     ties: [{ sentence: 'The message takes', at: RECEIVED }],
   }),

@@ -70,7 +70,7 @@ export const lesson: Lesson = {
       run: 'commit',
       from: { ms: 50 },
       at: { ms: 58.2 },
-      text: 'Transaction T1 updates x at three **participants**. Each locks x, and keeps its update in memory. The logs on their disks are still empty.\n\nEither all three must commit, or none. The **coordinator** C decides for all.',
+      text: 'Transaction T1 updates three **participants**, each of which has its own x. Each locks it, and keeps its update in memory. The logs on their disks are still empty.\n\nEither all three must commit, or none. The **coordinator** C decides for all.',
       ties: [
         {
           sentence: 'Each locks',
@@ -90,7 +90,7 @@ export const lesson: Lesson = {
       run: 'commit',
       from: BEGUN,
       at: { ms: VOTED_MS },
-      text: 'C sends PREPARE. Each participant **forces** its update and a PREPARED record to its log, so that it can commit even after a crash. Once that is on disk, it votes YES. A prepared participant is **in doubt**: it may no longer decide alone.',
+      text: 'C sends PREPARE. Each participant **forces** its update and a PREPARED record to its log: it writes them, and waits until they are on disk. Once that is done, it can commit even after a crash, so it votes YES. A prepared participant is **in doubt**: it may no longer decide alone.',
       note: 'A YES is a promise to commit if C says so, whatever happens in between. The PREPARED record holds the update, so the promise survives a crash. If a participant voted first and then crashed before the record reached its disk, the others could commit an update that it had lost.\n\nUntil it votes, a participant may still abort alone, for example after a timeout, because C cannot commit without its YES. In the diagram, a forced write is a bar, which turns dark once its record is on disk.',
       ties: [
         { sentence: 'Each participant', at: { kind: 'logForced' }, highlight: ['P*: Log'] },
