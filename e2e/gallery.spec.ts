@@ -33,7 +33,7 @@ test('a lecture lists its lessons in order and stays in the address', async ({ a
   await expect(page).not.toHaveURL(/path=/)
 })
 
-test('the short course keeps its order in a shared link, and continues after the last finished lesson', async ({
+test('the short course keeps its order in a shared link, continues after the last finished lesson, and ends', async ({
   app,
   page,
 }) => {
@@ -48,16 +48,29 @@ test('the short course keeps its order in a shared link, and continues after the
   await app.playTo()
   await app.press('PageDown')
   await app.story.getByRole('button', { name: 'Next lesson' }).click()
-  await expect(page).toHaveURL(/\?path=short-course#.*ethernet-collision/)
+  await expect(page).toHaveURL(/\?path=short-course#course\/ethernet-collision/)
   await page.reload()
-  await expect(app.story).toContainText('Lesson 2 of 12')
+  await expect(page.getByRole('heading', { name: /^CSMA/ })).toBeFocused()
+  await page.keyboard.press('PageDown')
+  await app.story.getByRole('link', { name: 'Lesson 2 of 12' }).click()
+  await expect(page.getByRole('heading', { name: 'All twelve lessons' })).toBeVisible()
 
   await app.open()
   await expect(page.getByRole('img', { name: 'finished' })).toHaveCount(1)
-  await page.getByRole('button', { name: 'Continue the course' }).click()
-  await expect(app.story).toContainText('Lesson 2 of 12')
+  await page.getByRole('link', { name: 'Continue the course' }).click()
+  await expect(page.getByRole('main')).toContainText('lesson 2 of 12')
   await page.goBack()
   await expect(page.locator('.scn')).toHaveCount(12)
+
+  await app.receive(`./?path=short-course${linkToPage('raft-log')}`)
+  await app.story.getByRole('button', { name: 'Review the course' }).click()
+  const run = page.getByRole('button', { name: 'Run this' }).last()
+  await expect(run).toBeVisible()
+  expect(await app.findings()).toEqual([])
+  await run.click()
+  await expect(app.story).toContainText('note stays locked until W1 is back')
+  await page.goBack()
+  await expect(run).toBeFocused()
 })
 
 test('the search and the filter for practice lead into a round', async ({ app, page }) => {

@@ -1,3 +1,4 @@
+import { PHONE } from './lessons/phone.ts'
 import { menuIn } from './menu.ts'
 import { expect, test } from './page.ts'
 
@@ -7,7 +8,7 @@ test.use({ reducedMotion: 'reduce' })
 const SIZES = [
   [1440, 900, 'light'],
   [1280, 720, 'projector'],
-  [390, 844, 'dark'],
+  [PHONE.width, PHONE.height, 'dark'],
 ] as const
 
 test('on a desktop, a projector and a phone, the gallery says where to start', async ({

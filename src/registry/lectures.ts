@@ -21,6 +21,8 @@ export const LECTURE_TITLES: Readonly<Record<string, string>> = {
 export const SHORT_COURSE = {
   id: 'short-course',
   title: 'A short course',
+  /** An estimate for someone who reads alone, and so needs longer than the lessons take in class. */
+  hours: 2,
   lessons: [
     'whole-system',
     'ethernet-collision',

@@ -37,7 +37,7 @@ const inPage = (...folders: string[]): string[] => folders.map((folder) => `ui/$
 const DRAWING = inPage('picture', 'controls', 'theme')
 const STORE = inPage('store')
 const FEATURES = inPage(
-  ...['act', 'annotate', 'challenge', 'chrome', 'dialogs', 'disks', 'editor', 'embed'],
+  ...['act', 'annotate', 'challenge', 'chrome', 'course', 'dialogs', 'disks', 'editor', 'embed'],
   ...[
     'experiment',
     'gallery',

@@ -37,6 +37,11 @@ const Syllabus = part(
   <OpeningFrame name="the syllabus topics" />,
   failed,
 )
+const Course = part(
+  () => import('./course/course.tsx').then((its) => its.Course),
+  <OpeningFrame name="the course" />,
+  failed,
+)
 const Spoken = part(() => loadRuntime().then((its) => its.Spoken), null, null)
 const Dialogs = part(() => loadDialogs().then((its) => its.Dialogs), null, <DialogFailure />)
 const Presenter = part(() => import('./presenter/presenter.tsx').then((its) => its.Presenter))
@@ -79,6 +84,7 @@ const SCREENS: Readonly<Record<Store['screen'], ReactElement>> = {
   editor: <Editor />,
   marking: <Marking />,
   syllabus: <Syllabus />,
+  course: <Course />,
   scenario: <Scenario />,
   protocol: <Scenario />,
   opening,
@@ -108,6 +114,7 @@ const TITLES: Partial<Record<Store['screen'], string>> = {
   protocol: 'Protocol',
   marking: 'Mark a class',
   syllabus: 'Syllabus topics',
+  course: 'A short course',
 }
 
 function useTitle(): void {

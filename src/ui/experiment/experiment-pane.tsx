@@ -19,6 +19,7 @@ import { pageExperiment } from '../store/playback/experiment-playback.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { PlayButton } from '../story/play-button.tsx'
+import { LecturePlace } from '../story/progress.tsx'
 import { Results } from '../story/results.tsx'
 import { ExperimentText, experimentProgress } from './experiment-text.tsx'
 import { KeptValues } from './kept-values.tsx'
@@ -88,7 +89,10 @@ export function ExperimentAccount(): ReactElement {
       data-experiment-step={count && index + 1}
       data-experiment-steps={count}
     >
-      <p className={scene ? 'step-count scene-name' : 'step-count'}>{progress}</p>
+      <p className={scene ? 'step-count scene-name' : 'step-count'}>
+        {progress}
+        <LecturePlace />
+      </p>
       {scene?.watch && !isDecided ? <p className="told scene-watch">{scene.watch}</p> : null}
       {compared ? <p className="step-count">In the run “{compared}”</p> : null}
       {tried && isDecided ? <p className="kept-values">{tried}</p> : null}

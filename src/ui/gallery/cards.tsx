@@ -8,7 +8,7 @@ import { linkTo, linkToSandbox } from '../store/links/plain-links.ts'
 import { LEAD } from '../thumbs/film.ts'
 import { Thumb } from '../thumbs/thumb.tsx'
 import { selectPath, shortCourse } from './path.ts'
-import { ProgressMark } from './progress.tsx'
+import { ProgressMark, useProgress } from './progress.tsx'
 import { leaveBy } from './state.ts'
 import { useExpectedLesson } from './use-expected-lesson.ts'
 
@@ -57,13 +57,14 @@ export function Shelf({
 export function Lead(): ReactElement | null {
   const [plays, setPlays] = useState(() => !matchMedia('(prefers-reduced-motion: reduce)').matches)
   const [entry] = cardsOf([LEAD.lesson])
+  const isBegun = useProgress(({ all }) => all.some(({ lesson }) => lesson === LEAD.lesson))
   if (!entry) return null
   return (
     <div className="lead-place">
       <ScenarioLink entry={entry} place="lead" className="lead" path={shortCourse.id}>
         <Thumb id={LEAD.film} plays={plays} />
         <div>
-          <span className="lead-sign">Start here</span>
+          <span className="lead-sign">{isBegun ? 'Lesson 1' : 'Start here'}</span>
           <h2 className="lead-title">{entry.title}</h2>
           <Summary entry={entry} />
         </div>

@@ -1,41 +1,27 @@
-/** The short course on the first screen: its lessons by name, and the button that starts or continues it. */
+/** The short course's lessons by name, and the button that starts or continues it. */
 import type { ReactElement } from 'react'
-import { Button } from '../controls/button.tsx'
-import { cardsOf } from '../loading/library.ts'
-import { useAppStore } from '../store/context.ts'
-import { linkToStep } from '../store/links/plain-links.ts'
-import type { LessonProgress } from '../store/progress.ts'
-import { duration, LectureLink } from './lecture.tsx'
-import { lessonsOf, selectPath, shortCourse } from './path.ts'
+import { SHORT_COURSE } from '../../registry/lectures.ts'
+import { COURSE_END, courseLink } from '../store/links/plain-links.ts'
+import { CourseLink } from './course-link.tsx'
+import { courseLessons, isOfCourse, linkToOpening, placeToContinue } from './course-places.ts'
 import { useProgress } from './progress.tsx'
 
-export function CourseOutline(): ReactElement {
-  const store = useAppStore()
+/** Unless `isMain`, a student's way back to the last lesson stands above it, and comes first. */
+export function CourseOutline({ isMain = false }: { readonly isMain?: boolean }): ReactElement {
   const all = useProgress((state) => state.all)
-  const progressIn = (id: string): LessonProgress | undefined =>
-    all.find(({ lesson }) => lesson === id)
-  const lessons = cardsOf(lessonsOf(shortCourse))
-  const next = lessons.find(({ id }) => !progressIn(id)?.isFinished)
-  const step = next && progressIn(next.id)?.step
-  // The link to the lesson that was read last then stands above, and comes first.
-  const isReading = all.some((each) => each.step)
-  const start = (): void => {
-    if (!next) return
-    selectPath(shortCourse.id)
-    if (step) location.hash = linkToStep(next, step)
-    else store.getState().open(next.id)
-  }
+  const next = placeToContinue(all)
+  const look = isMain || all.length === 0 ? 'btn solid' : 'btn line'
   return (
     <section className="course">
       <header>
-        <h2>{shortCourse.title}</h2>
-        <p>{duration(lessons)}</p>
+        <h2>{SHORT_COURSE.title}</h2>
+        <p>Allow about {SHORT_COURSE.hours} hours, and more for practice and challenges.</p>
       </header>
       <ol>
-        {lessons.map(({ id, title }) => (
-          <li key={id}>
-            {title}
-            {progressIn(id)?.isFinished ? (
+        {courseLessons.map((entry) => (
+          <li key={entry.id}>
+            <CourseLink to={linkToOpening(entry)}>{entry.title}</CourseLink>
+            {all.some(({ lesson, isFinished }) => lesson === entry.id && isFinished) ? (
               <span role="img" aria-label="finished">
                 {' ✓'}
               </span>
@@ -44,12 +30,12 @@ export function CourseOutline(): ReactElement {
         ))}
       </ol>
       <footer>
-        {next ? (
-          <Button look={isReading ? 'line' : 'solid'} onClick={start}>
-            {step || next !== lessons[0] ? 'Continue' : 'Start'} the course
-          </Button>
+        {next.lesson ? (
+          <CourseLink className={look} to={next.link}>
+            {all.some(isOfCourse) ? 'Continue' : 'Start'} the course
+          </CourseLink>
         ) : null}
-        <LectureLink id={shortCourse.id}>Choose a lesson of the course</LectureLink>
+        <CourseLink to={courseLink(COURSE_END)}>Review the course</CourseLink>
       </footer>
     </section>
   )

@@ -69,7 +69,7 @@ export function Lecture({ path }: { readonly path: Path }): ReactElement {
       {tasks && <Tasks entries={lessons} only={tasks} />}
       <Shelf
         title={isCourse ? 'Lessons' : 'In class'}
-        about={duration(inClass)}
+        about={isCourse ? 'The minutes are for presenting a lesson in class.' : duration(inClass)}
         entries={inClass}
       />
       <Shelf title="After class" about={duration(afterClass)} entries={afterClass} />

@@ -60,6 +60,10 @@ export function placeInPath(id: string): PlaceInPath | null {
   return { title: path.title, index, length: lessons.length, isAfterClass }
 }
 
+/** Whether the short course is being followed, and has this lesson. */
+export const isInCourse = (id: string): boolean =>
+  usePath.getState() === shortCourse && placeInPath(id) !== null
+
 /** In the selected lecture if it has this lesson, otherwise in the whole course; null at the end. */
 export function nextLesson(id: string): GalleryEntry | null {
   const cards = cardsOf(placeInPath(id) ? lessonsInPath() : lectures.flatMap(lessonsOf))

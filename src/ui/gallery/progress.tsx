@@ -7,6 +7,8 @@ import { cardsOf } from '../loading/library.ts'
 import { useAppStore } from '../store/context.ts'
 import { linkToStep } from '../store/links/plain-links.ts'
 import { type LessonProgress, readProgress, writeProgress } from '../store/progress.ts'
+import { CourseLink } from './course-link.tsx'
+import { isOfCourse, placeToContinue } from './course-places.ts'
 
 export const useProgress = create<{ readonly all: readonly LessonProgress[] }>(() => ({ all: [] }))
 
@@ -26,12 +28,28 @@ export function useStoredProgress(): void {
   }, [])
 }
 
-/** Leads to the unfinished lesson that was read last. */
+/** Leads on in the course, or to the unfinished lesson outside it, whichever was read last. */
+function ContinueLink({ all }: { readonly all: readonly LessonProgress[] }): ReactElement | null {
+  const last = all.find((each) => each.step || isOfCourse(each))
+  if (last && isOfCourse(last)) {
+    const { lesson, link } = placeToContinue(all)
+    return (
+      <CourseLink className="btn solid" to={link}>
+        {lesson ? `Continue: ${lesson.title}` : 'Review the course'}
+      </CourseLink>
+    )
+  }
+  const [entry] = cardsOf(last ? [last.lesson] : [])
+  return entry && last?.step ? (
+    <a className="btn solid" href={linkToStep(entry, last.step)}>
+      Continue: {entry.title}
+    </a>
+  ) : null
+}
+
 export function Continue(): ReactElement | null {
   const store = useAppStore()
   const all = useProgress((state) => state.all).filter(({ lesson }) => cardsOf([lesson])[0])
-  const last = all.find(({ step }) => step)
-  const [entry] = cardsOf(last ? [last.lesson] : [])
   const clear = (): void => {
     const before = readProgress()
     const undo = (): void => {
@@ -45,11 +63,7 @@ export function Continue(): ReactElement | null {
   if (all.length === 0) return null
   return (
     <div className="continue">
-      {entry && last?.step ? (
-        <a className="btn solid" href={linkToStep(entry, last.step)}>
-          Continue: {entry.title}
-        </a>
-      ) : null}
+      <ContinueLink all={all} />
       <Button onClick={clear}>Clear your progress</Button>
     </div>
   )

@@ -21,6 +21,7 @@ export interface AppActions {
   /** Opens the protocol draft that this tab has chosen, or else a new protocol. */
   openProtocol(): void
   openSyllabus(): void
+  openCourse(page: string): void
   openMarking(link: string): void
   openLecture(lecture: OwnLecture): Promise<void>
   /** Opens a new round of practice on the lesson that is open. */

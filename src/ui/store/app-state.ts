@@ -93,6 +93,7 @@ export type Screen =
   | 'editor'
   | 'protocol'
   | 'syllabus'
+  | 'course'
 export type Tab = 'diagram' | 'rules' | 'states' | 'timeline' | 'wire'
 export type Pane = 'story' | 'parameters' | 'why' | 'about' | 'run' | 'events'
 export type Metrics = RunSummary['metrics']
@@ -115,6 +116,8 @@ export interface AppState {
   readonly screen: Screen
   /** The query of the lab's address, which selects what the lab shows. */
   readonly labQuery: string
+  /** The short course's page: a lesson's id for its opening, `COURSE_END`, or empty for the list. */
+  readonly coursePage: string
   /** The lesson from which the lab, the editor or the marking page was opened. */
   readonly origin: { readonly title: string; readonly link: string } | null
   /** The teacher's link with which the marking page was opened. */
@@ -204,6 +207,8 @@ export interface AppState {
   readonly waiting: readonly (() => void)[]
   /** The scenario that Next opens from the takeaway. */
   readonly successor: string | null
+  /** The short course's page that Next opens instead. */
+  readonly nextCoursePage: string | null
   readonly scale: EventScale | null
   /** The playback speed; 1 is normal. */
   readonly rate: number

@@ -36,6 +36,7 @@ const OF_LEVEL = { resets: ['opening', 'transition', 'page'], ...KEPT_VIEW } as 
 const FIELDS = {
   // The screen and its scenario. An opening sets the scenario's fields itself.
   screen: { initial: 'gallery', link: 'source' },
+  coursePage: { initial: '', link: 'source' },
   labQuery: { initial: '', link: 'source' },
   origin: { initial: null },
   markedLink: { initial: '', link: 'source' },
@@ -46,6 +47,7 @@ const FIELDS = {
   base: { initial: null, ...DOCUMENT },
   challenge: { initial: null, ...DOCUMENT },
   lecture: { initial: null, ...DOCUMENT },
+  nextCoursePage: { initial: null },
   successor: { initial: null },
   edits: { initial: 0 },
 

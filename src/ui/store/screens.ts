@@ -24,6 +24,7 @@ type ScreenActions = Pick<
   | 'openEditor'
   | 'openProtocol'
   | 'openSyllabus'
+  | 'openCourse'
   | 'openMarking'
   | 'openLecture'
   | 'practise'
@@ -51,6 +52,7 @@ export function screenActions(store: StoreApi<Store>, find: FindScenario): Scree
       go(store, { ...NO_SCENARIO, mode: STORY, screen: 'protocol' })
     },
     openSyllabus: () => leave(store, { screen: 'syllabus' }),
+    openCourse: (coursePage) => leave(store, { screen: 'course', coursePage }),
     openMarking: (markedLink) => leave(store, { screen: 'marking', markedLink }),
     openLecture: (lecture) => openLecture(store, find, lecture),
     practise: () => practise(store, find),

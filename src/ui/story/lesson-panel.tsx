@@ -3,13 +3,14 @@
 import { type ReactElement, useEffect, useRef } from 'react'
 import { useKeptFocus } from '../controls/focus.ts'
 import { useIsNarrow } from '../controls/use-narrow.ts'
-import { nextLesson, placeInPath } from '../gallery/path.ts'
+import { isInCourse, nextLesson, placeInPath } from '../gallery/path.ts'
 import { Inspector } from '../inspector/lazy.ts'
 import { part } from '../loading/part.tsx'
 import type { Pane, Store } from '../store/app-state.ts'
 import { isExplaining } from '../store/changes/experiment.ts'
 import { isMapping } from '../store/changes/what-if.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { COURSE_END } from '../store/links/plain-links.ts'
 import { inStory } from '../store/modes/bookmark.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { usePlots } from '../store/pictures/use-plots.ts'
@@ -117,13 +118,18 @@ function useSuccessor(): void {
   const document = useApp((s) => lesson(s).document)
   const authored = useApp((s) => lesson(s).authored)
   const inOwnLecture = useApp((s) => s.lecture !== null)
+  const isPresented = useApp((s) => s.presenting)
   useEffect(() => {
     if (!document) return
     const { embed } = store.getState()
     const listed = authored ? undefined : nextLesson(document.id)?.id
     const next = placeInPath(document.id) ? listed : (document.takeaway?.next ?? listed)
-    store.setState({ successor: embed || inOwnLecture ? null : (next ?? null) })
-  }, [document, authored, inOwnLecture, store])
+    const readsAlone = !embed && !inOwnLecture && !authored && !isPresented
+    store.setState({
+      successor: embed || inOwnLecture ? null : (next ?? null),
+      nextCoursePage: readsAlone && isInCourse(document.id) ? (next ?? COURSE_END) : null,
+    })
+  }, [document, authored, inOwnLecture, isPresented, store])
 }
 
 export function OtherPane({ pane }: { readonly pane: Exclude<Pane, 'story'> }): ReactElement {

@@ -5,6 +5,7 @@ import type { StudentQuestion } from '../../document/document.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
+import { isInCourse } from '../gallery/path.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { hasStory } from '../store/scenario.ts'
 import { showAnsweringRun, stepWithNote } from '../store/story/notes.ts'
@@ -18,6 +19,7 @@ import './notes.css'
 
 export function NotesPane(): ReactElement {
   const notes = useApp((s) => s.document?.notes)
+  const followsCourse = useApp((s) => isInCourse(s.document?.id ?? ''))
   const {
     problem,
     prerequisites,
@@ -33,7 +35,13 @@ export function NotesPane(): ReactElement {
       <Section title="The problem" text={problem} />
       <Section title="What to know first" text={prerequisites} />
       {readFirst.map((id) => (
-        <LessonLink key={id} lead="Earlier lesson" id={id} />
+        <LessonLink
+          key={id}
+          lead={
+            followsCourse && !isInCourse(id) ? 'Optional, outside the course' : 'Earlier lesson'
+          }
+          id={id}
+        />
       ))}
       <Section title="Assumptions" text={assumptions} />
       {questions ? <h3>Questions that students ask</h3> : null}

@@ -4,8 +4,10 @@ import type { ReactElement } from 'react'
 import { placeInPath } from '../gallery/path.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
+import { courseLink } from '../store/links/plain-links.ts'
 import { inStory } from '../store/modes/bookmark.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
+import { isRound } from '../store/scenario.ts'
 import { currentStep, hasBegun, stepOrder } from '../store/story/steps.ts'
 import { progressLabel } from './step.tsx'
 
@@ -34,12 +36,16 @@ export function Progress(): ReactElement {
 
 export function LecturePlace(): ReactElement | null {
   const lecture = useApp((s) => s.lecture)
-  const listed = placeInPath(useApp((s) => (s.authored ? '' : (s.document?.id ?? ''))))
+  const listed = placeInPath(
+    useApp((s) => (s.authored && !isRound(s) ? '' : (s.document?.id ?? ''))),
+  )
   const path = lecture ? { index: lecture.index, length: lecture.lessons.length } : listed
+  const href = useApp((s) => (s.nextCoursePage === null ? undefined : courseLink()))
+  const Place = href ? 'a' : 'span'
   return path ? (
-    <span className="lecture-place">
+    <Place className="lecture-place" href={href}>
       Lesson {path.index + 1} of {path.length}
       {lecture?.title ? ` in ${lecture.title}` : ''}
-    </span>
+    </Place>
   ) : null
 }

@@ -6,7 +6,7 @@ import { movingFocus } from '../controls/focus.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { linkTo, linkToStep } from '../store/links/plain-links.ts'
-import { leaveLesson } from '../store/modes/left-pages.ts'
+import { hasSuccessor, leaveLesson, successorLabel } from '../store/modes/left-pages.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { isAnswerShown } from '../store/story/questions.ts'
 import {
@@ -84,9 +84,8 @@ function WaysOn(): ReactElement {
   const store = useAppStore()
   const lesson = useApp((s) => (s.presenting || s.embed ? undefined : s.base?.document))
   const rules = lesson && rulesStep(lesson)
-  const hasNext = useApp(({ successor, lecture }) =>
-    Boolean(successor ?? lecture?.lessons[lecture.index + 1]),
-  )
+  const hasNext = useApp(hasSuccessor)
+  const nextLabel = useApp(successorLabel)
   const hasMissed = useApp((s) => missedQuestions(s).length > 0)
   return (
     <div className="review-links">
@@ -95,7 +94,7 @@ function WaysOn(): ReactElement {
       </Button>
       {hasNext && hasMissed ? (
         <Button look="line" onClick={movingFocus(() => leaveLesson(store))}>
-          Next lesson
+          {nextLabel}
         </Button>
       ) : null}
       {lesson ? (

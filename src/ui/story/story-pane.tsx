@@ -6,6 +6,7 @@ import { movingFocus } from '../controls/focus.ts'
 import { KeptValues } from '../experiment/kept-values.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { hasSuccessor, successorLabel } from '../store/modes/left-pages.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { isAnswerShown, questionHere } from '../store/story/questions.ts'
 import { hasBegun, sideOfStep } from '../store/story/steps.ts'
@@ -23,7 +24,7 @@ import { StepSuggestions, useOpening } from './suggestions.tsx'
 import { useHold } from './use-hold.ts'
 
 function nextLabel(state: AppState): string {
-  if (isAtTakeaway(state)) return 'Next lesson'
+  if (isAtTakeaway(state)) return successorLabel(state)
   if (!hasBegun(state)) return 'Start'
   const isOnWay = answerHere(state) ? !isAnswerShown(state) : sideOfStep(state) === 'before'
   if (isOnWay) return state.playing ? 'Skip' : 'Next'
@@ -41,15 +42,8 @@ function isQuestionAtStake(state: AppState): boolean {
 export function StoryPane(): ReactElement {
   const { storyStep, reveal, applySuggestion } = useAppStore().getState()
   const progress = useApp(progressLabel)
-  const lecture = useApp((s) => s.lecture)
   const next = useApp((s) => reviewLabel(s) ?? nextLabel(s))
-  const isLast = useApp(
-    (s) =>
-      isAtTakeaway(s) &&
-      !reviewLabel(s) &&
-      s.successor === null &&
-      !lecture?.lessons[lecture.index + 1],
-  )
+  const isLast = useApp((s) => isAtTakeaway(s) && !reviewLabel(s) && !hasSuccessor(s))
   const replaying = useApp((s) => answerHere(s) !== null)
   const finished = useApp((s) => isAtTakeaway(s))
   const comparing = useApp((s) => s.other !== null)

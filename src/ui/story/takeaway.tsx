@@ -3,7 +3,7 @@
 import type { ReactElement } from 'react'
 import { gallery } from '../loading/library.ts'
 import { useApp } from '../store/context.ts'
-import { linkTo, linkToSandbox } from '../store/links/plain-links.ts'
+import { courseLink, linkTo, linkToSandbox } from '../store/links/plain-links.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { Prose } from './prose.tsx'
 import { Results } from './results.tsx'
@@ -13,6 +13,7 @@ export function Takeaway(): ReactElement {
   const title = useApp((s) => pageText(s).title)
   const caption = useApp((s) => pageText(s).caption)
   const successor = useApp((s) => s.successor)
+  const opening = useApp((s) => s.nextCoursePage)
   const sandbox = useApp((s) => (s.presenting || s.embed ? null : s.document?.takeaway?.sandbox))
   const inLecture = useApp(({ lecture }) => lecture?.lessons[lecture.index + 1])
   return (
@@ -20,7 +21,11 @@ export function Takeaway(): ReactElement {
       <h2>{title}</h2>
       {takeaway ? <Prose text={caption} /> : <Results />}
       <LessonLink lead="Sandbox" id={sandbox} link={linkToSandbox} />
-      <LessonLink lead="Next lesson" id={successor} />
+      <LessonLink
+        lead="Next lesson"
+        id={successor}
+        link={opening ? () => courseLink(opening) : linkTo}
+      />
       {inLecture ? <p className="told">Next lesson: {inLecture.title}</p> : null}
     </>
   )

@@ -16,6 +16,7 @@ import {
 import { type LinkResult, linkOf, readLink } from './link.ts'
 import { hasLinkChanged, hasMoved, hasOnlyTimePassed } from './link-changes.ts'
 import {
+  coursePageIn,
   EDITOR_LINK,
   labQueryIn,
   markedLinkIn,
@@ -257,6 +258,8 @@ export class Address {
     if (hash === EDITOR_LINK) return this.withoutWriting(() => getState().openEditor())
     if (hash === PROTOCOL_LINK) return this.withoutWriting(() => getState().openProtocol())
     if (hash === SYLLABUS_LINK) return this.withoutWriting(() => getState().openSyllabus())
+    const coursePage = coursePageIn(hash)
+    if (coursePage !== null) return this.withoutWriting(() => getState().openCourse(coursePage))
     const marked = markedLinkIn(hash)
     if (marked !== null) return this.withoutWriting(() => getState().openMarking(marked))
     const lab = labQueryIn(hash)

@@ -30,7 +30,14 @@ import { demonstrationBehind, experimentHere, runModeOf, STORY } from '../modes/
 import { isOnlyCode, isRound } from '../scenario.ts'
 import { restingPage } from '../story/pages.ts'
 import { currentStep, outside, storyOf } from '../story/steps.ts'
-import { EDITOR_LINK, labLink, markLink, PROTOCOL_LINK, SYLLABUS_LINK } from './plain-links.ts'
+import {
+  courseLink,
+  EDITOR_LINK,
+  labLink,
+  markLink,
+  PROTOCOL_LINK,
+  SYLLABUS_LINK,
+} from './plain-links.ts'
 import { linkedViewpoint, viewpointOf } from './viewpoint.ts'
 
 /** Loaded with the user's first own document. */
@@ -44,6 +51,7 @@ export function linkOf(state: AppState): string {
   const { document, inputs, screen } = state
   if (screen === 'lab') return labLink(state.labQuery)
   if (screen === 'marking') return markLink(state.markedLink)
+  if (screen === 'course') return courseLink(state.coursePage)
   if (screen === 'editor') return EDITOR_LINK
   if (screen === 'protocol') return PROTOCOL_LINK
   if (screen === 'syllabus') return SYLLABUS_LINK

@@ -9,6 +9,14 @@ export const EDITOR_LINK = '#editor'
 export const PROTOCOL_LINK = '#protocol'
 export const SYLLABUS_LINK = '#syllabus'
 
+const COURSE = '#course'
+export const COURSE_END = 'end'
+/** A page of the short course, or else its list of lessons. */
+export const courseLink = (page = ''): string => (page === '' ? COURSE : `${COURSE}/${page}`)
+/** Null when the address is not the course's. */
+export const coursePageIn = (hash: string): string | null =>
+  hash.split('/')[0] === COURSE ? hash.slice(COURSE.length + 1) : null
+
 const MARK = '#mark'
 /** The marking page, with the teacher's link (`#s=…`) filled in. */
 export const markLink = (link = ''): string => MARK + link.replace('#', '?')

@@ -3,6 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { AppState, Store } from '../app-state.ts'
 import { experimentIndex } from '../changes/experiment.ts'
+import { COURSE_END } from '../links/plain-links.ts'
 import { whenReady } from '../runs/when-ready.ts'
 import { pageHere } from '../story/steps.ts'
 import { bookmarkOf, isLeftPage } from './bookmark.ts'
@@ -42,14 +43,22 @@ export function returnToLeftPage(store: StoreApi<Store>): boolean {
   return true
 }
 
-export function openSuccessor({ lecture, successor, open, openLecture }: Store): void {
+export const hasSuccessor = ({ lecture, successor, nextCoursePage }: AppState): boolean =>
+  Boolean(nextCoursePage ?? successor ?? lecture?.lessons[lecture.index + 1])
+
+export const successorLabel = ({ nextCoursePage }: AppState): string =>
+  nextCoursePage === COURSE_END ? 'Review the course' : 'Next lesson'
+
+export function openSuccessor(state: Store): void {
+  const { lecture, successor, nextCoursePage, open, openCourse, openLecture } = state
   if (lecture?.lessons[lecture.index + 1]) openLecture({ ...lecture, index: lecture.index + 1 })
+  else if (nextCoursePage !== null) openCourse(nextCoursePage)
   else if (successor !== null) open(successor)
 }
 
 export function leaveLesson(store: StoreApi<Store>): void {
   const state = store.getState()
-  const { lecture, successor } = state
-  if (successor !== null || lecture?.lessons[lecture.index + 1])
-    leavePage(store, () => openSuccessor(state))
+  // A page of the course has its own Back.
+  if (state.nextCoursePage !== null) openSuccessor(state)
+  else if (hasSuccessor(state)) leavePage(store, () => openSuccessor(state))
 }

@@ -120,7 +120,7 @@ export const lesson: Lesson = {
       when: [ON_TOUR],
       assumes: [is('runServers', 1), atLeast('pool', 4)],
       text: 'The run server picks an idle processor for each compiler. Any will do, because all see the same files. Now four files compile at once, and the group spans five machines. The option -j4 allows no more, so a larger pool would be no faster.',
-      try: '\n\nTo crash a machine or drop a message yourself, click or tap it.',
+      try: '\n\nTo crash a machine or drop a message yourself, select it in the picture.',
       ties: [{ sentence: 'Now four', at: { ...COMPILING, nth: 4 } }],
       keywords: { 'the group': 'job *' },
       figures: ['sequence'],
