@@ -49,6 +49,11 @@ export function scrollToPicture(element: Element): void {
     box.scrollTo({ top: 0 })
 }
 
+function scrollUpToDrawing(screen: Element): void {
+  const top = screen.querySelector('.lesson-drawing')?.getBoundingClientRect().top ?? 0
+  screen.scrollTop += Math.min(0, top - screen.getBoundingClientRect().top)
+}
+
 /** The screen scrolls on an upright phone, and the panel on a turned one. */
 export function readOn(text: Element): void {
   const top = Math.min(heightBelowFoot(text) + SLACK, MOST_SCROLLED * innerHeight)
@@ -62,16 +67,12 @@ const pageName = (state: AppState): string =>
     state.mode.kind,
     progressLabel(state),
     demonstrationHere(state)?.kind,
-    state.inputs?.interventions.length,
     state.inside,
   ].join()
 
-export const endOfPanel = (text: Element): Element =>
-  text.closest('.story-panel')?.querySelector('.pane-buttons') ?? text
-
 /** A step ends with its text. The takeaway goes on to its practice and its challenges. */
-const endOfPage = (text: Element): Element =>
-  text.closest('[data-last="true"]') ? endOfPanel(text) : text
+export const endOfPage = (text: Element): Element =>
+  text.closest('[data-last="true"]')?.querySelector('.pane-buttons') ?? text
 
 /** Whether the user has yet to scroll to the end of this page's text, such as its last choice. */
 export function useHasUnreadText(text: ElementRef): boolean {
@@ -116,6 +117,13 @@ export function usePageScrolling(panel: ElementRef): void {
     if (isNarrow && panel.current && pane === 'story' && !focusedPrompt())
       scrollToPicture(panel.current)
   }, [panel, isNarrow, page, pane])
+  const actions = useApp((s) => s.inputs?.interventions.length)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new action scrolls
+  useLayoutEffect(() => {
+    // The header may stay out of view, because a high stage needs its room.
+    if (isNarrow && panel.current && pane === 'story' && !focusedPrompt())
+      scrollUpToDrawing(screenOf(panel.current))
+  }, [actions])
   // Some browsers make room for their keyboard by shrinking the window, which lifts the foot over the prompt.
   useEffect(() => watchWindow(() => bringIntoView(focusedPrompt())), [])
   // biome-ignore lint/correctness/useExhaustiveDependencies: all panes have the same selector

@@ -13,7 +13,7 @@ import { hasBegun, sideOfStep } from '../store/story/steps.ts'
 import { ChallengeButtons, ExerciseLinks } from './activity.tsx'
 import { Done } from './done.tsx'
 import { InvariantList } from './invariant-list.tsx'
-import { endOfPanel, readOn, useHasUnreadText } from './page-scrolling.ts'
+import { endOfPage, readOn, useHasUnreadText } from './page-scrolling.ts'
 import { PlayButton } from './play-button.tsx'
 import { PracticeButton, RulesButton } from './practice-button.tsx'
 import { Progress } from './progress.tsx'
@@ -59,7 +59,7 @@ export function StoryPane(): ReactElement {
   const isWaiting = useApp((s) => s.waiting.length > 0 && !s.presenting)
   const goOn = (): void => {
     if (isHeld || isWaiting) extendHold()
-    else if (hasUnreadText && text.current) readOn(asking ? text.current : endOfPanel(text.current))
+    else if (hasUnreadText && text.current) readOn(endOfPage(text.current))
     else if (asking) reveal()
     else storyStep(1)
   }
