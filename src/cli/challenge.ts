@@ -19,6 +19,7 @@ interface Report extends Verdict {
   readonly goal: string
   /** A link may carry its own scenario and goal; this tells whether they are the teacher's. */
   readonly definition: string
+  readonly explanation?: string
 }
 
 export function challengeReport(
@@ -26,10 +27,13 @@ export function challengeReport(
   challenge: Challenge,
   attempt: Attempt,
 ): Report {
+  const verdict = judge(document, challenge, attempt)
+  const { explanation } = challenge
   return {
     id: challenge.id,
     goal: challenge.goal,
     definition: checksum(JSON.stringify(document)),
-    ...judge(document, challenge, attempt),
+    ...verdict,
+    ...(verdict.met && explanation && { explanation }),
   }
 }

@@ -55,7 +55,7 @@ interface Selection {
   readonly challenge?: Challenge | undefined
 }
 
-/** `named` is a challenge to attempt; it supplies the parameters, unless a link has its own. */
+/** `named` is a challenge to attempt; it supplies the parameters and the seed, unless a link has its own. */
 export function select(
   parsed: Parsed<typeof SELECTION_OPTIONS>,
   usage: string,
@@ -64,8 +64,9 @@ export function select(
   const { document, inputs, challenge: linkedChallenge } = source(parsed, usage)
   const challenge = named === undefined ? linkedChallenge : challengeNamed(document, named)
   const { seed, set = [], at = [], type = [] } = parsed.values
+  const given = parsed.values.link === undefined ? challenge : undefined
   const parameters = {
-    ...(parsed.values.link === undefined ? challenge?.set : {}),
+    ...given?.set,
     ...inputs.parameters,
   }
   // A link already says which of the tour's commands run.
@@ -88,7 +89,7 @@ export function select(
       ...inputs,
       parameters,
       interventions,
-      seed: seed === undefined ? inputs.seed : wholeNumber('--seed', seed),
+      seed: seed === undefined ? (given?.seed ?? inputs.seed) : wholeNumber('--seed', seed),
     },
   }
 }

@@ -88,13 +88,16 @@ function predictionOf(question: AnnotatedQuestion, time: number, i: number): Pre
   }
 }
 
-export function challengeOf(typed: AnnotatedChallenge): Challenge {
+export function challengeOf(typed: AnnotatedChallenge, seed: number): Challenge {
   const { goal, hint, faults, actions, violates, metric } = typed
+  const explanation = typed.explanation?.trim()
   return {
     id: 'challenge',
     goal: required(goal, 'Challenge', 'the goal'),
     ...(hint.trim() === '' ? {} : { hint: hint.trim() }),
     ...(typed.showMe === false ? { showMe: false } : {}),
+    ...(typed.fixesSeed && { seed }),
+    ...(explanation && { explanation }),
     budget: { faults, actions },
     ...(violates === undefined
       ? { metWhen: [{ metric, ...checkedTest(typed, 'Challenge') }] }
@@ -102,14 +105,11 @@ export function challengeOf(typed: AnnotatedChallenge): Challenge {
   }
 }
 
-function teachingParts({
-  steps,
-  takeaway,
-  takeawayStep,
-  challenge,
-  runs,
-}: Annotation): Partial<ScenarioDocument> {
-  if (challenge) return { story: [], predictions: [], challenges: [challengeOf(challenge)] }
+function teachingParts(
+  { steps, takeaway, takeawayStep, challenge, runs }: Annotation,
+  seed: number,
+): Partial<ScenarioDocument> {
+  if (challenge) return { story: [], predictions: [], challenges: [challengeOf(challenge, seed)] }
   if (steps.length === 0) throw new Refusal('', 'The lesson has no step yet.')
   const predictions = steps.flatMap(({ question, run, time }, i) =>
     question
@@ -156,7 +156,7 @@ function build(base: ScenarioDocument, annotation: Annotation): ScenarioDocument
     asks: title,
     ...(figure && !annotation.challenge && { view: { ...base.view, figure } }),
     ...(faults.some(isTyped) ? {} : { interventions: [...(base.interventions ?? []), ...faults] }),
-    ...teachingParts(annotation),
+    ...teachingParts(annotation, run.seed),
   }
 }
 

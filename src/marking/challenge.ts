@@ -6,12 +6,13 @@ import { formatIntervention } from '../share/interventions.ts'
 import { USUAL_VIEW } from '../share/state.ts'
 import type { AssignmentKind } from './assignment.ts'
 
-function reasonOf({ met, goalReached, problems }: Verdict): string {
+function reasonOf({ met, goalReached, problems, conditions }: Verdict): string {
   if (met) return 'The goal is reached within the rules.'
   const outcome = goalReached
     ? 'The goal is reached, but against the rules.'
     : 'The goal is not reached.'
-  return [outcome, ...problems].join(' ')
+  const unmet = conditions.flatMap((each) => (each.met ? [] : `Not met: “${each.says}”`))
+  return [outcome, ...problems, ...unmet].join(' ')
 }
 
 const SOLVED_AS_SHOWN =

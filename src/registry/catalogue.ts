@@ -67,7 +67,7 @@ export interface GalleryEntry {
   readonly published: boolean
   /** The headline figure with its quantity and origin; by default the first that was read in its source. */
   readonly figure: string | null
-  readonly challenges?: readonly Pick<Challenge, 'id' | 'goal' | 'set'>[]
+  readonly challenges?: readonly Pick<Challenge, 'id' | 'goal' | 'set' | 'seed'>[]
   readonly exercises?: readonly Pick<ScenarioDocument, 'id' | 'revision' | 'title'>[]
 }
 
@@ -114,7 +114,12 @@ export const gallery: readonly GalleryEntry[] = entries.map(
     alsoMakes: otherProgram(document, {})?.label.split(',')[0] ?? null,
     ...badgeOf(document),
     ...(document.challenges && {
-      challenges: document.challenges.map(({ id, goal, set = {} }) => ({ id, goal, set })),
+      challenges: document.challenges.map(({ id, goal, set = {}, seed }) => ({
+        id,
+        goal,
+        set,
+        ...(seed === undefined ? {} : { seed }),
+      })),
     }),
   }),
 )

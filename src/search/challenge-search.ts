@@ -1,5 +1,6 @@
 /**
- * Show me: searches for a run that meets a challenge. It first tries single faults. Then it alternates between a few
+ * Show me: searches for a run that meets a challenge. It first tries the author's solution, and single faults.
+ * Then it alternates between a few
  * random faults within the budget, and Check's way: many faults, shrunk until they fit the budget.
  */
 import { bindDocument } from '../document/bind.ts'
@@ -75,13 +76,16 @@ export class ChallengeSearch {
 
   /** The solution that this attempt finds, without unnecessary faults; otherwise null. */
   attempt(index: number): RunInputs | null {
+    const { solution } = this.challenge
+    const given = index === 0 && solution && { ...this.start, interventions: solution }
+    if (given && this.solves(given)) return given
     const single = this.singles[index]
     if (single) return this.solution(this.start.seed, [[single]])
     const n = Math.floor((index - this.singles.length) / this.kinds)
     if (this.challenge.budget.faults === 0) return this.solution(n + 1, [])
     // Every other batch keeps the seed that the student sees.
     const batch = Math.floor(n / BATCH)
-    const seed = batch % 2 === 0 ? this.start.seed : batch + 1
+    const seed = this.challenge.seed ?? (batch % 2 === 0 ? this.start.seed : batch + 1)
     const isFew = (index - this.singles.length) % this.kinds === 0
     const episodes = isFew ? this.drawFew(seed, n) : this.drawMany(seed, n)
     return episodes && this.solution(seed, episodes)

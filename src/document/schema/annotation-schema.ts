@@ -111,6 +111,8 @@ const challenge = objectOf({
   orAssumptionFails: v.exactOptional(yesOrNo),
   metric: camel,
   ...test,
+  fixesSeed: v.exactOptional(yesOrNo),
+  explanation: v.exactOptional(prose),
 })
 
 const run = {

@@ -3,8 +3,12 @@ import * as v from 'valibot'
 import { LIMITS } from '../limits.ts'
 import {
   ACTIONS,
+  camel,
   checkId,
+  comparator,
+  hasKey,
   hostName,
+  intervention,
   kebab,
   list,
   objectOf,
@@ -15,10 +19,25 @@ import {
   required,
   sentence,
   table,
+  variant,
   wholeNumber,
   yesOrNo,
 } from './base-schemas.ts'
-import { fact } from './story-schema.ts'
+import { predicate, prose, wordOrNumber } from './story-schema.ts'
+
+const says = v.exactOptional(sentence)
+/** A fact, with the sentence that the verdict ticks or crosses. */
+export const goalFact = variant(
+  [
+    [hasKey('occurs'), objectOf({ occurs: predicate, says })],
+    [hasKey('never'), objectOf({ never: predicate, says })],
+    [
+      hasKey('switch'),
+      objectOf({ switch: parameterKey, is: comparator, value: parameterValue, says }),
+    ],
+  ],
+  objectOf({ metric: camel, is: comparator, value: wordOrNumber, says }),
+)
 
 export const challenge = objectOf({
   id: required(kebab, 'Its name in links and for `--challenge`.'),
@@ -29,6 +48,10 @@ export const challenge = objectOf({
     table(parameterKey, parameterValue),
     'The parameters of every attempt. The others must keep their defaults.',
   ),
+  seed: optional(
+    wholeNumber(0, Number.MAX_SAFE_INTEGER),
+    'The seed of every attempt. Without it, any seed is allowed.',
+  ),
   budget: required(
     objectOf({
       faults: wholeNumber(0, LIMITS.interventions),
@@ -38,11 +61,23 @@ export const challenge = objectOf({
     }),
     '`faults` is the most that may be injected, `actions` lists the kinds allowed, and the optional `at` the machines that may fail.',
   ),
-  metWhen: optional(list(fact, 8, 1), 'Facts that must all hold of the finished run.'),
+  metWhen: optional(
+    list(goalFact, 8, 1),
+    'Facts that must all hold of the finished run. Each may have `says`, a sentence that the verdict ticks or crosses.',
+  ),
   violates: optional(list(checkId, 4, 1), 'Checks that the run must all violate.'),
+  violationSays: optional(sentence, 'The verdict’s sentence for `violates`.'),
   orAssumptionFails: optional(
     yesOrNo,
     'With `true`, a check in `violates` also counts if its assumption failed.',
+  ),
+  explanation: optional(
+    prose,
+    'It is shown once the challenge is solved, so it must be true of every solution.',
+  ),
+  solution: optional(
+    list(intervention, LIMITS.interventions, 1),
+    'Faults that “Show me” tries before it searches, written as in a named run.',
   ),
 })
 

@@ -44,7 +44,7 @@ import {
 } from './base-schemas.ts'
 
 /** Each line is a paragraph. */
-const prose = text(900)
+export const prose = text(900)
 export const noteText = text(LIMITS.noteCharacters)
 export const condition = objectOf({
   switch: required(parameterKey, 'The parameter’s key.'),
@@ -67,7 +67,7 @@ const recordKind: Schema<string> = v.pipe(
     ({ input }) => noKind(input),
   ),
 )
-const wordOrNumber = variant([[isType('number'), anyNumber]], text(60, 0))
+export const wordOrNumber = variant([[isType('number'), anyNumber]], text(60, 0))
 const fieldCondition = variant(
   [
     [isType('number'), anyNumber],

@@ -8,7 +8,7 @@ import { checkFact } from './validate-lesson.ts'
 export function checkChallenges(document: ScenarioDocument): void {
   const { challenges = [] } = document
   const isMachine = machinesOf(document.hosts)
-  challenges.forEach(({ id, set = {}, budget, metWhen = [], violates }, i) => {
+  challenges.forEach(({ id, set = {}, seed, budget, metWhen = [], violates, violationSays }, i) => {
     const place = `challenges[${i}] ${shown(id)}`
     if (challenges.findIndex((other) => other.id === id) < i)
       throw new Refusal(place, 'there are two challenges of this name')
@@ -16,6 +16,16 @@ export function checkChallenges(document: ScenarioDocument): void {
     if (metWhen.length === 0 && !violates)
       throw new Refusal(place, 'it needs metWhen or violates, to say when the goal is reached')
     for (const fact of metWhen) checkFact(document, fact, `${place}: metWhen`)
+    if (violationSays && !violates) throw new Refusal(place, 'violationSays needs violates')
+    // Otherwise a verdict could tick every line, and still say “Not solved”.
+    const sentences = [...metWhen.map(({ says }) => says), ...(violates ? [violationSays] : [])]
+    if (sentences.some(Boolean) && !sentences.every(Boolean))
+      throw new Refusal(
+        place,
+        'give a sentence (says or violationSays) to every condition, or to none',
+      )
+    if (budget.faults === 0 && seed !== undefined)
+      throw new Refusal(place, 'it allows no fault and fixes the seed, so nothing can be changed')
     if (budget.faults > 0 && budget.actions.length === 0)
       throw new Refusal(`${place}: budget`, 'it allows faults, so it needs at least one action')
     const unknown = budget.at?.find((name) => !isMachine(name))

@@ -30,6 +30,11 @@ export interface AttemptQuestion {
   readonly inputs: RunInputs
 }
 
+interface Condition {
+  readonly says: string
+  readonly met: boolean
+}
+
 export interface Verdict {
   readonly met: boolean
   /** Whether the run has the outcome that the goal asks for, whatever was spent on it. */
@@ -37,6 +42,8 @@ export interface Verdict {
   readonly faultsUsed: number
   /** The rules that the attempt breaks, a sentence each. */
   readonly problems: readonly string[]
+  /** Empty if the author has written no sentences, or the run has no outcome. */
+  readonly conditions: readonly Condition[]
 }
 
 export const FRAME_ACTIONS: readonly ActionName[] = ['lose', 'corrupt', 'delay', 'duplicate']
@@ -45,8 +52,8 @@ export const FRAME_ACTIONS: readonly ActionName[] = ['lose', 'corrupt', 'delay',
 const isNetworkFault = (action: ActionName): boolean =>
   action !== 'stall' && actsOn(action, 'message', 'machines', 'network', 'link')
 
-export function startOf(document: ScenarioDocument, { set = {} }: Challenge): RunInputs {
-  return { ...defaultInputs(document), parameters: set }
+export function startOf(document: ScenarioDocument, { set = {}, seed }: Challenge): RunInputs {
+  return { ...defaultInputs(document), parameters: set, ...(seed === undefined ? {} : { seed }) }
 }
 
 export const needsTrace = ({ metWhen = [] }: Challenge): boolean =>
@@ -95,7 +102,11 @@ export function budgetProblems({ budget }: Challenge, faults: readonly Intervent
 export function budgetWords({ budget: { faults, actions, at } }: Challenge): string {
   if (faults === 0) return 'No faults: find a seed.'
   const allowed = either(actions.map((action) => ACTION_TABLE[action].words))
-  return `${count(faults, 'fault')}. You may ${allowed}${at ? `; only ${either(at)} may fail` : ''}.`
+  const hasRepair = actions.some((action) =>
+    actions.some((other) => other === ACTION_TABLE[action].repair),
+  )
+  const free = hasRepair ? ' Repairing your own fault is free.' : ''
+  return `${count(faults, 'fault')}. You may ${allowed}${at ? `; only ${either(at)} may fail` : ''}.${free}`
 }
 
 /** Expressions that the goal depends on, but that had no value in this run. */
@@ -130,13 +141,14 @@ export function checksLeft(
 
 export function judge(document: ScenarioDocument, challenge: Challenge, attempt: Attempt): Verdict {
   const { inputs, setup, summary, trace } = attempt
-  const { metWhen = [], violates = [] } = challenge
+  const { metWhen = [], violates = [], seed = inputs.seed } = challenge
   const parameters = valuesOf(document, inputs.parameters)
   const fixed = valuesOf(document, challenge.set ?? {})
   const problems = [
     ...document.switches
       .filter(({ key }) => parameters[key] !== fixed[key])
       .map(({ key, label }) => `The parameter “${label}” must be ${fixed[key]}.`),
+    ...(seed === inputs.seed ? [] : [`The seed must be ${seed}.`]),
     ...budgetProblems(challenge, inputs.interventions),
     ...violates
       .filter((id) => !setup.checks.some((check) => check.id === id))
@@ -147,15 +159,25 @@ export function judge(document: ScenarioDocument, challenge: Challenge, attempt:
   if (!isFinished) problems.push('The run was broken off, so it has no outcome.')
   const errors = authorErrors(challenge, summary)
   problems.push(...errors)
-  const goalReached =
-    isFinished &&
-    errors.length === 0 &&
-    checksLeft(challenge, summary).length === 0 &&
-    metWhen.every((fact) => isTrue(fact, { trace, metrics: summary.metrics, parameters }))
+  const hasOutcome = isFinished && errors.length === 0
+  const run = { trace, metrics: summary.metrics, parameters }
+  const parts = hasOutcome
+    ? [
+        ...metWhen.map((fact) => ({ says: fact.says, met: isTrue(fact, run) })),
+        { says: challenge.violationSays, met: checksLeft(challenge, summary).length === 0 },
+      ]
+    : []
+  const goalReached = hasOutcome && parts.every(({ met }) => met)
+  // Facts that share a sentence form one condition.
+  const conditions = [...new Set(parts.flatMap(({ says }) => says ?? []))].map((says) => ({
+    says,
+    met: parts.every((part) => part.says !== says || part.met),
+  }))
   return {
     met: goalReached && problems.length === 0,
     goalReached,
     faultsUsed: faultsUsed(inputs.interventions),
     problems,
+    conditions,
   }
 }

@@ -62,12 +62,14 @@ export function testChallenges(document) {
         met: false,
         goalReached: false,
         problems: [],
+        conditions: expect.arrayContaining([{ says: expect.any(String), met: false }]),
       })
       const solution = solve(new ChallengeSearch(document, challenge))
       expect(solution.seed, 'solvable in the run that a student starts with').toBe(1)
       expect(await verdictOf('--link', linkOf(solution, { challenge: id }))).toMatchObject({
         id,
         met: true,
+        explanation: expect.any(String),
       })
     },
   )

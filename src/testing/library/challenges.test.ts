@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
 import { gallery, lectures, libraryDocument } from '../../registry/catalogue.ts'
 import { ChallengeSearch } from '../../search/challenge-search.ts'
 import { budgetProblems, faultsUsed, judge, startOf } from '../../search/results/challenge.ts'
@@ -51,6 +52,48 @@ test.each([
     goalReached: true,
     problems: [expect.stringMatching(problem)],
   })
+})
+
+test('a near miss names its unmet condition, and only a solution is explained', async () => {
+  const attempt = (fault) =>
+    verdictOf('two-phase-commit', '--challenge', 'block-everyone', '--at', fault)
+  const miss = await attempt('80ms:crash:C')
+  expect(miss.conditions[0]).toEqual({ says: 'All three participants vote YES.', met: false })
+  expect(miss.explanation).toBeUndefined()
+  expect((await attempt('120ms:crash:C')).explanation).toContain('blocking')
+})
+
+test('another seed is a solution only if the challenge does not fix its own', () => {
+  const document = libraryDocument('ethernet-collision')
+  const [free] = document.challenges
+  const inputs = startOf(document, { ...free, seed: 2 })
+  const attempt = { inputs, ...trial(document, inputs) }
+  expect(judge(document, free, attempt).met).toBe(true)
+  expect(judge(document, { ...free, seed: 0 }, attempt)).toMatchObject({
+    met: false,
+    goalReached: true,
+    problems: ['The seed must be 0.'],
+  })
+})
+
+test.each([
+  [{ violates: ['one-decision'] }, /every condition, or to none/],
+  [{ violationSays: 'They disagree.' }, /needs violates/],
+  [{ seed: 1, budget: { faults: 0, actions: [] } }, /nothing can be changed/],
+])('a challenge with %j is refused', (change, sentence) => {
+  const document = libraryDocument('two-phase-commit')
+  const challenges = [{ ...document.challenges[0], ...change }]
+  expect(
+    loadDocument({ ...document, challenges }, { hosts: HOST_LIMITS.library }).sentence,
+  ).toMatch(sentence)
+})
+
+test.each([
+  ['lost-reply', 'execute-twice', '0ms:lose:A.client/send1/REPLY.2', /first copy for only 150\sms/],
+  ['ethernet-collision', 'collide-again', '0ms:pin:S1=0', /that number was chosen for it/],
+])('the account of a solution in %s gives its cause', async (lesson, id, fault, cause) => {
+  const { out } = await command('run', lesson, '--challenge', id, '--at', fault, '--explain')
+  expect(out).toMatch(cause)
 })
 
 test('an unknown challenge is named, with those that exist', async () => {

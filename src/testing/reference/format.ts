@@ -4,7 +4,7 @@ import { cell, tableOf } from '../../../scripts/lib/pages.mjs'
 import { type Certainty, CODES } from '../../analysis/provenance.ts'
 import * as words from '../../document/schema/base-schemas.ts'
 import * as cases from '../../document/schema/case-schema.ts'
-import { challenge } from '../../document/schema/challenge-schema.ts'
+import { challenge, goalFact } from '../../document/schema/challenge-schema.ts'
 import { comparison, effect } from '../../document/schema/effect-schema.ts'
 import { assertion, expression } from '../../document/schema/expression-schema.ts'
 import * as machines from '../../document/schema/machine-schema.ts'
@@ -132,6 +132,7 @@ const NAMES = new Map<unknown, string>([
   [term, '[term](#constraints)'],
   [until, '[end](#the-end-of-a-run)'],
   [story.instant, '[instant](#finding-a-record)'],
+  [goalFact, '[fact](#facts)'],
   [story.fact, '[fact](#facts)'],
   [cases.predicate, '[record](#finding-a-record)'],
   [cases.caseCondition, '[case condition](#cases)'],

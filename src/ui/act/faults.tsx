@@ -131,7 +131,9 @@ export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactEl
   const isCommon = ({ vain, intervention: { action, amount } }: FaultChoice): boolean =>
     !vain &&
     (!isDown || action === 'decay') &&
-    (COMMON.includes(action) || (action === 'hold' && amount === HELD_US))
+    (COMMON.includes(action) ||
+      (state.challenge !== null && action === 'reboot') ||
+      (action === 'hold' && amount === HELD_US))
   const first = [...all.filter(isCommon), ...repairs]
   const why = all.every(({ vain }) => vain) ? all[0]?.vain : null
   return (

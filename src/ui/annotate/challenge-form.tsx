@@ -95,6 +95,21 @@ export function ChallengeForm({ challenge, onChange }: Props): ReactElement {
         maxLength={TEXT_LIMITS.sentence}
         onChange={(hint) => edit({ hint })}
       />
+      <TextField
+        label="Explanation, shown once it is solved (optional)"
+        rows={2}
+        value={challenge.explanation ?? ''}
+        maxLength={TEXT_LIMITS.prose}
+        onChange={(explanation) => edit({ explanation })}
+      />
+      <label className="tick">
+        <input
+          type="checkbox"
+          checked={challenge.fixesSeed ?? false}
+          onChange={({ target }) => edit({ fixesSeed: target.checked })}
+        />
+        Allow only this run’s seed
+      </label>
       <ShowMeSwitch challenge={challenge} onChange={onChange} />
       <Trial challenge={challenge} onChange={onChange} />
     </>
@@ -113,8 +128,8 @@ function ShowMeSwitch({ challenge, onChange }: Props): ReactElement {
         Offer Show me
       </label>
       <p className="form-note">
-        Switch it off for assessed work. To mark the students’ links, choose More, then Mark a
-        class.
+        For assessed work, switch it off and write no explanation, since the link holds that. To
+        mark the students’ links, choose More, then Mark a class.
       </p>
     </div>
   )
@@ -123,11 +138,12 @@ function ShowMeSwitch({ challenge, onChange }: Props): ReactElement {
 function Trial({ challenge, onChange }: Props): ReactElement | null {
   const document = useApp((s) => s.document)
   const set = useApp((s) => s.inputs?.parameters)
+  const seed = useApp((s) => s.inputs?.seed ?? 1)
   const faults =
     useApp((s) => s.inputs?.interventions)?.filter((what) => !isGiven(challenge, what)) ?? []
   const trial = useMemo(
-    () => orRefused(() => ({ ok: true, ...challengeOf(challenge), set: set ?? {} }) as const),
-    [challenge, set],
+    () => orRefused(() => ({ ok: true, ...challengeOf(challenge, seed), set: set ?? {} }) as const),
+    [challenge, set, seed],
   )
   if (!document || !trial.ok) return null
   return (

@@ -1,6 +1,6 @@
 /** A challenge: its goal and budget, and the verdict on the run on screen. */
 
-import { type ReactElement, useMemo } from 'react'
+import { type ReactElement, useEffect, useMemo, useRef } from 'react'
 import { count } from '../../analysis/numbers.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
@@ -10,6 +10,7 @@ import { MenuButton } from '../act/menu-button.tsx'
 import { OperationBar } from '../act/operations.tsx'
 import { Button } from '../controls/button.tsx'
 import { NumberField } from '../controls/fields.tsx'
+import { bringIntoView } from '../controls/keep-in-view.ts'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
 import { ExperimentText } from '../experiment/experiment-text.tsx'
 import type { AppState } from '../store/app-state.ts'
@@ -20,6 +21,7 @@ import { draftOf } from '../store/scenario.ts'
 import { isGiven } from '../store/story/annotating.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
+import { Prose } from '../story/prose.tsx'
 import { Results } from '../story/results.tsx'
 import { SystemPanels } from '../story/system-panels.tsx'
 import { ShowMe } from './show-me.tsx'
@@ -75,6 +77,7 @@ export function ChallengePane(): ReactElement | null {
       <Done />
       {isExplained ? (
         <div className="challenge-explanation">
+          <p className="step-count">What happens in your run</p>
           <ExperimentPager />
           <ExperimentText hasTable={false} />
         </div>
@@ -92,12 +95,14 @@ export function ChallengePane(): ReactElement | null {
       {isWithheld ? null : <InvariantList failedOnly={false} />}
       {isWithheld ? null : <Results />}
       <div className="form-row">
-        <NumberField
-          label="Seed"
-          value={seed}
-          most={Number.MAX_SAFE_INTEGER}
-          onChange={(value) => change({ seed: value })}
-        />
+        {seed === challenge.seed ? null : (
+          <NumberField
+            label="Seed"
+            value={seed}
+            most={Number.MAX_SAFE_INTEGER}
+            onChange={(value) => change({ seed: value })}
+          />
+        )}
         {document.story.length > 0 ? (
           <Button look="line" onClick={leave}>
             Back to the lesson
@@ -114,7 +119,7 @@ export function ChallengePane(): ReactElement | null {
 }
 
 interface VerdictProps extends ChallengeProps {
-  /** Tells the author why the goal is not reached. Students are not told, since it could be a hint. */
+  /** Tells the author why the goal is not reached. Students see only the author's sentences, since this could be a hint. */
   readonly explain?: (document: ScenarioDocument, challenge: Challenge, run: Attempt) => string[]
 }
 
@@ -134,18 +139,42 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
     const reasons = explain?.(document, challenge, attempt) ?? []
     return { ...its, problems: [...its.problems, ...reasons] }
   }, [document, challenge, run, isDraft, explain])
+  const box = useRef<HTMLDivElement>(null)
+  const announced = useRef<unknown>(null)
+  const playing = useApp((s) => s.playing)
+  const settled = verdict && !isWithheld && !playing && !isDraft ? run?.inputs : undefined
+  // Once for each attempt, so that the page stays still while the next fault is placed.
+  useEffect(() => {
+    if (!settled?.interventions.length || announced.current === settled) return undefined
+    // The picture takes its new height first.
+    const frame = requestAnimationFrame(() => {
+      announced.current = settled
+      bringIntoView(box.current)
+    })
+    return () => cancelAnimationFrame(frame)
+  }, [settled])
   if (!verdict || isWithheld)
     return (
       <div className="challenge-verdict" role="status">
         {refused ?? (verdict ? 'The verdict comes with the result.' : 'Simulating…')}
       </div>
     )
-  const { met, goalReached, faultsUsed, problems } = verdict
+  const { met, goalReached, faultsUsed, problems, conditions } = verdict
   return (
-    <div className="challenge-verdict" role="status" data-met={met}>
+    <div className="challenge-verdict" role="status" data-met={met} ref={box}>
       <b>
         {met ? '✓ Solved' : goalReached ? '✕ Goal reached, but against the rules' : '○ Not solved'}
       </b>
+      {conditions.length > 0 ? (
+        <ul className="challenge-conditions">
+          {conditions.map((condition) => (
+            <li key={condition.says} data-met={condition.met}>
+              <b>{condition.met ? '✓ Met:' : '✕ Not met:'}</b> {condition.says}
+            </li>
+          ))}
+        </ul>
+      ) : null}
+      {met && challenge.explanation ? <Prose text={challenge.explanation} /> : null}
       <p>
         {faultsUsed} of {count(challenge.budget.faults, 'fault')} used.{' '}
         {met && !isDraft ? 'The link to this run is your solution: see Share.' : problems.join(' ')}

@@ -125,6 +125,26 @@ function addDuplicates(context: ReasonContext, answers: ReadonlyMap<RecordIndex,
   }
 }
 
+/** How long the server's duplicate filter held the reply, if it gave that up before the record `until`. */
+function replyKeptNs(
+  { lesson, hostOf }: ReasonContext,
+  exchange: EntityId,
+  server: EntityId,
+  until: RecordIndex,
+): number | undefined {
+  const freed = lesson
+    .records('change:alienFor')
+    .findLast(
+      ({ index, before, entity }) =>
+        index < until && before === exchange && hostOf(entity) === hostOf(server),
+    )
+  if (!freed) return undefined
+  const last = lesson
+    .records('change:alienState')
+    .findLast(({ index, entity }) => index < freed.index && entity === freed.entity)
+  return last?.after === 'replied' ? freed.time - last.time : undefined
+}
+
 function addUnfilteredCopies(context: ReasonContext): void {
   const { lesson, hostOf } = context
   const forwarded = new Set(lesson.records('forwarded').map(({ entity }) => entity))
@@ -140,10 +160,14 @@ function addUnfilteredCopies(context: ReasonContext): void {
     const crash = context.outageBefore(receiver, index)?.at ?? 0
     // The kernel knows only that it delivers the request. The server may still refuse it.
     const act = `takes ${context.label(request)} for a new request`
+    const isFiltering = lesson.setup.parameters?.duplicateTable !== 'off'
+    const keptNs = isFiltering ? replyKeptNs(context, entity, receiver, index) : undefined
     const reason =
-      crash > first && lesson.setup.parameters?.duplicateTable !== 'off'
+      crash > first && isFiltering
         ? 'its crash erased its record of the first copy'
-        : 'it has kept no record of the first copy'
+        : keptNs
+          ? `it kept its record of the first copy for only ${duration(keptNs)}`
+          : 'it has kept no record of the first copy'
     context.state(index, hostOf(receiver), [act, reason], [Math.max(crash, first)])
   }
 }

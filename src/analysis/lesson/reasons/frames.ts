@@ -1,6 +1,6 @@
 /** Why a machine drops a frame, backs off or abandons it. */
 import type { IgnoreReason } from '../../../trace/kinds.ts'
-import type { EntityId } from '../../../trace/record.ts'
+import { type EntityId, NONE } from '../../../trace/record.ts'
 import { count } from '../../numbers.ts'
 import type { LessonRecord } from '../description.ts'
 import type { ReasonContext } from './context.ts'
@@ -62,7 +62,9 @@ function addCollisions({ lesson, work, packetOf, label, name, state }: ReasonCon
       const reason =
         record.window === 1
           ? `its frame has collided with ${other}’s, and every station waits equally long`
-          : `it has collided ${collision.attempt === 1 ? 'once' : `${collision.attempt} times`}, and so picks at random from 0 to ${record.window - 1} slots`
+          : trace.because(record.index) !== NONE
+            ? `that number was chosen for it, in place of a random one from 0 to ${record.window - 1}`
+            : `it has collided ${collision.attempt === 1 ? 'once' : `${collision.attempt} times`}, and so picks at random from 0 to ${record.window - 1} slots`
       // Here the Ethernet is the lesson's protocol, and not a layer below it.
       work.because(record, sender, `backs off ${count(record.slots, 'slot')}`, reason, {
         rule: collision.attempt > 1 ? 'backs off again' : 'backs off',

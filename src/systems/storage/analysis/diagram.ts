@@ -293,8 +293,11 @@ const NEW: Chip = { text: 'new', tone: 'request' }
 
 /** Each copy's block and checksum, for the stage. The model does not say where a block tears, so it is drawn half and half. */
 function describeBlocks(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): void {
-  const update = lesson.records('stablePutOpen')[1]
-  const newValue = lesson.records('contentNamed').find(({ hash }) => hash === update?.digest)?.label
+  const [opening, update] = lesson.records('stablePutOpen')
+  // The first write only sets the opening balance, unless it is the one that a fault interrupts.
+  const isOpened = lesson.records('stablePutClose').some(({ outcome }) => outcome === 'done')
+  const digest = (update ?? (isOpened ? undefined : opening))?.digest
+  const newValue = lesson.records('contentNamed').find(({ hash }) => hash === digest)?.label
   // Without checksums, Cleanup may copy a torn block, and the copy has the same bytes.
   const contents = new Map<EntityId, number>()
   const tornContents = new Set<number | undefined>()

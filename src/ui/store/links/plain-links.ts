@@ -38,12 +38,14 @@ export function labQueryIn(hash: string): string | null {
 /** The link that opens a scenario, or one of its challenges, at the start. */
 export function linkTo(
   { id, revision }: Pick<ScenarioDocument, 'id' | 'revision'>,
-  challenge?: Pick<Challenge, 'id' | 'set'>,
+  challenge?: Pick<Challenge, 'id' | 'set' | 'seed'>,
 ): string {
   const set = Object.entries(challenge?.set ?? {}).sort(([one], [other]) => (one < other ? -1 : 1))
+  const seed = challenge?.seed ?? 1
   const raw = {
     scenario: `${id}@${revision}`,
     switches: Object.fromEntries(set),
+    ...(seed === 1 ? {} : { seed }),
     t: '0',
   }
   return signed(`p.${formatPreset(challenge ? { ...raw, challenge: challenge.id } : raw)}`)

@@ -39,16 +39,19 @@ test('the form says why blocking is no violation, and offers goals that it reach
 })
 
 test('a failed assumption is a goal that the search finds, and a student’s link is the solution', async () => {
-  const teacher = await drafting(FAILED)
+  const teacher = await drafting({ ...FAILED, fixesSeed: true, explanation: 'Only C knows.' })
   await teacher.act((s) => s.intervene(CRASH))
   await teacher.act(() => expect(finishDraft(teacher.store)).toBe(true))
   const student = await paneOf(linkOf(teacher.state()))
   expect(student.pane()).toContain('Not solved')
+  expect(student.pane()).not.toMatch(/Only C knows|Seed/)
   const { document } = student.state()
   const search = new ChallengeSearch(document, document.challenges[0])
   let solution = null
   for (let i = 0; i < search.attempts && !solution; i++) solution = search.attempt(i)
   await student.act((s) => s.change(solution))
   const marker = await paneOf(linkOf(student.state()))
-  for (const { pane } of [student, marker]) expect(pane()).toContain('✓ Solved')
+  for (const { pane } of [student, marker]) expect(pane()).toMatch(/✓ Solved.*Only C knows/)
+  await student.act((s) => s.change({ seed: 2 }))
+  expect(student.pane()).toContain('The seed must be 1.')
 })

@@ -263,7 +263,14 @@ export const lesson: Lesson = {
       goal: 'With one crash, get the same write committed at two indexes of the log.',
       hint: 'A client retransmits if it gets no reply, even if the followers already store its entry.',
       budget: { faults: 1, actions: ['crash'] },
-      metWhen: [metricIs('repeatedWrites', '>', 0)],
+      metWhen: [
+        {
+          ...metricIs('repeatedWrites', '>', 0),
+          says: 'The same write is committed at two indexes.',
+        },
+      ],
+      explanation:
+        'The client got no reply in time, and sent its write again. A leader appended that copy although the first was already in its log, so the write is **committed twice**. It still takes effect only once, because the servers recognise the client’s serial number when they apply it.',
     },
   ],
   rules,

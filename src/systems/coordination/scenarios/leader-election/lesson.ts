@@ -265,6 +265,9 @@ export const lesson: Lesson = {
       hint: 'A process wins if it hears no OK. Which process depends on just one answer?',
       budget: { faults: 1, actions: ['lose'] },
       violates: ['unique'],
+      violationSays: 'Two processes lead at the same time.',
+      explanation:
+        'The bully algorithm takes silence for a crash. A process that hears from no higher one in time declares itself the leader, even if a higher one is running. So the algorithm is safe only if messages arrive, and arrive in time.',
     },
   ],
 }

@@ -210,11 +210,15 @@ export const lesson: Lesson = {
   challenges: [
     {
       id: 'lose-a-delivery',
-      goal: 'Lose a delivered message with one crash or reboot.',
+      goal: 'Lose a delivered message with one crash or restart.',
       hint: 'An object is reactivated from its last checkpoint, and this one checkpoints after every second delivery.',
       set: { failure: 'none' },
       budget: { faults: 1, actions: ['crash', 'reboot'] },
-      metWhen: [metricIs('lettersLost', '>', 0)],
+      metWhen: [
+        { ...metricIs('lettersLost', '>', 0), says: 'A message that was delivered is lost.' },
+      ],
+      explanation:
+        'The delivery was acknowledged while the message was only in the object’s memory. The crash came before the next checkpoint was complete, and only a checkpoint survives. To lose nothing, an object must checkpoint before it replies.',
     },
   ],
 }

@@ -1,5 +1,6 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { atLeast, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 
@@ -210,13 +211,5 @@ export const lesson: Lesson = {
       'The model has no attenuation or reflections, and none of the repeaters that a cable this long would need. Idle time during a backoff counts as the interframe gap; some textbooks add 96 bit times after it.',
     next: 'ethernet-under-load',
   },
-  challenges: [
-    {
-      id: 'collide-again',
-      goal: 'Make the stations collide a second time.',
-      hint: 'They collide again if both choose the same backoff. Fix a station’s choice, or try other seeds.',
-      budget: { faults: 2, actions: ['pin'] },
-      metWhen: [metricIs('attemptsMax', '>=', 3)],
-    },
-  ],
+  challenges,
 }

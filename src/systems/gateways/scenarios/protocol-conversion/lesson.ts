@@ -229,11 +229,14 @@ export const lesson: Lesson = {
   challenges: [
     {
       id: 'execute-twice',
-      goal: 'Make the server execute the request twice with one reboot.',
+      goal: 'Make the server execute the request twice with one restart.',
       hint: 'Each hop filters its own duplicates, but this gateway retries when its connection is reset.',
       set: { onReset: 'retry' },
       budget: { faults: 1, actions: ['crash', 'reboot'] },
       violates: ['at-most-once-end-to-end'],
+      violationSays: 'The server executes the same request twice.',
+      explanation:
+        'The restart erased what a machine knew about a request that had already been passed on or executed. The request was sent again, and was taken for a new one. Filtering duplicates on each hop does not give at-most-once execution from end to end.',
     },
   ],
 }

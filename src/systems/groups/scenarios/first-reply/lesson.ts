@@ -1,6 +1,7 @@
 import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
+import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 
@@ -187,14 +188,5 @@ export const lesson: Lesson = {
       'Losses do not come in bursts: each interface loses frames independently, and far more often than on a real LAN.',
     next: 'k-of-n-replies',
   },
-  challenges: [
-    {
-      id: 'miss-unnoticed',
-      goal: 'Make a member miss an update with one network partition, without causing a retransmission.',
-      hint: 'A group Send returns with the first reply, so A needs to reach only one member.',
-      set: { lossPercent: 0 },
-      budget: { faults: 1, actions: ['cut', 'heal'] },
-      metWhen: [metricIs('membersMissedPercent', '>', 0), metricIs('retransmissions', '=', 0)],
-    },
-  ],
+  challenges,
 }

@@ -1,6 +1,7 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { atMost, is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
+import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 
@@ -301,14 +302,5 @@ export const lesson: Lesson = {
       'The model has no stubs or marshalling, and keeping the filter on disk costs nothing. By default, the balance is in memory, so a reboot resets it to 100. The pictures leave out the lookup with which A first finds S.',
     next: 'slow-or-dead',
   },
-  challenges: [
-    {
-      id: 'execute-twice',
-      goal: 'Execute the request twice by dropping one message.',
-      hint: 'The first reply is already lost. The server keeps its duplicate-filter entry for 150 ms, and the client retransmits every 100 ms.',
-      set: { alienRetentionMs: 150 },
-      budget: { faults: 1, actions: ['lose'] },
-      metWhen: [metricIs('executions', '>=', 2)],
-    },
-  ],
+  challenges,
 }

@@ -250,7 +250,11 @@ export const lesson: Lesson = {
       goal: 'Make the server resend at least 60 of its 64 packets by dropping one.',
       hint: 'Go-back-N resends everything from the first missing packet on.',
       budget: { faults: 1, actions: ['lose'] },
-      metWhen: [metricIs('packetsResent', '>=', 60)],
+      metWhen: [
+        { ...metricIs('packetsResent', '>=', 60), says: 'The server resends at least 60 packets.' },
+      ],
+      explanation:
+        'With go-back-N, the receiver discards everything after a gap, and the server resends from the first missing packet on. An early loss therefore costs almost the whole transfer. Selective repeat would resend only the missing packet.',
     },
   ],
 }

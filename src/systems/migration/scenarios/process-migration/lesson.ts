@@ -339,7 +339,15 @@ export const lesson: Lesson = {
       goal: 'Lose the program by crashing Old after the third pre-copy round has begun.',
       hint: 'Until the migration commits, the copy on New is not allowed to run.',
       budget: { faults: 1, actions: ['crash', 'reboot'], at: ['Old'] },
-      metWhen: [metricIs('precopyRounds', '>=', 3), metricIs('runningCopyState', '=', 'nowhere')],
+      metWhen: [
+        { ...metricIs('precopyRounds', '>=', 3), says: 'The third pre-copy round begins.' },
+        {
+          ...metricIs('runningCopyState', '=', 'nowhere'),
+          says: 'In the end, the program runs nowhere.',
+        },
+      ],
+      explanation:
+        'Old crashed before it had handed the program over. However much New has received, its copy may not run until the migration commits, or else two copies could run at once. Migration moves a program, but does not protect it from a crash.',
     },
   ],
 }

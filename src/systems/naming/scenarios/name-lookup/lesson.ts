@@ -235,7 +235,9 @@ export const lesson: Lesson = {
       hint: 'Without cached hints, which machine takes part in every open?',
       set: { scheme: 'central', dies: 'nobody', hints: 'off' },
       budget: { faults: 1, actions: ['crash'] },
-      metWhen: [metricIs('opensFailed', '>=', 50)],
+      metWhen: [{ ...metricIs('opensFailed', '>=', 50), says: 'At least 50 opens fail.' }],
+      explanation:
+        'Without cached hints, every open begins at the central name server. It is a **single point of failure**: while it is down, no file can be opened, although the file servers are running.',
     },
   ],
 }

@@ -328,7 +328,9 @@ export const lesson: Lesson = {
       hint: 'Available copies takes an unreachable replica for a crashed one. Separate a reader from the writer, and leave each a replica.',
       set: { scheme: 'available-copies' },
       budget: { faults: 1, actions: ['cut', 'heal'] },
-      metWhen: [metricIs('staleReads', '>', 0)],
+      metWhen: [{ ...metricIs('staleReads', '>', 0), says: 'A read returns stale data.' }],
+      explanation:
+        'The writer took a replica that it could not reach for a crashed one, and wrote without it. But that replica was running, and answered a read with its old value. Available copies tolerates crashes, but not partitions.',
     },
   ],
 }

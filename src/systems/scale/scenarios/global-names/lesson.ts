@@ -225,7 +225,14 @@ export const lesson: Lesson = {
       goal: 'Make the client receive the old address twice after the move, by losing one message.',
       hint: 'The TTL begins when the resolver stores the address. Can you make that happen later?',
       budget: { faults: 1, actions: ['lose'] },
-      metWhen: [metricIs('stale_answers', '>', 1)],
+      metWhen: [
+        {
+          ...metricIs('stale_answers', '>', 1),
+          says: 'The client receives the old address at least twice after the move.',
+        },
+      ],
+      explanation:
+        'The resolver stored the old address shortly before the move. It answers from its cache until the TTL has run out, and nobody tells it of a change. The later it stores the old address, the longer it goes on giving it out.',
     },
   ],
 }

@@ -278,7 +278,9 @@ export const lesson: Lesson = {
       hint: 'With one copy of each file, a single-system image hides where a file is, but not that its server is down.',
       set: { change: 'none' },
       budget: { faults: 1, actions: ['crash'], at: ['F1', 'F2'] },
-      metWhen: [metricIs('commandsFailed', '>', 0)],
+      metWhen: [{ ...metricIs('commandsFailed', '>', 0), says: 'A command fails.' }],
+      explanation:
+        'The command needed a file or directory whose only copy is on the crashed server. A single-system image hides where a file is. To hide a server’s crash as well, it needs a copy on another server.',
     },
   ],
 }

@@ -1,6 +1,7 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
+import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 
@@ -249,14 +250,5 @@ export const lesson: Lesson = {
       'The model has no disk caches that reorder writes, and no corruption that a checksum misses.',
     next: 'intentions-list',
   },
-  challenges: [
-    {
-      id: 'different-copies',
-      goal: 'Here recovery repairs bad copies but does not compare good ones. Leave two good copies that differ, with one reboot.',
-      hint: 'A put writes one disk and then the other.',
-      set: { cleanupCompares: 'off', cutAfter: 0 },
-      budget: { faults: 1, actions: ['crash', 'reboot'] },
-      violates: ['pair-equal'],
-    },
-  ],
+  challenges,
 }

@@ -2,6 +2,7 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { atLeast, fault, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { recoveryOutcomes } from '../shared.ts'
 import { whatIf } from './cases.ts'
+import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 
@@ -311,16 +312,5 @@ export const lesson: Lesson = {
       'The protocol is two-phase commit with presumed abort, whose counts of messages and forced writes agree with QuickSilver’s (Haskin et al. 1988, Table I). The lesson’s coordinator calls the participants in parallel; by default it calls them one after another. The time of a forced write is a parameter, not a measurement.',
     next: 'coordinator-in-doubt',
   },
-  challenges: [
-    {
-      id: 'block-everyone',
-      goal: 'Block all participants with one crash.',
-      hint: 'A participant that has voted YES may not decide alone.',
-      budget: { faults: 1, actions: ['crash'] },
-      metWhen: [
-        { occurs: { kind: 'voted', where: { vote: 'yes' }, nth: 3 } },
-        { never: { kind: 'decided', entity: 'P*' } },
-      ],
-    },
-  ],
+  challenges,
 }
