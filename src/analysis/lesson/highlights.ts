@@ -60,7 +60,7 @@ export class Highlights {
   }
 
   /** The patterns that match a label, with or without its fields, transaction or `/ action`, alone or after its owner's name. */
-  of(label: string, owner?: string): string[] {
+  of(label: string, owner?: string, item?: Item): string[] {
     if (label === '' || this.ofLabels.length === 0) return []
     const forms = [
       label,
@@ -71,6 +71,7 @@ export class Highlights {
     ]
     const owners = owner === undefined ? [] : [owner, withoutFailure(owner)]
     return this.ofLabels
+      .filter(({ sentNs }) => sentNs === undefined || (item && this.isSentAt(item, sentNs)))
       .filter(({ pattern, test }) =>
         forms.some(
           (form) =>
@@ -88,12 +89,18 @@ export class Highlights {
 
   /** The patterns that match an item's label, or its former one. */
   ofLabel(item: Item): string[] {
-    const { label, alias = '', node, repeats = [item] } = item
-    const isMeant = (pattern: string): boolean => {
-      const sentNs = this.all.find((each) => each.pattern === pattern)?.sentNs
-      return sentNs === undefined || repeats.some(({ at }) => this.trace.time(at) === sentNs)
-    }
-    return [label, alias].flatMap((each) => this.of(each, node.name)).filter(isMeant)
+    return [item.label, item.alias ?? ''].flatMap((each) => this.of(each, item.node.name, item))
+  }
+
+  /** Whether a pattern means this very message, and not all with its label. */
+  singlesOut(item: Item): boolean {
+    return this.all.some(
+      ({ pattern, sentNs }) => sentNs !== undefined && this.ofLabel(item).includes(pattern),
+    )
+  }
+
+  private isSentAt(item: Item, ns: number): boolean {
+    return (item.repeats ?? [item]).some(({ at }) => this.trace.time(at) === ns)
   }
 
   /** The patterns that match an item's label, its train, or a loss within the first `prefix` records. */

@@ -6,6 +6,7 @@ import { createRoot } from 'react-dom/client'
 import { panelText } from '../../registry/handout.ts'
 import { Paragraphs } from '../controls/paragraphs.tsx'
 import { drawsRules } from '../picture/draws-rules.ts'
+import { legibleSize } from '../picture/legible-height.ts'
 import { LessonSvg } from '../picture/lesson-svg.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { linkOf } from '../store/links/link.ts'
@@ -29,6 +30,8 @@ import { lessonOpening, shownValues, type WalkedLesson, walkLesson } from './wal
 import './handout.css'
 
 const PICTURE = { width: 840, height: 600 }
+/** At this width a stage's figure, such as Raft's logs, stands below it and is large enough to answer from. */
+const NARROW_PICTURE = { width: 470, height: 400 }
 
 export interface HandoutParts {
   readonly answers: boolean
@@ -211,7 +214,9 @@ function Panel({ state: { run, cursor } }: At): ReactElement | null {
 function Picture({ state }: At): ReactElement | null {
   const runs = pictureRuns(state)
   if (runs.length === 0) return null
-  const picture = <LessonSvg runs={withCharts(state, runs)} size={PICTURE} />
+  const isNarrow = isRound(state) && runs[0]?.model.stage?.figure !== undefined
+  const size = isNarrow ? legibleSize(runs, NARROW_PICTURE) : PICTURE
+  const picture = <LessonSvg runs={withCharts(state, runs)} size={size} />
   return drawsRules(runs) ? <div className="handout-rules">{picture}</div> : picture
 }
 

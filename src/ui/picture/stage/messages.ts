@@ -246,17 +246,20 @@ function tokensOf(
     flights.some((each) => each.item.node === to.node && each.to.node === item.node)
       ? 0
       : Math.round(lengthOf(route))
+  const isSubject = ({ item, to }: Flight): boolean =>
+    highlights.singlesOut(item) && highlights.ofName(to.node.name).length > 0
   const others = flights
     .filter(({ roundLabel }) => roundLabel === undefined)
     .toReversed()
     .sort((a, b) => a.item.at - b.item.at || roomOf(b) - roomOf(a))
+    .sort((a, b) => Number(isSubject(b)) - Number(isSubject(a)))
     .map((flight): Token => {
       const { item, to, fate, isWaiting } = flight
       const label = resting.get(flight)
       if (label) return { ...flight, label }
       // An arrow with no clear place for its label needs none if an equal message has one.
       if (flight.hasArrived && isWritten(resting, textOf(flight))) return flight
-      if (fate || isWaiting || named.has(item)) return flight
+      if (fate || (isWaiting && !isSubject(flight)) || named.has(item)) return flight
       const text =
         bus && item.arrivals.length === 1 ? `${item.label} → ${to.node.name}` : textOf(flight)
       const clear = labelled(sketch, flight, text, [...obstacles, ...(bus ? [] : marks)], isSandbox)

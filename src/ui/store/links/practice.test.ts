@@ -149,6 +149,11 @@ test('of several messages with one label, a question highlights only its own', a
   expect(items.map(({ label }) => label)).toEqual(['REPLY 105'])
 })
 
+test('the stage labels the message in question, although the next one has the cable', async () => {
+  const user = await userAt(signed('p.ordered-multicast@3!practice=qu48x'))
+  expect(user.picture()).toContain('>DATA #2 B1 → R4<')
+})
+
 test('the picture of a question has nothing of the fault, not even the lack of the write that it interrupts', async () => {
   const user = await userAt(linkTo('participant-crashes-while-logging'))
   expect(user.picture().match(/>log PREPARED</g)).toHaveLength(3)

@@ -203,6 +203,7 @@ const onMulticast: ActionQuestion = {
   question: 'Which stamp does the message get?',
   given: 'Every clock began at [0,0,0]. These clocks count multicasts, and no other events.',
   picture: { show: { cards: false } },
+  reveal: { show: {} },
   choices: [stamp(0, 0, 1), stamp(1, 0, 1), stamp(1, 1, 1), stamp(1, 1, 3)],
   situations: [
     {

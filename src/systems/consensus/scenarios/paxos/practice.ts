@@ -200,7 +200,10 @@ const onAnswer: ActionQuestion = {
       'ACCEPTED',
       explained(
         'X is chosen, but P1 cannot know that yet. A2’s reply was lost, so this is the first ACCEPTED that reaches P1.',
-        inTurn(lose('A2/accepted.1'), delay('A3/accepted.1', 1)),
+        {
+          ...inTurn(lose('A2/accepted.1'), delay('A3/accepted.1', 1)),
+          picture: { show: { cards: false, messages: ['ACCEPT', 'ACCEPTED'] } },
+        },
       ),
     ),
     arrival('majority-without-third', 'P1', 'ACCEPTED', inTurn(fault(1, 'crash', 'A3')), 2),

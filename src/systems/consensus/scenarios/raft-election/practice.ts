@@ -33,10 +33,12 @@ const ADOPTS = changes('current_term')
 const YES = { message: 'YES' }
 const NO = { message: 'NO' }
 
+const OF_REQUEST =
+  'The number in a message is its term. All logs are equal. A server considers a request even if it knows of a leader.'
+
 const onRequest: ActionQuestion = {
   ...ON_ARRIVAL,
-  given:
-    'The number in a message is its term. All logs are equal. A server considers a request even if it knows of a leader.',
+  given: OF_REQUEST,
   choices: [
     { text: 'It keeps its term, and says YES', when: [YES, not(ADOPTS)] },
     { text: 'It keeps its term, and says NO', rule: 'vote', when: [NO, not(ADOPTS)] },
@@ -112,6 +114,7 @@ const onRequest: ActionQuestion = {
     },
     {
       id: 'request-after-the-election',
+      given: `${OF_REQUEST} S1’s own request never reached S5.`,
       ...gets('S5', 'RequestVote'),
       ...ofFive(...RIVALS, lose('S1/request_vote.1@S5'), delay('S2/request_vote.1@S5', 28)),
       picture: { show: { lanes: ['S1', 'S2', 'S5'] } },
@@ -171,6 +174,7 @@ const onVote: ActionQuestion = {
     },
     {
       id: 'vote-twice',
+      given: 'The network has duplicated this message, and its first copy has already arrived.',
       ...gets('S1', 'YES', 2),
       ...ofFive(
         stands(1, 'S1'),

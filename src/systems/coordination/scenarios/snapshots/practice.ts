@@ -77,6 +77,9 @@ const onTransfer: ActionQuestion = {
       id: 'money-from-the-initiator',
       ...gets('B2', '$*'),
       ...run(pays(1, 'B1', 'B2', 30), starts(2), delay('B1/transfer.1', 14)),
+      // The marker is so close behind that the stage would draw it ahead of the money's label.
+      picture: { show: { cards: false } },
+      reveal: { show: {} },
       because:
         'B3’s marker has made B2 record. B1 sent the money before it recorded, so its own marker is still behind it.',
     },
@@ -177,6 +180,7 @@ const onFirstMarker: ActionQuestion = {
   ...ALIKE,
   question: 'Which balance does {machine} record?',
   picture: { show: { cards: false } },
+  reveal: { show: {} },
   choices: [balance(90), balance(100), balance(110), balance(120)],
   situations: [
     {

@@ -222,7 +222,7 @@ const byHand = (parameters: object, ...faults: Intervention[]) => ({
 const onRead: ActionQuestion = {
   ...ALIKE,
   kind: 'action',
-  title: 'S is about to read the balance',
+  title: 'S is about to read the balance from its disks',
   question: 'What does the read return?',
   given: 'S has replaced the balance of 100 with 70.',
   withinMs: 160,

@@ -35,7 +35,7 @@ const leaves = (balance: number) => ({
   occurs: { kind: 'balanceIs', where: { balance }, after: { kind: 'reboot' } },
 })
 const EARLY_FLAG = {
-  ...since(1204.3),
+  picture: { ...ONLY_STAGE.picture, from: { ms: 1204.3 } },
   overrides: { flag: 'before' },
   given: `${TRANSFER} Here F keeps the entries in memory until it has set the flag.`,
 }
@@ -58,13 +58,13 @@ const ending: EndingQuestion = {
     }),
     strikes('one-account-updated', restart(1600), {
       rule: 'redo',
-      ...SINCE_COMMIT,
+      ...ONLY_STAGE,
       because:
         'The flag is set, so recovery **redoes** the whole list. Writing 5 to A a second time changes nothing, and B gets its 20.',
     }),
     strikes('client-crashes-before-commit', fault(1406.4, 'crash', 'A'), { rule: 'intend' }),
     strikes('client-crashes-after-commit', fault(1460, 'crash', 'A'), {
-      ...SINCE_COMMIT,
+      ...ONLY_STAGE,
       rule: 'commit',
     }),
     strikes('cut-off-with-commit', fault(1420, 'isolate', 'F'), {
@@ -95,7 +95,6 @@ const ending: EndingQuestion = {
     strikes('early-flag-with-one-entry', restart(1400), {
       rule: 'redo',
       ...EARLY_FLAG,
-      picture: { ...EARLY_FLAG.picture, figures: ['topology'] },
       because:
         'Recovery finds the flag set, and redoes the one entry that is on disk. B’s entry was only in memory, so $5 is missing.',
     }),
@@ -124,6 +123,7 @@ const endingWithAmounts: EndingQuestion = {
     strikes('one-amount-added', restart(1620), {
       rule: 'redo',
       ...AMOUNTS,
+      ...ONLY_STAGE,
       because:
         'Recovery cannot tell that A is already debited, and redoes the whole list. A loses $5 twice, and B gains $5 once.',
     }),
