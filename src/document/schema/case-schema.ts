@@ -119,7 +119,7 @@ export const caseRound = objectOf({
 })
 
 export const whatIf = objectOf({
-  rounds: required(list(caseRound, 3, 1), 'The runs, or parts of runs, that the cases cover.'),
+  rounds: required(list(caseRound, 4, 1), 'The runs, or parts of runs, that the cases cover.'),
   cases: required(list(writtenCase, 24, 1), 'The cases, in the order of the map’s list.'),
 })
 

@@ -10,7 +10,7 @@ import type {
 } from '../../../analysis/api.ts'
 import { countWhile, crashAfter, isRunByHand, NONE } from '../../../analysis/api.ts'
 import { DiskHistory } from './disk-history.ts'
-import { describeSandboxStage } from './sandbox-stage.ts'
+import { describeDiskStage } from './disk-stage.ts'
 import { describeSandboxWork } from './sandbox-work.ts'
 import { describeStableWork, GARBAGE } from './stable-work.ts'
 
@@ -293,30 +293,35 @@ const NEW: Chip = { text: 'new', tone: 'request' }
 
 /** Each copy's block and checksum, for the stage. The model does not say where a block tears, so it is drawn half and half. */
 function describeBlocks(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): void {
-  const [opening, update] = lesson.records('stablePutOpen')
-  // The first write only sets the opening balance, unless it is the one that a fault interrupts.
-  const isOpened = lesson.records('stablePutClose').some(({ outcome }) => outcome === 'done')
-  const digest = (update ?? (isOpened ? undefined : opening))?.digest
-  const newValue = lesson.records('contentNamed').find(({ hash }) => hash === digest)?.label
+  const changes = blockChanges(lesson)
   // Without checksums, Cleanup may copy a torn block, and the copy has the same bytes.
   const contents = new Map<EntityId, number>()
   const tornContents = new Set<number | undefined>()
-  for (const { record, since, text, isGood } of blockChanges(lesson)) {
+  for (const { record, since, text, isGood } of changes) {
     const lane = lanes.get(lesson.trace.parentOf(record.entity))
     if (!lane) continue
     if (record.type === 'change:blockContent') contents.set(record.entity, record.after)
     const content = contents.get(record.entity)
     if (text === 'torn') tornContents.add(content)
     const isTorn = text === 'torn' || (text === GARBAGE && tornContents.has(content))
-    const show = (label: string, ...chips: Chip[]): void =>
-      lesson.row(since, record.host, `${lane} ${label}`, chips, { durable: true, stageOnly: true })
-    const part: Chip =
-      !isGood || text === GARBAGE ? { text: '?', tone: 'loss' } : text === newValue ? NEW : OLD
-    show('block', ...(isTorn ? [NEW, NEW, OLD, OLD] : [part, part, part, part]))
+    const show = (at: RecordIndex, label: string, ...chips: Chip[]): void =>
+      lesson.row(at, record.host, `${lane} ${label}`, chips, { durable: true, stageOnly: true })
+    // Bytes are new if they hold the latest StablePut's value, so the next StablePut makes them old.
+    const puts = lesson.records('stablePutOpen').filter(({ host }) => host === record.host)
+    const next = changes.find(
+      (each) => each.record.entity === record.entity && each.record.index > record.index,
+    )
+    const later = puts.filter(({ index }) => since < index && index < (next?.since ?? NONE))
+    for (const at of [since, ...later.map(({ index }) => index)]) {
+      const isNew = puts.findLast(({ index }) => index <= at)?.digest === content
+      const part: Chip =
+        !isGood || text === GARBAGE ? { text: '?', tone: 'loss' } : isNew ? NEW : OLD
+      show(at, 'block', ...(isTorn ? [NEW, NEW, OLD, OLD] : [part, part, part, part]))
+    }
     const checksum: Chip = isGood
       ? { text: 'matches', tone: 'reply' }
       : { text: 'wrong', tone: 'loss' }
-    show('checksum', hasChecksums(lesson) ? checksum : { text: 'none', tone: 'muted' })
+    show(since, 'checksum', hasChecksums(lesson) ? checksum : { text: 'none', tone: 'muted' })
   }
 }
 
@@ -338,7 +343,7 @@ export function describeLesson(lesson: Lesson): void {
       describeStableWork(lesson, work, server)
       describeSandboxWork(lesson, work, server)
     })
-  if (isRunByHand(lesson)) describeSandboxStage(lesson)
+  describeDiskStage(lesson, lanes)
   for (const { record, since, text, isGood } of blockChanges(lesson)) {
     const lane = lanes.get(trace.parentOf(record.entity))
     if (!lane) continue

@@ -14,7 +14,7 @@ import type {
   WhatIf,
   WrittenCase,
 } from '../../../../document/schema/case-schema.ts'
-import { above, is } from '../../../../document/shorthand.ts'
+import { is, isNot } from '../../../../document/shorthand.ts'
 
 const SECOND_PUT = { kind: 'stablePutOpen', nth: 2 }
 const OLD = every('S: balance', { state: 'done', result: 'reads 100' })
@@ -46,7 +46,10 @@ const staysDown = (
 })
 
 export const whatIf: WhatIf = {
-  rounds: [{ from: SECOND_PUT }, { run: 'no-crash', from: SECOND_PUT }],
+  rounds: [
+    { from: SECOND_PUT },
+    ...['no-crash', 'second', 'between'].map((run) => ({ run, from: SECOND_PUT })),
+  ],
   cases: [
     {
       id: 'nothing-written',
@@ -78,19 +81,19 @@ export const whatIf: WhatIf = {
       effect: 'succeeds',
       title: 'Cleanup completes the write',
       text: 'Both copies are good, but they differ. Disk 1 is always written first, so it has the newer one. **Cleanup** copies 70 to disk 2.',
-      domains: [restartOf('S', { after: FIRST_WRITE_ENDS, before: HEAD_AT_DISK_2 })],
+      domains: [erasureOf('S', { after: FIRST_WRITE_ENDS, before: HEAD_AT_DISK_2 })],
       when: [NEW, decides('S copies disk 1 to disk 2*')],
       highlight: ['S: Disk 2'],
       until: CLEANED,
     },
     {
       id: 'second-torn',
-      situation: 'S, while it overwrites the block on disk 2',
+      situation: 'S, while the block on disk 2 is half written',
       label: 'new balance',
       effect: 'succeeds',
       title: 'Cleanup repairs disk 2, and completes the write',
       text: 'The block on disk 2 is **torn**. S began that write only after it had verified 70 on disk 1, so Cleanup has a good copy to repair it from.',
-      domains: [restartOf('S', { after: HEAD_AT_DISK_2, before: writes('disk2') })],
+      domains: [erasureOf('S', { after: HEAD_AT_DISK_2, before: writes('disk2') })],
       when: [NEW, decides('S repairs disk 2 from disk 1*')],
       highlight: ['S: Disk 2'],
       until: CLEANED,
@@ -149,17 +152,24 @@ export const whatIf: WhatIf = {
     ),
     staysDown(
       'down-with-new',
-      'S, once disk 1 has 70',
+      'S, when only disk 1 has 70',
       'Disk 1 has a good copy of 70, and **Cleanup** will keep that value.',
-      crashOf('S', { after: FIRST_WRITE_ENDS }),
-      is('cutAfter', 0),
+      crashOf('S', { after: FIRST_WRITE_ENDS, before: writes('disk2') }),
+      isNot('cutAfter', 1),
+    ),
+    staysDown(
+      'down-with-both',
+      'S, once both disks have 70',
+      'Each disk has a good copy of 70, and the crash erases only S’s memory.',
+      crashOf('S', { after: writes('disk2') }),
+      isNot('cutAfter', 1),
     ),
     staysDown(
       'down-again',
       'S, after its restart',
       '**Cleanup** never writes to the only good copy, so disk 2 still has 100.',
       crashOf('S', { after: begins('restart') }),
-      above('cutAfter', 0),
+      is('cutAfter', 1),
     ),
   ],
 }
