@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { namedInputs } from '../../../document/pictures.ts'
 import { cardHistories, finalFigure } from '../../../testing/lesson-labels.ts'
+import { faultsIn } from '../../../testing/told.ts'
 import { trial } from '../../../testing/trial.ts'
 import { orderedMulticast } from '../scenarios/ordered-multicast/document.ts'
 import { tokenSite } from '../scenarios/token-site/document.ts'
@@ -12,6 +13,19 @@ test('after an election only the winner is called the sequencer', () => {
   expect(roles[0]).toBe('ex-sequencer')
   expect(roles.filter((role) => role === 'sequencer')).toHaveLength(1)
 })
+
+test.each(['23.4ms:isolate:R4', '35ms:isolate:R4', '35ms:crash:R4'])(
+  'after %s, R4 is no longer called a member',
+  (fault) => {
+    const inputs = namedInputs(orderedMulticast, 'gap')
+    const run = trial(orderedMulticast, {
+      ...inputs,
+      interventions: [...inputs.interventions, ...faultsIn(fault)],
+    })
+    const roles = Object.values(cardHistories(run, describeLesson)).map(({ roles }) => roles.at(-1))
+    expect(roles).toEqual(['sequencer', 'member', 'member', 'ex-member'])
+  },
+)
 
 test('a site passes the token until the next one has it', () => {
   const { R1 } = cardHistories(trial(tokenSite), describeLesson)

@@ -137,9 +137,21 @@ function describeHoldBack(lesson: Lesson): void {
   }
 }
 
+/** A view's record only counts its members, so a process is known to be outside it if that many others install it. */
+function isLeftOut(
+  lesson: Lesson,
+  process: EntityId,
+  { view, members }: LessonRecord<'installed'>,
+): boolean {
+  const installs = lesson.records('installed').filter((each) => each.view === view)
+  return installs.length >= members && installs.every(({ entity }) => entity !== process)
+}
+
 function describeSequencers(lesson: Lesson): void {
   const { trace, setup } = lesson
   const sequencers = new Map<unknown, EntityId>()
+  /** The group of each process that is labelled as a member. */
+  const members = new Map<EntityId, unknown>()
   const firstNameOf = (member: EntityId): string => trace.nameOf(member).replace(/#\d+$/, '')
   for (const member of lesson.processes('ordered-member')) {
     if (!isDeclared(lesson, member)) continue
@@ -152,12 +164,19 @@ function describeSequencers(lesson: Lesson): void {
     const args = setup.programs?.[identity]?.args
     const isSequencer = args?.members === identity && args.ordering !== 'off'
     if (isSequencer) sequencers.set(args.group, member)
+    else members.set(member, args?.group)
     lesson.role(member, isSequencer ? 'sequencer' : 'member')
   }
   const views = new Set<string>()
-  for (const record of lesson.records('installed')) {
+  for (const record of lesson.records('installed', 'memberStopped', 'processCreated')) {
     const own = setup.programs?.[firstNameOf(record.entity)]
     if (own?.program !== 'ordered-member') continue
+    // A restarted machine has a new process, with a label of its own.
+    for (const member of members.keys())
+      if (member !== record.entity && firstNameOf(member) === firstNameOf(record.entity))
+        members.delete(member)
+    if (record.type === 'memberStopped') lesson.role(record.entity, 'ex-member', record)
+    if (record.type !== 'installed') continue
     // The winner of an election is the first to install its view.
     const view = `${own.args.group} ${record.view}`
     if (!views.has(view)) {
@@ -165,7 +184,11 @@ function describeSequencers(lesson: Lesson): void {
       if (previous !== undefined && hostName(trace, previous) !== record.host)
         lesson.role(previous, 'ex-sequencer', record)
       sequencers.set(own.args.group, record.entity)
-    }
+      for (const [member, group] of members)
+        if (group === own.args.group && isLeftOut(lesson, member, record))
+          lesson.role(member, 'ex-member', record)
+      members.delete(record.entity)
+    } else members.set(record.entity, own.args.group)
     lesson.role(record.entity, views.has(view) ? 'member' : 'sequencer', record)
     if (!views.has(view)) lesson.mark(record, record.host, 'elected', 'strong')
     views.add(view)

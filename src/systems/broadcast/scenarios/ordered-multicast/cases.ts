@@ -11,7 +11,7 @@ import {
   some,
 } from '../../../../document/case-parts.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
+import { is, metricIs } from '../../../../document/shorthand.ts'
 import { LAST_DELIVERY } from '../shared.ts'
 
 const SENDERS = ['R2', 'R3']
@@ -26,10 +26,17 @@ const DELIVERS_FIRST = begins('deliver *')
 const SENDS_FIRST = sends('DATA #1 *')
 const DELIVERS_SECOND = begins('deliver *', 2)
 const SENDS_SECOND = sends('DATA #2 *')
+const UNORDERED = is('ordering', 'off')
+const RESENDS_FIRST = sends('DATA #1 *', 2)
 const NEW_VIEW = { kind: 'installed', nth: -1 }
 
 export const whatIf: WhatIf = {
-  rounds: [{ run: 'ordered', from: { kind: 'broadcast' }, to: { ms: 35 } }],
+  // Several steps rest at 35 ms, and a round does not include its end.
+  rounds: ['ordered', 'gap', 'unordered'].map((run) => ({
+    run,
+    from: { kind: 'broadcast' },
+    to: { ms: 36 },
+  })),
   cases: [
     {
       id: 'sequencer-before',
@@ -65,7 +72,7 @@ export const whatIf: WhatIf = {
       label: 'new sequencer',
       effect: 'succeeds',
       title: 'A new sequencer goes on from #3',
-      text: 'The others have #1 and #2, and notice nothing until their next REQUESTs go unanswered. A majority then elects a new **sequencer**, which continues from the most complete history. Here a restarted member cannot rejoin.',
+      text: '#1 and #2 have reached other members, so they survive. When R1 no longer answers, a majority elects a new **sequencer**, which continues from the most complete history. Here a restarted member cannot rejoin.',
       domains: [erasureOf('R1', { after: SENDS_SECOND })],
       when: [
         ALL_DELIVERED,
@@ -159,8 +166,8 @@ export const whatIf: WhatIf = {
       label: 'gap repaired',
       effect: 'succeeds',
       title: 'The next number shows {receiver} the gap',
-      text: 'When the next numbered message arrives, {receiver} sees a **gap**. It holds that message back, and sends a NACK. R1 resends the missing one from its history buffer, and {receiver} delivers both in order.',
-      domains: [lossOf('DATA*')],
+      text: 'When the next numbered message arrives, {receiver} sees a **gap**. It holds that message back, and sends a NACK. R1 resends what is missing from its history buffer, and {receiver} delivers everything in order.',
+      domains: [lossOf('DATA*', { before: RESENDS_FIRST })],
       when: [
         ALL_DELIVERED,
         ONE_ORDER,
@@ -168,6 +175,87 @@ export const whatIf: WhatIf = {
         decides('R1 resends #*'),
       ],
       until: { kind: 'logged', entity: '{receiver}.*', nth: 2, after: { kind: 'gapSeen' } },
+    },
+    {
+      id: 'repair-lost',
+      situation: 'The NACK, or the resent #1',
+      label: 'asks again',
+      effect: 'succeeds',
+      title: 'R4 asks for #1 again',
+      text: 'R4 still has its **gap**, so it keeps holding #2 back, and later sends another NACK. R1 still has #1 in its history buffer, and resends it. R4 delivers late, but in the same order as the others.',
+      domains: [lossOf('NACK*'), lossOf('DATA #1 *', { after: RESENDS_FIRST })],
+      when: [
+        ALL_DELIVERED,
+        ONE_ORDER,
+        metricIs('retransmitRequests', '>', 1),
+        decides('R1 resends #1*'),
+      ],
+      until: { kind: 'logged', entity: 'R4.*', nth: 2 },
+    },
+    {
+      id: 'spare-copy-lost',
+      situation: 'The resent #2',
+      label: 'no change',
+      effect: 'succeeds',
+      title: 'R4 already has #2',
+      text: 'R1 resends #1 and everything after it, but R4 has kept the first copy of #2 in its **hold-back queue**. It delivers #1 and then #2, and does not need the lost copy.',
+      domains: [lossOf('DATA #2 *', { after: RESENDS_FIRST })],
+      when: [ALL_DELIVERED, ONE_ORDER, metricIs('retransmitRequests', '=', 1)],
+      until: { kind: 'logged', entity: 'R4.*', nth: 2 },
+    },
+    {
+      id: 'unordered-receiver',
+      situation: 'R1 or R4, without a sequencer',
+      label: 'orders differ',
+      effect: 'harms',
+      title: 'The orders still differ without {machine}',
+      text: '{machine} only receives, and nobody waits for it. R2 and R3 each deliver their own update first, as before, so they still apply the same updates in **different orders**.',
+      domains: [erasureOf(['R1', 'R4'])],
+      when: [UNORDERED, every('R*', { result: 'delivered in different orders' })],
+    },
+    {
+      id: 'unordered-unsent',
+      situation: 'A sender, before its own multicast gets out',
+      label: 'update lost',
+      effect: 'harms',
+      title: 'Only {machine} delivers its update',
+      text: 'Without a sequencer, a sender delivers its own update at once. {machine} crashes before the multicast gets out, so it has applied an update that no other replica ever sees.',
+      domains: [erasureOf(SENDERS)],
+      when: [UNORDERED, some('{machine}: *', { result: 'delivered only at {machine}' })],
+    },
+    {
+      id: 'unordered-sent',
+      situation: 'A sender, after its own multicast gets out',
+      label: 'delivered anyway',
+      effect: 'succeeds',
+      title: 'The others still deliver {machine}’s update',
+      text: 'The multicast has already left {machine}, so the crash cannot take it back. Without a **sequencer**, each replica delivers updates as they come, and nothing ensures that their orders agree.',
+      domains: [erasureOf(SENDERS, { after: sends('DATA*') })],
+      when: [UNORDERED, every('{machine}: *', { state: 'done', result: 'delivered in *' })],
+    },
+    {
+      id: 'unordered-cut-off',
+      situation: 'Any replica, without a sequencer',
+      label: 'updates missed',
+      effect: 'harms',
+      title: '{machine} misses updates, and nobody notices',
+      text: 'No update crosses the partition. This simple multicast has no acknowledgements and no **sequence numbers**, so nobody learns that an update is missing, and nobody resends it.',
+      domains: [isolationOf('R*')],
+      when: [UNORDERED, some('R*', { result: 'missed by {machine}' }), neverDecides('* resends *')],
+    },
+    {
+      id: 'unordered-lost',
+      situation: 'A copy of DATA, without a sequencer',
+      label: 'update missed',
+      effect: 'harms',
+      title: '{receiver} never learns of {sender}’s update',
+      text: 'These messages have no **sequence numbers**, so the next one shows {receiver} no gap. It never asks for the lost update, which all the other replicas apply.',
+      domains: [lossOf('DATA*', { from: SENDERS })],
+      when: [
+        UNORDERED,
+        some('{sender}: *', { result: 'missed by {receiver}' }),
+        metricIs('retransmitRequests', '=', 0),
+      ],
     },
   ],
 }
