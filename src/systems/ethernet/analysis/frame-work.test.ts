@@ -2,37 +2,54 @@ import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { stated, stays, testReasons, told } from '../../../testing/told.ts'
 
-testReasons('ethernet-collision', [
-  [['8us:isolate:S1'], {}, /sent, but never received/, /without acknowledgements/],
-  [['21.65us:isolate:S1'], {}, /never received/, /can still collide.*blocks only reception/],
-  [{ backoff: 'off' }, {}, /dropped after 16 attempts/, /waits equally long.*abandons/s],
-  [{ cableMetres: 9000 }, {}, /undetected collision/, /before the other signal could reach it/],
+testReasons(
+  'ethernet-collision',
   [
-    ['0ms:pin:S1=0', '0ms:pin:S2=0'],
-    {},
-    /gets through on attempt [3-9]/,
-    /has collided 2 times/,
-    stated(/backs off 0 slots/),
+    [['8us:isolate:S1'], {}, /sent, but never received/, /without acknowledgements/],
+    [['21.65us:isolate:S1'], {}, /never received/, /can still collide.*blocks only reception/],
+    [
+      ['8us:cut:cable=1250'],
+      {},
+      /undetected collision/,
+      /the cut in the cable kept the other signal/,
+    ],
+    [
+      ['60us:cut:cable=7000'],
+      { cableMetres: 8000 },
+      'undetected collision',
+      stated(/S1 .*before the other signal could reach it/),
+    ],
+    [{ backoff: 'off' }, {}, /dropped after 16 attempts/, /waits equally long.*abandons/s],
+    [{ cableMetres: 9000 }, {}, /undetected collision/, /before the other signal could reach it/],
+    [
+      ['0ms:pin:S1=0', '0ms:pin:S2=0'],
+      {},
+      /gets through on attempt [3-9]/,
+      /has collided 2 times/,
+      stated(/backs off 0 slots/),
+    ],
+    [
+      ['24.85us:isolate:S1'],
+      { backoff: 'off' },
+      stays(/S1’s frame is dropped after 16 attempts/),
+      stated(/can still collide.*blocks only reception/),
+    ],
+    [
+      ['24.85us:reboot:S1'],
+      { backoff: 'off' },
+      /S1’s frame is lost in the crash/,
+      /held the only copy/,
+    ],
+    [
+      ['86.403us:isolate:S2'],
+      { cableMetres: 6652 },
+      /never received/,
+      /cannot know that S1 missed the frame/s,
+    ],
   ],
-  [
-    ['24.85us:isolate:S1'],
-    { backoff: 'off' },
-    stays(/S1’s frame is dropped after 16 attempts/),
-    stated(/can still collide.*blocks only reception/),
-  ],
-  [
-    ['24.85us:reboot:S1'],
-    { backoff: 'off' },
-    /S1’s frame is lost in the crash/,
-    /held the only copy/,
-  ],
-  [
-    ['86.403us:isolate:S2'],
-    { cableMetres: 6652 },
-    /never received/,
-    /cannot know that S1 missed the frame/s,
-  ],
-])
+  {},
+  { outcomes: [] },
+)
 
 test.each([
   [4800, 2],

@@ -5,6 +5,7 @@ import type {
   Fate,
   Lesson,
   LessonRecord,
+  RecordIndex,
   Wait,
   WorkDraft,
 } from '../../../analysis/api.ts'
@@ -57,8 +58,27 @@ function fateOf(
   return done(result, `${frame} gets through on attempt ${attempts}`)
 }
 
+/** Whether a signal, which begins at a record, meets a cut on its way to the sender of another frame. */
+function isStoppedByCut(
+  { trace, setup, records }: Lesson,
+  signal: RecordIndex,
+  { host }: Event,
+): boolean {
+  const metreOf = (station: string): number =>
+    setup.hosts.find(({ name }) => name === station)?.metre ?? 0
+  const [from, to] = [metreOf(hostName(trace, trace.entity(signal))), metreOf(host)]
+  return records('cableCut').some(({ metre, time, index }) => {
+    const meetsNs = trace.time(signal) + Math.abs(metre - from) * setup.cable.nsPerMetre
+    const isHealed = records('cableHealed').some(
+      (each) => each.index > index && each.time <= meetsNs,
+    )
+    return (metre - from) * (metre - to) <= 0 && time <= meetsNs && !isHealed
+  })
+}
+
 function reasonToStop(
-  { trace }: Lesson,
+  lesson: Lesson,
+  ended: Event,
   arrival: Arrival | undefined,
   lasted: string,
   attempts: number,
@@ -68,12 +88,11 @@ function reasonToStop(
       'completes its frame',
       `${attempts > 1 ? `on attempt ${attempts} ` : ''}it hears no collision in the ${lasted} that sending takes`,
     ]
-  return [
-    'does not resend its frame',
-    hasCollided(arrival)
-      ? `its frame ended after ${lasted}, before the other signal could reach it`
-      : unnoticedReason(trace, arrival),
-  ]
+  const act = 'does not resend its frame'
+  if (!arrival || !hasCollided(arrival)) return [act, unnoticedReason(lesson.trace, arrival)]
+  return isStoppedByCut(lesson, arrival.because, ended)
+    ? [act, 'the cut in the cable kept the other signal from reaching it, so it heard no collision']
+    : [act, `its frame ended after ${lasted}, before the other signal could reach it`]
 }
 
 function addCarrierSense({ trace, records, setup }: Lesson, work: WorkDraft): void {
@@ -170,7 +189,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
     else if (ended.outcome === 'sent') {
       const lasted = duration(ended.time - (attempts.at(-1)?.time ?? 0))
       const restsOn = [...events, ...rivals].filter((each) => each && each.index < ended.index)
-      work.because(ended, host, ...reasonToStop(lesson, arrival, lasted, attempts.length), {
+      work.because(ended, host, ...reasonToStop(lesson, ended, arrival, lasted, attempts.length), {
         restsOn,
       })
     }

@@ -1,6 +1,7 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { atLeast, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { challenges } from './challenges.ts'
+import { FAULT_OUTCOMES } from './fault-outcomes.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 
@@ -196,6 +197,7 @@ export const lesson: Lesson = {
       show: { cards: false },
       text: 'More stations collide more often, but their growing backoff ranges separate them. No frame needs more than **{metric:attemptsMax}** attempts.',
     }),
+    ...FAULT_OUTCOMES,
   ],
   rules,
   notes,

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { told } from '../../../../testing/told.ts'
+import { ethernetCollision } from './document.ts'
+
+test.each([
+  [
+    '8us:cut:cable=1250',
+    /No frame crosses the cut/,
+    'lost in an undetected collision',
+    'never received',
+  ],
+  ['19us:cut:cable=1250', /No frame crosses the cut/, 'never received', 'never received'],
+  ['19us:isolate:S1', /the partition keeps it/, 'never received', 'never received'],
+  ['19us:crash:S1', /station that has crashed/, 'lost in the crash', 'never received'],
+  ['19us:reboot:S1', /restart erases a frame/, 'lost in the crash', 'arrives'],
+  ['0us:lose:S1/frame1', /its sender does not notice/, 'never received', 'arrives'],
+  ['200us:cut:cable=1250', /gets through/, 'arrives', 'arrives'],
+])(
+  'the heading after %s agrees with the fates of both frames',
+  async (fault, heading, ...fates) => {
+    const { title, operations } = await told(ethernetCollision, [fault])
+    expect(title).toMatch(heading)
+    expect(operations).toEqual(fates.map((fate) => expect.stringContaining(fate)))
+  },
+)
