@@ -245,7 +245,7 @@ export const lesson: Lesson = {
       when: [is('access', 'random'), is('updates', 'off')],
       witness: SCANNED,
       figures: ['loads'],
-      text: 'The loads no longer follow the order of eviction, and {metric:pageFaults} of them fault.',
+      text: 'The loads no longer follow the order of eviction, and in the whole run {metric:pageFaults} of them fault.',
     }),
     outcome('Both updates count', {
       when: [metricIs('storedCounter', '=', 11), is('locking', 'on')],

@@ -237,7 +237,7 @@ export const lesson: Lesson = {
       witness: termBegins('4'),
       figures: ['gantt'],
       show: { network: false },
-      text: 'The servers time out together and vote for themselves, term after term. They reach term {metric:highestTerm} without a leader.',
+      text: 'The servers time out together and vote for themselves, term after term. No term gets a leader.',
     }),
     outcome('A server that is cut off starts elections in vain', {
       when: [
@@ -248,7 +248,7 @@ export const lesson: Lesson = {
       ],
       witness: termBegins('4'),
       figures: ['gantt'],
-      text: 'It hears no heartbeat and gets no majority, so its term climbs to {metric:highestTerm}. Only one leader is ever elected.',
+      text: 'It hears no heartbeat and gets no majority, so its term rises with every timeout. Only one leader is ever elected.',
     }),
     outcome('Term 1 ends without a leader, and a later election succeeds', {
       when: [metricIs('firstTermLeaders', '=', 0), metricIs('leadersElected', '=', 1)],

@@ -252,7 +252,7 @@ export const lesson: Lesson = {
       when: [is('scheme', 'lazy'), metricIs('staleReads', '>', 0)],
       witness: STALE_READ,
       ...QUORUMS,
-      text: 'A write commits at one replica, which propagates it later. Until then a read at another replica is **stale**. That happens to {metric:staleReads} of the reads.',
+      text: 'A write commits at one replica, which propagates it later. Until then a read at another replica is **stale**. In the whole run, that happens to {metric:staleReads} of the reads.',
       lesson: 'eventual-consistency',
     }),
     outcome('Available copies serves stale data', {

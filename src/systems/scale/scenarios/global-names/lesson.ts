@@ -185,7 +185,7 @@ export const lesson: Lesson = {
       when: [is('expiry', 'off')],
       witness: { kind: 'violation', entity: 'staleness_bounded' },
       ...TIMELINE,
-      text: 'Nothing else removes a cache entry, so {metric:stale_answers} answers are stale. On one network, a cached name can instead be a hint that is checked on use.',
+      text: 'Nothing else removes a cache entry, so {metric:stale_answers} answers in the whole run are stale. On one network, a cached name can instead be a hint that is checked on use.',
       lesson: 'name-lookup',
     }),
     outcome('The old address is used for longer', {

@@ -171,7 +171,7 @@ export const lesson: Lesson = {
   outcomes: [
     outcome('A key gets no echo', {
       witness: { kind: 'keyEchoed', where: { latencyUs: -1 } },
-      text: 'Another machine has to echo each key, and the echo does not come. Keys that never appear on the screen: **{metric:keysNotEchoed}**.',
+      text: 'Another machine has to echo each key, and the echo does not come. In the whole run, the screen misses **{metric:keysNotEchoed}** of the keys.',
     }),
     outcome('The line is split between two programs', {
       when: [

@@ -243,7 +243,7 @@ export const lesson: Lesson = {
       when: [is('fault', 'partition'), metricIs('inDoubtMs', '>', 2000)],
       witness: { kind: 'sendClose', entity: 'P*.watcher/*', where: { result: 'noAnswer' }, nth: 3 },
       show: SITES,
-      text: 'C keeps running, but the participants cannot tell a **network partition** from a crash. The longest time in doubt is {metric:inDoubtMs}.',
+      text: 'C keeps running, but the participants cannot tell a **network partition** from a crash. By the end of the run, the longest time in doubt is {metric:inDoubtMs}.',
       lesson: 'paxos',
     }),
     outcome('C’s log ends the wait', {
