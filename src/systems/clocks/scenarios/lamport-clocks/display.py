@@ -12,8 +12,21 @@ def written(clock):
     return str(clock).replace(" ", "")
 
 
-def name(i):
+def letter(i):
     return LETTERS[i] if i < len(LETTERS) else str(i + 1)
+
+
+def event_names():
+    """In the lesson, a lost message uses up its receipt's letter, so later events keep theirs."""
+    known = {} if BY_HAND else {(m["sender"], m["fields"]["n"]): m for m in messages()}
+    losses = [m["ended"] for m in known.values() if m["state"] == "lost"]
+    names, skipped = [], 0
+    for i, (_, kind, _, message) in enumerate(history("events")):
+        if losses and message:
+            time = known[message[0], message[2]]["sent" if kind == "send" else "ended"]
+            skipped = max(skipped, sum(lost < time for lost in losses))
+        names.append(letter(i + skipped))
+    return names
 
 
 def pasts():
@@ -26,13 +39,13 @@ def pasts():
     return result
 
 
-def relations():
+def relations(place=PLACE):
     """How each event is related to the chosen one, once that has occurred."""
     before = pasts()
     return [
-        "itself" if i == PLACE else "past" if i in before[PLACE]
-        else "future" if PLACE in past else "concurrent"
-        for i, past in enumerate(before) if PLACE < len(before)
+        "itself" if i == place else "past" if i in before[place]
+        else "future" if place in past else "concurrent"
+        for i, past in enumerate(before) if place < len(before)
     ]
 
 
@@ -44,9 +57,9 @@ def shown_events():
 
 def diagram(is_stamped, order=None):
     """Events stand in their order, far enough from their causes for labels and arrows."""
-    events = history("events")
+    events, names = history("events"), event_names()
     circles, arrows, notes, last, at, shown = [], [], [], {}, 0, order or shown_events()
-    sends = {(events[i][0], events[i][3][2]): name(i) for i in shown if events[i][1] == "send"}
+    sends = {(events[i][0], events[i][3][2]): names[i] for i in shown if events[i][1] == "send"}
     for i in shown:
         process, kind, (C, _), message = events[i]
         # Sorting makes some arrows long and flat, and they must pass other events.
@@ -59,19 +72,20 @@ def diagram(is_stamped, order=None):
         )
         stamp = written(history("vectors")[i]) if VECTORS else C if LOGICAL else f"{C} ms"
         tone = "loss" if is_stamped and kind == "receive" and C <= message[-1] else "plain"
+        is_chosen = names[i] == CHOSEN and not (order or BY_HAND)
         circles.append({
-            "id": name(i), "text": name(i), "lane": process, "at": at,
+            "id": names[i], "text": names[i], "lane": process, "at": at,
             "label": stamp if is_stamped else None,
-            "tone": "strong" if i == PLACE and tone == "plain" and not (order or BY_HAND) else tone,
+            "tone": "strong" if is_chosen and tone == "plain" else tone,
         })
         if VECTORS and is_stamped:
             circles[-1]["vector"] = list(history("vectors")[i])
         start = kind == "receive" and sends.get((message[0], message[2]))
         if start:
-            arrows.append({"from": start, "to": name(i), "tone": tone})
+            arrows.append({"from": start, "to": names[i], "tone": tone})
         if start and tone == "loss":
             notes.append(
-                (f"sent at {message[-1]} ({start}), but received at {C} ({name(i)})", tone)
+                (f"sent at {message[-1]} ({start}), but received at {C} ({names[i]})", tone)
             )
     for m in messages():
         if m["state"] != "delivered" and (m["sender"], m["fields"]["n"]) in sends:
@@ -95,10 +109,11 @@ def diagram(is_stamped, order=None):
 def with_cones(drawn):
     if len(drawn["events"]) < len(history("events")):
         return drawn
-    related = list(zip(drawn["events"], relations()))
-    if not related:
+    names = [each["id"] for each in drawn["events"]]
+    if CHOSEN not in names:
         return drawn
-    chosen = drawn["events"][PLACE]
+    related = list(zip(drawn["events"], relations(names.index(CHOSEN))))
+    chosen = drawn["events"][names.index(CHOSEN)]
 
     def cone(relation, shade, limit, inner, margin):
         """On each lane its border lies just beyond the event that a message links to the choice."""
@@ -151,7 +166,7 @@ def rule():
             if kind == "receive" and ON_RECEIVE == "advance"
             else before
         )
-        drawn["notes"] = [f"C({name(len(events) - 1)}) = {start} + 1 = {C}"]
+        drawn["notes"] = [f"C({event_names()[-1]}) = {start} + 1 = {C}"]
         if (
             kind == "receive" and len(drawn["messages"]) == 1
         ):  # Crossing arrows have no room for a label.
@@ -177,6 +192,7 @@ def order():
     stamps = [event[2] for event in history("events")]
     ranked = sorted(shown_events(), key=lambda i: stamps[i])
     drawn = diagram(True, ranked)
+    names = [circle["id"] for circle in drawn["events"]]
     for circle, (C, index) in zip(drawn["events"], [stamps[i] for i in ranked]):
         circle["label"] = f"{C}.{index}" if BREAK_TIES else C
     if not BREAK_TIES:
@@ -186,7 +202,7 @@ def order():
             circle["at"] = places[circle["label"]]
     return {
         **drawn,
-        "notes": ["total order: " + " ".join(name(i) for i in ranked)] if BREAK_TIES else [],
+        "notes": ["total order: " + " ".join(names)] if BREAK_TIES else [],
     }
 
 
@@ -266,7 +282,7 @@ def loss(p, event):
 def tie(p, event):
     if not event.recorded:
         return
-    tied = [name(i) for i, each in enumerate(history("events")) if each[2] == (p.C, 0)]
+    tied = [event_names()[i] for i, each in enumerate(history("events")) if each[2] == (p.C, 0)]
     if len(tied) > 1:
         p.because("cannot order its event",
                   f"{tied[0]} and {tied[-1]} both have the timestamp {p.C}, "

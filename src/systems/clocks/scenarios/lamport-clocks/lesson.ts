@@ -1,5 +1,6 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 import { received, seed } from './shared.ts'
@@ -233,6 +234,7 @@ export const lesson: Lesson = {
     }),
   ],
   rules,
+  whatIf,
   notes,
   takeaway: {
     title: 'Causes have lower timestamps',

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { figureOf } from '../../../../testing/lesson-run.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
+import { faultsIn } from '../../../../testing/told.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { document } from './document.ts'
 
@@ -37,6 +38,21 @@ test.each([...'afhjk'])(
     }
   },
 )
+
+test.each([
+  ['0ms:lose:P3/message.1', 'f'],
+  ['0ms:lose:P2/message.1', 'k'],
+  ['0ms:lose:P1/message.1', 'l'],
+  ['10ms:isolate:P3', 'fm'],
+])('after %s, only %s is missing, and no event is renamed', async (fault, missing) => {
+  const eventsWith = async (interventions) => {
+    const { events } = (await figureOf(trial(document, { seed: 2134, interventions }), 'cones'))()
+    return events.map(({ id, lane }) => [id, lane])
+  }
+  expect(await eventsWith(faultsIn(fault))).toEqual(
+    (await eventsWith([])).filter(([id]) => !missing.includes(id)),
+  )
+})
 
 test('a duplicate does not hide a lost message', () => {
   const faults = ['0ms:lose:P3/message.1', '0ms:duplicate:P2/message.1']
