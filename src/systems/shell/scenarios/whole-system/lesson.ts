@@ -2,6 +2,7 @@ import type { Condition, Lesson } from '../../../../document/document.ts'
 import { answer, run, step } from '../../../../document/lesson-parts.ts'
 import { atLeast, is } from '../../../../document/shorthand.ts'
 import { ON_TOUR } from '../shared.ts'
+import { whatIf } from './cases.ts'
 import { notes } from './notes.ts'
 import { KILLED_JOB, SCENES, STALE_REPLICA } from './scenes.ts'
 import { PLAIN_BUILD, STEPS_INSIDE } from './steps-inside.ts'
@@ -203,6 +204,7 @@ export const lesson: Lesson = {
   ],
   invariants: ['reads-see-commits', 'commands-end'],
   suggestions: SCENES,
+  whatIf,
   notes,
   takeaway: {
     title: 'Many machines act as one',
