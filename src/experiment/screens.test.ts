@@ -133,7 +133,7 @@ test('a member that was cut off catches up before the picture rests', async () =
 
 test('no server is still in doubt beside a build that succeeds', async () => {
   const { title, openBars } = await changed('whole-system', {}, '2.48s:crash:P2')
-  expect(title).toMatch(/succeeds/)
+  expect(title).toBe('make runs P2’s compiler again')
   expect(openBars).not.toContain('in doubt')
 })
 

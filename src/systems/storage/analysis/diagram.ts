@@ -313,7 +313,8 @@ function describeBlocks(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): v
     )
     const later = puts.filter(({ index }) => since < index && index < (next?.since ?? NONE))
     for (const at of [since, ...later.map(({ index }) => index)]) {
-      const isNew = puts.findLast(({ index }) => index <= at)?.digest === content
+      const isNew =
+        content !== undefined && puts.findLast(({ index }) => index <= at)?.digest === content
       const part: Chip =
         !isGood || text === GARBAGE ? { text: '?', tone: 'loss' } : isNew ? NEW : OLD
       show(at, 'block', ...(isTorn ? [NEW, NEW, OLD, OLD] : [part, part, part, part]))

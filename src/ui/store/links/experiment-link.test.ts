@@ -12,7 +12,7 @@ test('a released link to a result opens it at its instant, although the picture 
   const { act, state } = testPage()
   await act((s) => s.openRun(readLink(link, libraryDocument).opening))
   expect(state().cursor.time).toBe(14131000)
-  expect(experimentStep(state()).title).toBe('P2 never receives P3’s message')
+  expect(experimentStep(state()).title).toBe('The message is lost, but the clock condition holds')
   expect(experimentStep(state()).picture.to.time).toBeGreaterThan(14131000)
   expect(isAtResult(state())).toBe(true)
 })

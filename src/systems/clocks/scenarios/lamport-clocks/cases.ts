@@ -19,7 +19,7 @@ const ONE_MISSING = [
 
 export const whatIf: WhatIf = {
   // Several steps rest on the last event, so the round goes on beyond it.
-  rounds: [{ run: 'logical', to: { ms: 30 } }],
+  rounds: ['logical', 'k', 'j'].map((run) => ({ run, to: { ms: 30 } })),
   cases: [
     {
       id: 'crashes-early',

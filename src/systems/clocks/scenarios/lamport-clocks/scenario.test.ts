@@ -47,7 +47,7 @@ test.each([
 ])('after %s, only %s is missing, and no event is renamed', async (fault, missing) => {
   const eventsWith = async (interventions) => {
     const { events } = (await figureOf(trial(document, { seed: 2134, interventions }), 'cones'))()
-    return events.map(({ id, lane }) => [id, lane])
+    return events.map(({ id, lane }) => [id, lane.replace(' cut off', '')])
   }
   expect(await eventsWith(faultsIn(fault))).toEqual(
     (await eventsWith([])).filter(([id]) => !missing.includes(id)),

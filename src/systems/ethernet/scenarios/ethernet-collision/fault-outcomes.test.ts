@@ -5,7 +5,7 @@ import { ethernetCollision } from './document.ts'
 test.each([
   [
     '8us:cut:cable=1250',
-    /No frame crosses the cut/,
+    /The cut hides a collision/,
     'lost in an undetected collision',
     'never received',
   ],

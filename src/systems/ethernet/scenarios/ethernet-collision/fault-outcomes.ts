@@ -1,17 +1,28 @@
 /** What a single fault leads to. These are outcomes and not cases, because signals on a cable have no “What if?” map. */
-import { is, type Outcome } from '../../../../document/shorthand.ts'
+import { atMost, is, metricIs, type Outcome } from '../../../../document/shorthand.ts'
 
-const ONE_FAULT = [
-  { never: { kind: 'intervention', nth: 2 } },
-  is('stations', 2),
-  is('frames', 1),
-  is('byHand', 'off'),
-]
+const NO_SECOND_FAULT = { never: { kind: 'intervention', nth: 2 } }
+const ONE_FAULT = [NO_SECOND_FAULT, is('stations', 2), is('frames', 1), is('byHand', 'off')]
 const NOT_RESENT =
   'Ethernet has no **acknowledgements**, so only a higher protocol could notice the loss and send the data again.'
 const lost = (reason: string) => ({ kind: 'lost', where: { reason }, nth: -1 })
 
 export const FAULT_OUTCOMES: readonly Outcome[] = [
+  {
+    title: 'The cut hides a collision from the sender',
+    // Within the standard's limits, nothing else can hide one.
+    when: [
+      NO_SECOND_FAULT,
+      is('byHand', 'off'),
+      atMost('cableMetres', 2500),
+      is('padding', 'on'),
+      is('network', 'eth10'),
+      { occurs: { kind: 'cableCut' } },
+      metricIs('silentLosses', '>', 0),
+    ],
+    witness: { kind: 'damaged' },
+    text: `The front of the frame has already passed the cut, and collides beyond it. The other signal cannot come back across the cut, so the sender counts its frame as sent. ${NOT_RESENT}`,
+  },
   {
     title: 'No frame crosses the cut, and no sender notices',
     when: [...ONE_FAULT, { occurs: { kind: 'cableCut' } }],
