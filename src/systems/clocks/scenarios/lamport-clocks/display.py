@@ -64,6 +64,8 @@ def diagram(is_stamped, order=None):
         process, kind, (C, _), message = events[i]
         # Sorting makes some arrows long and flat, and they must pass other events.
         gap = (2.2 if order else 1) if kind == "receive" else 0.8 if order else 0.3
+        if not order and 0 < i < len(LETTERS) and names[i - 1] + names[i] not in LETTERS:
+            gap += 2.5  # The place of a lost receipt stays empty.
         at = max(
             at + gap, last.get(process, -2) + (1.5 if order else 2.1), last.get(message, -2) + 1.3
         )
