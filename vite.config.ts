@@ -9,12 +9,14 @@ import { codeSplitting } from './scripts/vite/chunks.ts'
 import { withContentPolicy } from './scripts/vite/content-policy.ts'
 import { editorData } from './scripts/vite/editor-data.ts'
 import { lessonWorkers } from './scripts/vite/lesson-workers.ts'
-import { scenarioLibrary } from './scripts/vite/library.ts'
+import { drawsThumbnails, scenarioLibrary } from './scripts/vite/library.ts'
 import { manual } from './scripts/vite/manual.ts'
 import { offline } from './scripts/vite/offline.ts'
 import { PAGE_PACKAGES } from './scripts/vite/packages.ts'
+import { previews } from './scripts/vite/previews.ts'
 import { registry } from './scripts/vite/registry.ts'
 import { singleFile } from './scripts/vite/single-file.ts'
+import { builtTextPages, servedTextPages } from './scripts/vite/text-pages.ts'
 import { unitTests } from './scripts/vite/unit-tests.ts'
 import { versionLabel } from './scripts/vite/version.ts'
 
@@ -58,7 +60,7 @@ function page(plugins: PluginOption[] = []): UserConfig {
     // Relative, so that dist/ works from any path of any static host.
     base: './',
     define,
-    plugins: [react(), signs(), plugins],
+    plugins: [react(), signs(), previews(), plugins],
     build: {
       // The oldest supported browsers, which also decide the prefixes in style sheets.
       target: ['chrome111', 'firefox121', 'safari16.4', 'ios16.4'],
@@ -85,6 +87,8 @@ export default defineConfig(({ mode }) => ({
     bundledWorkers(),
     lessonWorkers(),
     contentPolicy,
+    servedTextPages(library.data),
+    mode === 'site' && drawsThumbnails() && builtTextPages(library.data),
     mode === 'site' && [singleFile(page([library, editor])), manual(), offline(), licences],
   ]),
   optimizeDeps: { entries: [], include: PAGE_PACKAGES, holdUntilCrawlEnd: false },

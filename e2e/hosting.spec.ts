@@ -193,7 +193,7 @@ test.describe('with the service worker', () => {
   test.use({ serviceWorkers: 'allow' })
   test.slow()
 
-  test('after one visit the site, and what was read of the manual, work without the server', async ({
+  test('after one visit the site, and what was read of the manual or as text, work without the server', async ({
     page,
     site,
   }) => {
@@ -206,6 +206,10 @@ test.describe('with the service worker', () => {
         async () => (await storedPaths(page)).filter((path) => path.includes('/manual/')).length,
       )
       .toBe(1 + README_PICTURES)
+    const texts = async () => (await storedPaths(page)).filter((path) => path.includes('/lessons/'))
+    expect(await texts()).toEqual([])
+    await page.goto(`${site.url}lessons/paxos/#takeaway`)
+    await expect.poll(texts).toHaveLength(2)
     await page.goto(site.url)
     await site.stop()
     await page.locator('.scn .thumb svg').first().waitFor()
@@ -219,6 +223,8 @@ test.describe('with the service worker', () => {
       .getByRole('img')
       .evaluateAll((images) => images.filter((image) => image.naturalWidth > 0).length)
     expect(loaded).toBe(README_PICTURES)
+    await page.goto(`${site.url}lessons/paxos/`)
+    await expect(page.locator('figure').first().locator('svg:visible')).toHaveCount(1)
   })
 
   test('the site is stored only after the lesson of a link has opened', async ({ page, site }) => {

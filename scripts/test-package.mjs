@@ -119,6 +119,8 @@ async function checkPage({ name, folder, bin, json }, browser, wanted) {
     const { value: line } = await createInterface(server.stdout)[Symbol.asyncIterator]().next()
     const [url, port] = /http:\/\/127\.0\.0\.1:(\d+)\//.exec(line)
     assert.equal((await fetch(`${url}..%2fpackage.json`)).status, 404)
+    const text = await fetch(`${url}lessons/paxos`)
+    assert.deepEqual([text.status, text.url], [200, `${url}lessons/paxos/`])
     assert.match(String(spawnSync(...bin('--port', port)).stderr), /is in use/)
     const scenarios = json('list').filter(({ id }) => wanted.length === 0 || wanted.includes(id))
     assert(scenarios.length >= Math.max(1, wanted.length), 'unknown scenario')

@@ -89,17 +89,17 @@ function install() {
  * @param {string} entry relative to the root
  * @param {string[]} folders the folders whose files count as its sources
  * @param {import('rolldown').Plugin[]} [plugins]
- * @param {{ isWorker?: boolean, hasSourceMap?: boolean }} [options]
+ * @param {{ isWorker?: boolean, hasSourceMap?: boolean, sources?: RegExp }} [options] `sources` selects the folders' files
  * @returns {Promise<string>} the bundle's path
  */
 export async function bundle(
   entry,
   folders,
   plugins = [],
-  { isWorker = false, hasSourceMap = true } = {},
+  { isWorker = false, hasSourceMap = true, sources = /\.(ts|json|py)$/ } = {},
 ) {
   generateRegistry()
-  const stamp = stampOf(folders, /\.(ts|json|py)$/, [entry])
+  const stamp = stampOf(folders, sources, [entry])
   const name = basename(entry, '.ts')
   const folder = join(cache, 'bundles')
   const target = join(folder, `${name}-${stamp}.mjs`)

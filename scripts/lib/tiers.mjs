@@ -52,6 +52,7 @@ export const SLOW = [
   'testing/library/stage-state.',
   'testing/reference/reference.',
   'testing/release/',
+  'text-pages.',
   'tidy.',
   'trace/named-record.',
   'ui/act/session-commands.',

@@ -10,6 +10,8 @@ import type { Pools } from './print-pools.ts'
 
 const LIBRARY = 'virtual:library'
 
+export const drawsThumbnails = (): boolean => process.env.ONE_MACHINE_THUMBNAILS !== 'off'
+
 const load = (path: string): string => `() => import('${LIBRARY}/${path}')`
 const loaders = (kind: string, ids: readonly string[]): string =>
   `{ ${ids.map((id) => `'${id}': ${load(`${kind}/${id}`)}`).join()} }`
@@ -42,10 +44,10 @@ export default await poolOf(document, practice)`
 // Documents are data, so each is written into a module of its own and loaded when its scenario is
 // opened; the gallery's cards are computed from them here and not in the page.
 export function scenarioLibrary({
-  hasThumbnails = process.env.ONE_MACHINE_THUMBNAILS !== 'off',
+  hasThumbnails = drawsThumbnails(),
   // Few unit tests need a pool, so the others should not wait for them all.
   buildsPools = true,
-} = {}): Plugin {
+} = {}): Plugin & { readonly data: () => Promise<Library> } {
   const { data, hooks } = evaluated<Library>(
     'scripts/vite/print-library.ts',
     new RegExp(`^${LIBRARY}(/|$)`),
@@ -68,6 +70,7 @@ export function scenarioLibrary({
   }
   return {
     name: 'one-machine:library',
+    data,
     ...hooks,
     configResolved({ mode, isProduction }) {
       isSite ||= mode === 'site'

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { Marked } from 'marked'
 import type { Plugin } from 'vite'
+import { iconTag } from './previews.ts'
 
 /** The docs' links to scenarios name the development server. */
 const LOCAL_PAGE = 'http://localhost:5173/'
@@ -86,7 +87,7 @@ function render(file: string, files: readonly string[]): string {
     ? `<script>if (${JSON.stringify(anchorsOf(render(other, files)))}.includes(location.hash)) location.replace('${root}${pageOf(other)}' + location.hash)</script>`
     : ''
   return `<!doctype html><html lang="en"><meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">
+<meta name="viewport" content="width=device-width, initial-scale=1">${iconTag(root)}
 <title>${/^# (.*)/m.exec(text)?.[1] ?? file}</title><style>${STYLE}</style>${forward}
 <nav><a href="${root}">All lessons</a> · <a href="${root}${pageOf('README.md')}">Manual</a></nav>
 <main>${marked.parse(text)}</main></html>`

@@ -2,7 +2,7 @@ import type { Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 import { SINGLE_FILE } from './single-file.ts'
 
-/** Writes sw.js, which stores the page at once and the manual on use. src/ui/loading/offline.ts registers it and offers updates. */
+/** Writes sw.js, which stores the page at once and the manual and the pages of text on use. src/ui/loading/offline.ts registers it and offers updates. */
 export function offline(): Plugin[] {
   return VitePWA({
     registerType: 'prompt',
@@ -12,13 +12,13 @@ export function offline(): Plugin[] {
       mode: 'production',
       globPatterns: ['**/*.{html,js,css,json,png,svg,gif}'],
       // A host may answer 404.html itself with status 404, and one such answer would abandon the whole store.
-      globIgnores: [SINGLE_FILE, 'manual/**', '404.html'],
+      globIgnores: [SINGLE_FILE, 'manual/**', 'lessons/**', 'preview.png', '404.html'],
       // It would delete the store of every copy of the site in a folder below. An update removes its own old files without it.
       cleanupOutdatedCaches: false,
       runtimeCaching: [
         {
-          urlPattern: /\/manual\//,
-          // The manual's addresses stay the same in a new version, so a stored page is only the fallback.
+          urlPattern: /\/manual\/|\/lessons\/([\w-]+\/)?(index\.html|style\.css)?([?#]|$)/,
+          // These addresses stay the same in a new version, so a stored page is only the fallback.
           handler: 'NetworkFirst',
           options: { cacheName: 'one-machine-manual', networkTimeoutSeconds: 5 },
         },

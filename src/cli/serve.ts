@@ -23,7 +23,13 @@ export async function serve(argv: readonly string[], site: string): Promise<numb
     throw new BadInput(`--port takes a number from 0 to 65535, not “${port}”.`)
   if (!existsSync(join(site, 'index.html')))
     throw new BadInput(`The built app is missing from ${site}. Install the package again.`)
-  const server = createServer(sirv(site, { etag: true, maxAge: 0 }))
+  const serveFile = sirv(site, { etag: true, maxAge: 0 })
+  const server = createServer((request, response) => {
+    // A page of text has relative links, which need the final slash of its address.
+    const [folder] = /^\/lessons(\/[\w-]+)?(?=\?|$)/.exec(request.url ?? '') ?? []
+    if (folder) response.writeHead(302, { location: `${folder}/` }).end()
+    else serveFile(request, response)
+  })
   await once(server.listen(Number(port), host), 'listening').catch(
     ({ code }: NodeJS.ErrnoException) => {
       throw new BadInput(

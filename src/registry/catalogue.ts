@@ -8,6 +8,7 @@ import { labelOf, rangeWords } from '../analysis/numbers.ts'
 import { categoryOf, isCalibrated, isRecalled } from '../analysis/provenance.ts'
 import { hasSandbox } from '../document/by-hand.ts'
 import type { Figure, ScenarioDocument } from '../document/document.ts'
+import { proseBesideCaptions } from '../document/lesson-prose.ts'
 import type { GlossaryEntry, LibraryEntry } from '../document/library-entry.ts'
 import { otherProgram } from '../document/other-program.ts'
 import type { Practice } from '../document/practice.ts'
@@ -157,17 +158,23 @@ export interface SearchRecord {
   readonly terms: readonly string[]
   /** The rest of the card, the challenges and exercises, and the story. */
   readonly text: string
+  /** All else that the lesson says: its notes, answers, takeaway, rules and readings. */
+  readonly notes: string
 }
+
+const PLACEHOLDER = /\{[^{}]*\}/g
 
 export const searchable: readonly SearchRecord[] = entries.map(
   ({ document, terms, exercises = [] }) => {
     const { id, title, subtitle, asks, section, from, story } = document
-    const steps = story.map((step) => `${step.title} ${step.text}`.replace(/\{[^{}]*\}/g, ''))
+    const steps = story.map((step) => `${step.title} ${step.text}`.replace(PLACEHOLDER, ''))
     const tasks = [
       ...exercises.map((each) => each.title),
       ...(document.challenges ?? []).map(({ goal }) => goal),
     ]
-    return { id, title, terms, text: [subtitle, asks, section, from, ...tasks, ...steps].join(' ') }
+    const text = [subtitle, asks, section, from, ...tasks, ...steps].join(' ')
+    const notes = proseBesideCaptions(document).join(' ').replace(PLACEHOLDER, '')
+    return { id, title, terms, text, notes }
   },
 )
 

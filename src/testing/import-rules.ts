@@ -58,6 +58,7 @@ const FEATURES = inPage(
     'share',
     'story',
     'syllabus',
+    'text-page',
     'thumbs',
   ],
   ...['timeline', 'transport', 'viewer', 'what-if'],

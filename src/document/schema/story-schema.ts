@@ -327,7 +327,10 @@ export const storyStep = objectOf({
   ),
   ...picture,
   tab: optional(tab, 'The tab that opens with the step. By default, the user’s tab stays.'),
-  try: optional(text(300), 'A hint that is appended to the text.'),
+  try: optional(
+    text(300),
+    'A hint about the live page, such as what to press. It is appended to the caption, except in the lesson’s page of text.',
+  ),
   look: optional(
     list(identity, 16),
     'Entities to highlight, by identifier instead of by label. `*` is the process of the matched record.',

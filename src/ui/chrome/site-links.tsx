@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
 import { markLink } from '../store/links/plain-links.ts'
+import { HAS_TEXT_PAGES } from '../text-page/text-link.tsx'
 
 /** The manual, the single-file download, and whether the site is stored for offline use. */
 export function SiteLinks(): ReactElement {
@@ -14,6 +15,7 @@ export function SiteLinks(): ReactElement {
     )
   return (
     <p className="site-links">
+      {HAS_TEXT_PAGES ? <a href="lessons/">All lessons as text</a> : null}
       <a href="manual/README.html" target="_blank" rel="noopener">
         Manual
       </a>

@@ -5,6 +5,7 @@ import { Button } from '../controls/button.tsx'
 import { cardsOf, fetchAhead } from '../loading/library.ts'
 import { useAppStore } from '../store/context.ts'
 import { linkTo, linkToSandbox } from '../store/links/plain-links.ts'
+import { TextLink } from '../text-page/text-link.tsx'
 import { LEAD } from '../thumbs/film.ts'
 import { Thumb } from '../thumbs/thumb.tsx'
 import { selectPath, shortCourse } from './path.ts'
@@ -46,6 +47,7 @@ export function Shelf({
                 Sandbox
               </a>
             ) : null}
+            <TextLink id={entry.id} />
           </li>
         ))}
       </ul>

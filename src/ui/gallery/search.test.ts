@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest'
-import { glossary, searchable } from '../../registry/catalogue.ts'
+import { glossary, library, searchable } from '../../registry/catalogue.ts'
 import { createSearch } from './search.ts'
 
 const search = createSearch(searchable, glossary)
 
 test.each([
   ['two-phase-commit', 'two-phase commit; atomic commit; 2PC; 2 phase commit; How does 2PC work?'],
-  ['coordinator-in-doubt', 'two-phase commit; atomic commit; in-doubt; 3PC'],
+  [
+    'coordinator-in-doubt',
+    'two-phase commit; atomic commit; in-doubt; 3PC; Skeen; indistinguishability',
+  ],
   ['price-of-consistency', 'quorum; voting; replication; replicati; network partitions; CAP'],
   [
     'ordered-multicast',
@@ -49,8 +52,8 @@ test('parts of words and scattered words do not match', () => {
   const text = 'At least once, most locks are released.'
   const find = createSearch(
     [
-      { id: 'x', title: 'Locks', terms: [], text },
-      { id: 'y', title: 'Calls', terms: ['lease', 'at-most-once'], text: '' },
+      { id: 'x', title: 'Locks', terms: [], text, notes: text },
+      { id: 'y', title: 'Calls', terms: ['lease', 'at-most-once'], text: '', notes: '' },
     ],
     [],
   )
@@ -59,7 +62,10 @@ test('parts of words and scattered words do not match', () => {
 })
 
 test('“work” is ignored only at the end of a question', () => {
-  const find = createSearch([{ id: 'x', title: 'Steal policy', terms: [], text: '' }], [])
+  const find = createSearch(
+    [{ id: 'x', title: 'Steal policy', terms: [], text: '', notes: '' }],
+    [],
+  )
   expect(find('How does stealing work?').approximate).toBe(false)
   expect(find('work stealing').approximate).toBe(true)
 })
@@ -83,4 +89,31 @@ test('the number of a week is not a search term', () => {
 
 test('a lesson is found by the title of its exercise', () => {
   expect(search('replicated counter').ids).toContain('eventual-consistency')
+})
+
+test('every lesson is found by the words of a note, a rule and a reading', () => {
+  for (const { id, story, notes, rules } of library) {
+    const texts = [
+      story.find(({ note }) => note)?.note,
+      rules?.roles[0].rules[0].text,
+      notes.readings[0].citation,
+    ]
+    for (const text of texts.filter(Boolean))
+      expect(search(text.split('{')[0].split(' ').slice(0, 8).join(' ')).ids, text).toContain(id)
+  }
+})
+
+test('a title, a search term and a caption come before the notes', () => {
+  const blank = { title: 'Other', terms: [], text: '', notes: '' }
+  const find = createSearch(
+    [
+      { ...blank, id: 'a', notes: 'A lease protocol grants a lease, and renews the lease.' },
+      { ...blank, id: 'b', text: 'The lease ends.' },
+      { ...blank, id: 'c', terms: ['lease'] },
+      { ...blank, id: 'd', title: 'Leases' },
+    ],
+    [],
+  )
+  for (const query of ['lease', 'lease protocol'])
+    expect(find(query).ids).toEqual(['d', 'c', 'b', 'a'])
 })

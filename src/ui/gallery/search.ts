@@ -47,6 +47,22 @@ function initialsOf(name: string): string[] {
 }
 const namesOf = ({ term, aliases = [] }: GlossaryEntry): string[] => [term, ...aliases]
 
+/** Finds the lessons whose notes have the words in a row, with the most mentions first. */
+function createNotesSearch(records: readonly SearchRecord[]): (query: string) => string[] {
+  const words = records.map(({ notes }) => tokenize(notes))
+  // The notes are long, so each word is stemmed only once.
+  const stems = new Map([...new Set(words.flat())].map((word) => [word, stemmer(word)]))
+  const texts = words.map((own) => ` ${own.map((word) => stems.get(word)).join(' ')} `)
+  return (query) => {
+    const phrase = phraseOf(query)
+    return records
+      .map(({ id }, i) => ({ id, mentions: (texts[i] ?? '').split(phrase).length - 1 }))
+      .filter(({ mentions }) => mentions > 0)
+      .sort((a, b) => b.mentions - a.mentions)
+      .map(({ id }) => id)
+  }
+}
+
 export function createSearch(
   records: readonly SearchRecord[],
   glossary: readonly GlossaryEntry[],
@@ -68,6 +84,7 @@ export function createSearch(
   index.addAll(lessons)
   const find = (query: string, options?: SearchOptions): string[] =>
     index.search(query, options).map(({ id }) => id)
+  const findInNotes = createNotesSearch(records)
   const unstemmed: SearchOptions = { fields: TOPIC, processTerm: (word) => word }
 
   function exact(query: string): Found {
@@ -97,7 +114,9 @@ export function createSearch(
   return (query) => {
     const topic = query.replace(GENERIC, '')
     const found = [query, topic].map(exact).find(({ ids }) => ids.length > 0)
-    if (found) return found
+    const noted = [query, topic].map(findInNotes).find((each) => each.length > 0) ?? []
+    const all = [...new Set([...(found?.ids ?? []), ...noted])]
+    if (all.length > 0) return { approximate: false, definitions: [], ...found, ids: all }
     const fuzzy = (word: string): number => (word.length > 4 ? 0.25 : 0)
     const relaxed: SearchOptions[] = [
       { ...unstemmed, fuzzy, maxFuzzy: 2 },

@@ -1,11 +1,14 @@
 import type { ReactElement } from 'react'
-import { scenarioIn } from '../store/links/plain-links.ts'
+import { useApp } from '../store/context.ts'
+import { opensReading, scenarioIn } from '../store/links/plain-links.ts'
+import { TextLink } from '../text-page/text-link.tsx'
 import { Glyph } from '../theme/glyphs.tsx'
 import { cardsOf } from './library.ts'
 
 /** Continues the frame of index.html until a screen has loaded. The first load must hold all that it draws. */
 export function OpeningFrame({ name }: { readonly name?: string }): ReactElement {
   const [card] = cardsOf([scenarioIn(location.hash)])
+  const isEmbedded = useApp((s) => s.embed)
   return (
     <div className="opening">
       <header className="opening-top">
@@ -15,6 +18,7 @@ export function OpeningFrame({ name }: { readonly name?: string }): ReactElement
       <p className="opening-status" role="status">
         Loading {name ?? (card ? `“${card.title}”` : 'the page')}…
       </p>
+      {card && !isEmbedded && opensReading(location.hash) ? <TextLink id={card.id} /> : null}
     </div>
   )
 }

@@ -168,7 +168,9 @@ export function Targets(props: Props): ReactElement {
   const { panel, onPick, isReadOnly } = props
   const targets = isReadOnly
     ? marksOf(panel)
-    : panel.sketch.targets.filter(({ type }) => onPick || type !== 'part')
+    : panel.sketch.targets.filter(
+        ({ type, list, printed }) => onPick || (list ? printed : type !== 'part'),
+      )
   const [opened, setOpened] = useState<{ entity: string; anchor: Anchor }>()
   const [known] = useState(
     () => new WeakMap<Target, { inputs: unknown[]; element: ReactElement }>(),
@@ -182,7 +184,9 @@ export function Targets(props: Props): ReactElement {
   if (opened && !listed) setOpened(undefined)
   const close = (): void => setOpened(undefined)
   const button = (target: Target, i: number): ReactElement => {
-    const { path, description, list, entity } = target
+    const { path, list, entity } = target
+    // A still picture cannot open a list.
+    const description = list && !onPick ? target.printed : target.description
     const area = areaOf(target)
     const pick = (element: SVGElement, event?: MouseEvent): void => {
       const meant =

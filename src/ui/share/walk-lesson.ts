@@ -1,6 +1,7 @@
 /** Turns a lesson's pages in a store of its own, so that an export has the runs and the words of the screen. */
 import { bindDocument } from '../../document/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
+import type { StudentQuestion } from '../../document/document.ts'
 import { changedParameters } from '../../document/parameters.ts'
 import { isComposed } from '../../document/pictures.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
@@ -14,6 +15,7 @@ import { showExperimentStep } from '../store/playback/experiment-playback.ts'
 import { endOf, finishApproach } from '../store/playback/lesson-playback.ts'
 import { isReady } from '../store/runs/when-ready.ts'
 import { createAppStore } from '../store/store.ts'
+import { showAnsweringRun } from '../store/story/notes.ts'
 import { questionHere } from '../store/story/questions.ts'
 import { runToPrepare, showStep, showTakeaway } from '../store/story/step-runs.ts'
 import { stepOrder } from '../store/story/steps.ts'
@@ -118,6 +120,16 @@ export async function walkLesson(
 export async function visitRun(opening: Opening, signal: AbortSignal): Promise<AppState> {
   signal.throwIfAborted()
   store.getState().openRun(opening)
+  return untilResult(signal)
+}
+
+/** The run that answers a student's question about the lesson that was walked last. */
+export function visitAnswer(asked: StudentQuestion, signal: AbortSignal): Promise<AppState> {
+  showAnsweringRun(store, asked)
+  return untilResult(signal)
+}
+
+async function untilResult(signal: AbortSignal): Promise<AppState> {
   await settle(signal)
   const explanation = explanationHere(store.getState())
   if (explanation) showExperimentStep(store, explanation.steps.length - 1, 'jump')

@@ -6,11 +6,13 @@ import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import { isInCourse } from '../gallery/path.ts'
+import { gallery } from '../loading/library.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { hasStory } from '../store/scenario.ts'
 import { showAnsweringRun, stepWithNote } from '../store/story/notes.ts'
 import { pageText } from '../store/story/page-text.ts'
 import { isAsking } from '../store/story/questions.ts'
+import { HAS_TEXT_PAGES, TextLink } from '../text-page/text-link.tsx'
 import { ModelNotes, SourceFiles } from './model-notes.tsx'
 import { Prose } from './prose.tsx'
 import { ReadingList } from './reading-list.tsx'
@@ -32,6 +34,7 @@ export function NotesPane(): ReactElement {
   return (
     <div className="notes">
       <StepNote />
+      <AsText />
       <Section title="The problem" text={problem} />
       <Section title="What to know first" text={prerequisites} />
       {readFirst.map((id) => (
@@ -55,6 +58,17 @@ export function NotesPane(): ReactElement {
       <SourceFiles />
     </div>
   )
+}
+
+/** Only the library's own lesson has a page of text, and a frame must not leave its lesson. */
+function AsText(): ReactElement | null {
+  const id = useApp((s) => (s.authored || s.embed || s.challenge !== null ? null : s.document?.id))
+  const card = gallery.find((each) => each.id === id)
+  return HAS_TEXT_PAGES && card ? (
+    <p className="told">
+      <TextLink id={card.id} />
+    </p>
+  ) : null
 }
 
 function Section({

@@ -75,3 +75,7 @@ export const linkToStep = (
 export function scenarioIn(hash: string): string {
   return /^#s=\d+p\.([\w-]+)@/.exec(hash)?.[1] ?? ''
 }
+
+/** Whether a link names only a lesson's start, or a page without a question. Any other link may set a task. */
+export const opensReading = (hash: string): boolean =>
+  /^#s=\d+p\.[\w-]+@\d+!(t=0|page=[\w-]+)\.\w+$/.test(hash)

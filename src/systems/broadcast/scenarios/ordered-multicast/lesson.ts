@@ -183,7 +183,8 @@ export const lesson: Lesson = {
       from: START,
       at: ROUND,
       figures: ['protocol-rules'],
-      text: 'R1 is the sequencer, and r is the resilience degree. If no member crashes or is cut off, all deliver every message once, and in the same order. Nobody delivers a message before r\u00a0+\u00a01 members have it.\n\nA machine’s name marks the last rule that it followed.',
+      text: 'R1 is the sequencer, and r is the resilience degree. If no member crashes or is cut off, all deliver every message once, and in the same order. Nobody delivers a message before r\u00a0+\u00a01 members have it.',
+      try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
     step.withoutButtons('rules-after-failure', 'The rules after a failure', {
       run: 'rules-after-failure',

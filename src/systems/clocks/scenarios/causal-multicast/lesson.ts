@@ -113,7 +113,8 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: arrival('P3', 2),
       figures: ['protocol-rules'],
-      text: 'Every process delivers every message in causal order, if no process crashes and every message arrives exactly once.\n\nThe question is slow to reach P3 again. P3 holds the reply back by rule {rule:hold}, and releases it by rule {rule:recheck}. A machine’s name marks the last rule that it followed.',
+      text: 'Every process delivers every message in causal order, if no process crashes and every message arrives exactly once.\n\nThe question is slow to reach P3 again. P3 holds the reply back by rule {rule:hold}, and releases it by rule {rule:recheck}.',
+      try: 'A machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

@@ -142,7 +142,8 @@ export const lesson: Lesson = {
       at: END,
       figures: ['timestamps', 'protocol-rules'],
       show: { cards: false },
-      text: 'If x happened before y, then x has the lower timestamp, even if messages are late or lost. We assume that a process has one event at a time, and that its disk survives a crash.\n\nRule {rule:count} makes the timestamps rise along each line. Rules {rule:send} and {rule:catch-up} make them rise along each arrow. A machine’s name marks the last rule that it followed.',
+      text: 'If x happened before y, then x has the lower timestamp, even if messages are late or lost. We assume that a process has one event at a time, and that its disk survives a crash.\n\nRule {rule:count} makes the timestamps rise along each line. Rules {rule:send} and {rule:catch-up} make them rise along each arrow.',
+      try: 'A machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

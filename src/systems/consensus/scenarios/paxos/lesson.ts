@@ -179,7 +179,8 @@ export const lesson: Lesson = {
       from: sent('P1/prepare.1'),
       at: { ms: 11 },
       figures: ['protocol-rules'],
-      text: 'No two proposers decide different values, even if messages are lost, repeated or late, as long as disks survive crashes. A proposer decides if a majority answers in time, and no rival interrupts it.\n\nA machine’s name marks the last rule that it followed.',
+      text: 'No two proposers decide different values, even if messages are lost, repeated or late, as long as disks survive crashes. A proposer decides if a majority answers in time, and no rival interrupts it.',
+      try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

@@ -141,11 +141,11 @@ export const lesson: Lesson = {
         highlight: ['S3: standing', 'S3: YES', 'S3: NO'],
         place: 'right',
       },
-      text: 'We start again with all five servers. S2 and S4 are candidates in term 1. S3 says YES to S2, and restarts. On the left it forgets that vote and votes again, so term 1 has two leaders.\n\nOn the right it has saved its term and its vote before replying, and says NO to S4.',
+      text: 'We start again with all five servers. S2 and S4 are candidates in term 1. S3 says YES to S2, and restarts. In the first run it forgets that vote and votes again, so term 1 has two leaders.\n\nIn the second it has saved its term and its vote before replying, and says NO to S4.',
       note: 'The argument that two majorities share a voter works only if that voter remembers its vote. A server must write the term and the vote to its disk before it replies. If it replied first, a crash in between would leave a vote that a candidate has counted and the voter has forgotten.',
       ties: [
         { sentence: 'S3 says', at: { kind: 'reboot', entity: 'S3' } },
-        { sentence: 'On the left', at: LAST_ELECTED },
+        { sentence: 'In the first run', at: LAST_ELECTED },
       ],
       keywords: { YES: 'YES' },
     }),
@@ -154,7 +154,8 @@ export const lesson: Lesson = {
       from: { ms: 160 },
       at: handled('S2', 'vote', 2),
       figures: ['protocol-rules'],
-      text: 'A term has at most one leader, as long as disks survive crashes. If a majority is running and its messages arrive promptly, a leader is likely to be elected soon.\n\nA server’s name marks the last rule that it followed. The next lesson adds a condition to rule {rule:vote}.',
+      text: 'A term has at most one leader, as long as disks survive crashes. If a majority is running and its messages arrive promptly, a leader is likely to be elected soon.\n\nThe next lesson adds a condition to rule {rule:vote}.',
+      try: 'A server’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

@@ -151,7 +151,8 @@ export const lesson: Lesson = {
       at: { ms: 58.4 },
       figures: ['terms', 'protocol-rules'],
       show: { cards: false },
-      text: 'Every log begins with the same empty entry at index 0. Leaders are elected as in the previous lesson, and every AppendEntries counts as a heartbeat.\n\nA server’s name marks the last rule that it followed.',
+      text: 'Every log begins with the same empty entry at index 0. Leaders are elected as in the previous lesson, and every AppendEntries counts as a heartbeat.',
+      try: '\n\nA server’s name marks the last rule that it followed.',
     }),
     step.withoutButtons('rules-after-failure', 'The rules after a failure', {
       run: 'rules-after-failure',

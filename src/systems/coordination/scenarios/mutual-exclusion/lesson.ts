@@ -189,7 +189,8 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: { ms: 15 },
       figures: ['protocol-rules'],
-      text: 'These are the rules of Ricart–Agrawala. As with the server and the ring, at most one process is inside, and every request is granted.\n\nAll three assume that no machine crashes, that each handles one event at a time, that every message arrives exactly once, and that whoever enters also leaves. A machine’s name marks the last rule that it followed.',
+      text: 'These are the rules of Ricart–Agrawala. As with the server and the ring, at most one process is inside, and every request is granted.\n\nAll three assume that no machine crashes, that each handles one event at a time, that every message arrives exactly once, and that whoever enters also leaves.',
+      try: 'A machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

@@ -167,7 +167,8 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: END,
       figures: ['protocol-rules'],
-      text: 'Once a bank starts it, the snapshot is completed, and its balances and channels count every dollar exactly once.\n\nThis assumes that no bank crashes, that each handles one event at a time, and that every message arrives exactly once and in order. A machine’s name marks the last rule that it followed.',
+      text: 'Once a bank starts it, the snapshot is completed, and its balances and channels count every dollar exactly once.\n\nThis assumes that no bank crashes, that each handles one event at a time, and that every message arrives exactly once and in order.',
+      try: 'A machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

@@ -110,7 +110,8 @@ export const lesson: Lesson = {
       from: START,
       at: accepted('S1'),
       figures: ['protocol-rules'],
-      text: 'With CSMA/CD, a sender detects every collision of its frame, if the frame outlasts a round trip on the cable. Random backoff makes it likely that a later attempt succeeds, but delivery is not guaranteed.\n\nA machine’s name marks the last rule that it followed.',
+      text: 'With CSMA/CD, a sender detects every collision of its frame, if the frame outlasts a round trip on the cable. Random backoff makes it likely that a later attempt succeeds, but delivery is not guaranteed.',
+      try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

@@ -148,7 +148,8 @@ export const lesson: Lesson = {
       at: SETTLED,
       assumes: [is('class', 'k')],
       figures: ['protocol-rules'],
-      text: 'OK means that at least k different replicas have applied the update, and no replica applies it twice. This holds even if messages are lost, repeated or late. We assume one client, and that a crashed machine stays down.\n\nA machine’s name marks the last rule that it followed.',
+      text: 'OK means that at least k different replicas have applied the update, and no replica applies it twice. This holds even if messages are lost, repeated or late. We assume one client, and that a crashed machine stays down.',
+      try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

@@ -164,7 +164,8 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RETURNED,
       figures: ['protocol-rules'],
-      text: 'With the filter on disk, a call is executed at most once, despite crashes and lost or repeated messages. This assumes that S checks and updates its filter in one step, and that no copy of a request arrives after its entry has expired. A failed call may have been executed.\n\nA sends LOOKUP to find S. A machine’s name marks the last rule that it followed.',
+      text: 'With the filter on disk, a call is executed at most once, despite crashes and lost or repeated messages. This assumes that S checks and updates its filter in one step, and that no copy of a request arrives after its entry has expired. A failed call may have been executed.\n\nA sends LOOKUP to find S.',
+      try: 'A machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

@@ -187,7 +187,8 @@ export const lesson: Lesson = {
       from: { ms: 300 },
       at: MOVED,
       figures: ['protocol-rules'],
-      text: 'If nothing fails, the program goes on at the destination exactly where it was frozen. We assume that the kernels resend lost messages, and discard repeated or outdated ones.\n\nA machine’s name marks the last rule that it followed.',
+      text: 'If nothing fails, the program goes on at the destination exactly where it was frozen. We assume that the kernels resend lost messages, and discard repeated or outdated ones.',
+      try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
     step.withoutButtons('rules-after-failure', 'The rules after a failure', {
       run: 'rules-after-failure',

@@ -42,7 +42,7 @@ export const lesson: Lesson = {
       from: SECOND_PUT,
       at: { ms: 345 },
       ...CHART,
-      text: 'Why two copies? Watch the same write again. This time S crashes when the block is half written. The block is **torn**: part new, part old, so its checksum is wrong. Disk 2 still has the old balance.',
+      text: 'Why two copies? Consider the same write again. This time S crashes when the block is half written. The block is **torn**: part new, part old, so its checksum is wrong. Disk 2 still has the old balance.',
       note: 'A **checksum** is a number that is computed from a block’s contents and stored with them. A reader computes it again, and a torn block gives a different result. The checksum cannot repair the block. Its job is to tell which of two different copies is the damaged one, which a comparison alone could not do.\n\nMost of a write’s time is the seek, in which the disk finds the block. Only a crash after that can tear it.',
       ties: [
         { sentence: 'This time', at: CRASH },

@@ -1,0 +1,133 @@
+// The pages of text, which only a build with thumbnails has.
+import { Parser } from 'htmlparser2'
+import { PHONE } from './lessons/phone.ts'
+import { expect, test } from './page.ts'
+import { activeSteps, decodeLink, library, libraryDocument } from './product.ts'
+
+const AS_TEXT = { name: 'Read this lesson as text' }
+
+function read(html) {
+  const page = { ids: [], links: [], tags: new Set(), hasStyles: false }
+  new Parser({
+    onopentag(name, { id, href, style }) {
+      page.tags.add(name)
+      page.hasStyles ||= style !== undefined
+      if (id !== undefined) page.ids.push(id)
+      if (href !== undefined) page.links.push(href)
+    },
+  }).end(html)
+  return page
+}
+
+/** The links to the live page lead to the start, to each step and answer in order, and to each experiment. */
+function expectLiveLinks(document, hashes) {
+  const links = hashes.map((hash) => decodeLink(hash).state)
+  for (const [i, link] of links.entries())
+    expect(link?.inputs, hashes[i]).toMatchObject({
+      scenario: document.id,
+      revision: document.revision,
+    })
+  const pages = activeSteps(document).flatMap(({ id: step, ask: question }) =>
+    question
+      ? [
+          { step, question },
+          { step, question, isAnswer: true },
+        ]
+      : { step },
+  )
+  if (document.takeaway.picture) pages.push({ step: 'lesson-takeaway' })
+  expect(
+    links.slice(1, pages.length + 1).map(({ page }) => page),
+    document.id,
+  ).toEqual(pages)
+  const suggestions = document.notes.questions.flatMap(({ suggestion }) => suggestion ?? [])
+  const experiments = links.slice(pages.length + 1)
+  expect(experiments, document.id).toHaveLength(suggestions.length)
+  const defaults = Object.fromEntries(document.switches.map((each) => [each.key, each.default]))
+  for (const [i, { set, label }] of suggestions.entries()) {
+    const { parameters, interventions } = experiments[i].inputs
+    if (set)
+      expect.soft({ ...defaults, ...parameters }, `${document.id}: ${label}`).toMatchObject(set)
+    else expect.soft(interventions, `${document.id}: ${label}`).not.toEqual([])
+  }
+}
+
+test('every link and anchor of the pages of text leads somewhere', async ({ request, baseURL }) => {
+  const contents = `${baseURL}lessons/`
+  const found = new Set([contents])
+  const titles = new Set()
+  for (const address of found) {
+    const response = await request.get(address)
+    expect(response.status(), address).toBe(200)
+    if (!address.startsWith(contents) || !address.endsWith('/')) continue
+    const html = await response.text()
+    const { ids, links, tags, hasStyles } = read(html)
+    titles.add(html.match(/og:title" content="(.+?)"/)[1])
+    // The content policy would refuse both.
+    expect(tags.has('script') || hasStyles, address).toBe(false)
+    expect(html.match(/\{(metric|switch|rule):|Simulating…|\bNaN\b/)?.[0], address).toBeUndefined()
+    expect(ids, address).toEqual([...new Set(ids)])
+    expect(
+      links.filter((link) => link[0] === '#' && !ids.includes(link.slice(1))),
+      address,
+    ).toEqual([])
+    const document = libraryDocument(address.slice(contents.length, -1))
+    const urls = links.map((link) => new URL(link, address))
+    const own = urls.filter(({ href }) => href.startsWith(baseURL))
+    // The readings are on other sites, which a test does not visit.
+    expect(urls.filter((url) => !own.includes(url)).map(String), address).toEqual(
+      document?.notes.readings.flatMap(({ url }) => (url ? new URL(url).href : [])) ?? [],
+    )
+    for (const { origin, pathname } of own) found.add(origin + pathname)
+    const live = own.flatMap(({ href, hash }) => (href.startsWith(`${baseURL}#`) ? hash : []))
+    if (document) expectLiveLinks(document, live)
+  }
+  expect(titles.size).toBe(library.length + 1)
+})
+
+for (const id of ['two-phase-commit', 'raft-log', 'whole-system', 'ethernet-under-load'])
+  test(`${id} as text is accessible on a desktop, and on a phone in the dark`, async ({
+    app,
+    page,
+  }) => {
+    await page.goto(`lessons/${id}/`)
+    for (const summary of await page.locator('summary').all()) await summary.press('Enter')
+    const picture = page.locator('figure').first().locator('svg:visible')
+    await expect(picture).toHaveAttribute('width', '840')
+    expect(await app.findings()).toEqual([])
+    await page.setViewportSize(PHONE)
+    await page.emulateMedia({ colorScheme: 'dark' })
+    await expect(picture).toHaveAttribute('width', `${PHONE.width}`)
+    await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark')
+    expect(await app.findings()).toEqual([])
+    await page.setViewportSize({ ...PHONE, width: 320 })
+    expect(await app.tooWide()).toBe(0)
+  })
+
+test('the gallery, the opening frame and the Notes lead to the text, and Run this leads back', async ({
+  app,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await app.open()
+  await page.locator('li:has(> #scn-two-phase-commit)').getByRole('link', AS_TEXT).click()
+  await expect(page).toHaveTitle('Two-phase commit · One Machine')
+  const answer = page.locator('.question details figure').first()
+  const isShown = () => answer.evaluate((figure) => figure.checkVisibility())
+  expect(await isShown()).toBe(false)
+  await page.emulateMedia({ media: 'print' })
+  expect(await isShown()).toBe(true)
+  await page.emulateMedia({ media: null })
+
+  const held = []
+  await page.route(/assets\/two-phase-commit-/, (route) => held.push(route), { times: 1 })
+  await page.getByRole('link', { name: 'Run this: step 3' }).click()
+  await expect(page.locator('.opening').getByRole('link', AS_TEXT)).toBeVisible()
+  await expect.poll(() => held.length).toBe(1)
+  await held[0].continue()
+  await app.settled()
+  await expect(app.story.getByRole('heading', { name: 'The commit point' })).toBeVisible()
+  await page.keyboard.press('n')
+  await app.story.getByRole('link', AS_TEXT).click()
+  await expect(page).toHaveURL(/lessons\/two-phase-commit\/$/)
+})

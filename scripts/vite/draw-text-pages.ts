@@ -1,0 +1,32 @@
+/** The process that draws lessons for text-page-cache.ts. */
+import { renderToStaticMarkup } from 'react-dom/server'
+import { simulatedPage } from '../../src/ui/text-page/simulated-page.tsx'
+import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
+
+export type TextPageReply = { readonly markup: string } | { readonly failure: string }
+
+// The store asks for these parts of a browser. Node has a navigator only from version 21.
+globalThis.requestAnimationFrame = () => 0
+globalThis.navigator ??= {} as Navigator
+
+/** Rounds the pictures' numbers, and drops the attributes that only scripts read. Quotes in text are escaped, so no text matches. */
+const compact = (markup: string): string =>
+  markup
+    .replace(/ data-[\w-]+="[^"]*"/g, '')
+    .replace(/ (?:d|x|y|rx|width|height|font-size)="[^"]*"/g, (attribute) =>
+      attribute.replace(/(\.\d\d)\d+/g, '$1'),
+    )
+
+const draw = async (source: TextPageSource): Promise<string> =>
+  compact(renderToStaticMarkup(await simulatedPage(source)))
+
+const send = (reply: TextPageReply): unknown => process.send?.(reply)
+
+process.on('message', (source: TextPageSource) =>
+  draw(source).then(
+    (markup) => send({ markup }),
+    (error: Error) => send({ failure: error.stack ?? String(error) }),
+  ),
+)
+// The store's timers would otherwise keep this process alive.
+process.on('disconnect', () => process.exit())

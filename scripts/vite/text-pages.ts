@@ -1,0 +1,128 @@
+/** Publishes every lesson as a page of text under lessons/, with their contents and a sitemap. */
+import { readFileSync } from 'node:fs'
+import type { Plugin } from 'vite'
+import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
+import { withContentPolicy } from './content-policy.ts'
+import { escaped, iconTag, type Preview, previewTags, siteAddress, sitemap } from './previews.ts'
+import type { Library } from './print-library.ts'
+import { drawnLessons } from './text-page-cache.ts'
+
+const CONTENTS = 'lessons/index.html'
+const STYLE = 'lessons/style.css'
+const fileOf = (id: string): string => `lessons/${id}/index.html`
+
+/** No script chooses a theme here, so the dark one follows the system. */
+const styleSheet = (): string =>
+  readFileSync('src/ui/theme/tokens.css', 'utf8').replace(
+    /@media screen \{\s*\[data-theme="dark"\]/,
+    '@media screen and (prefers-color-scheme: dark) {\n  :root',
+  ) + readFileSync('src/ui/text-page/text-page.css', 'utf8')
+
+const framed = (root: string, preview: Preview, content: string): string =>
+  withContentPolicy(`<!doctype html><html lang="en"><head><meta charset="utf-8">
+<!-- content policy -->
+<meta name="viewport" content="width=device-width, initial-scale=1"><meta name="darkreader-lock">
+<title>${escaped(preview.title)} · One Machine</title>
+${previewTags(preview)}
+${iconTag(root)}<link rel="stylesheet" href="${root}${STYLE}"></head><body>
+<nav><a href="${root}">One Machine</a> <a href="${root}lessons/">All lessons as text</a></nav>
+<main>${content}</main></body></html>`)
+
+function contents({ lectures, gallery }: Library): string {
+  const title = 'All lessons as text'
+  const description = `These ${gallery.length} lessons on distributed systems have pictures from simulated runs, questions with their answers, and further reading.`
+  const sections = lectures.map(({ id, title: lecture, inClass, afterClass }, i) => {
+    const items = [...inClass, ...afterClass]
+      .flatMap((lesson) => gallery.find((card) => card.id === lesson) ?? [])
+      .map(
+        (card) =>
+          `<dt><a href="${card.id}/">${escaped(card.title)}</a></dt><dd>${escaped(card.asks)}</dd>`,
+      )
+    return `<h2 id="${id}"><a href="#${id}">${i + 1}. ${escaped(lecture)}</a></h2>
+<dl>${items.map((item) => `<div>${item}</div>`).join('\n')}</dl>`
+  })
+  return framed(
+    '../',
+    { title, description },
+    `<h1>${title}</h1><p>${description}</p>${sections.join('\n')}`,
+  )
+}
+
+function sourcesOf({ documents, gallery, glossary }: Library): TextPageSource[] {
+  return documents
+    .filter(({ id }) => gallery.some((card) => card.id === id))
+    .map((document) => {
+      const named = [...(document.notes?.readFirst ?? []), document.takeaway?.next]
+      const cards = gallery.filter(({ id }) => named.includes(id))
+      return {
+        document,
+        terms: glossary.filter(({ lessons }) => lessons.includes(document.id)),
+        titles: Object.fromEntries(cards.map(({ id, title }) => [id, title])),
+      }
+    })
+}
+
+/** The text of each file, by its path in the site. Only the lessons whose files are wanted are drawn. */
+export async function textFiles(
+  library: Library,
+  isWanted: (file: string) => boolean = () => true,
+): Promise<Map<string, string>> {
+  const sources = sourcesOf(library).filter(({ document }) => isWanted(fileOf(document.id)))
+  const articles = sources.length > 0 ? await drawnLessons(sources) : []
+  const files = new Map([
+    [CONTENTS, contents(library)],
+    [STYLE, styleSheet()],
+  ])
+  for (const [i, { document }] of sources.entries()) {
+    const preview = { title: document.title, description: document.asks }
+    files.set(fileOf(document.id), framed('../../', preview, articles[i] as string))
+  }
+  const site = siteAddress()
+  const paths = ['', 'lessons/', ...library.gallery.map(({ id }) => `lessons/${id}/`)]
+  return site ? files.set('sitemap.xml', sitemap(site, paths)) : files
+}
+
+/** The development server draws a page when it is asked for. */
+export const servedTextPages = (library: () => Promise<Library>): Plugin => ({
+  name: 'one-machine:served-text-pages',
+  configureServer({ middlewares }) {
+    // Two requests at once would write the same bundle.
+    let previous: Promise<unknown> = Promise.resolve()
+    middlewares.use(({ url = '' }, response, next) => {
+      const path = url.replace(/\?.*/, '')
+      if (!/^\/lessons(\/|$)/.test(path)) return next()
+      if (/\/[\w-]+$/.test(path))
+        return void response.writeHead(302, { location: `${path}/` }).end()
+      const file = path.slice(1).replace(/\/$/, '/index.html')
+      previous = previous
+        .then(async () => {
+          const text = (await textFiles(await library(), (each) => each === file)).get(file)
+          const type = `text/${file === STYLE ? 'css' : 'html'}; charset=utf-8`
+          response.writeHead(text ? 200 : 404, { 'content-type': type })
+          response.end(text ?? readFileSync('public/404.html'))
+        })
+        .catch(next)
+    })
+  },
+})
+
+/** A build draws all pages while it bundles the live page. */
+export function builtTextPages(library: () => Promise<Library>): Plugin {
+  let files: ReturnType<typeof textFiles>
+  return {
+    name: 'one-machine:built-text-pages',
+    apply: 'build',
+    config: () => ({ define: { 'import.meta.env.HAS_TEXT_PAGES': 'true' } }),
+    buildStart() {
+      // A wrong address should not be reported only after minutes of drawing.
+      siteAddress()
+      files = library().then(textFiles)
+      // `generateBundle` reports a failure.
+      files.catch(() => undefined)
+    },
+    async generateBundle() {
+      for (const [fileName, source] of await files)
+        this.emitFile({ type: 'asset', fileName, source })
+    },
+  }
+}

@@ -1,0 +1,63 @@
+// How the build and the development server draw the pages of text. e2e/text-pages.spec.ts reads the built ones.
+// @isolated
+import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createServer } from 'vite'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { previewTags, siteAddress } from '../scripts/vite/previews.ts'
+import { drawnLessons } from '../scripts/vite/text-page-cache.ts'
+import { servedTextPages, textFiles } from '../scripts/vite/text-pages.ts'
+import { documents, gallery, glossary, lectures, libraryDocument } from './registry/catalogue.ts'
+
+const library = { documents, gallery, glossary, lectures }
+
+test('a lesson is drawn again only if it has changed, and a plot’s error fails the build', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'one-machine-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const draw = (document) => drawnLessons([{ document, terms: [], titles: {} }], folder)
+  const writtenAt = () => statSync(join(folder, 'rpc-stubs.txt')).mtimeMs
+  const lesson = libraryDocument('rpc-stubs')
+  const first = [await draw(lesson), writtenAt()]
+  expect([await draw(lesson), writtenAt()]).toEqual(first)
+  const story = [{ ...lesson.story[0], figures: ['plot:missing'] }, ...lesson.story.slice(1)]
+  await expect(draw({ ...lesson, story })).rejects.toThrow(
+    /rpc-stubs could not be drawn.*plot:missing failed/,
+  )
+}, 240_000)
+
+test('the development server draws a page when it is asked for', async () => {
+  const server = await createServer({
+    configFile: false,
+    logLevel: 'silent',
+    plugins: [servedTextPages(async () => library)],
+    optimizeDeps: { noDiscovery: true },
+    server: { host: '127.0.0.1', port: 0, ws: false, watch: null },
+  })
+  onTestFinished(() => server.close())
+  await server.listen()
+  const get = (path) => fetch(`${server.resolvedUrls.local[0]}lessons/${path}`)
+  const page = await get('rpc-stubs')
+  expect(page.url).toMatch(/rpc-stubs\/$/)
+  expect(await page.text()).toContain(`<h1>${libraryDocument('rpc-stubs').title}</h1>`)
+  expect((await get('style.css')).headers.get('content-type')).toContain('text/css')
+  expect((await get('nothing/')).status).toBe(404)
+}, 240_000)
+
+test('the preview’s picture and the sitemap need the site’s address', async () => {
+  onTestFinished(() => vi.unstubAllEnvs())
+  const filesAt = (address) => {
+    vi.stubEnv('ONE_MACHINE_SITE_URL', address)
+    return textFiles(library, () => false)
+  }
+  const without = await filesAt('')
+  expect(without.has('sitemap.xml')).toBe(false)
+  expect(without.get('lessons/index.html')).not.toContain('og:image')
+  const files = await filesAt('https://example.org/course')
+  expect(files.get('lessons/index.html')).toContain('"https://example.org/course/preview.png"')
+  for (const { id } of gallery)
+    expect(files.get('sitemap.xml')).toContain(`<loc>https://example.org/course/lessons/${id}/<`)
+  for (const wrong of ['example.org', 'ftp://example.org', 'https://example.org/#s=1'])
+    expect(() => siteAddress(wrong)).toThrow('ONE_MACHINE_SITE_URL must be an address')
+  expect(previewTags({ title: '"><b>', description: '' })).not.toContain('<b>')
+})

@@ -1,0 +1,72 @@
+/** The rules that a step shows, as lists. The last such step also gets the parts that no step shows. */
+import { Fragment, type ReactElement } from 'react'
+import { openPartOf } from '../../analysis/rules/open-part.ts'
+import { linesOfPart } from '../../analysis/rules/plain-text.ts'
+import {
+  partTitle,
+  RULE_PARTS,
+  type RulePart,
+  type RunRules,
+  ruleText,
+} from '../../trace/run-rules.ts'
+import { drawsRules } from '../picture/draws-rules.ts'
+import type { At } from '../share/handout-text.tsx'
+import type { WalkedLesson } from '../share/walk-lesson.ts'
+import type { AppState } from '../store/app-state.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
+
+function partShown(state: AppState): RulePart | undefined {
+  const run = pictureRuns(state).find((each) => drawsRules([each]))
+  return run && openPartOf(run.model, run.step?.show).part
+}
+
+export function RuleList({ state, steps }: At & Pick<WalkedLesson, 'steps'>): ReactElement | null {
+  const [rules, own] = [state.run?.setup.rules, partShown(state)]
+  if (!rules || !own) return null
+  const shown = steps.map((step) => partShown(step.state))
+  const isLast = steps[shown.findLastIndex(Boolean)]?.state === state
+  const remaining = RULE_PARTS.filter(
+    (part) => isLast && !shown.includes(part) && linesOfPart(rules, part).length > 0,
+  )
+  return (
+    <>
+      {[own, ...remaining].map((part) => (
+        <Part key={part} rules={rules} part={part} />
+      ))}
+    </>
+  )
+}
+
+function Part({
+  rules,
+  part,
+}: {
+  readonly rules: RunRules
+  readonly part: RulePart
+}): ReactElement {
+  const roles = rules.roles
+    .map((role) => ({ ...role, rules: role.rules.filter((rule) => rule.part === part) }))
+    .filter((role) => role.rules.length > 0)
+  const details = part === 'simulation' ? rules.details?.map((pieces) => ruleText({ pieces })) : []
+  return (
+    <div className="rules">
+      <h3>{partTitle(rules, part)}</h3>
+      {roles.map((role) => (
+        <Fragment key={role.name}>
+          <h4>{role.name}</h4>
+          <ol start={role.rules[0]?.number}>
+            {role.rules.map((rule) => (
+              <li key={rule.id} id={`rule-${rule.id}`}>
+                {ruleText(rule)}
+              </li>
+            ))}
+          </ol>
+        </Fragment>
+      ))}
+      {roles.length > 0 && details?.length ? <h4>Further details</h4> : null}
+      {details?.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,72 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, test } from 'vitest'
+import { activeSteps } from '../../document/active-steps.ts'
+import { proseBesideCaptions } from '../../document/lesson-prose.ts'
+import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { testPage } from '../../testing/page.ts'
+import { linkTo, linkToPractice, linkToStep, opensReading } from '../store/links/plain-links.ts'
+import { simulatedPage } from './simulated-page.tsx'
+
+const document = libraryDocument('two-phase-commit')
+const plain = (text) => text.replace(/<[^>]*>|&[^;\s]*;|[^\p{L}\d]/gu, '')
+
+test('a page of text says all that its lesson says, folds the answers, and repeats no picture', async () => {
+  const page = testPage(libraryDocument, { plays: false })
+  let isOver = false
+  const simulated = simulatedPage({ document, terms: [], titles: {} }).finally(() => {
+    isOver = true
+  })
+  while (!isOver) await page.act(() => {})
+  const markup = renderToStaticMarkup(await simulated)
+  const words = plain(markup.replace(/<svg.*?<\/svg>/gs, ''))
+  const rules = document.rules.roles.flatMap((role) => role.rules).filter(({ when }) => !when)
+  const story = activeSteps(document)
+  const texts = [
+    ...[...story, ...rules].map(({ text }) => text),
+    ...proseBesideCaptions({ ...document, story, rules: undefined }),
+  ]
+  for (const part of texts.flatMap((text) => text.split(/\{[^}]*\}/)))
+    expect(words.includes(plain(part)), part).toBe(true)
+  expect(words).not.toContain(plain(document.story.find((step) => step.try).try))
+
+  const unfolded = plain(markup.replace(/<details.*?<\/details>/gs, ''))
+  for (const { id, question, because } of document.predictions) {
+    const { note } = document.story.find(({ ask }) => ask === id)
+    expect([question, because, note].map((text) => unfolded.includes(plain(text)))).toEqual([
+      true,
+      false,
+      false,
+    ])
+  }
+
+  // The takeaway highlights another part of that step's picture.
+  const [takeaway] = markup.match(/<h2 id="takeaway">.*?<\/section>/s)
+  expect(takeaway).toContain('href="#step-forgotten"')
+  expect(takeaway).not.toContain('<svg')
+
+  const links = [...markup.matchAll(/href="\.\.\/\.\.\/(#[^"]*)"/g)].map(([, hash]) => hash)
+  expect(links.filter((hash) => hash.includes('page=end')).map(opensReading)).toEqual([
+    false,
+    false,
+  ])
+}, 120_000)
+
+test('only a step’s `try` tells the reader to use the live page', () => {
+  const instruction =
+    /(^|[.,:?]\s+|\b(you can|then) )(press|click|tap|drag|select|watch|type \*\*)\b|your turn|name marks the last rule/i
+  const texts = library.flatMap((each) => [
+    ...each.story.map(({ text }) => text),
+    ...proseBesideCaptions(each),
+  ])
+  expect(texts.filter((text) => instruction.test(text))).toEqual([])
+})
+
+test('a loading lesson offers its text, but its practice and its challenges do not', () => {
+  const links = [
+    linkTo(document),
+    linkToStep(document, 'yes'),
+    linkToPractice(document),
+    linkTo(document, document.challenges[0]),
+  ]
+  expect(links.map(opensReading)).toEqual([true, true, false, false])
+})

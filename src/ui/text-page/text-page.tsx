@@ -1,0 +1,172 @@
+/** A lesson as an article that needs no script. Only the build renders it. */
+import { Fragment, type ReactElement, type ReactNode } from 'react'
+import type { ScenarioDocument } from '../../document/document.ts'
+import type { GlossaryEntry } from '../../document/library-entry.ts'
+import { Bold } from '../controls/bold.tsx'
+import { Text } from '../share/handout-text.tsx'
+import type { WalkedLesson } from '../share/walk-lesson.ts'
+import { linkTo } from '../store/links/plain-links.ts'
+import { pageText } from '../store/story/page-text.ts'
+import { stepHere } from '../store/story/steps.ts'
+import { ReadingList } from '../story/reading-list.tsx'
+import { Figure, SITE } from './figure.tsx'
+import { type Illustration, illustrationsOf, stepAnchor } from './illustrations.ts'
+import { Step } from './step.tsx'
+
+/** What a page needs of the library. */
+export interface TextPageSource {
+  readonly document: ScenarioDocument
+  /** The terms that the lesson teaches. */
+  readonly terms: readonly GlossaryEntry[]
+  /** The titles of the lessons that it names, by id. */
+  readonly titles: Readonly<Record<string, string>>
+}
+
+type Props = TextPageSource & {
+  readonly lesson: WalkedLesson
+  /** For each of the students’ questions that an experiment answers, the link to that. */
+  readonly experiments: ReadonlyMap<string, string>
+}
+/** A section without content is left out. */
+type Section = readonly [anchor: string, title: string, content: ReactNode]
+
+export function TextPage(props: Props): ReactElement {
+  const { document } = props
+  const sections = [...notesBefore(props), ...stepsAndTakeaway(props), ...notesAfter(props)].filter(
+    ([, , content]) => content,
+  )
+  return (
+    <article>
+      <header>
+        <h1>{document.title}</h1>
+        <p className="asks">{document.asks}</p>
+        <p>
+          This page contains the answers to the lesson’s questions. To try them first,{' '}
+          <a href={SITE + linkTo(document)}>run the lesson</a>.
+        </p>
+        <details className="contents">
+          <summary>On this page</summary>
+          <ul>
+            {sections.map(([anchor, title]) => (
+              <li key={anchor}>
+                <a href={`#${anchor}`}>{title}</a>
+              </li>
+            ))}
+          </ul>
+        </details>
+      </header>
+      {sections.map(([anchor, title, content]) => (
+        <section key={anchor}>
+          <h2 id={anchor}>
+            <a href={`#${anchor}`}>{title}</a>
+          </h2>
+          {content}
+        </section>
+      ))}
+      <footer>{lessonLink(props, 'Next lesson', document.takeaway?.next)}</footer>
+    </article>
+  )
+}
+
+const lessonLink = ({ titles }: Props, lead: string, id = ''): ReactNode =>
+  titles[id] && (
+    <p key={id}>
+      {lead}: <a href={`../${id}/`}>{titles[id]}</a>
+    </p>
+  )
+
+const prose = ({ lesson }: Props, text: string | undefined): ReactNode =>
+  text && <Text state={lesson.start} text={text} />
+
+function notesBefore(props: Props): Section[] {
+  const { problem, prerequisites, readFirst } = props.document.notes ?? {}
+  const needed = (prerequisites || readFirst) && (
+    <>
+      {prose(props, prerequisites)}
+      {readFirst?.map((id) => lessonLink(props, 'Earlier lesson', id))}
+    </>
+  )
+  return [
+    ['problem', 'The problem', prose(props, problem)],
+    ['prerequisites', 'What to know first', needed],
+  ]
+}
+
+function stepsAndTakeaway({ lesson, document }: Props): Section[] {
+  const { steps, end } = lesson
+  const illustrations = illustrationsOf(lesson)
+  const ofSteps = steps.map(({ number, state, answer }): Section => {
+    const index = illustrations.findIndex((each) => each.state === state)
+    const [step, next] = illustrations.slice(index) as [Illustration, Illustration]
+    const content = (
+      <Step key={number} step={step} answer={answer ? next : undefined} steps={steps} />
+    )
+    return [step.anchor, `${number}. ${pageText(state).title}`, content]
+  })
+  const last = illustrations.at(-1) as Illustration
+  const { title } = pageText(end)
+  const takeaway = (
+    <>
+      <Text state={end} text={document.takeaway?.text} />
+      {document.takeaway?.picture ? <Figure {...last} /> : null}
+      <Text state={end} lead="In use today" text={document.takeaway?.today} />
+    </>
+  )
+  return [
+    ...ofSteps,
+    [last.anchor, document.takeaway?.title ? `Takeaway: ${title}` : title, takeaway],
+  ]
+}
+
+function notesAfter(props: Props): Section[] {
+  const { document, lesson, terms, experiments } = props
+  const { assumptions, questions, history, readings } = document.notes ?? {}
+  const { omits, sources } = document.takeaway ?? {}
+  const asked = questions?.map(({ question, answer, step, suggestion }) => {
+    // With a suggestion, the answer is about another run than the step's.
+    const shown = !suggestion && lesson.steps.find(({ state }) => stepHere(state)?.id === step)
+    return (
+      <Fragment key={question}>
+        <h3>
+          <Bold text={question} />
+        </h3>
+        {prose(props, answer)}
+        {suggestion ? (
+          <a className="run" href={SITE + experiments.get(question)}>
+            Run this: {suggestion.label}
+          </a>
+        ) : null}
+        {shown ? (
+          <p>
+            See <a href={`#${stepAnchor(step)}`}>step {shown.number}</a>.
+          </p>
+        ) : null}
+      </Fragment>
+    )
+  })
+  const definitions = terms.length > 0 && (
+    <dl>
+      {terms.map(({ term, definition }) => (
+        <div key={term}>
+          <dt>{term}</dt>
+          <dd>{definition}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+  const reading = readings && <ReadingList readings={readings} />
+  const model = (sources || omits) && (
+    <>
+      <Text state={lesson.end} lead="Sources" text={sources} />
+      <Text state={lesson.end} lead="Not modelled" text={omits} />
+    </>
+  )
+  return [
+    ['assumptions', 'Assumptions', prose(props, assumptions)],
+    ['questions', 'Questions that students ask', asked],
+    ['terms', 'Terms', definitions],
+    ['history', 'History', prose(props, history)],
+    ['reading', 'Further reading', reading],
+    ['model', 'The model', model],
+  ]
+}
