@@ -125,7 +125,7 @@ export const lesson: Lesson = {
       at: { ms: 136 },
       ...TERMS,
       highlight: ['term 2'],
-      text: 'S1 returns, wins term\u00a04, and copies its entry of term\u00a02 to S3. It also appends a client’s request as an entry of term\u00a04, which no other server has yet.\n\nSuppose that any entry were committed once a majority stored it. The entry of term\u00a02 has three copies, so S1 commits it.',
+      text: 'S1 returns, wins term\u00a04, and copies its entry of term\u00a02 to S3. It also appends a new entry, of term\u00a04. Suppose that S1 commits the old entry, because a majority now stores it.',
       suggestions: [],
       ask: 'majority',
     }),
