@@ -62,6 +62,8 @@ function expectNothingVanishes(model, record, sketch) {
     list.map((line) => ({ entity, ...line })),
   )
   for (const { entity, box, description } of ofType(sketch, 'machine')) {
+    // A disk has a target of its own, but its state is checked with its machine, whose box includes it.
+    if (model.stage?.machines.some((set) => set.entity === entity)) continue
     const [node, ...parts] = model.cards.filter(({ host }) => model.trace.nameOf(host) === entity)
     if (parts.length > 0) continue
     const texts = textsOf(sketch).filter((text) => isInside(text.at, box))
