@@ -4,7 +4,7 @@ import { PHONE } from './lessons/phone.ts'
 import { choose, menuIn } from './menu.ts'
 import { expect, test } from './page.ts'
 import { openStep } from './pointing.ts'
-import { defaultInputs, libraryDocument, runScenario } from './product.ts'
+import { activeSteps, defaultInputs, libraryDocument, runScenario } from './product.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce', keepsApp: true })
 
@@ -139,7 +139,7 @@ test('on a phone, Play repeats the step, and hurried presses stop at the next qu
       await new Promise((resolve) => setTimeout(resolve, 50))
     }
   })
-  const first = libraryDocument('two-phase-commit').story.findIndex(({ ask }) => ask)
+  const first = activeSteps(libraryDocument('two-phase-commit')).findIndex(({ ask }) => ask)
   await expect(app.story).toHaveAttribute('data-lesson-step', String(first))
   await button(page, 'Reveal').click()
   await expect(page.locator('.choice.right')).toBeInViewport()

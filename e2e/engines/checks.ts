@@ -10,6 +10,7 @@ import { decodeLink, encodeLink } from '../../src/share/link.ts'
 import { trial } from '../../src/testing/trial.ts'
 import { linkTo, markLink } from '../../src/ui/store/links/plain-links.ts'
 import { DRIVERS, until } from './drivers.ts'
+import { walkInPhoneFrames } from './phone.ts'
 
 const Key = { pageDown: '\uE00F', home: '\uE011' }
 const lesson = libraryDocument('two-phase-commit')
@@ -170,6 +171,7 @@ const FLOW = {
     await click(browser, 'button', 'Check')
     await find(browser, '[data-settled=true]', `Found in run\u00a0${run}.`)
   },
+  phone: (browser, url) => walkInPhoneFrames(browser, url, linkTo(lesson)),
   async marking(browser, url) {
     const [challenge] = lesson.challenges
     const teacher = linkTo(lesson, challenge)
