@@ -23,7 +23,15 @@ import { awaitsLaterPage, progressLabel, Step } from './step.tsx'
 import { StepSuggestions, useOpening } from './suggestions.tsx'
 import { useHold } from './use-hold.ts'
 
+const isAtEnd = (state: AppState): boolean =>
+  isAtTakeaway(state) && !reviewLabel(state) && !hasSuccessor(state)
+
+/** A frame, a presentation and a teacher's own lesson stay on their last page. */
+const leadsToGallery = (state: AppState): boolean =>
+  isAtEnd(state) && !(state.embed || state.presenting || state.authored)
+
 function nextLabel(state: AppState): string {
+  if (leadsToGallery(state)) return 'All lessons'
   if (isAtTakeaway(state)) return successorLabel(state)
   if (!hasBegun(state)) return 'Start'
   const isOnWay = answerHere(state) ? !isAnswerShown(state) : sideOfStep(state) === 'before'
@@ -40,10 +48,11 @@ function isQuestionAtStake(state: AppState): boolean {
 }
 
 export function StoryPane(): ReactElement {
-  const { storyStep, reveal, applySuggestion } = useAppStore().getState()
+  const { storyStep, reveal, gallery, applySuggestion } = useAppStore().getState()
   const progress = useApp(progressLabel)
   const next = useApp((s) => reviewLabel(s) ?? nextLabel(s))
-  const isLast = useApp((s) => isAtTakeaway(s) && !reviewLabel(s) && !hasSuccessor(s))
+  const isLast = useApp((s) => isAtEnd(s) && !leadsToGallery(s))
+  const isExit = useApp(leadsToGallery)
   const replaying = useApp((s) => answerHere(s) !== null)
   const finished = useApp((s) => isAtTakeaway(s))
   const comparing = useApp((s) => s.other !== null)
@@ -61,6 +70,7 @@ export function StoryPane(): ReactElement {
     if (isHeld || isWaiting) extendHold()
     else if (hasUnreadText && text.current) readOn(endOfPage(text.current))
     else if (asking) reveal()
+    else if (isExit) gallery()
     else storyStep(1)
   }
   return (

@@ -84,6 +84,9 @@ function back(store: StoreApi<Store>, turn: Turn): void {
   const index = sideOfStep(state) === 'after' ? currentStep(state) : adjacentStep(state, -1)
   if (index !== null && index !== currentStep(state)) returnToAnswer(store, turn)
   if (index !== null) showStep(store, index, -1)
+  // Next came here from the course's page before the lesson.
+  else if (state.document && state.nextCoursePage !== null && !isRound(state))
+    state.openCourse(state.document.id)
   else if (!isComposed(state.document)) jump(store, BEGIN)
 }
 
