@@ -40,9 +40,10 @@ test('a fault replaces the step with its outcome, also after a reload', async ()
 })
 
 test('a case and its fold come only with the last step of an experiment', async () => {
-  const { act, column, fault } = await atStep(commit.id, 'instant')
+  const { act, column, fault, state } = await atStep(commit.id, 'instant')
   await fault('crash', 'P2')
-  const [, count] = /(\d) of \1/.exec(column())
+  const count = state().mode.experiment.explanation.steps.length
+  expect(column()).toContain('Your experiment · Result')
   expect(column()).toContain('What happens in this run')
   await act((s) => s.storyStep(-1))
   expect(column()).toContain(`${count - 1} of ${count}`)
