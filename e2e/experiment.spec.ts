@@ -78,7 +78,7 @@ for (const [mode, width, height] of [
       await expect(app.story).toContainText(/1 of \d.*What will happen\?/)
       for (let step = 1; step < count; step++) await app.press('PageDown')
     }
-    await expect(app.story).toContainText(`${count} of ${count}`)
+    await expect(app.story).toContainText('Your experiment · Result')
     await expect(button(app, 'Back to the lesson')).toBeInViewport({ ratio: 0.99 })
     expect(await app.tooWide()).toBe(0)
     if (mode !== 'phone') {
