@@ -82,6 +82,8 @@ export interface StagePlan {
   readonly namesNetwork?: boolean
   /** On a phone, its machines stand on both sides of the cable. */
   readonly wraps?: boolean
+  /** The picture sets this if the stage is too wide for a phone. Its long rows are wrapped, or its rows become columns. */
+  readonly upright?: 'wrapped' | 'turned'
   /** A second cable continues the first, behind a gateway. */
   readonly secondSite?: { readonly gateway: string; readonly machines: readonly string[] }
   readonly groups?: readonly string[]

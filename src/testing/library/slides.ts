@@ -16,9 +16,10 @@ import {
 } from '../../document/pictures.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { stepOfPicture, withSecondRun } from '../../ui/picture/composition.ts'
+import { atStepEnd, legibleSize, unzoomed } from '../../ui/picture/legible-height.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
-import type { Panel } from '../../ui/picture/scene.ts'
+import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { withChart } from '../../ui/timeline/still-chart.ts'
 import { labelProblems } from '../audit/labels.ts'
 import type { Trial } from '../trial.ts'
@@ -128,6 +129,17 @@ export async function slidesOf(document: ScenarioDocument): Promise<Slide[]> {
   const { title = 'Takeaway', text = '' } = document.takeaway ?? {}
   if (last) slides.push(await slideOf(document, { name: 'takeaway', title, text }, last))
   return slides
+}
+
+/** The least size of the picture on the narrowest phone, of 360×640. */
+const PHONE = { width: 360, height: 302 }
+
+/** A phone's picture lacks nothing either. Only a projector sets a least scale for a figure that is drawn whole. */
+export function phoneProblems({ runs }: Pick<Slide, 'runs'>): string[] {
+  const size = legibleSize(atStepEnd(runs), PHONE)
+  return slideProblems({ runs }, sceneOf(runs, undefined, unzoomed(size, scaleFor(size))))
+    .filter((problem) => !problem.startsWith('figure too large'))
+    .map((problem) => `${problem} on a phone`)
 }
 
 export function slideProblems({ runs }: Pick<Slide, 'runs'>, panels: readonly Panel[]): string[] {

@@ -33,6 +33,7 @@ export function stepOfPicture(
     show,
     waits: picture.waits,
     placed,
+    ...(document.story.every(({ ask }) => ask) && { isQuestion: true }),
     figures: figuresOf(document, picture),
     ...(inside !== undefined && {
       show: { ...show, inside },

@@ -48,13 +48,14 @@ export function contentOf(
   given: PictureStep | undefined,
   view: View,
   width: number,
+  grows = false,
 ): Content {
   const step = run.step ?? given
   const model = withLevel(
     withSubject(summarised(run.model, step?.show), step?.show),
     step?.show?.inside,
   )
-  const moment = momentOf({ ...run, model }, step)
+  const moment = { ...momentOf({ ...run, model }, step), grows }
   const names = (step?.figures?.length ? step.figures : [model.defaultFigure]).filter(
     (name) => name !== 'topology' && !(name === 'sequence' && isHistoryFolded(step?.show)),
   )

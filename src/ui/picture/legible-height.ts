@@ -9,29 +9,43 @@ import { legiblePartHeight, legibleRulesHeight, openPartAt } from './figures/rul
 import { originOf, PHONE_WIDTH } from './machines-room.ts'
 import { momentOf, type PictureRun } from './moment.ts'
 import { AT_REST, type Panel, type PictureSize, type Size, scaleFor, sceneOf } from './scene.ts'
+import { TYPE } from './stage/kit.ts'
+import { BUTTON_ROW, isHistoryFolded } from './stage/seating.ts'
+import { mayBeTall } from './stage/stage.ts'
 
 /** The sizes of type for which a picture grows, in px on the screen. */
 const LEGIBLE = { labels: 8.5, figures: 11, sentences: 13 }
 /** The heights that may be added for one part of the picture. */
 const ADDED_HEIGHTS = [0, 30, 60, 100, 150, 210, 280, 360, 460, 580]
+/** These are added only for a stage, or for a part that could otherwise not be drawn as its step asks. */
+const FURTHER_HEIGHTS = [700, 840, 1000, 1200]
 /** Type with this share of the largest possible size is not worth a higher picture. */
 const NEARLY = 0.93
 /** More machines than this share lanes, as they do on a projector. */
 const MOST_LANES = 8
 /** On a flatter stage, a message between two machines would seem to reach a third (px). */
 const LEAST_DEPTH = 70
+/** The figures below a stage begin with this height (px). */
+const LEAST_BELOW = 165
 
 type Part = (panels: readonly Panel[]) => readonly Panel[]
 const WHOLE: Part = (panels) => panels.filter(({ name }) => name !== QUOTED_RULES)
 /** The machines come first, also where a figure draws them. */
 const MACHINES: Part = (panels) => WHOLE(panels).slice(0, 1)
+const STAGE: Part = (panels) => panels.filter(({ sketch }) => sketch.isStage)
+const STAGE_AND_FIGURE: Part = (panels) =>
+  WHOLE(panels).filter(({ sketch }, i) => sketch.isStage || i === 1)
 const FIGURES: Part = (panels) => WHOLE(panels).slice(1)
 
 /** The size in the picture's own units, which are magnified by `zoom` on the screen. */
-export const unzoomed = ({ width, height, extra = 0 }: PictureSize, zoom: number): PictureSize => ({
+export const unzoomed = (
+  { width, height, extra = 0, grows = false }: PictureSize,
+  zoom: number,
+): PictureSize => ({
   width: width / zoom,
   height: height / zoom,
   extra: extra / zoom,
+  grows,
 })
 
 interface Drawn {
@@ -41,6 +55,7 @@ interface Drawn {
   readonly depth: number
   /** How many panels leave something out. */
   readonly incomplete: number
+  readonly hasProblems: boolean
 }
 
 const lanesOf = ({ lanes, rows }: Panel['sketch']): number =>
@@ -54,7 +69,9 @@ function depthOf({ sketch, scale }: Panel, zoom: number): number {
   return tops.length > 0 ? (Math.max(...tops) - Math.min(...tops)) * scale * zoom : 0
 }
 
-function legibilityOf({ sketch, scale }: Panel, zoom: number): number {
+function legibilityOf({ sketch, scale }: Panel, zoom: number, isTall: boolean): number {
+  if (sketch.isStage && isTall && scale !== 1)
+    return Math.min(1, (TYPE * scale * zoom) / LEGIBLE.figures)
   // The width limits a stage or a history long before its type is as large as a figure's.
   const label = sketch.isStage || lanesOf(sketch) > 0 ? LEGIBLE.labels : LEGIBLE.figures
   const shares = sketch.shapes.flatMap((shape) =>
@@ -65,31 +82,47 @@ function legibilityOf({ sketch, scale }: Panel, zoom: number): number {
   return Math.min(1, ...shares)
 }
 
+const hasTallStage = ({ model, step }: PictureRun): boolean =>
+  !!model.stage && mayBeTall({ grows: true, model, show: step?.show ?? {} })
+
 function drawnAt(runs: readonly PictureRun[], size: PictureSize, part: Part): Drawn {
   const zoom = scaleFor(size)
   const panels = part(sceneOf(runs, undefined, unzoomed(size, zoom)))
   const sketches = panels.map(({ sketch }) => sketch)
   return {
-    legibility: panels.map((panel) => legibilityOf(panel, zoom)),
+    legibility: panels.map((panel) => legibilityOf(panel, zoom, runs.every(hasTallStage))),
     lanes: sum(sketches.map(lanesOf)),
     depth: runs[0]?.model.stage && panels[0] ? depthOf(panels[0], zoom) : 0,
     incomplete: sketches.filter(({ isPartial, problems }) => isPartial || problems.length > 0)
       .length,
+    hasProblems: sketches.some(({ problems }) => problems.length > 0),
   }
 }
 
 /** The least height at which a part is as whole and as legible as the width allows. */
-function leastHeight(runs: readonly PictureRun[], box: Size, part: Part): number {
+function leastHeight(runs: readonly PictureRun[], box: PictureSize, part: Part): number {
   const drawnWith = (added: number): Drawn =>
-    drawnAt(runs, { ...box, height: box.height + added, extra: part === FIGURES ? added : 0 }, part)
-  const most = Math.max(...ADDED_HEIGHTS)
-  const best = drawnWith(most)
+    drawnAt(
+      runs,
+      {
+        ...box,
+        height: box.height + added,
+        extra: part === FIGURES ? (box.extra ?? 0) + added : 0,
+      },
+      part,
+    )
+  const usual = drawnWith(Math.max(...ADDED_HEIGHTS))
+  const goesFurther =
+    usual.hasProblems || (part === STAGE && usual.legibility.some((share) => share < 1))
+  const heights = goesFurther ? [...ADDED_HEIGHTS, ...FURTHER_HEIGHTS] : ADDED_HEIGHTS
+  const most = Math.max(...heights)
+  const best = goesFurther ? drawnWith(most) : usual
   const isEnough = ({ legibility, lanes, depth, incomplete }: Drawn): boolean =>
     lanes >= best.lanes &&
     (depth >= LEAST_DEPTH || best.depth < LEAST_DEPTH) &&
     incomplete <= best.incomplete &&
     best.legibility.every((share, i) => (legibility[i] ?? 1) >= (share < 1 ? NEARLY * share : 1))
-  return box.height + (ADDED_HEIGHTS.find((added) => isEnough(drawnWith(added))) ?? most)
+  return box.height + (heights.find((added) => isEnough(drawnWith(added))) ?? most)
 }
 
 const showsRules = ({ step }: PictureRun): boolean => step?.figures?.join() === RULES_FIGURE
@@ -97,9 +130,7 @@ const showsRules = ({ step }: PictureRun): boolean => step?.figures?.join() === 
 /** The height that a step's machines are laid out for. A figure beside them is part of their stage. */
 function stageHeight(run: PictureRun, box: Size): number {
   const hasFigure = run.model.stage?.figure !== undefined
-  return leastHeight([run], box, (panels) =>
-    WHOLE(panels).filter(({ sketch }, i) => sketch.isStage || (hasFigure && i === 1)),
-  )
+  return leastHeight([run], box, hasFigure ? STAGE_AND_FIGURE : STAGE)
 }
 
 /** The height that the machines are laid out for. No action may change it, so it is that of the step, or of the run's beginning. */
@@ -140,14 +171,34 @@ function withQuotedRules(run: PictureRun, box: Size): Size {
   return { ...box, height: box.height + Math.ceil((quoted?.height ?? 0) * zoom) }
 }
 
+/** The least size with machines that are laid out for `steady`. The height that a stage has gained is not given to the figures below it too. */
+function sizeWithStage(run: PictureRun, box: PictureSize, steady: number): PictureSize {
+  const size = { ...box, height: steady }
+  if (isHistoryFolded(run.step?.show) && run.step?.figures?.join() === 'sequence') {
+    const extra = BUTTON_ROW * scaleFor(size)
+    return { ...size, height: steady + extra, extra }
+  }
+  if (steady === box.height || !run.model.stage || run.step?.show?.hasTabsBelow) return size
+  const zoom = scaleFor(size)
+  const panels = WHOLE(sceneOf([run], undefined, unzoomed(size, zoom)))
+  const below = panels[0]?.sketch.isStage && panels[run.model.stage?.figure ? 2 : 1]
+  const extra = below ? Math.min(0, Math.ceil(below.y * zoom + LEAST_BELOW - steady)) : 0
+  return { ...size, height: steady + extra, extra }
+}
+
 export function legibleSize(runs: readonly PictureRun[], given: Size): PictureSize {
   const [run, second] = runs
   if (!run || given.width === 0 || given.width >= PHONE_WIDTH) return given
-  const box = withQuotedRules(run, given)
+  const box = { ...withQuotedRules(run, given), grows: true }
   const steady = second ? undefined : steadyHeight(run, box)
-  const least = { ...box, height: steady ?? box.height }
+  const least = steady === undefined ? box : sizeWithStage(run, box, steady)
   const forRules = heightForRules(runs, least)
-  if (forRules !== undefined) return { ...box, height: least.height + forRules, extra: forRules }
+  if (forRules !== undefined)
+    return {
+      ...box,
+      height: least.height + forRules,
+      extra: least.height + forRules - (steady ?? box.height),
+    }
   if (steady === undefined) return { ...box, height: leastHeight(runs, box, WHOLE) }
   const height = leastHeight(runs, least, FIGURES)
   return { ...box, height, extra: height - steady }

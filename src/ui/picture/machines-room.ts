@@ -47,7 +47,7 @@ const hasAll = (model: LessonModel, { cards }: LessonModel): boolean =>
 
 /** The picture that an experiment began from, if it has the machines beside a history or alone, as the experiment does. */
 export function originOf(
-  { moment: { show }, figures }: Content,
+  { moment: { show, grows }, figures }: Content,
   width: number,
 ): Content | undefined {
   const run = show.seating?.origin
@@ -55,7 +55,9 @@ export function originOf(
   const origin = origins.get(run) ?? contentOf(run, undefined, { zoom: 1, pan: 0 }, width)
   origins.set(run, origin)
   const isAlike = (origin.figures.length === 0) === (figures.length === 0)
-  return isAlike && origin.moment.show.cards !== false ? origin : undefined
+  return isAlike && origin.moment.show.cards !== false
+    ? { ...origin, moment: { ...origin.moment, grows } }
+    : undefined
 }
 
 /** The content that the cards are sized for. Nothing in it depends on the user's actions. */
@@ -90,7 +92,12 @@ export function machinesRoom(content: Content, box: Box, extra: number): StageRo
   return {
     ...room,
     layout: origin
-      ? stageLayout(content.moment, content.moment.model.stage ?? layout.plan, stage, wanted)
+      ? stageLayout(
+          { ...content.moment, isQuestion: origin.moment.isQuestion },
+          content.moment.model.stage ?? layout.plan,
+          stage,
+          wanted,
+        )
       : layout,
     history: { ...history, height: history.height + extra },
   }

@@ -34,6 +34,8 @@ export interface PictureStep {
   readonly waits?: readonly NamedWait[] | undefined
   /** Machines that keep a place among the cards, even if `show` leaves them out. */
   readonly placed?: readonly string[] | undefined
+  /** It belongs to a round of questions, which are answered from the labels of the stage. */
+  readonly isQuestion?: boolean | undefined
   /** Where a second run goes. By default the scene chooses. */
   readonly place?: 'below' | 'right' | undefined
 }
@@ -67,6 +69,9 @@ export interface Range {
   readonly from: number
   readonly to: number
   readonly waits?: PictureStep['waits']
+  /** It is a part of a wrapped range, and has another part above or below it. */
+  readonly continuesAbove?: boolean
+  readonly continuesBelow?: boolean
 }
 
 export interface Moment {
@@ -84,6 +89,9 @@ export interface Moment {
   /** The records that must all be drawn, and their times. It ends where the step does. */
   readonly range: Range | undefined
   readonly show: Subject
+  /** The picture is narrow, and is made as high as its contents need. */
+  readonly grows?: boolean | undefined
+  readonly isQuestion?: boolean | undefined
   /** The figures that the step names. */
   readonly figures?: readonly string[] | undefined
   /** The ns that a time axis covers, if two runs share it. */
@@ -136,6 +144,7 @@ export function momentOf(
       waits: step.waits,
     },
     show: given?.show ?? {},
+    isQuestion: given?.isQuestion,
     figures: given?.figures,
     ...matching(step?.highlight),
     reserved: step?.reserved && matching(step.reserved),

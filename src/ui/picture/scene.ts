@@ -15,9 +15,10 @@ import { drawSequence } from './sequence/diagram.ts'
 import { PAN_PER_ITEM } from './sequence/history-controls.ts'
 import { LANE_PITCH } from './sequence/lanes.ts'
 import { magnification } from './sequence/magnify.ts'
+import { wrappedRange } from './sequence/wrapped-range.ts'
 import { type Box, Sketch } from './sketch.ts'
 import { belowTabs, type StageRoom } from './stage/room.ts'
-import { drawHistoryButton, hasHistoryButton } from './stage/seating.ts'
+import { BUTTON_ROW, drawHistoryButton, hasHistoryButton } from './stage/seating.ts'
 import { drawStage } from './stage/stage.ts'
 
 export interface Size {
@@ -26,8 +27,10 @@ export interface Size {
 }
 
 export interface PictureSize extends Size {
-  /** The part of the height that a phone adds for the figures alone. */
+  /** The part of the height that a phone adds for the figures alone. It is negative if they need less than their share. */
   readonly extra?: number
+  /** The height was chosen for the contents, so whatever is too wide may continue below. */
+  readonly grows?: boolean
 }
 
 /** How the user has zoomed, and panned into the past (px). */
@@ -46,6 +49,8 @@ export interface Panel {
   readonly y: number
   readonly scale: number
   readonly sketch: Sketch
+  /** It belongs to a phone's picture. */
+  readonly isNarrow?: boolean | undefined
 }
 
 const TITLE = 26
@@ -137,7 +142,17 @@ function addCards(content: Content, sections: readonly Section[], box: Box, add:
 function addDiagram(content: Content, part: Box, scale: number, view: View, add: AddPanel): void {
   const chart = content.chart?.(part)
   const pannedItems = Math.round(view.pan / PAN_PER_ITEM)
+  const size = { width: part.width / scale, height: part.height / scale }
+  const wrapped = !chart && pannedItems === 0 && wrappedRange(content.moment, size)
   if (chart) add(chart.name, part, Math.min(1, part.height / chart.sketch.height), chart.sketch)
+  else if (wrapped)
+    for (const [i, range] of wrapped.ranges.entries()) {
+      const height = wrapped.height * scale
+      const name = i === 0 ? 'Sequence diagram' : `Sequence diagram, part ${i + 1}`
+      const sketch = add(name, { ...part, y: part.y + i * height, height }, scale * wrapped.scale)
+      drawSequence(sketch, { ...content.moment, range, peer: undefined }, 0)
+      if (range.continuesBelow) underline(sketch)
+    }
   else drawSequence(add('Sequence diagram', part, scale), content.moment, pannedItems)
 }
 
@@ -158,7 +173,7 @@ function panelsOf(
   ): Sketch => {
     if (x > 0) sketch.line([0, 0], [0, sketch.height], { stroke: 'line', weight: 1 })
     const fullName = [title, name].filter(Boolean).join(': ')
-    panels.push({ name: fullName, comparedRun, x, y, scale, sketch })
+    panels.push({ name: fullName, comparedRun, x, y, scale, sketch, isNarrow: moment.grows })
     return sketch
   }
   const top = box.y + (title ? TITLE : 0)
@@ -166,7 +181,9 @@ function panelsOf(
   const quoted = quotedRules(moment, box.width)
   if (quoted) add(QUOTED_RULES, { ...box, y: top }, 1, quoted)
   const y = top + (quoted?.height ?? 0)
-  const height = box.y + box.height - y
+  const hasButton = hasHistoryButton(moment.show) && moment.figures?.includes('sequence')
+  const buttonRow = hasButton && moment.grows ? BUTTON_ROW : 0
+  const height = box.y + box.height - y - buttonRow
   const final = {
     ...content,
     moment: { ...content.end, duration: moment.duration, peer: moment.peer },
@@ -188,7 +205,7 @@ function panelsOf(
       comparedRun,
       view,
     )
-  const room = machinesRoom(final, rest, box.extra ?? 0)
+  const room = machinesRoom(final, rest, (box.extra ?? 0) - buttonRow)
   const isCards = Array.isArray(room)
   const addMachines = (): Box => {
     const left = isCards ? addCards(content, room, rest, add) : addStage(content, room, add)
@@ -196,7 +213,7 @@ function panelsOf(
   }
   const boxes = parts || divide(addMachines(), final, other && { ...other, moment: other.end })
   const machines = panels.findLast(({ sketch }) => sketch.isStage)
-  if (machines && hasHistoryButton(moment.show) && moment.figures?.includes('sequence'))
+  if (machines && hasButton && !buttonRow)
     drawHistoryButton(machines, moment.show, isCards ? [] : room.layout.slots)
   for (const [i, part] of boxes.entries()) {
     const figure = figures[i]
@@ -207,6 +224,10 @@ function panelsOf(
       const fitted = fitFigure(moment, figure, part, least, most)
       add(figure.title, part, fitted.scale, fitted.sketch)
     } else addDiagram(content, part, scale, view, add)
+  }
+  if (buttonRow) {
+    const sketch = add('History', { ...box, y: y + height, height: buttonRow })
+    drawHistoryButton({ sketch, scale: 1 }, moment.show, [])
   }
   return panels
 }
@@ -222,10 +243,10 @@ function fitsStacked(content: Content, width: number, height: number): boolean {
 export function sceneOf(
   runs: readonly PictureRun[],
   step: PictureStep | undefined,
-  { width, height, extra = 0 }: PictureSize,
+  { width, height, extra = 0, grows }: PictureSize,
   view = AT_REST,
 ): Panel[] {
-  const contents = runs.map((run) => contentOf(run, step, view, width))
+  const contents = runs.map((run) => contentOf(run, step, view, width, grows))
   const duration = Math.max(
     ...contents.map(({ moment: { range } }) => (range ? range.to - range.from : 0)),
   )

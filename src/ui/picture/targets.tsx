@@ -59,7 +59,12 @@ const SMALLEST_TARGET = 27
 /** A menu stays this far from the point at which a line was clicked. */
 const REACH = 12
 
-function areaOf({ type, box }: Target): Box {
+/** The information sign is a finger wide, however small its panel is drawn. */
+const SIGN_TARGET = 44
+
+function areaOf({ type, box, entity }: Target, { scale, isNarrow }: Panel): Box {
+  if (isNarrow && type === 'more' && entity.startsWith('/'))
+    return boxAround(centreOf(box), SIGN_TARGET / scale, SIGN_TARGET / scale)
   if (type === 'rule') return box
   if (type === 'part') return grown(box, 1.5)
   if (type === 'chip' || type === 'heading')
@@ -187,7 +192,7 @@ export function Targets(props: Props): ReactElement {
     const { path, list, entity } = target
     // A still picture cannot open a list.
     const description = list && !onPick ? target.printed : target.description
-    const area = areaOf(target)
+    const area = areaOf(target, panel)
     const pick = (element: SVGElement, event?: MouseEvent): void => {
       const meant =
         event?.clientX && element instanceof SVGGElement

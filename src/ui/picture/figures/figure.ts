@@ -1,5 +1,6 @@
 /** Draws a figure under its title, as large as its panel allows. */
 import type { Figure } from '../../../analysis/lesson/figure.ts'
+import { wrap } from '../machines/card-size.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
@@ -44,6 +45,8 @@ const KINDS: {
 /** Few steps, so that a figure keeps its size while its contents change a little. */
 const SCALES = [2, 1.75, 1.5, 1.3, 1.15, 1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4]
 const SMALLEST_LEGIBLE = 0.7
+/** On a phone, a title takes a second line before it gets smaller than this. */
+const LEAST_TITLE = 13
 
 /** A structure is always drawn whole. The other kinds squeeze their rows or leave some out. */
 const isStructure = (figure: Figure): boolean =>
@@ -61,7 +64,11 @@ function attempt(
   const sketch = new Sketch(panel.width / scale, panel.height / scale)
   // A session's picture is low, and its tab already names the figure.
   const isLow = moment.model.sections.length > 0
-  const [margin, top] = [14 / scale, (isLow ? 28 : 40) / scale]
+  const lines = moment.grows
+    ? wrap(figure.title, panel.width - 28, LEAST_TITLE * Math.max(1, scale))
+    : [figure.title]
+  const [margin, top] = [14 / scale, (isLow && !lines[1] ? 28 : 40) / scale]
+  const titleSize = (lines[1] ? 15 : isLow ? 17 : panel.width > 600 ? 21 : 18) / scale
   const box = {
     x: margin,
     y: top,
@@ -74,25 +81,26 @@ function attempt(
     isCramped = !isLast && (width > box.width + 0.5 || height > box.height + 0.5)
     return isCramped
   }
-  const drawTitle = (room: number): void =>
-    sketch.text([margin, top / 2], figure.title, {
-      size: (isLow ? 17 : panel.width > 600 ? 21 : 18) / scale,
-      bold: true,
-      room,
-    })
+  const drawTitle = (room: number): void => {
+    for (const [i, line] of lines.entries()) {
+      const y = top / 2 + (i - (lines.length - 1) / 2) * 1.15 * titleSize
+      sketch.text([margin, y], line, { size: titleSize, bold: true, room })
+    }
+  }
   // The title is drawn first so that labels avoid it, and again in the room that is left.
   drawTitle(box.width)
   const titles = sketch.shapes.length
   const draw = KINDS[figure.type] as (canvas: Canvas, figure: Figure) => void
-  const { highlights, time } = moment
+  const { highlights, time, grows } = moment
   const live = new LiveShapes(sketch, moment, figure)
-  draw({ sketch, box, highlights, time, scale, lacks, omitted, live }, figure)
+  draw({ sketch, box, highlights, time, scale, lacks, omitted, live, grows }, figure)
   if (isCramped) return undefined
   sketch.shapes.splice(0, titles)
   const [note, size] = [omitted.slice(0, panel.width > 600 ? 2 : 1).join(', '), 13 / scale]
   const room = box.width - live.drawAbsent([margin + box.width, top / 2], size)
   sketch.text([margin + room, top / 2], note, { size, ink: 'ink-2', anchor: 'end' })
   drawTitle(room - (note ? textWidth(note, size) + 8 : 0))
+  if (moment.grows && !isLast && scale > 1 && sketch.isTruncated) return undefined
   live.finish()
   sketch.isPartial = omitted.length > 0
   if (note) sketch.description += ` Shown: ${omitted.join(', ')}.`
@@ -109,7 +117,7 @@ export function fitFigure(
 ): { readonly sketch: Sketch; readonly scale: number } {
   if (figure.type === 'rules') return fitRules(moment, figure, panel)
   const isWhole = isStructure(figure)
-  const last = isWhole ? 0.3 : least
+  const last = isWhole ? 0.3 : moment.grows && figure.type === 'graph' ? SMALLEST_LEGIBLE : least
   for (const scale of SCALES.filter(
     (each) => each > last && each <= Math.min(most, Math.max(1, panel.width / 230)),
   )) {

@@ -14,6 +14,8 @@ import { TONES } from '../tones.ts'
 import type { LiveShapes } from './live-shapes.ts'
 
 export interface Canvas {
+  /** On a phone, a figure can have more height but no more width. */
+  readonly grows?: boolean | undefined
   readonly sketch: Sketch
   /** The area below the title. */
   readonly box: Box

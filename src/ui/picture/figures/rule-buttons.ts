@@ -52,7 +52,7 @@ export function buttonRow(figure: Rules, panelWidth: number): ButtonRow {
   const room = panelWidth - 2 * MARGIN - (parts.length - 1) * GAP
   const titleWidth = (part: RulePart): number =>
     textWidth(partTitle(figure, part), SIZE) + 2 * INSET
-  const names = [NAMES_IN_TAG, 1].find(
+  const names = [NAMES_IN_TAG, 2].find(
     (most) => sum(parts.map((part) => titleWidth(part) + widthOfSigns(figure, part, most))) <= room,
   )
   const height = names ? HEIGHT : HEIGHT + TAG_HEIGHT
@@ -65,7 +65,7 @@ export function buttonRow(figure: Rules, panelWidth: number): ButtonRow {
     x += width + GAP
     return { part, box, signs }
   })
-  return { height: GAP + height, buttons, namesInTag: names ?? 1 }
+  return { height: GAP + height, buttons, namesInTag: names ?? 2 }
 }
 
 /** What the rules would show if they were in view. */

@@ -3,11 +3,11 @@ import { type Box, centreOf, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf } from '../tones.ts'
 
-/** A longer list of machines is shortened to its first name and a count. */
+/** A longer list of machines is shortened to its first names. */
 export const NAMES_IN_TAG = 3
 
 export const tagText = (names: readonly string[], most = NAMES_IN_TAG): string =>
-  names.length > most ? `${names[0]} +${names.length - 1}` : names.join(' ')
+  names.length > most ? `${names.slice(0, most - 1).join(' ')} …` : names.join(' ')
 
 export const tagWidth = (text: string, size: number): number => textWidth(text, size) + 0.8 * size
 

@@ -198,7 +198,7 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
   const measured = final === slots ? rows : [...rows, ...final.rows]
   const box = aboveLegend(canvas, slots.legend)
   const labels = measured.map(({ label = '' }) => label)
-  const labelWidth = slots.steady
+  const widestLabel = slots.steady
     ? STEADY_LABEL
     : labels.some(Boolean)
       ? widest(labels, TEXT) + 14
@@ -210,6 +210,13 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
     final.columns?.length ?? 0,
     ...measured.map(({ cells }) => cells.length),
   )
+  // On a phone, long labels stand above their rows, or the cells would be too small to read.
+  const isStacked =
+    canvas.grows &&
+    headings.length > 0 &&
+    widestLabel > 1.5 * STEADY_LABEL &&
+    0.8 * (widestLabel + longest * least) > box.width * canvas.scale
+  const [labelWidth, labelLine] = isStacked ? [0, LINE] : [widestLabel, 0]
   const room = box.width - labelWidth
   // A line is easier to read whole, so only long rows wrap before the type has to shrink.
   const isTooLong = canvas.scale <= 1.15 && 0.8 * longest * least > room * canvas.scale
@@ -218,11 +225,13 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
   const count = Math.min(longest, Math.max(1, wrap ?? Math.ceil(longest / lineCount)))
   const pitch = Math.min(room / count, Math.max(least + 16, CELL + GAP))
   const columns = { left: box.x + labelWidth + (room - count * pitch) / 2, pitch, count }
-  const lines = rows.flatMap((row) =>
-    Array.from({ length: Math.max(1, Math.ceil(row.cells.length / count)) }, (_, i) =>
-      lineOf(canvas, row, i * count, columns),
-    ),
-  )
+  const lines = rows
+    .flatMap((row) =>
+      Array.from({ length: Math.max(1, Math.ceil(row.cells.length / count)) }, (_, i) =>
+        lineOf(canvas, row, i * count, columns),
+      ),
+    )
+    .map((line) => ({ ...line, top: line.top + labelLine, height: line.height + labelLine }))
   const header = headings.length > 0 ? LINE + 2 : 0
   const height = header + (frame ? FRAME_HEADING : 0) + sum(lines.map((line) => line.height))
   const notes = lines.flatMap(({ above, below }) => [...above, ...below])
@@ -246,8 +255,8 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
     const { label = '' } = line.row
     const place = {
       x: columns.left - labelWidth,
-      y: y + line.top + 8,
-      width: labelWidth - 4,
+      y: isStacked ? y - 3 : y + line.top + 8,
+      width: isStacked ? textWidth(label, TEXT) + 10 : labelWidth - 4,
       height: TEXT + 5,
     }
     if (label && line.first === 0) drawLabel(canvas, place, label, slots.steady)

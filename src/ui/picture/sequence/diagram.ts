@@ -8,7 +8,7 @@ import { NONE } from '../../../trace/record.ts'
 import { countWhile } from '../../../trace/search.ts'
 import { drawFootnote, FOOTNOTE_WIDTH, PRINTED_SIZE } from '../footnote.ts'
 import { forLayout, type Moment } from '../moment.ts'
-import type { Sketch } from '../sketch.ts'
+import { boxAround, overlap, type Sketch } from '../sketch.ts'
 import { fits, NOTE_TYPE, textWidth } from '../text.ts'
 import { withFixedRows } from './fixed-rows.ts'
 import { openingOf } from './gaps.ts'
@@ -87,11 +87,16 @@ function hiddenNote({ model }: Moment, { grid, skips }: Layout, omits: boolean):
   return hidden && `${hidden} ${verb} not shown`
 }
 
-/** A break shows that events of its lane are left out. */
+/** A break shows that events of its lane are left out. It stands after a label that it would cross. */
 function drawBreak(sketch: Sketch, { grid }: Frame, x: number, nodes: Lane): void {
   for (const [i, lane] of grid.all.entries()) {
     if (!lane.some((node) => nodes.includes(node))) continue
-    const start = `M${x - 5} ${grid.y(2 * i) + 7}`
+    const y = grid.y(2 * i)
+    const label = sketch.shapes.find(
+      (shape) => shape.type === 'text' && overlap(shape.box, boxAround([x, y], 4, 2)),
+    )
+    const left = label?.type === 'text' ? label.box.x + label.box.width + 2 : x - 5
+    const start = `M${left} ${y + 7}`
     // It may lie on a dark bar.
     sketch.path(`${start}l5 -14h5l-5 14z`, { fill: 'surface', stroke: 'surface', weight: 4 })
     sketch.path(`${start}l5 -14m0 14l5 -14`, { stroke: 'ink-3' })
@@ -139,7 +144,8 @@ function invitesComparison(moment: Moment, layout: Layout): boolean {
 /** The notes at the right end of the footer. Returns the x at which they begin. */
 function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): number {
   const hasButtons = frame.scroll && !moment.show.history?.still
-  const later = frame.until < moment.prefix && !hasButtons ? 'later events ›' : ''
+  const onward = moment.range?.continuesBelow ? 'Continued below' : 'later events ›'
+  const later = frame.until < moment.prefix && !hasButtons ? onward : ''
   let right = sketch.width - MARGIN - (hasButtons ? BUTTON_WIDTH + MARGIN : 0)
   for (const text of [later, invitesComparison(moment, frame) ? NOT_TO_SCALE : ''].filter(
     Boolean,
@@ -212,6 +218,11 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   const { playhead } = frame
   sketch.scrolls = !!moment.show.sandbox
   if (problem) sketch.problems.push(problem)
+  const first = moment.range?.continuesAbove ? moment.range.first : undefined
+  if (first !== undefined && moment.prefix <= first) {
+    drawLanes(sketch, moment, grid)
+    return
+  }
   const nameWaits = drawWaits(sketch, moment, layout)
   drawRibbons(sketch, layout, moment.prefix, playhead)
   drawLanes(sketch, moment, grid)
@@ -257,7 +268,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   sketch.timeScaleOf = (run, lane) => timeScaleOfDiagram(run, sketch, layout, lane)
   sketch.pointAt = (machine, record) => {
     const lane = grid.all.findIndex((nodes) => nodes.some(({ id }) => id === machine))
-    const isInView = record <= frame.until && record >= (frame.scroll?.from ?? 0)
+    const isInView = record <= frame.until && record >= (first ?? frame.scroll?.from ?? 0)
     return lane < 0 || !isInView ? undefined : [xOf(frame, record), grid.y(2 * lane)]
   }
 }

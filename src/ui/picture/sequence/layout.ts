@@ -149,7 +149,9 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
   const within = all.slice(indexOf(range.first), indexOf(range.prefix))
   // A range that begins between a request and its reply gets the whole round, unless it is drawn to scale.
   const late =
-    show.axis === 'time' ? [] : within.filter(({ request = NONE }) => request < range.first)
+    show.axis === 'time' || range.continuesAbove
+      ? []
+      : within.filter(({ request = NONE }) => request < range.first)
   const earlier =
     late.length > 0
       ? withExchanges(model.unfolded, late, range.first, MOST_ITEMS).filter(

@@ -2,11 +2,12 @@
 import { scaleLinear } from 'd3-scale'
 import { pointRadial } from 'd3-shape'
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import { sum } from '../../../trace/arithmetic.ts'
 import { bisect } from '../../../trace/search.ts'
 import type { Side, StagePlan } from '../../../trace/stage-plan.ts'
 import type { Size } from '../scene.ts'
 import { type Box, centreOf, grown, overlap, type Point } from '../sketch.ts'
-import { type Actor, bodiesOf, type Slot, slotAt, union } from './slots.ts'
+import { type Actor, bodiesOf, HEADING, type Slot, slotAt, union } from './slots.ts'
 
 export interface PlacedMachine {
   readonly node: LessonNode
@@ -45,6 +46,8 @@ export interface StageLayout {
 
 /** At a smaller scale the stage's type would be below 9 px. */
 export const LEAST_SCALE = 0.55
+/** At this scale it has 11 px on a phone. */
+export const LEGIBLE_SCALE = 0.73
 
 const MARGIN = 12
 const GAP = 9
@@ -75,6 +78,22 @@ function wrapped(actors: readonly Actor[]): Actor[] {
   const nextSet = actors.findIndex(({ set }) => set !== actors[0]?.set)
   const above = nextSet < 0 ? actors.length / 2 : nextSet
   return actors.map((actor, i) => ({ ...actor, tier: i < above ? 0 : 1 }))
+}
+
+/** Divides the machines between the two sides of the cable, between two sets if they then fit into the width. */
+function onBothSides(plan: StagePlan, actors: readonly Actor[], width: number): Actor[] {
+  const row = actors.toSorted((a, b) => tierOf(a) - tierOf(b))
+  const widths = row.map((actor) => slotAt(plan, actor, ORIGIN, 'above').extent.width + 2 * GAP)
+  const widthAt = (i: number): number => Math.max(sum(widths.slice(0, i)), sum(widths.slice(i)))
+  const cuts = row.map((_, i) => i).sort((a, b) => widthAt(a) - widthAt(b))
+  const cut = cuts.find((i) => row[i]?.set !== row[i - 1]?.set && widthAt(i) <= width) ?? cuts[0]
+  return [row.slice(0, cut), row.slice(cut)].flatMap((side, tier) =>
+    side.map((actor) => ({
+      ...actor,
+      tier,
+      inRow: side.filter(({ set }) => set === actor.set).length,
+    })),
+  )
 }
 
 /** Spreads slots that stand at the origin over the width. Sets are farther apart than their members. */
@@ -175,9 +194,12 @@ function atPoints(
   room: Box,
   distortion = Number.POSITIVE_INFINITY,
 ): Arrangement {
-  const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)]
+  const isTurned = plan.upright === 'turned'
+  const placed = isTurned ? points.map(([x, y]): Point => [y, x]) : points
+  const [xs, ys] = [placed.map(([x]) => x), placed.map(([, y]) => y)]
   const middle = (Math.min(...ys) + Math.max(...ys)) / 2
-  const sideOf = (i: number): Side => ((ys[i] ?? 0) > middle + 1e-6 ? 'below' : 'above')
+  const sideOf = (i: number): Side =>
+    !isTurned && (ys[i] ?? 0) > middle + 1e-6 ? 'below' : 'above'
   const extents = actors.map((actor, i) => slotAt(plan, actor, ORIGIN, sideOf(i)).extent)
   const across = (most?: number) =>
     stretched(
@@ -225,11 +247,37 @@ const onRing: Arrange = (plan, actors, room) => {
   return atPoints(plan, actors, points, room, 1.15)
 }
 
+/** On a phone, a tier with more machines takes two rows. */
+const MOST_IN_ROW = 4
+
+/** Every second machine of a long tier stands one row lower, so that the order from left to right is kept. */
+function staggered(plan: StagePlan, actors: readonly Actor[]): Point[] {
+  const heights = actors.map((actor) => {
+    const peers = actors.filter((each) => tierOf(each) === tierOf(actor))
+    return 2 * tierOf(actor) + (peers.length > MOST_IN_ROW ? peers.indexOf(actor) % 2 : 0)
+  })
+  const rows = [...new Set(heights)].sort((a, b) => a - b)
+  let bottom = 0
+  const ys = rows.map((row, n) => {
+    const side = n >= rows.length / 2 ? 'below' : 'above'
+    const own = actors.filter((_, i) => heights[i] === row)
+    const { y, height } = union(own.map((actor) => slotAt(plan, actor, ORIGIN, side).extent))
+    bottom += (row % 2 === 0 ? 1.5 * WAY : 2 * GAP) + height
+    return bottom - height - y
+  })
+  return actors.map((actor, i) => [
+    shareOf(actors, actor, 0.5),
+    ys[rows.indexOf(heights[i] ?? 0)] ?? 0,
+  ])
+}
+
 const inTiers: Arrange = (plan, actors, room) =>
   atPoints(
     plan,
     actors,
-    actors.map((actor) => [shareOf(actors, actor, 0.5), tierOf(actor)]),
+    plan.upright === 'wrapped'
+      ? staggered(plan, actors)
+      : actors.map((actor) => [shareOf(actors, actor, 0.5), tierOf(actor)]),
     room,
   )
 
@@ -261,12 +309,17 @@ export function layOutStage(
   /** The least scale with which to begin, if the shapes fit. */
   wanted = 0,
 ): StageLayout {
-  const placed = plan.wraps && width < WRAPPING_WIDTH ? wrapped(actors) : actors
+  const declared = plan.wraps && width < WRAPPING_WIDTH ? wrapped(actors) : actors
+  const placed =
+    plan.upright && plan.layout === 'cable'
+      ? onBothSides(plan, actors, width / LEAST_SCALE)
+      : declared
+  const top = plan.upright && plan.namesNetwork ? HEADING : 0
   const at = (scale: number): Arrangement =>
     RULES[plan.layout](
       plan,
       placed,
-      grown({ x: 0, y: 0, width: width / scale, height: height / scale }, -MARGIN),
+      grown({ x: 0, y: top, width: width / scale, height: height / scale - top }, -MARGIN),
     )
   const usual = Math.max(Math.sqrt(width * height) / USUAL_SIDE, width / 840, wanted)
   const scales = SCALES.map((each) => each * usual)

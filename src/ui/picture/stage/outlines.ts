@@ -7,6 +7,7 @@ import {
   sideOf,
 } from '../../../analysis/lesson/cable.ts'
 import { clamp } from '../../../trace/arithmetic.ts'
+import { groupBy } from '../../../trace/group-by.ts'
 import { rangeName } from '../alike.ts'
 import { breakX, drawBreak, gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'
@@ -61,11 +62,16 @@ export function drawHeadings(
   { plan, slots, bus, scale }: StageLayout,
 ): Target[] {
   const menus: Target[] = []
-  for (const set of plan.machines) {
-    const own = slots.filter((slot) => slot.set === set)
+  // A set that stands on both sides of the cable has a heading on each.
+  const rows = plan.machines.flatMap((set) => {
+    const members = slots.filter((slot) => slot.set === set)
+    const sides = groupBy(members, ({ side }) => bus && plan.upright && side)
+    return [...sides.values()].map((own) => ({ set, own, members }))
+  })
+  for (const { set, own, members } of rows) {
     // The cards call like machines `S1–S5`, so a stored step may highlight that name.
-    const range = rangeName(own.flatMap(({ nodes }) => nodes))
-    if (own.length > 1 && highlights.patterns.includes(range))
+    const range = rangeName(members.flatMap(({ nodes }) => nodes))
+    if (members.length > 1 && highlights.patterns.includes(range))
       for (const { body } of own) sketch.highlight(body, [range])
     if (!set.label || !own[0]) continue
     const all = union(own.map(({ extent }) => extent))
@@ -75,7 +81,10 @@ export function drawHeadings(
       ? union(slots.filter((slot) => slot.side === side).map(({ extent }) => extent))
       : all
     const y = side === 'below' ? row.y + row.height - 8 : row.y + 6
-    const [x] = centreOf(all)
+    const half = textWidth(set.label, TYPE) / 2
+    // On a turned stage, the messages from above pass through the middle.
+    const isInWay = plan.upright === 'turned' && slots.some(({ box }) => box.y + box.height < all.y)
+    const x = isInWay ? Math.max(half, centreOf(all)[0] - half - 24) : centreOf(all)[0]
     const arm = (all.width - textWidth(set.label, TYPE)) / 2 - 6 - (set.countedBy ? MENU_SIGN : 0)
     const tick = side === 'below' ? -6 : 6
     if (bus && own.length > 1 && arm > 0)

@@ -6,8 +6,8 @@ import { legibleRulesHeight } from '../figures/rules.ts'
 import { patternsOf } from '../machines/topology.ts'
 import { isCrowded, layoutOf } from '../sequence/layout.ts'
 import type { Box } from '../sketch.ts'
-import { LEAST_SCALE, type StageLayout } from './layout.ts'
-import { stageLayout } from './stage.ts'
+import { LEAST_SCALE, LEGIBLE_SCALE, type StageLayout } from './layout.ts'
+import { mayBeTall, stageLayout } from './stage.ts'
 
 /** In a narrower picture the history is always below the stage. */
 const NARROW = 560
@@ -89,10 +89,11 @@ function roomFor(
   const [whole, history] = finalFigures.length === 0 ? [box, box] : split(plan, box, isFlat)
   const [stage, beside] = splitOffFigure(plan, whole, box.width < NARROW)
   // A phone makes its picture as high as it must be, so only the width limits the stage there.
-  const isPhone = box.width < NARROW && !moment.peer
+  const isPhone = box.width < NARROW && (moment.grows || !moment.peer)
   const room = isPhone ? { width: box.width, height: 2 * box.width } : stage
   // The cards would draw each site apart, which needs more room than a small stage.
-  if (!plan.secondSite && stageLayout(moment, plan, room).scale < LEAST_SCALE) return undefined
+  const staysStage = plan.secondSite || mayBeTall(moment)
+  if (!staysStage && stageLayout(moment, plan, room).scale < LEAST_SCALE) return undefined
   const hasRange = finalFigures[0] === null && moment.range !== undefined && !show.history
   if (
     hasRange &&
@@ -101,7 +102,7 @@ function roomFor(
       : box.width >= NARROW && layoutOf(moment, history, 0).problem)
   )
     return undefined
-  const wanted = isPhone ? PHONE_SCALE : 0
+  const wanted = mayBeTall(moment) ? LEGIBLE_SCALE : isPhone ? PHONE_SCALE : 0
   return { layout: stageLayout(moment, plan, stage, wanted), stage, beside, history, wanted }
 }
 

@@ -23,6 +23,8 @@ export const HISTORY_FOLD = 'history'
 
 const BUTTON = { width: 112, height: 27, type: 15 }
 const MARGIN = 6
+/** On a phone, the stage has no free edge, and the button has a row of this height below the picture. */
+export const BUTTON_ROW = BUTTON.height + 2 * MARGIN
 /** Where the button may stand, as parts of the width and the height. The first free place is taken. */
 const EDGES = [
   [1, 0],
@@ -82,7 +84,7 @@ function besideSign(sketch: Sketch, place: Box): Box {
  * edge that no machine and no other button takes.
  */
 export function drawHistoryButton(
-  { sketch, scale }: Panel,
+  { sketch, scale }: Pick<Panel, 'sketch' | 'scale'>,
   show: Subject,
   slots: readonly Slot[],
 ): void {

@@ -14,6 +14,7 @@ export const SETS_MAX = 2
 export const SET_PADDING = 7
 const USUAL_WIDTH = 96
 const PADDING = 5
+const NARROW_CROWD = 480
 
 /** One machine, or a whole crowd, before it has a place. */
 export interface Actor {
@@ -24,6 +25,8 @@ export interface Actor {
   readonly peers: number
   /** It replaces the tier of its set. */
   readonly tier?: number
+  /** How many machines share its heading, if its set is divided. */
+  readonly inRow?: number
 }
 
 export interface Slot extends Actor {
@@ -129,9 +132,18 @@ function outsideOf(things: readonly Thing[], body: Box, side: Side): Slot['thing
   )
 }
 
+/** On a phone, a crowd makes up in height for the width that it loses. */
+function narrowed([width = 0, height = 0]: readonly number[]): Point {
+  const share = Math.min(1, NARROW_CROWD / width)
+  return [width * share, height / share]
+}
+
 export function slotAt(plan: StagePlan, actor: Actor, centre: Point, usualSide: Side): Slot {
   const { set, nodes, peers } = actor
-  const { shape = 'node', side = usualSide, outside = [], crowd } = set
+  const { shape = 'node', outside = [] } = set
+  const facesCable = actor.inRow && (set.side === 'above' || set.side === 'below')
+  const side = facesCable ? usualSide : (set.side ?? usualSide)
+  const crowd = set.crowd && plan.upright ? narrowed(set.crowd) : set.crowd
   const timer = ringTimerOf(set)
   const inside = (set.inside ?? []).filter((thing) => thing !== timer)
   const { top, bottom } = BODIES[shape]
@@ -153,7 +165,8 @@ export function slotAt(plan: StagePlan, actor: Actor, centre: Point, usualSide: 
   const headings = side === 'below' ? Math.min(1, lines) : lines
   const heading = boxAround(
     centreOf(box),
-    textWidth(set.label ?? '', TYPE) / (crowd ? 1 : peers),
+    textWidth(set.label ?? '', TYPE) /
+      (crowd || plan.upright === 'turned' ? 1 : (actor.inRow ?? peers)),
     0,
   )
   const outlined = set.sets ? withHeading(grown(box, SET_PADDING), side, SETS_MAX * HEADING) : box

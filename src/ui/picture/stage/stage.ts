@@ -32,7 +32,7 @@ import { drawGroups } from './groups.ts'
 import { namedMachines } from './highlighted-machines.ts'
 import { drawKept, groupsVersion, machineVersion } from './kept-parts.ts'
 import { TYPE } from './kit.ts'
-import { LEAST_SCALE, layOutStage, type StageLayout } from './layout.ts'
+import { LEAST_SCALE, LEGIBLE_SCALE, layOutStage, type StageLayout } from './layout.ts'
 import { addCableTarget, drawLines, drawLink } from './lines.ts'
 import { drawMachine } from './machine.ts'
 import { drawMessages, signsOf } from './messages.ts'
@@ -50,6 +50,14 @@ const MESSAGES_LISTED = 32
 const SIZES_KEPT = 24
 const layoutsOf = cached((_: LessonModel) => new LruCache<string, StageLayout>(SIZES_KEPT))
 
+/** In a Sandbox or a session, the machines must stay low enough to be in view with the controls. */
+export const mayBeTall = ({
+  grows,
+  model,
+  show,
+}: Pick<Moment, 'grows' | 'model' | 'show'>): boolean =>
+  !!grows && model.sections.length === 0 && !show.sandbox && !show.seating?.isStandard
+
 /** The layout does not depend on the instant, so it is kept while a run plays. */
 export function stageLayout(
   moment: Moment,
@@ -60,13 +68,22 @@ export function stageLayout(
   const { whole = moment.model } = moment.model
   const known = layoutsOf(whole)
   const named = namedMachines(moment, plan)
-  const key = JSON.stringify([width, height, named, wanted])
+  const mayTurn = moment.grows && whole.sections.length === 0
+  const least =
+    mayTurn && moment.isQuestion && plan.layout === 'cable' ? LEGIBLE_SCALE : LEAST_SCALE
+  const key = JSON.stringify([width, height, named, wanted, mayTurn, least])
   const layOut = (chosen: StagePlan, size: Size): StageLayout =>
     layOutStage(chosen, actorsOf(whole, chosen, named), size, wanted)
-  const planThatFits = (): StagePlan =>
-    plan.narrow && layOut(plan, { width, height: 2 * width }).scale < LEAST_SCALE
-      ? { ...plan, machines: plan.narrow }
-      : plan
+  const scaleOf = (chosen: StagePlan): number => layOut(chosen, { width, height: 2 * width }).scale
+  const planThatFits = (): StagePlan => {
+    if (!(mayTurn || plan.narrow) || scaleOf(plan) >= least) return plan
+    if (plan.narrow) return { ...plan, machines: plan.narrow }
+    const others = (['wrapped', 'turned'] as const).map((upright) => ({ ...plan, upright }))
+    return (
+      others.find((each) => scaleOf(each) >= least) ??
+      others.reduce((best: StagePlan, each) => (scaleOf(each) > scaleOf(best) ? each : best), plan)
+    )
+  }
   const layout = known.get(key) ?? layOut(planThatFits(), { width, height })
   known.set(key, layout)
   return layout
