@@ -15,6 +15,8 @@ export const SET_PADDING = 7
 const USUAL_WIDTH = 96
 const PADDING = 5
 const NARROW_CROWD = 480
+const CROWD_COLUMNS = 5
+const CROWD_PITCH = 64
 
 /** One machine, or a whole crowd, before it has a place. */
 export interface Actor {
@@ -95,6 +97,17 @@ export function actorsOf(model: LessonModel, plan: StagePlan, named: readonly st
       peers: own.length,
     }))
   })
+}
+
+/** Many machines that show nothing but their status can stand together as a crowd, which needs less width. */
+export function withCrowds(plan: StagePlan, actors: readonly Actor[]): StagePlan {
+  const machines = plan.machines.map((set) => {
+    const count = actors.filter((actor) => actor.set === set).length
+    const isPlain = !set.outside && (set.inside ?? []).every(({ state }) => state === 'status')
+    const crowd = [CROWD_COLUMNS * CROWD_PITCH, Math.ceil(count / CROWD_COLUMNS) * CROWD_PITCH]
+    return isPlain && count > CROWD_COLUMNS ? { ...set, crowd } : set
+  })
+  return { ...plan, machines }
 }
 
 /** The first timer inside a node is a ring around it. */
@@ -178,7 +191,7 @@ export function slotAt(plan: StagePlan, actor: Actor, centre: Point, usualSide: 
 export function bodiesOf({ set, nodes, body }: Slot): Box[] {
   if (!set.crowd) return [body]
   const pitchOf = (columns: number): number =>
-    Math.min(64, body.width / columns, body.height / Math.ceil(nodes.length / columns))
+    Math.min(CROWD_PITCH, body.width / columns, body.height / Math.ceil(nodes.length / columns))
   const columns = nodes.reduce((best, _, i) => (pitchOf(i + 1) >= pitchOf(best) ? i + 1 : best), 1)
   const pitch = pitchOf(columns)
   const grid = boxAround(centreOf(body), pitch * columns, pitch * Math.ceil(nodes.length / columns))

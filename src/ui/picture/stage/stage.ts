@@ -43,7 +43,7 @@ import { roundFlightsAt } from './round-flights.ts'
 import { routeOf } from './routes.ts'
 import { sandboxFlightsAt } from './sandbox-flights.ts'
 import { drawSets } from './sets.ts'
-import { actorsOf, nameOf, union } from './slots.ts'
+import { actorsOf, nameOf, union, withCrowds } from './slots.ts'
 import { stateOf } from './state.ts'
 
 const MESSAGES_LISTED = 32
@@ -78,7 +78,11 @@ export function stageLayout(
   const planThatFits = (): StagePlan => {
     if (!(mayTurn || plan.narrow) || scaleOf(plan) >= least) return plan
     if (plan.narrow) return { ...plan, machines: plan.narrow }
-    const others = (['wrapped', 'turned'] as const).map((upright) => ({ ...plan, upright }))
+    const others: StagePlan[] = [
+      { ...plan, upright: 'wrapped' },
+      { ...plan, upright: 'turned' },
+      withCrowds(plan, actorsOf(whole, plan, named)),
+    ]
     return (
       others.find((each) => scaleOf(each) >= least) ??
       others.reduce((best: StagePlan, each) => (scaleOf(each) > scaleOf(best) ? each : best), plan)
