@@ -19,6 +19,8 @@ const LEGIBLE = { labels: 8.5, figures: 11, sentences: 13 }
 const ADDED_HEIGHTS = [0, 30, 60, 100, 150, 210, 280, 360, 460, 580]
 /** These are added only for a stage, or for a part that could otherwise not be drawn as its step asks. */
 const FURTHER_HEIGHTS = [700, 840, 1000, 1200]
+/** A picture is at most this much higher than it must be (px). */
+const PRECISION = 30
 /** Type with this share of the largest possible size is not worth a higher picture. */
 const NEARLY = 0.93
 /** More machines than this share lanes, as they do on a projector. */
@@ -122,7 +124,14 @@ function leastHeight(runs: readonly PictureRun[], box: PictureSize, part: Part):
     (depth >= LEAST_DEPTH || best.depth < LEAST_DEPTH) &&
     incomplete <= best.incomplete &&
     best.legibility.every((share, i) => (legibility[i] ?? 1) >= (share < 1 ? NEARLY * share : 1))
-  return box.height + (heights.find((added) => isEnough(drawnWith(added))) ?? most)
+  let enough = heights.find((added) => isEnough(drawnWith(added))) ?? most
+  let tooLittle = heights[heights.indexOf(enough) - 1] ?? 0
+  while (enough - tooLittle > PRECISION) {
+    const middle = Math.round((tooLittle + enough) / 2)
+    if (isEnough(drawnWith(middle))) enough = middle
+    else tooLittle = middle
+  }
+  return box.height + enough
 }
 
 const showsRules = ({ step }: PictureRun): boolean => step?.figures?.join() === RULES_FIGURE

@@ -62,8 +62,8 @@ const REACH = 12
 /** The information sign is a finger wide, however small its panel is drawn. */
 const SIGN_TARGET = 44
 
-function areaOf({ type, box, entity }: Target, { scale, isNarrow }: Panel): Box {
-  if (isNarrow && type === 'more' && entity.startsWith('/'))
+function areaOf({ type, box, entity }: Target, scale: number, isOnPhone: boolean): Box {
+  if (isOnPhone && type === 'more' && entity.startsWith('/'))
     return boxAround(centreOf(box), SIGN_TARGET / scale, SIGN_TARGET / scale)
   if (type === 'rule') return box
   if (type === 'part') return grown(box, 1.5)
@@ -192,7 +192,7 @@ export function Targets(props: Props): ReactElement {
     const { path, list, entity } = target
     // A still picture cannot open a list.
     const description = list && !onPick ? target.printed : target.description
-    const area = areaOf(target, panel)
+    const area = areaOf(target, panel.scale, !!onPick && !!panel.isNarrow)
     const pick = (element: SVGElement, event?: MouseEvent): void => {
       const meant =
         event?.clientX && element instanceof SVGGElement
