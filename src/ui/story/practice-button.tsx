@@ -29,7 +29,6 @@ export function RulesButton(): ReactElement | null {
   return (
     <div className="suggestions">
       <Button
-        look="line"
         onClick={({ currentTarget }) => {
           setTab(isOpen ? 'diagram' : 'rules')
           scrollToPicture(currentTarget)

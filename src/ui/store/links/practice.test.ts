@@ -8,6 +8,7 @@ import { answeringRun, cachedPool } from '../../../testing/library/practice-prob
 import { pageUser, userOf } from '../../../testing/page-user.ts'
 import { reportResults } from '../../embed/embed-results.ts'
 import { momentOf } from '../../picture/moment.ts'
+import { demonstrate } from '../changes/demonstration.ts'
 import { placesHere } from '../modes/places.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
 import { tabHere } from '../pictures/tab.ts'
@@ -140,6 +141,19 @@ test('a question shows the rules without tags, and Reveal returns to its picture
   expect(tabHere(user.state())).toBe('diagram')
   await user.act((s) => s.setTab('rules'))
   expect(rules()).toContain('P1')
+})
+
+test('the rules do not bring back a stage that the question leaves out, and their examples return to it', async () => {
+  const user = await userAt(signed('p.paxos@1!practice=chosen-but-unknown'))
+  await user.act((s) => s.setTab('rules'))
+  const question = user.column()
+  expect(user.picture()).toContain('aria-label="Rules"')
+  expect(user.picture()).not.toContain('data-stage')
+  await user.act(() => demonstrate(user.store, { rule: 'promise', kind: 'example' }))
+  expect(user.picture()).toContain('data-stage')
+  expect(pictureRuns(user.state())[0].step.show.hasPlainRules).toBeUndefined()
+  await user.act((s) => s.resume())
+  expect(user.column()).toBe(question)
 })
 
 test('of several messages with one label, a question highlights only its own', async () => {

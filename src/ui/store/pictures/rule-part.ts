@@ -17,12 +17,15 @@ function pageHighlights(state: AppState): readonly string[] {
 
 export function withRulePart(state: AppState, run: PictureRun): PictureRun {
   if (!run.step || !drawsRules([run])) return run
+  const isPlain = offersPlainRules(state)
   const show = {
     // An experiment keeps the part of the step at which it began.
     rules: storyOf(state).find(({ id }) => id === experimentHere(state)?.page)?.show?.rules,
     ...run.step.show,
     pageHighlights: pageHighlights(state),
-    ...(offersPlainRules(state) && { hasPlainRules: true }),
+    ...(isPlain && { hasPlainRules: true }),
+    // A question leaves out its stage if that would tell the answer.
+    ...(isPlain && pictureHere(state)?.show?.cards === false && { cards: false }),
     ...(state.rulePart && { chosenRules: state.rulePart }),
   }
   return { ...run, step: { ...run.step, show } }
