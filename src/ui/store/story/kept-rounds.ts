@@ -1,18 +1,10 @@
 /** Keeps each round's answers and each lesson's seen questions in the tab, so that they survive a reload and a visit to the lesson. */
-import * as v from 'valibot'
 import type { StoreApi } from 'zustand/vanilla'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import type { AppState, Store } from '../app-state.ts'
+import type { Answer, AppState, Store } from '../app-state.ts'
 import { INITIAL_VALUES } from '../fields.ts'
 import { recallPractice, rememberPractice } from '../memory.ts'
 import { isRound } from '../scenario.ts'
-
-const choice = v.nullable(v.number())
-const ANSWERS = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.record(v.string(), v.object({ choice, revealed: v.boolean(), first: v.optional(choice) })),
-)
 
 /** These serve where storage is full or forbidden, and in a frame, which would share it with the other frames of its deck. */
 const unstored = new Map<string, string>()
@@ -37,8 +29,13 @@ export function forgetAnswers(round: ScenarioDocument): void {
 }
 
 function keptAnswers(round: ScenarioDocument, isEmbed: boolean): AppState['answers'] {
-  const kept = v.safeParse(ANSWERS, read(nameOf(round), isEmbed))
-  return kept.success ? kept.output : {}
+  try {
+    const kept = Object.entries<Answer>(JSON.parse(read(nameOf(round), isEmbed) ?? '{}'))
+    return Object.fromEntries(kept.filter(([, { revealed }]) => typeof revealed === 'boolean'))
+  } catch {
+    // A round with damaged answers starts again.
+    return {}
+  }
 }
 
 export function keepRounds(store: StoreApi<Store>): void {

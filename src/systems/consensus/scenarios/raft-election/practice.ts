@@ -149,7 +149,7 @@ const onVote: ActionQuestion = {
       id: 'majority-despite-refusals',
       ...gets('S1', 'YES', 2),
       ...ofFive(...RIVALS, delay('S1/request_vote.1@S5', 8), delay('S4/vote.1', 14)),
-      picture: { show: { messages: ['YES', 'NO', 'candidate*'] } },
+      picture: { show: { messages: ['YES', 'NO', 'candidate*', 'leader*'] } },
       because: 'A NO of the same term is no veto.',
     },
     {
