@@ -47,6 +47,7 @@ export const SLOW = [
   'testing/audit/audit.',
   'testing/fixtures/lessons/',
   'testing/library/bounds.',
+  'testing/library/challenge-explanations.',
   'testing/library/measured-statements.',
   'testing/library/run-claims.',
   'testing/library/stage-state.',

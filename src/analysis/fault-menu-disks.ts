@@ -21,6 +21,12 @@ export function diskMenu(place: Place, entity: EntityId): FaultMenu {
   }
 }
 
+/** The blocks that a program has given a name, such as the two copies of an account. */
+export const namedBlocks = ({ trace, setup }: Pick<Place, 'trace' | 'setup'>): EntityId[] =>
+  setup.hosts
+    .flatMap(({ disks = [] }) => disks.flatMap(({ entity }) => trace.childrenOf(entity)))
+    .filter((block) => trace.recordsOf(block).some((i) => trace.kind(i) === Kind.blockNamed))
+
 function decay({ trace, prefix, time }: Place, block: EntityId): FaultChoice {
   const state = BLOCK_STATES[trace.value(block, Field.blockState, prefix) ?? 0]
   const named = trace.recordsOf(block).find((i) => trace.kind(i) === Kind.blockNamed)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { cableMenu, faultMenu } from '../../analysis/fault-menu.ts'
+import { cableMenu, faultMenu, faultMenuOf } from '../../analysis/fault-menu.ts'
+import { namedBlocks } from '../../analysis/fault-menu-disks.ts'
 import { ChallengeSearch } from '../../search/challenge-search.ts'
 import { budgetProblems, startOf } from '../../search/results/challenge.ts'
 import { encodeLink } from '../../share/link.ts'
@@ -28,13 +29,14 @@ export function solve(search) {
   return null
 }
 
-/** What the “What if” dialog offers for each frame, and for each machine and the cable where the arrow keys stop. */
-async function offeredFaults(document, inputs) {
-  const run = { inputs, ...cachedTrial(document, inputs) }
+/** What the “What if” dialog offers for each frame, and for each machine, named block and the cable where the arrow keys stop. */
+export async function offeredFaults(run) {
   const { trace, setup } = run
+  const blocks = namedBlocks(run)
   const after = (i) => ({ trace, setup, prefix: i + 1, time: trace.time(i) })
   const menus = (await loadLessonModel(run)).events.flatMap((i) => [
     ...setup.hosts.map(({ name }) => faultMenu(after(i), name)),
+    ...blocks.map((block) => faultMenuOf(after(i), block)),
     cableMenu(after(i), setup.cable.metres / 4),
   ])
   for (let i = 0; i < trace.length; i++) {
@@ -47,7 +49,9 @@ async function offeredFaults(document, inputs) {
       menus.push(faultMenu(after(i), trace.nameOf(entity)))
   }
   return menus.flatMap((menu) =>
-    menu.choices.flatMap((each) => (each.vain ? [] : each.intervention)),
+    [...menu.choices, ...(menu.atOneReceiver ?? [])].flatMap((each) =>
+      each.vain ? [] : each.intervention,
+    ),
   )
 }
 
@@ -77,8 +81,26 @@ export function testChallenges(document) {
   test.each(all)('the challenge %s can be solved in the page', async (_, challenge) => {
     const start = startOf(document, challenge)
     const search = new ChallengeSearch(document, challenge)
+    const offeredAfter = (interventions) => {
+      const inputs = { ...start, interventions }
+      return offeredFaults({ inputs, ...cachedTrial(document, inputs) })
+    }
+    if (challenge.solution) {
+      expect(search.solves({ ...start, interventions: challenge.solution })).toBe(true)
+      // Each fault moves to the nearest instant at which a menu offers it, and at which it still works.
+      let faults = challenge.solution
+      for (const [i, fault] of challenge.solution.entries()) {
+        faults = (await offeredAfter(faults.slice(0, i)))
+          .filter(({ action, target }) => action === fault.action && target === fault.target)
+          .sort((a, b) => Math.abs(a.time - fault.time) - Math.abs(b.time - fault.time))
+          .map(({ time }) => faults.with(i, { ...fault, time }))
+          .find((interventions) => search.solves({ ...start, interventions }))
+        expect(faults, `fault ${i + 1}`).toBeDefined()
+      }
+      return
+    }
     // In the order of a golden-ratio sequence, so that the first attempts are spread over the run.
-    const offered = (await offeredFaults(document, start))
+    const offered = (await offeredAfter([]))
       .filter((fault) => budgetProblems(challenge, [fault]).length === 0)
       .map((fault, i) => ({ fault, rank: (i * 0.618034) % 1 }))
       .sort((a, b) => a.rank - b.rank)

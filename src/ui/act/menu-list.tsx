@@ -2,6 +2,7 @@
 
 import type { ReactElement } from 'react'
 import { faultMenu, type Place, shownName } from '../../analysis/fault-menu.ts'
+import { diskMenu, namedBlocks } from '../../analysis/fault-menu-disks.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
 import { capital } from '../../analysis/names.ts'
@@ -30,6 +31,7 @@ export function MenuList({ place, model, onChoose }: Props): ReactElement {
   const hosts = place.setup.hosts.filter(
     ({ name }) => !challenge || permitted(state, faultMenu(place, name)?.choices).length > 0,
   )
+  const blocks = challenge && mayUse(state, 'decay') ? namedBlocks(place) : []
   const mayStrike = FRAME_ACTIONS.some((action) => mayUse(state, action))
   const [picture] = mayStrike ? withCauses(state, pictureRuns(state)) : []
   const messages = picture ? shownMessages(picture) : []
@@ -59,6 +61,9 @@ export function MenuList({ place, model, onChoose }: Props): ReactElement {
         })}
         {model.stage?.machines.map(({ names, part = '', entity }) =>
           entity ? item(capital(part), `of ${names[0]}`, { entity }) : null,
+        )}
+        {blocks.map((block) =>
+          item(diskMenu(place, block).title, undefined, { entity: place.trace.nameOf(block) }),
         )}
       </div>
       <CountList model={model} />

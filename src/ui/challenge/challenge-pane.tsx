@@ -16,14 +16,13 @@ import { ExperimentText } from '../experiment/experiment-text.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { awaitsExplanation, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
-import { openSuccessor } from '../store/modes/left-pages.ts'
+import { openSuccessor, successorLabel } from '../store/modes/left-pages.ts'
 import { draftOf } from '../store/scenario.ts'
 import { isGiven } from '../store/story/annotating.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
 import { Prose } from '../story/prose.tsx'
 import { Results } from '../story/results.tsx'
-import { SystemPanels } from '../story/system-panels.tsx'
 import { ShowMe } from './show-me.tsx'
 import './challenge.css'
 
@@ -44,7 +43,10 @@ export function ChallengePane(): ReactElement | null {
   const document = useApp((s) => s.document)
   const challenge = useApp((s) => s.document?.challenges?.find(({ id }) => id === s.challenge))
   const seed = useApp((s) => s.inputs?.seed ?? 1)
-  const hasNext = useApp(({ lecture }) => Boolean(lecture?.lessons[lecture.index + 1]))
+  const hasNext = useApp(({ lecture, nextCoursePage }) =>
+    Boolean(nextCoursePage ?? lecture?.lessons[lecture.index + 1]),
+  )
+  const nextLabel = useApp(successorLabel)
   const isExplained = useApp((s) => explanationHere(s) !== null)
   const isWithheld = useApp(withholdsVerdict)
   if (!document || !challenge) return null
@@ -82,7 +84,6 @@ export function ChallengePane(): ReactElement | null {
           <ExperimentText hasTable={false} />
         </div>
       ) : null}
-      <SystemPanels />
       {challenge.hint ? (
         <details className="drawer">
           <summary>Hint</summary>
@@ -110,7 +111,7 @@ export function ChallengePane(): ReactElement | null {
         ) : null}
         {hasNext ? (
           <Button look="line" onClick={() => openSuccessor(getState())}>
-            Next lesson
+            {nextLabel}
           </Button>
         ) : null}
       </div>

@@ -124,6 +124,17 @@ export function usePageScrolling(panel: ElementRef): void {
     if (isNarrow && panel.current && pane === 'story' && !focusedPrompt())
       scrollUpToDrawing(screenOf(panel.current))
   }, [actions])
+  const isChallenge = useApp((s) => s.challenge !== null)
+  // A verdict has scrolled the picture away, and the playback bar needs it for placing the next fault.
+  useEffect(() => {
+    const screen = panel.current && screenOf(panel.current)
+    if (!screen || !isNarrow || !isChallenge) return undefined
+    const onPress = ({ target }: Event): void => {
+      if ((target as Element).closest('.playback')) scrollUpToDrawing(screen)
+    }
+    screen.addEventListener('pointerdown', onPress)
+    return () => screen.removeEventListener('pointerdown', onPress)
+  }, [panel, isNarrow, isChallenge])
   // Some browsers make room for their keyboard by shrinking the window, which lifts the foot over the prompt.
   useEffect(() => watchWindow(() => bringIntoView(focusedPrompt())), [])
   // biome-ignore lint/correctness/useExhaustiveDependencies: all panes have the same selector

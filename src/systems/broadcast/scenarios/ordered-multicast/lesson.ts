@@ -2,6 +2,7 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { LAST_DELIVERY } from '../shared.ts'
 import { whatIf } from './cases.ts'
+import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 
@@ -308,6 +309,7 @@ export const lesson: Lesson = {
   rules,
   whatIf,
   notes,
+  challenges,
   takeaway: {
     title: 'One sequencer, one order',
     text: 'A sequencer gives all messages one order, and gaps in its numbers reveal losses. To be sure of surviving r crashes, a message must reach r other members before it is delivered.',

@@ -1,6 +1,7 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
+import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 import { received, seed } from './shared.ts'
@@ -237,6 +238,7 @@ export const lesson: Lesson = {
   rules,
   whatIf,
   notes,
+  challenges,
   takeaway: {
     title: 'Causes have lower timestamps',
     picture: 'condition',

@@ -2,6 +2,7 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 import { whatIf } from './cases.ts'
+import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 import { DECIDES, IN_TURN, TOGETHER } from './shared.ts'
@@ -274,6 +275,7 @@ export const lesson: Lesson = {
   rules,
   whatIf,
   notes,
+  challenges,
   takeaway: {
     title: 'A later ballot finds the chosen value',
     picture: 'overlap',

@@ -2,6 +2,7 @@ import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 import { whatIf } from './cases.ts'
+import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { rules } from './rules.ts'
 import { LAST_ELECTED, PARTITION, SPLIT, VOTER_RESTARTS } from './shared.ts'
@@ -268,6 +269,7 @@ export const lesson: Lesson = {
   rules,
   whatIf,
   notes,
+  challenges,
   takeaway: {
     title: 'At most one leader per term',
     picture: { run: 'clean', at: { ms: 281 }, figures: ['roles'], show: FIGURES_ONLY },

@@ -218,7 +218,7 @@ export const lesson: Lesson = {
         { ...metricIs('lettersLost', '>', 0), says: 'A message that was delivered is lost.' },
       ],
       explanation:
-        'The delivery was acknowledged while the message was only in the object’s memory. The crash came before the next checkpoint was complete, and only a checkpoint survives. To lose nothing, an object must checkpoint before it replies.',
+        'The message had been delivered, but was still only in the object’s memory. The crash came before the next checkpoint was complete, and only a checkpoint survives. To lose nothing, an object must checkpoint before it replies.',
     },
   ],
 }

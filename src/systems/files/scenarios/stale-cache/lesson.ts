@@ -1,6 +1,7 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
 import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
+import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { ALL_RULES, rules } from './rules.ts'
 
@@ -267,6 +268,7 @@ export const lesson: Lesson = {
   rules,
   whatIf,
   notes,
+  challenges,
   takeaway: {
     title: 'Validate, or be called back',
     picture: 'told',

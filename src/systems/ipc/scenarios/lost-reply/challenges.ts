@@ -1,5 +1,5 @@
 import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
+import { fault, metricIs } from '../../../../document/shorthand.ts'
 
 export const challenges: Challenge[] = [
   {
@@ -11,5 +11,23 @@ export const challenges: Challenge[] = [
     metWhen: [{ ...metricIs('executions', '>=', 2), says: 'S executes the request twice.' }],
     explanation:
       'A’s first retransmission brought no reply either, so A sent another after 200 ms. By then S’s filter entry had **expired**, and S took the copy for a new request. An entry must outlive the client’s last retry.',
+  },
+  {
+    id: 'refuse-a-new-request',
+    goal: 'Here S checks boot numbers, so that it executes nothing twice. Make it refuse a request that it has never executed.',
+    hint: 'S refuses a request that carries an old boot number. When does A learn that number?',
+    set: { duplicateTable: 'volatile', storage: 'disk', binding: 'checked' },
+    seed: 1,
+    budget: { faults: 1, actions: ['crash', 'reboot'], at: ['S'] },
+    metWhen: [
+      {
+        occurs: { kind: 'sendClose', where: { result: 'staleBinding' } },
+        says: 'S refuses the request with a NACK.',
+      },
+      { ...metricIs('executions', '=', 0), says: 'S never executes the request.' },
+    ],
+    explanation:
+      'S crashed after it had told A its boot number, but before it had executed the request. Without its filter, it cannot tell this request from one that it has executed, so it must refuse both. A gets the same NACK in either case: **at most once** is not exactly once.',
+    solution: [fault(2.6, 'reboot', 'S')],
   },
 ]

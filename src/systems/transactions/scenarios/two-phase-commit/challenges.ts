@@ -1,4 +1,5 @@
 import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
+import { fault } from '../../../../document/shorthand.ts'
 
 export const challenges: Challenge[] = [
   {
@@ -15,5 +16,26 @@ export const challenges: Challenge[] = [
     ],
     explanation:
       'C crashed after it had asked all three to prepare, and before any had learned a decision. Having voted YES, none may decide alone, and asking each other would not help. They keep their locks until C returns: two-phase commit is a **blocking** protocol.',
+  },
+  {
+    id: 'abort-after-yes',
+    goal: 'Make all three participants vote YES and then abort, although no machine crashes.',
+    hint: 'C can count only the votes that reach it, and does not wait for ever. A participant in doubt must hear from C before it can abort.',
+    set: { fanOut: 'parallel' },
+    seed: 1,
+    budget: { faults: 1, actions: ['isolate', 'heal'] },
+    metWhen: [
+      {
+        occurs: { kind: 'voted', where: { vote: 'yes' }, nth: 3 },
+        says: 'All three participants vote YES.',
+      },
+      {
+        occurs: { kind: 'decided', entity: 'P*', where: { decision: 'abort' }, nth: 3 },
+        says: 'All three participants abort.',
+      },
+    ],
+    explanation:
+      'The partition kept a YES from reaching C, which gave up waiting and aborted. Whoever was cut off from C stayed in doubt until the partition was healed. Three YES votes allow a commit, but only C’s COMMIT record makes one. That is why a participant in doubt may not commit on its own.',
+    solution: [fault(70, 'isolate', 'P3'), fault(900, 'heal', 'cable')],
   },
 ]
