@@ -2,9 +2,11 @@ import { expect, test } from 'vitest'
 import { chipText } from '../../../analysis/lesson/figure.ts'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { namedInputs } from '../../../document/pictures.ts'
+import { inputsOf } from '../../../document/rule-runs.ts'
 import { parseFault } from '../../../search/mutants.ts'
 import { figureOf } from '../../../testing/lesson-run.ts'
 import { trial } from '../../../testing/trial.ts'
+import { recorded } from '../../../what-if/recorded-run.ts'
 import { stableStorage } from '../scenarios/stable-storage/document.ts'
 
 async function history(...faults) {
@@ -64,4 +66,13 @@ test('the question about two good copies shows no new copy, and its answer rests
     copies(shown.trace.firstAt(ms * 1e6)).rows.map(({ cells }) => chipText(cells[0]))
   expect(balancesAt(at)).toEqual(['100', '100'])
   expect(balancesAt(reveal.to)).toEqual(['70', '70'])
+})
+
+test('a block has no value while it is being written, even with the same contents', async () => {
+  const interventions = ['160ms:call:S:write 70', '300ms:call:S:write 70'].map(parseFault)
+  const inputs = inputsOf(stableStorage, { overrides: { byHand: 'on' }, interventions })
+  const { model } = await recorded(stableStorage, inputs)
+  const row = model.cards[0].rows.find(({ label }) => label === 'Disk 1')
+  const values = row.history.flatMap(({ chips }) => chips.map(chipText))
+  expect(values.slice(-5)).toEqual(['0', 'writing', '70', 'writing', '70'])
 })

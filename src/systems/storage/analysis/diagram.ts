@@ -290,10 +290,14 @@ function describeAccesses(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>):
 
 const OLD: Chip = { text: 'old', tone: 'plain' }
 const NEW: Chip = { text: 'new', tone: 'request' }
+const MATCHES: Chip = { text: 'matches', tone: 'reply' }
+const WRONG: Chip = { text: 'wrong', tone: 'loss' }
+const UNSETTLED: Chip = { text: '…', tone: 'pending' }
 
-/** Each copy's block and checksum, for the stage. The model does not say where a block tears, so it is drawn half and half. */
+/** Each copy's value, and its block and checksum for the stage. The model does not say where a block tears, so it is drawn half and half. */
 function describeBlocks(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): void {
   const changes = blockChanges(lesson)
+  const writes = lesson.records('diskOpen').filter(({ access }) => access === 'write')
   // Without checksums, Cleanup may copy a torn block, and the copy has the same bytes.
   const contents = new Map<EntityId, number>()
   const tornContents = new Set<number | undefined>()
@@ -312,17 +316,34 @@ function describeBlocks(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>): v
       (each) => each.record.entity === record.entity && each.record.index > record.index,
     )
     const later = puts.filter(({ index }) => since < index && index < (next?.since ?? NONE))
-    for (const at of [since, ...later.map(({ index }) => index)]) {
+    const isDamaged = !isGood || text === GARBAGE
+    const showBytes = (at: RecordIndex): void => {
       const isNew =
         content !== undefined && puts.findLast(({ index }) => index <= at)?.digest === content
-      const part: Chip =
-        !isGood || text === GARBAGE ? { text: '?', tone: 'loss' } : isNew ? NEW : OLD
+      const part: Chip = isDamaged ? { text: '?', tone: 'loss' } : isNew ? NEW : OLD
       show(at, 'block', ...(isTorn ? [NEW, NEW, OLD, OLD] : [part, part, part, part]))
     }
-    const checksum: Chip = isGood
-      ? { text: 'matches', tone: 'reply' }
-      : { text: 'wrong', tone: 'loss' }
-    show(since, 'checksum', hasChecksums(lesson) ? checksum : { text: 'none', tone: 'muted' })
+    const showValue = (at: RecordIndex, value: Chip, checksum: Chip): void => {
+      lesson.row(at, record.host, lane, [value], { durable: true })
+      show(at, 'checksum', hasChecksums(lesson) ? checksum : { text: 'none', tone: 'muted' })
+    }
+    const showCopy = (at: RecordIndex): void => {
+      showValue(at, { text, tone: isDamaged ? 'loss' : 'plain' }, isGood ? MATCHES : WRONG)
+      showBytes(at)
+    }
+    showCopy(since)
+    for (const { index } of later) showBytes(index)
+    // The model changes a block when its write ends, but the old contents are gone once the head has reached it.
+    for (const write of writes.filter(({ entity }) => lanes.get(entity) === lane)) {
+      const begins = transferOf(lesson, write)?.index ?? NONE
+      if (begins < since || begins >= (next?.since ?? NONE)) continue
+      showValue(begins, { text: 'writing', tone: 'pending' }, UNSETTLED)
+      show(begins, 'block', NEW, NEW, UNSETTLED, UNSETTLED)
+      // A write of the same contents changes nothing.
+      const close = lesson.trace.closeOf(write.index)
+      if (close !== NONE && lesson.trace.time(close) < (next?.record.time ?? Infinity))
+        showCopy(close)
+    }
   }
 }
 
@@ -345,11 +366,9 @@ export function describeLesson(lesson: Lesson): void {
       describeSandboxWork(lesson, work, server)
     })
   describeDiskStage(lesson, lanes)
-  for (const { record, since, text, isGood } of blockChanges(lesson)) {
+  for (const { record, text, isGood } of blockChanges(lesson)) {
     const lane = lanes.get(trace.parentOf(record.entity))
     if (!lane) continue
-    const tone = isGood && text !== GARBAGE ? 'plain' : 'loss'
-    lesson.row(since, record.host, lane, [{ text, tone }], { durable: true })
     if (!isGood && record.type === 'change:blockState') lesson.mark(record, lane, text, 'loss')
   }
   for (const record of lesson.records('change:value', 'change:text'))
