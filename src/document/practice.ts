@@ -5,7 +5,7 @@
 import type { RecordPredicate } from '../trace/predicate.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import type { Evidence } from '../trace/run-rules.ts'
-import type { Prediction, ScenarioDocument, StoryStep } from './document.ts'
+import type { Fact, Prediction, ScenarioDocument, StoryStep } from './document.ts'
 import type { CaseCondition } from './schema/case-schema.ts'
 import type { RuleRun } from './schema/rule-schema.ts'
 
@@ -33,10 +33,10 @@ interface Situation extends RuleRun, Partial<Presentation>, Citation {
   readonly because?: string
 }
 
-export interface Choice<Condition> extends Citation {
+export interface Choice<Test> extends Citation {
   readonly text: string
   /** It is the answer if all of these hold. */
-  readonly when: readonly Condition[]
+  readonly when: readonly Test[]
   /** Follows the run's own reason, where that is missing or does not say enough. */
   readonly because?: string
 }
@@ -77,7 +77,30 @@ export interface EndingQuestion extends Presentation {
   readonly situations: readonly EndingSituation[]
 }
 
-export type Practice = readonly (ActionQuestion | EndingQuestion)[]
+export interface StateSituation extends Situation {
+  readonly atMs: number
+  readonly because: string
+  /** The name of the continuation that the answer plays. */
+  readonly plays?: string
+}
+
+/** Something that happens after the pause in at least one continuation, or a fact about the whole run of one. */
+export type Possibility = Evidence | Fact | { readonly not: Possibility }
+
+/** “What holds now, and what can still happen?” */
+export interface StateQuestion extends Presentation {
+  readonly kind: 'state'
+  readonly title: string
+  readonly question: string
+  /** How long the run is watched after the pause. */
+  readonly withinMs: number
+  /** Each is tried, with its times counted from the pause. Without any, the run goes on as it is. */
+  readonly continuations?: Readonly<Record<string, readonly Intervention[]>>
+  readonly choices: readonly Choice<Possibility>[]
+  readonly situations: readonly StateSituation[]
+}
+
+export type Practice = readonly (ActionQuestion | EndingQuestion | StateQuestion)[]
 
 /** One question of a lesson's pool, with all that a round needs of it. The three parts share an id. */
 export interface PoolQuestion {
@@ -93,4 +116,4 @@ export interface PoolQuestion {
 export type Pool = readonly PoolQuestion[]
 
 export const follows = (rule: string): Action => ({ follows: rule })
-export const not = (action: Action): Action => ({ not: action })
+export const not = <Test>(test: Test): { readonly not: Test } => ({ not: test })

@@ -55,6 +55,7 @@ export function endingInstance(
     endNs: result.picture.to.time,
     answer,
     reason: because ?? text ?? choice.because ?? '',
+    interventions: comparison.run.inputs.interventions,
     names,
     highlight: [message ? sentAt(`${machine}: ${message.label}`, trace.time(from)) : machine],
     reveal: { highlight },

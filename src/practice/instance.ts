@@ -1,6 +1,7 @@
 /** What a run supplies to a practice question. */
 import type { Choice, PracticePicture } from '../document/practice.ts'
 import type { CaseNames } from '../trace/placeholder.ts'
+import type { Intervention } from '../trace/run-inputs.ts'
 import type { RunRule } from '../trace/run-rules.ts'
 
 export interface Instance {
@@ -13,6 +14,8 @@ export interface Instance {
   readonly reason: string
   /** The rules that the machine follows in its response. */
   readonly rules?: readonly RunRule[]
+  /** Those of the answer's run, if that differs from the question's. */
+  readonly interventions?: readonly Intervention[]
   readonly names: CaseNames
   /** The labels of what the question is about. */
   readonly highlight: readonly string[]

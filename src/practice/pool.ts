@@ -15,6 +15,7 @@ import { recorded } from '../what-if/recorded-run.ts'
 import { actionInstance } from './action.ts'
 import { endingInstance, pointOf } from './ending.ts'
 import type { Instance } from './instance.ts'
+import { stateInstance } from './state.ts'
 
 type Question = Practice[number]
 type Situation = Question['situations'][number]
@@ -27,6 +28,8 @@ async function instanceOf(
   question: Question,
   situation: Situation,
 ): Promise<Instance> {
+  if (question.kind === 'state' && 'atMs' in situation)
+    return stateInstance(document, question, situation)
   const inputs = inputsOf(document, situation)
   const baseline = await recorded(document, inputs)
   if (question.kind === 'action' && 'machine' in situation)
@@ -77,9 +80,7 @@ function poolQuestion(
   const prediction: Prediction = {
     id,
     // An ending is asked in the run without its fault. The other would already lack what the fault interrupts.
-    ...('fault' in situation
-      ? { interventions: withFault(inputs, situation.fault).interventions }
-      : { run: id }),
+    ...(instance.interventions ? { interventions: instance.interventions } : { run: id }),
     question: question.question,
     choices: question.choices.map(({ text }, i) => ({ text, correct: i === answer })),
     because: [instance.reason, quotation].filter(Boolean).join('\n\n'),

@@ -1,10 +1,12 @@
 import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
 import { document } from './document.ts'
+import { practice } from './practice.ts'
 
 export const entry: LibraryEntry = {
   position: 102,
   lecture: { id: 'time', position: 2 },
   document,
+  practice,
   terms: [
     'Lamport clock',
     'logical clock',

@@ -3,6 +3,7 @@ import { decision } from '../../../../document/rule-parts.ts'
 import { fault } from '../../../../document/shorthand.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import { delay, gets, lose, ON_ARRIVAL } from '../../../coordination/scenarios/practice-parts.ts'
+import { onReports, whatIsChosen } from './practice-ballots.ts'
 import { IN_TURN, TOGETHER } from './shared.ts'
 
 const inTurn = (...interventions: Intervention[]) => ({ seed: IN_TURN, interventions })
@@ -223,4 +224,11 @@ const onAnswer: ActionQuestion = {
   ],
 }
 
-export const practice: Practice = [onPrepare, onAccept, onPromise, onAnswer]
+export const practice: Practice = [
+  onPrepare,
+  onAccept,
+  onPromise,
+  onAnswer,
+  onReports,
+  whatIsChosen,
+]

@@ -1,28 +1,9 @@
 import { type ActionQuestion, not, type Practice } from '../../../../document/practice.ts'
 import { decision } from '../../../../document/rule-parts.ts'
-import { call, fault } from '../../../../document/shorthand.ts'
-import type { Intervention } from '../../../../trace/run-inputs.ts'
-import {
-  byHand,
-  changes,
-  delay,
-  gets,
-  ON_ARRIVAL,
-} from '../../../coordination/scenarios/practice-parts.ts'
-
-const stands = (ms: number, server: string): Intervention => fault(ms, 'fire', `${server}/timeout`)
-const writes = (ms: number, server: string, x: number): Intervention =>
-  call(ms, server, `write ${x}`)
-const crashes = (ms: number, server: string): Intervention => fault(ms, 'crash', server)
-const heals = (ms: number): Intervention => fault(ms, 'heal', 'cable')
-
-/** Every run begins alike: S1 wins term 1, and has committed x=1 at index 1 by 75 ms. */
-const cluster =
-  (servers: string) =>
-  (...rest: Intervention[]) =>
-    byHand({ servers, network: 'slow' })(stands(1, 'S1'), writes(50, 'S1', 1), ...rest)
-const ofThree = cluster('3')
-const ofFive = cluster('5')
+import { fault } from '../../../../document/shorthand.ts'
+import { changes, delay, gets, ON_ARRIVAL } from '../../../coordination/scenarios/practice-parts.ts'
+import { canBeLost, whoCanWin } from './practice-futures.ts'
+import { crashes, heals, ofFive, ofThree, stands, writes } from './practice-runs.ts'
 
 /** Entry 2 reaches only S2, and S1 crashes before it can commit it. */
 const S3_LAGS = [
@@ -283,4 +264,4 @@ const onReject: ActionQuestion = {
   ],
 }
 
-export const practice: Practice = [onRequestVote, onAppend, onOk, onReject]
+export const practice: Practice = [onRequestVote, onAppend, onOk, onReject, whoCanWin, canBeLost]

@@ -1,5 +1,6 @@
 import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
 import { ethernetCollision } from './document.ts'
+import { practice } from './practice.ts'
 
 export const entry: LibraryEntry = {
   position: 4,
@@ -10,6 +11,7 @@ export const entry: LibraryEntry = {
     '../hardware/ethernet/station.ts',
     '../hardware/ethernet/cable.ts',
   ],
+  practice,
   terms: [
     'CSMA/CD',
     'collision',

@@ -1,10 +1,12 @@
 import { type LibraryEntry, mutant } from '../../../../document/library-entry.ts'
 import { firstReply } from './document.ts'
+import { practice } from './practice.ts'
 
 export const entry: LibraryEntry = {
   position: 18,
   lecture: { id: 'groups', position: 2 },
   document: firstReply,
+  practice,
   terms: [
     'group Send',
     'first reply',

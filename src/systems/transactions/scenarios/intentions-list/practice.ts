@@ -53,6 +53,8 @@ const ending: EndingQuestion = {
       rule: 'restart',
       // The stage would say whether such a flag counts as set.
       picture: { ...ALIKE.picture, figures: ['sequence'], show: { cards: false } },
+      because:
+        'Stable storage completes a write that has reached disk 1, so F finds the flag **set**. It applies the list, and then clears the flag.',
       reveal: { ...ONLY_STAGE.picture, show: {} },
       given: `${TRANSFER} F has written the flag to disk 1, but has not touched disk 2’s copy. Of two good copies, stable storage keeps the newer.`,
     }),

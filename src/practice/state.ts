@@ -1,0 +1,52 @@
+/** “What holds now, and what can still happen?”: the run pauses, and each of the question's continuations is tried from there. */
+import { isTrue } from '../analysis/facts.ts'
+import { matchesOf } from '../analysis/rules/followings.ts'
+import type { ScenarioDocument } from '../document/document.ts'
+import { valuesOf } from '../document/parameters.ts'
+import type { Possibility, StateQuestion, StateSituation } from '../document/practice.ts'
+import { inputsOf } from '../document/rule-runs.ts'
+import type { ExplainedRun } from '../experiment/explanation.ts'
+import { NS_PER_MS } from '../trace/time-units.ts'
+import { recorded } from '../what-if/recorded-run.ts'
+import { type Instance, rightChoice } from './instance.ts'
+
+export async function stateInstance(
+  document: ScenarioDocument,
+  { title, choices, withinMs, continuations = { '': [] } }: StateQuestion,
+  situation: StateSituation,
+): Promise<Instance> {
+  const { atMs, because, plays = '' } = situation
+  const inputs = inputsOf(document, situation)
+  const parameters = valuesOf(document, inputs.parameters)
+  const eventNs = Math.round(atMs * NS_PER_MS)
+  const endNs = eventNs + Math.round(withinMs * NS_PER_MS)
+  const runs = new Map<string, ExplainedRun>()
+  for (const [name, steps] of Object.entries(continuations)) {
+    const later = steps.map((step) => ({ ...step, time: eventNs + step.time }))
+    const interventions = [...inputs.interventions, ...later]
+    runs.set(name, await recorded(document, { ...inputs, interventions }))
+  }
+  const played = runs.get(plays)
+  if (!played) throw new Error(`Its question has no continuation “${plays}”.`)
+  function holds(test: Possibility): boolean {
+    if ('not' in test) return !holds(test.not)
+    return [...runs.values()].some(({ model, summary: { metrics } }) => {
+      const { trace } = model
+      if ('is' in test || 'occurs' in test || 'never' in test)
+        return isTrue(test, { trace, metrics, parameters })
+      const times = matchesOf(model, test).map(({ record }) => trace.time(record))
+      return times.some((time) => eventNs <= time && time <= endNs)
+    })
+  }
+  const [, answer] = rightChoice(choices, holds)
+  return {
+    title,
+    eventNs,
+    endNs,
+    answer,
+    reason: because,
+    ...(plays && { interventions: played.inputs.interventions }),
+    names: {},
+    highlight: [],
+  }
+}
