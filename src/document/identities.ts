@@ -45,8 +45,8 @@ export function identityProblem(document: ScenarioDocument, identity: string): s
     (part) =>
       matchesName(
         { name: part.name, repeated: part.count !== undefined, first: true },
-        // A thread is named after its process: `server-worker2`.
-        process.startsWith(`${part.name}-`) && /\d$|-$/.test(process) ? part.name : process,
+        // A thread is named after its process: `server-worker2`, or `client-user` for operations by hand.
+        process.startsWith(`${part.name}-`) && /\d$|-$|-user$/.test(process) ? part.name : process,
         isWhole,
       ) &&
       outcomes(document, part.host).some((host) =>
