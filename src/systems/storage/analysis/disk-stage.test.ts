@@ -25,8 +25,10 @@ test('the bytes of each write are new until the next write begins', async () => 
   const run = await explainedRun(stableStorage, { parameters: { cutAfter: 0 } })
   expect(shown(run, 'Disk 1 block').filter((text) => text !== 'new,old')).toEqual([
     'old',
+    'new,…',
     'new',
     'old',
+    'new,…',
     'new',
   ])
 })

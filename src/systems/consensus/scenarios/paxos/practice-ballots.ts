@@ -110,7 +110,8 @@ export const whatIsChosen: StateQuestion = {
   kind: 'state',
   title: 'No message is on its way',
   question: 'Is a value chosen?',
-  given: 'The chart shows only the ACCEPT messages. Each one that arrived was accepted.',
+  given:
+    'The chart shows only the second phase of each ballot. Every ACCEPT that arrived was accepted.',
   picture: { show: { cards: false, messages: ['ACCEPT'] } },
   withinMs: 1,
   choices: [
