@@ -13,11 +13,11 @@ import {
   pageIndex,
   runOfPage,
 } from '../document/pages.ts'
-import type { ActionSituation, EndingSituation } from '../document/practice.ts'
 import { inputsOf } from '../document/rule-runs.ts'
 import type { Challenge } from '../document/schema/challenge-schema.ts'
 import { BadInput } from '../engine/assert.ts'
 import { questionId } from '../practice/pool.ts'
+import { continued } from '../practice/state.ts'
 import { library, libraryDocument, practices } from '../registry/catalogue.ts'
 import { derivedMetrics } from '../search/derive.ts'
 import { withLesson } from '../share/edited-lesson.ts'
@@ -174,13 +174,16 @@ function linked(link: string): Selection {
 
 /** The run of one question in a round of practice. */
 function inputsOfQuestion(document: ScenarioDocument, page: LessonPage | undefined): RunInputs {
-  const situation = practices[document.id]
-    ?.flatMap<EndingSituation | ActionSituation>(({ situations }) => situations)
-    .find((each) => questionId(each.id) === page?.step)
-  if (!situation)
-    throw new BadInput('This link to a round of practice names none of its questions. Share one.')
-  const inputs = inputsOf(document, situation)
-  return page?.isAnswer && 'fault' in situation ? withFault(inputs, situation.fault) : inputs
+  for (const question of practices[document.id] ?? []) {
+    const situation = question.situations.find((each) => questionId(each.id) === page?.step)
+    if (!situation) continue
+    const inputs = inputsOf(document, situation)
+    if (!page?.isAnswer) return inputs
+    if (question.kind === 'state' && 'atMs' in situation)
+      return continued(inputs, situation.atMs, question.continuations?.[situation.plays ?? ''])
+    return 'fault' in situation ? withFault(inputs, situation.fault) : inputs
+  }
+  throw new BadInput('This link to a round of practice names none of its questions. Share one.')
 }
 
 /** The run that a page of the lesson shows now. */

@@ -6,9 +6,20 @@ import { valuesOf } from '../document/parameters.ts'
 import type { Possibility, StateQuestion, StateSituation } from '../document/practice.ts'
 import { inputsOf } from '../document/rule-runs.ts'
 import type { ExplainedRun } from '../experiment/explanation.ts'
+import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
 import { NS_PER_MS } from '../trace/time-units.ts'
 import { recorded } from '../what-if/recorded-run.ts'
 import { type Instance, rightChoice } from './instance.ts'
+
+/** Adds a continuation, whose times count from the pause. */
+export function continued(
+  inputs: RunInputs,
+  atMs: number,
+  steps: readonly Intervention[] = [],
+): RunInputs {
+  const later = steps.map((step) => ({ ...step, time: Math.round(atMs * NS_PER_MS) + step.time }))
+  return { ...inputs, interventions: [...inputs.interventions, ...later] }
+}
 
 export async function stateInstance(
   document: ScenarioDocument,
@@ -21,11 +32,8 @@ export async function stateInstance(
   const eventNs = Math.round(atMs * NS_PER_MS)
   const endNs = eventNs + Math.round(withinMs * NS_PER_MS)
   const runs = new Map<string, ExplainedRun>()
-  for (const [name, steps] of Object.entries(continuations)) {
-    const later = steps.map((step) => ({ ...step, time: eventNs + step.time }))
-    const interventions = [...inputs.interventions, ...later]
-    runs.set(name, await recorded(document, { ...inputs, interventions }))
-  }
+  for (const [name, steps] of Object.entries(continuations))
+    runs.set(name, await recorded(document, continued(inputs, atMs, steps)))
   const played = runs.get(plays)
   if (!played) throw new Error(`Its question has no continuation “${plays}”.`)
   function holds(test: Possibility): boolean {
