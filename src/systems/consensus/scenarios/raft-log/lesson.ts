@@ -42,7 +42,7 @@ export const lesson: Lesson = {
       formerlyAt: [{ ms: 61.5 }],
       ...onStage('write*', 'AppendEntries*', 'OK', 'Reply*'),
       highlight: ['OK', 'Reply*'],
-      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**, and turns dark. S1 applies it, and replies without waiting for S3. Its next message will tell the followers of the commit.',
+      text: 'S2 has stored the entry, and answers OK. Two servers of three are a majority, so the entry is **committed**, and turns solid. S1 applies it, and replies without waiting for S3. Its next message will tell the followers of the commit.',
       note: 'Any two majorities share a server. A later leader needs the votes of a majority, so at least one of its voters has stored this entry. Waiting for all the servers is therefore unnecessary, and would let one crash stop the service.\n\nA server applies only committed entries, because one that is not committed may still be replaced. Reads use the log too, so they are **linearizable**: each sees the latest completed write.',
       ties: [
         {

@@ -32,7 +32,7 @@ export const lesson: Lesson = {
       at: { ms: 325 },
       formerlyAt: [{ ms: 585 }],
       show: ONE_REQUEST,
-      text: 'Ten diskless workstations share the file server F1. Each pauses for a **think time** of about a second. Then it sends a READ, and is drawn dark while it waits. If the server’s processor or disk is busy, the request waits in a queue.',
+      text: 'Ten diskless workstations share the file server F1. Each pauses for a **think time** of about a second. Then it sends a READ, and is drawn solid while it waits. If the server’s processor or disk is busy, the request waits in a queue.',
       highlight: ['READ'],
       ties: [{ sentence: 'Then it', at: REQUESTED }],
       keywords: { READ: 'READ' },

@@ -23,7 +23,7 @@ export const STEPS_INSIDE: Lesson['story'] = [
     from: { kind: 'changeProposed' },
     at: { kind: 'packetIn', entity: 'W1.coordinator-call6/send1/REPLY.1' },
     text: 'A new run, without a crash, counts from T1 again. P1 sends main.o to the file servers. This time W1 sends PREPARE to all three at once, which is faster than asking them in turn. Each logs the change, which means that it adds a record to a **log** on its disk, and votes YES. W1 logs its decision, and then tells them.',
-    note: 'The dark bars are writes to a disk, and they take more than half of the time. A server must log the change before it votes, so that it can keep its promise after a crash. W1 must log the decision before it tells anyone, so that it gives the same answer after a crash.',
+    note: 'The solid bars are writes to a disk, and they take more than half of the time. A server must log the change before it votes, so that it can keep its promise after a crash. W1 must log the decision before it tells anyone, so that it gives the same answer after a crash.',
     ties: [
       { sentence: 'This time', at: SENT },
       { sentence: 'Each logs', at: { kind: 'voted' } },

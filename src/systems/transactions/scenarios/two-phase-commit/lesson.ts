@@ -92,7 +92,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: { ms: VOTED_MS },
       text: 'C sends PREPARE. Each participant **forces** its update and a PREPARED record to its log: it writes them, and waits until they are on disk. Once that is done, it can commit even after a crash, so it votes YES. A prepared participant is **in doubt**: it may no longer decide alone.',
-      note: 'A YES is a promise to commit if C says so, whatever happens in between. The PREPARED record holds the update, so the promise survives a crash. If a participant voted first and then crashed before the record reached its disk, the others could commit an update that it had lost.\n\nUntil it votes, a participant may still abort alone, for example after a timeout, because C cannot commit without its YES. In the diagram, a forced write is a bar, which turns dark once its record is on disk.',
+      note: 'A YES is a promise to commit if C says so, whatever happens in between. The PREPARED record holds the update, so the promise survives a crash. If a participant voted first and then crashed before the record reached its disk, the others could commit an update that it had lost.\n\nUntil it votes, a participant may still abort alone, for example after a timeout, because C cannot commit without its YES. In the diagram, a forced write is a bar, which turns solid once its record is on disk.',
       ties: [
         { sentence: 'Each participant', at: { kind: 'logForced' }, highlight: ['P*: Log'] },
         { sentence: 'Once that', at: FIRST_VOTE, highlight: ['C: Votes'] },
