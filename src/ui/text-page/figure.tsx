@@ -9,7 +9,7 @@ export const SITE = '../../'
 /** The room that the live page has on a phone. A picture grows taller if it needs to. */
 const NARROW = { width: 390, height: 328 }
 /** A Timeline or a Wire takes the height that it is given. */
-const NARROW_CHART = { ...NARROW, height: 520 }
+const NARROW_CHART = { ...NARROW, height: NARROW.height + 160, extra: 160 }
 
 /** The picture is drawn for both widths, and the style sheet shows one. */
 export function Figure({ state, name, runs, sameAs }: Illustration): ReactElement {
@@ -25,7 +25,7 @@ export function Figure({ state, name, runs, sameAs }: Illustration): ReactElemen
   ) : (
     <figure aria-label={`The picture of ${name}`}>
       <div className="narrow">
-        <LessonSvg runs={runs} size={legibleSize(runs, runs[0]?.chart ? NARROW_CHART : NARROW)} />
+        <LessonSvg runs={runs} size={runs[0]?.chart ? NARROW_CHART : legibleSize(runs, NARROW)} />
       </div>
       <div className="wide">
         <LessonSvg runs={runs} size={WIDE} />

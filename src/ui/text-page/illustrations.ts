@@ -38,11 +38,11 @@ function sectionsOf({ steps, end }: WalkedLesson): Section[] {
   return [...ofSteps, { state: end, anchor: 'takeaway', name: 'the takeaway' }]
 }
 
-/** The page lists the rules as text, so the picture has room for the run that follows them. */
+/** The page lists the rules as text, so the picture has the step's other figures, or else the run's usual one. */
 function withoutRules(run: PictureRun): PictureRun {
   if (!run.step || !drawsRules([run])) return run
   const others = run.step.figures?.filter((name) => name !== RULES_FIGURE) ?? []
-  return { ...run, step: { ...run.step, figures: others.length > 0 ? others : ['sequence'] } }
+  return { ...run, step: { ...run.step, figures: others } }
 }
 
 /** It is equal for two pictures that differ only in what they highlight. */
