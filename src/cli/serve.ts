@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import sirv from 'sirv'
 import { BadInput } from '../engine/assert.ts'
 import { parseArguments } from './arguments.ts'
+import { withCompression } from './compressed-files.ts'
 import { SERVE_USAGE } from './usage.ts'
 
 const DEFAULT_PORT = 4173
@@ -23,7 +24,7 @@ export async function serve(argv: readonly string[], site: string): Promise<numb
     throw new BadInput(`--port takes a number from 0 to 65535, not “${port}”.`)
   if (!existsSync(join(site, 'index.html')))
     throw new BadInput(`The built app is missing from ${site}. Install the package again.`)
-  const serveFile = sirv(site, { etag: true, maxAge: 0 })
+  const serveFile = withCompression(site, sirv(site, { etag: true, maxAge: 0 }))
   const server = createServer((request, response) => {
     // A page of text has relative links, which need the final slash of its address.
     const [folder] = /^\/lessons(\/[\w-]+)?(?=\?|$)/.exec(request.url ?? '') ?? []
