@@ -187,10 +187,10 @@ test('each action adds one history entry, and Back undoes them in turn', async (
   vi.restoreAllMocks()
 })
 
-test('a refused write is repeated', () => {
+test.each(['refused', 'ignored'])('a write that is %s is repeated', (fate) => {
   open(false)
   vi.spyOn(history, 'replaceState').mockImplementationOnce(() => {
-    throw new Error('Too many calls')
+    if (fate === 'refused') throw new Error('Too many calls')
   })
   browser.send('click')
   playTo(5000)

@@ -147,6 +147,8 @@ export class Address {
   private onLevelChange(state: Store, before: Store): void {
     if (state.inside === before.inside || !this.beforeAction)
       return hasMoved(state, before) && this.hasActed ? this.write('replace') : this.scheduleWrite()
+    // A frame's entries are mixed with its host's, so going back from a level could move the host.
+    if (globalThis.parent !== globalThis.self) return this.write('replace')
     const entries = [...this.outer, { id: currentEntry().id, inside: before.inside }]
     const depth = depthAmong(entries, state)
     if (depth === entries.length) return this.push(before, entries)
@@ -194,15 +196,16 @@ export class Address {
     // Playback to the next step starts from the instant that the address has already.
     if (url === urlOf(location.hash) && !(how === 'push' && state.approach)) return
     const noted = { own: true, exits: storedExits(state) }
+    const previous: unknown = history.state
     try {
       // A frame shares its history with the page that embeds it.
       if (how === 'push' && !state.embed)
         history.pushState({ ...noted, id: Math.random(), outer }, '', url)
       else history.replaceState({ ...currentEntry(), ...noted }, '', url)
     } catch {
-      // WebKit refuses writes for a while after too many.
-      this.writeAfter(RETRY_MS)
+      // After too many writes, WebKit throws for a while, whereas Chromium silently ignores them.
     }
+    if (history.state === previous) this.writeAfter(RETRY_MS)
     this.noteEntry()
   }
 

@@ -102,6 +102,18 @@ test('the page’s own ways up go back in the history too', async () => {
   expect(page.state()).toMatchObject({ inside: null, inputs: { interventions: [{}] } })
 })
 
+test('in a frame, entering and leaving levels does not move in the host’s history', async () => {
+  vi.stubGlobal('parent', {})
+  const page = await load(signed(SAVED))
+  const up = () => page.click((s) => s.goUp())
+  for (const move of [page.down, page.down, up, up]) {
+    const before = location.hash
+    await move()
+    expect(location.hash).not.toBe(before)
+    expect([browser.at, location.hash]).toEqual([0, page.link()])
+  }
+})
+
 test('after a level’s lesson, leaving the level finds the view from before it', async () => {
   const page = await load(signed(`${SAVED}!tab=wire!range=0-90000000`))
   await page.click((s) => s.setPane('events'))
