@@ -5,7 +5,7 @@ import { type Plugin, type PluginOption, runnerImport, type UserConfig } from 'v
 import { defineConfig } from 'vitest/config'
 import { bundledPage } from './scripts/vite/bundled-page.ts'
 import { bundledWorkers } from './scripts/vite/bundled-worker.ts'
-import { codeSplitting } from './scripts/vite/chunks.ts'
+import { chunkFileNames, codeSplitting, scriptsForPreloads } from './scripts/vite/chunks.ts'
 import { withContentPolicy } from './scripts/vite/content-policy.ts'
 import { editorData } from './scripts/vite/editor-data.ts'
 import { lessonWorkers } from './scripts/vite/lesson-workers.ts'
@@ -19,6 +19,7 @@ import { singleFile } from './scripts/vite/single-file.ts'
 import { builtTextPages, servedTextPages } from './scripts/vite/text-pages.ts'
 import { unitTests } from './scripts/vite/unit-tests.ts'
 import { versionLabel } from './scripts/vite/version.ts'
+import { wholeWorkers } from './scripts/vite/whole-workers.ts'
 
 // Not for the development server, whose client needs inline scripts and a socket.
 const contentPolicy: Plugin = {
@@ -49,9 +50,10 @@ function signs(): Plugin {
   }
 }
 
-// Shared by both builds, so that the catalogue is evaluated once.
+// Shared by both builds, so that the catalogue is evaluated and the workers are bundled only once.
 const library = scenarioLibrary()
 const editor = editorData()
+const workers = wholeWorkers()
 
 const define = { 'import.meta.env.VERSION': JSON.stringify(versionLabel()) }
 
@@ -65,12 +67,13 @@ function page(plugins: PluginOption[] = []): UserConfig {
       // The oldest supported browsers, which also decide the prefixes in style sheets.
       target: ['chrome111', 'firefox121', 'safari16.4', 'ios16.4'],
       modulePreload: { polyfill: false },
-      rolldownOptions: { output: { codeSplitting }, checks: { bundlerTimings: false } },
+      rolldownOptions: {
+        output: { chunkFileNames, codeSplitting },
+        checks: { bundlerTimings: false },
+      },
       // The first load has its own budget, in bench/first-load.ts.
       chunkSizeWarningLimit: 700,
     },
-    // The worker starts from a blob, which has no address to import a second chunk from.
-    worker: { format: 'iife', rolldownOptions: { output: { codeSplitting: false } } },
   }
 }
 
@@ -85,11 +88,18 @@ export default defineConfig(({ mode }) => ({
     registry(),
     isBundled && bundledPage(page()),
     bundledWorkers(),
+    workers,
     lessonWorkers(),
     contentPolicy,
+    scriptsForPreloads,
     servedTextPages(library.data),
     mode === 'site' && drawsThumbnails() && builtTextPages(library.data),
-    mode === 'site' && [singleFile(page([library, editor])), manual(), offline(), licences],
+    mode === 'site' && [
+      singleFile(page([library, editor, workers])),
+      manual(),
+      offline(),
+      licences,
+    ],
   ]),
   optimizeDeps: { entries: [], include: PAGE_PACKAGES, holdUntilCrawlEnd: false },
   ...(mode === 'test' && {

@@ -110,6 +110,8 @@ describe('the sources', () => {
     const files = [...sources].filter(([file]) => isIn('systems', file) && !isTest(file))
     expect(files.filter(([, text]) => positional.test(text)).map(([file]) => file)).toEqual([])
   })
+  test('export no variable, whose value the chunks of a worker would copy', () =>
+    expect(check((file, text) => (/^export (let|var) /m.test(text) ? [file] : []))).toEqual([]))
   test('stay short and have telling names', () => expect(check(sizeErrors)).toEqual([]))
 })
 

@@ -10,6 +10,8 @@ import { decodeLink, encodeLink } from '../../src/share/link.ts'
 import { trial } from '../../src/testing/trial.ts'
 import { linkTo, markLink } from '../../src/ui/store/links/plain-links.ts'
 import { DRIVERS, until } from './drivers.ts'
+import { click, find, visit } from './elements.ts'
+import { leaveLevels, reloadAfterLostScripts } from './navigation.ts'
 import { walkInPhoneFrames } from './phone.ts'
 
 const Key = { pageDown: '\uE00F', home: '\uE011' }
@@ -27,29 +29,6 @@ function inWorker(script, request) {
     }
     window.simulator.postMessage(request)
   })
-}
-
-/** Waits for an element that holds the text, and optionally clicks it. */
-const find = (browser, selector, text = '', click = false) =>
-  until(`${selector} ${text}`, () =>
-    browser.evaluate(
-      (selector, text, click) => {
-        const found = [...document.querySelectorAll(selector)].find((each) =>
-          each.textContent.includes(text),
-        )
-        if (click) found?.click()
-        return Boolean(found)
-      },
-      selector,
-      text,
-      click,
-    ),
-  )
-const click = (browser, selector, text) => find(browser, selector, text, true)
-
-async function visit(browser, address) {
-  await browser.goto('about:blank')
-  await browser.goto(address)
 }
 
 /** In order; each continues from the one before. */
@@ -171,6 +150,8 @@ const FLOW = {
     await click(browser, 'button', 'Check')
     await find(browser, '[data-settled=true]', `Found in run\u00a0${run}.`)
   },
+  levels: (browser, url) => leaveLevels(browser, url + linkTo(libraryDocument('whole-system'))),
+  reload: (browser) => reloadAfterLostScripts(browser, linkTo(lesson)),
   phone: (browser, url) => walkInPhoneFrames(browser, url, linkTo(lesson)),
   async marking(browser, url) {
     const [challenge] = lesson.challenges

@@ -1,4 +1,4 @@
-import type { Rolldown } from 'vite'
+import type { Plugin, Rolldown } from 'vite'
 
 /** What every lesson needs before its first picture, besides its own document and description. */
 const LESSON_ENTRIES = [
@@ -23,4 +23,18 @@ export const codeSplitting: Rolldown.CodeSplittingOptions = {
     },
     { name: 'explaining', test: (id) => id.endsWith('/src/ui/store/explanations/explaining.ts') },
   ],
+}
+
+/** Jekyll, which GitHub Pages applies to a branch, omits files whose names begin with `_`, as those of virtual modules would. */
+export const chunkFileNames = ({ name }: Rolldown.PreRenderedChunk): string =>
+  `assets/${name.replace(/[^\w.-]/g, '_').replace(/^[_.]+/, '')}-[hash].js`
+
+/** If a preload of index.html failed, src/ui/loading/failed-preloads.ts could not run to repair it. A script loads just as early. */
+export const scriptsForPreloads: Plugin = {
+  name: 'one-machine:scripts-for-preloads',
+  transformIndexHtml: (html) =>
+    html.replace(
+      /<link rel="modulepreload" crossorigin href=("[^"]+")>/g,
+      '<script type="module" crossorigin src=$1></script>',
+    ),
 }

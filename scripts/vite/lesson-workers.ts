@@ -1,15 +1,17 @@
 /**
- * Builds a small simulator for each lesson, which its link loads in place of the whole one. A worker starts from a blob
- * and cannot import, so the page joins its files: those of the kernel and of the lesson's systems, or that of Python.
+ * Builds a small simulator for each lesson, which its link loads in place of the whole one.
+ * The page joins its files: those of the kernel and of the lesson's systems, or that of Python.
  */
 import { basename, join } from 'node:path'
 import { type OutputChunk, type OutputOptions, rolldown } from 'rolldown'
 import { normalizePath, type Plugin } from 'vite'
 import { root } from '../lib/project.mjs'
 import { evaluate } from './evaluated.ts'
+import { closure, definition, generateChunks, LOADER, startCall } from './joined-chunks.ts'
 import type { LessonSystems, Systems } from './print-lesson-systems.ts'
 
 const ENTRY = 'lesson'
+const START = startCall(ENTRY)
 const FOLDERS = { programs: 'model', checkers: 'checks', metrics: 'metrics' }
 const LISTS = Object.keys(FOLDERS) as (keyof Systems)[]
 const generated = (list: string): string => `generated/${list}`
@@ -18,23 +20,6 @@ const entryName = (list: keyof Systems, system: string): string => `${system}-${
 /** The layers that every system builds on. They form one chunk, because many small ones would list each other's names. */
 const SHARED =
   /\/src\/(trace|engine|document|hardware|kernel|checks|metrics)\/|\/generated\/extension\.ts$/
-
-/** Each chunk becomes a function, which runs when it is first imported. */
-const LOADER =
-  "'use strict';const __chunks={},__exports={},__import=name=>__exports[name]??=__chunks[name]?.()??{};\n"
-const START = `__import('${ENTRY}')`
-const IMPORT = /import(?:\{([^}]*)\}from)?"(?:\.\/)?([\w-]+)";/g
-const EXPORT = /export\{([^}]*)\};?\s*$/
-
-function definition({ fileName, code }: OutputChunk): string {
-  const body = code
-    .replace(
-      IMPORT,
-      (_, names = '', from) => `const{${names.replaceAll(' as ', ':')}}=__import('${from}');`,
-    )
-    .replace(EXPORT, (_, names) => `return{${names.replace(/([\w$]+) as ([\w$]+)/g, '$2:$1')}}`)
-  return `__chunks['${fileName}']=(function(){${body}});\n`
-}
 
 /** Stands in for a list of src/registry/generated. */
 function listDefinition(list: string, entries: readonly (readonly [string, string])[]): string {
@@ -66,24 +51,7 @@ async function chunksOf(
       },
     ],
   })
-  const names = { entryFileNames: '[name]', chunkFileNames: 'c[hash]' }
-  const { output } = await build.generate({
-    ...names,
-    codeSplitting,
-    minify: true,
-    comments: false,
-  })
-  await build.close()
-  return output.filter((file) => file.type === 'chunk')
-}
-
-/** The named chunks, and all that they import. */
-function closure(chunks: readonly OutputChunk[], names: readonly string[]): OutputChunk[] {
-  const found = new Set(names)
-  for (const name of found)
-    for (const each of chunks.find(({ fileName }) => fileName === name)?.imports ?? [])
-      found.add(each)
-  return chunks.filter(({ fileName }) => found.has(fileName))
+  return generateChunks(build, codeSplitting)
 }
 
 /** The texts to join for each lesson. */

@@ -8,6 +8,7 @@ import { tolerateTranslation } from './chrome/translation.ts'
 import { Boundary } from './loading/boundary.tsx'
 import { isSupported, OLD_BROWSER } from './loading/browser-support.ts'
 import { requestLesson } from './loading/early-requests.ts'
+import { forgetFailedPreloads } from './loading/failed-preloads.ts'
 import { enableOfflineLater } from './loading/offline.ts'
 import { createPageStore, withRuntime } from './loading/page-store.ts'
 import { loadLab } from './loading/parts.ts'
@@ -17,6 +18,7 @@ import { loadFailure } from './store/load-failure.ts'
 import { wasPresenting } from './store/memory.ts'
 import { browserZoom, watchBrowserZoom } from './store/pictures/browser-zoom.ts'
 
+forgetFailedPreloads()
 const isLink = location.hash.length > 1
 const embed = new URLSearchParams(location.search).get('embed') === '1'
 const store = createPageStore({

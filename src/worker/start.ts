@@ -22,11 +22,16 @@ export function trustedScriptUrl(url: string): string {
 }
 
 async function loadCode(name: WorkerName): Promise<BlobPart[]> {
-  // The single HTML file carries the code itself.
-  const embedded = document.getElementById(`${name}-worker`)?.textContent
-  if (embedded) return [embedded]
-  const urls = name === 'lesson' ? lessonWorkerFiles() : [WORKER_URLS[name]]
-  return Promise.all(urls.map(loadFile))
+  if (name === 'lesson') return Promise.all(lessonWorkerFiles().map(loadFile))
+  // The map's file has only what it adds to the simulator.
+  const parts = name === 'what-if' ? (['simulation', name] as const) : [name]
+  return Promise.all(
+    // The single HTML file carries the code itself.
+    parts.map(
+      (part) =>
+        document.getElementById(`${part}-worker`)?.textContent ?? loadFile(WORKER_URLS[part]),
+    ),
+  )
 }
 
 async function loadFile(url: string): Promise<Blob> {

@@ -25,6 +25,7 @@ async function tryFaults({ job, fromNs, tried, slice, slices }: MapRequest): Pro
     post({ type: 'map-outcome', index, outcome: await tryPoint(index) })
 }
 
+// This replaces the handler of the simulator, whose code comes first in the same script.
 self.onmessage = ({ data }: MessageEvent<MapRequest>) =>
   tryFaults(data).then(
     () => post({ type: 'map-done' }),

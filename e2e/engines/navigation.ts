@@ -1,0 +1,66 @@
+// Reloading and going back, in which browsers differ.
+import { preview } from 'vite'
+import { until } from './drivers.ts'
+import { click, find, visit } from './elements.ts'
+
+const BACKSPACE = '\uE003'
+
+/** For each script, what the page says without it. */
+const LOST_SCRIPTS = {
+  'rolldown-runtime': 'has not started yet',
+  runtime: 'could not be loaded',
+  scenario: 'could not be loaded',
+}
+
+export async function reloadAfterLostScripts(browser, link) {
+  for (const [name, sentence] of Object.entries(LOST_SCRIPTS)) {
+    let isLost = true
+    const script = new RegExp(`/${name}-[\\w-]{8}\\.js$`)
+    const lose = ({ url, socket }, _, next) =>
+      isLost && script.test(url) ? socket.destroy() : next()
+    // The browser has cached nothing from a new port.
+    const server = await preview({
+      configFile: false,
+      plugins: [
+        { name: 'lose', configurePreviewServer: ({ middlewares }) => void middlewares.use(lose) },
+      ],
+      preview: { host: '127.0.0.1', port: 0 },
+    })
+    try {
+      await visit(browser, server.resolvedUrls.local[0] + link)
+      await find(browser, '#root', sentence)
+      isLost = false
+      await browser.evaluate(() => setTimeout(() => location.reload()))
+      await find(browser, '.story-panel[aria-busy=false]')
+    } finally {
+      await server.close()
+    }
+  }
+}
+
+/** `address` opens the whole system. */
+export async function leaveLevels(browser, address) {
+  const reaches = (depth) =>
+    until(`the entry and the screen at depth ${depth}`, () =>
+      browser.evaluate(
+        (depth) =>
+          (history.state.outer?.length ?? 0) === depth &&
+          /inside=([a-z]+)/.exec(location.hash)?.[1] ===
+            [undefined, 'transaction', 'message'][depth] &&
+          Boolean(document.querySelector('[aria-label=Levels]')) === depth > 0,
+        depth,
+      ),
+    )
+  await visit(browser, address)
+  await click(browser, '[data-settled=true] button', 'Run the build')
+  for (const depth of [1, 2]) {
+    await click(browser, 'button', 'Look inside')
+    await reaches(depth)
+  }
+  await browser.press(BACKSPACE)
+  await reaches(1)
+  await browser.evaluate(() => history.back())
+  await reaches(0)
+  await browser.evaluate(() => history.forward())
+  await reaches(1)
+}

@@ -1,0 +1,44 @@
+/** Builds the whole simulator, and a second file with only what the map's worker adds to it. src/worker/start.ts joins the two. */
+import { rolldown } from 'rolldown'
+import type { Plugin } from 'vite'
+import { root } from '../lib/project.mjs'
+import { WORKER_IMPORT, WORKERS } from './bundled-worker.ts'
+import { closure, definition, generateChunks, LOADER, startCall } from './joined-chunks.ts'
+
+async function workerTexts(target: string | string[]): Promise<Record<string, string>> {
+  const build = await rolldown({
+    cwd: root,
+    input: Object.fromEntries(WORKERS.map((name) => [name, `src/worker/${name}.worker.ts`])),
+    platform: 'browser',
+    preserveEntrySignatures: 'allow-extension',
+    transform: { target },
+  })
+  const chunks = await generateChunks(build, {
+    groups: [{ name: 'simulator', test: /simulation\.worker\.ts$/ }],
+  })
+  const simulator = closure(chunks, ['simulation'])
+  const added = chunks.filter((chunk) => !simulator.includes(chunk))
+  return {
+    simulation: [LOADER, ...simulator.map(definition), startCall('simulation')].join(''),
+    'what-if': [...added.map(definition), startCall('what-if')].join(''),
+  }
+}
+
+export function wholeWorkers(): Plugin {
+  let texts: Promise<Record<string, string>> | undefined
+  return {
+    name: 'one-machine:whole-workers',
+    apply: 'build',
+    enforce: 'pre',
+    load: {
+      filter: { id: WORKER_IMPORT },
+      async handler(id) {
+        const [, name = ''] = WORKER_IMPORT.exec(id) ?? []
+        texts ??= workerTexts(this.environment.config.build.target || 'esnext')
+        const source = (await texts)[name] as string
+        const file = this.emitFile({ type: 'asset', name: `${name}.worker.js`, source })
+        return `export default import.meta.ROLLUP_FILE_URL_${file}`
+      },
+    },
+  }
+}
