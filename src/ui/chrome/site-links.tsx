@@ -2,10 +2,11 @@ import type { ReactElement } from 'react'
 import { IS_FULL_SITE, useOffline } from '../loading/offline.ts'
 import { markLink } from '../store/links/plain-links.ts'
 import { HAS_TEXT_PAGES } from '../text-page/text-link.tsx'
+import { OfflineStatus } from './offline-status.tsx'
 
 /** The manual, the single-file download, and whether the site is stored for offline use. */
 export function SiteLinks(): ReactElement {
-  const ready = useOffline((state) => state.ready)
+  const isStored = useOffline((state) => state.status === 'stored')
   const marking = <a href={markLink()}>Mark a class</a>
   if (!IS_FULL_SITE)
     return (
@@ -33,9 +34,9 @@ export function SiteLinks(): ReactElement {
         <a href="one-machine.html" download>
           Download as one HTML file
         </a>
-        {ready ? ' (needs a connection)' : null}
+        {isStored ? ' (needs a connection)' : null}
       </span>
-      {ready ? <span>Available offline in this browser</span> : null}
+      <OfflineStatus />
     </p>
   )
 }

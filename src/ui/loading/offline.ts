@@ -7,25 +7,45 @@ import type { Store } from '../store/app-state.ts'
 export const IS_FULL_SITE = import.meta.env.MODE === 'site'
 
 interface OfflineState {
-  readonly ready: boolean
+  /** It is `unavailable` until the page has looked for the store, and where it cannot make one. */
+  readonly status: 'unavailable' | 'absent' | 'storing' | 'stored'
   /** Whether a newer version is stored and waiting. */
   readonly hasUpdate: boolean
 }
-export const useOffline = create<OfflineState>(() => ({ ready: false, hasUpdate: false }))
+export const useOffline = create<OfflineState>(() => ({ status: 'unavailable', hasUpdate: false }))
+
+const siteUrl = (): string => new URL('.', location.href).href
 
 /** Every open tab holds this lock, which lets tabs be counted. */
-const tabLock = (): string => `one-machine ${new URL('.', location.href)}`
+const tabLock = (): string => `one-machine ${siteUrl()}`
 
-let registered: Promise<ServiceWorkerRegistration | undefined> | undefined
+let holdsLock = false
+
+let registered: Promise<ServiceWorkerRegistration | undefined> = Promise.resolve(undefined)
 
 /** A service worker can outlive its store, which another site on the same host may delete. */
 const hasStore = (): Promise<boolean> =>
   caches.match('index.html', { ignoreSearch: true }).then(Boolean, () => false)
 
-async function register(): Promise<ServiceWorkerRegistration | undefined> {
+/** Plain HTTP and some private windows have no service workers, and a frame in another page does not store the site. */
+const canStore = (): boolean => IS_FULL_SITE && parent === window && 'serviceWorker' in navigator
+
+const withoutStore = (): OfflineState['status'] => (canStore() ? 'absent' : 'unavailable')
+
+function statusOf(
+  { active, waiting, installing }: ServiceWorkerRegistration,
+  isStored: boolean,
+): OfflineState['status'] {
+  if (active?.state === 'activated') return isStored ? 'stored' : withoutStore()
+  const worker = active ?? waiting ?? installing
+  return worker && worker.state !== 'redundant' ? 'storing' : withoutStore()
+}
+
+/** Follows a site that is already stored, which keeps it updating. Only `shouldStore` makes a new store. */
+async function register(shouldStore: boolean): Promise<ServiceWorkerRegistration | undefined> {
   const { serviceWorker, locks } = navigator
-  // A frame in another page does not store the site. If it runs from a stored one, it still counts as a tab.
-  if (parent !== window && !serviceWorker.controller) return undefined
+  // The registration may be that of a copy of the site in a folder above.
+  if (!shouldStore && (await serviceWorker.getRegistration())?.scope !== siteUrl()) return undefined
   const registration = await serviceWorker.register(trustedScriptUrl(SERVICE_WORKER_URL))
   if (registration.active && !(await hasStore())) {
     // Only a new service worker fills the store. That is left to the next visit, because Chromium would now revive the old one.
@@ -36,7 +56,7 @@ async function register(): Promise<ServiceWorkerRegistration | undefined> {
     const { active, waiting, installing } = registration
     useOffline.setState({ hasUpdate: Boolean(active && waiting) })
     void hasStore().then((isStored) =>
-      useOffline.setState({ ready: isStored && registration.active?.state === 'activated' }),
+      useOffline.setState({ status: statusOf(registration, isStored) }),
     )
     for (const worker of [active, waiting, installing])
       worker?.addEventListener('statechange', report)
@@ -44,27 +64,61 @@ async function register(): Promise<ServiceWorkerRegistration | undefined> {
   registration.addEventListener('updatefound', report)
   document.addEventListener('visibilitychange', report)
   report()
-  locks.request(tabLock(), { mode: 'shared' }, () => new Promise(() => {})).catch(() => undefined)
+  if (!holdsLock)
+    locks.request(tabLock(), { mode: 'shared' }, () => new Promise(() => {})).catch(() => undefined)
+  holdsLock = true
   return registration
 }
 
-function enableOffline(): void {
-  // Plain HTTP, sandboxed frames and some private windows have no service workers; the page works without.
+function enableOffline(shouldStore: boolean): void {
   if (!IS_FULL_SITE) return
-  registered ??= register()
-  registered.catch(() => undefined)
+  registered = registered.then(async (known) => {
+    if (known && !shouldStore) return known
+    // The page works without a service worker.
+    const registration = await register(shouldStore).catch(() => undefined)
+    if (!registration) useOffline.setState({ status: withoutStore() })
+    return registration
+  })
+}
+
+/** Stores the site at the user's request. */
+export function storeSite(): void {
+  useOffline.setState({ status: 'storing' })
+  enableOffline(true)
 }
 
 const WAIT_MS = 2000
 
-/** Storing the whole site must not compete with opening the first lesson, however long that takes. */
-export function enableOfflineLater(store: StoreApi<Store>): void {
+/** Storing the whole site must not compete with opening a lesson, however long that takes. */
+function afterOpening(store: StoreApi<Store>, action: () => void): void {
   setTimeout(() => {
     const { screen, stepsLocated, refused } = store.getState()
     const isSimulating = screen === 'scenario' && !stepsLocated && refused === null
-    if (screen === 'opening' || isSimulating) enableOfflineLater(store)
-    else enableOffline()
+    if (screen === 'opening' || isSimulating) afterOpening(store, action)
+    else action()
   }, WAIT_MS)
+}
+
+const savesData = (): boolean =>
+  (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true
+
+/** Someone who only follows a link downloads only what it needs. */
+const wantsStore = ({ screen, presenting }: Store): boolean =>
+  (screen === 'gallery' || presenting) && canStore() && !savesData()
+
+/** Looks for a stored site, and stores it once the user visits the gallery or presents. */
+export function enableOfflineLater(store: StoreApi<Store>): void {
+  let isWanted = wantsStore(store.getState())
+  const schedule = (): void => afterOpening(store, () => enableOffline(isWanted))
+  schedule()
+  store.subscribe((state) => {
+    if (isWanted || !wantsStore(state)) return
+    isWanted = true
+    schedule()
+  })
+  // Another tab may store the site, and an update must then count this one.
+  if (canStore())
+    navigator.serviceWorker.addEventListener('controllerchange', () => enableOffline(false))
 }
 
 /** `not stored`: this page did not come from the service worker, so a reload gets the newest version. */
@@ -72,8 +126,8 @@ export type UpdateCheck = 'found' | 'none' | 'failed' | 'not stored'
 
 /** Asks the host for a new version now, and waits until that is stored. */
 export async function checkForUpdate(): Promise<UpdateCheck> {
-  enableOffline()
-  const registration = await registered?.catch(() => undefined)
+  enableOffline(false)
+  const registration = await registered
   if (!registration || !navigator.serviceWorker.controller) return 'not stored'
   const isReached = await registration.update().then(
     () => true,

@@ -23,7 +23,7 @@ export function Exports({ page }: { readonly page: string }): ReactElement {
   const { getState } = useAppStore()
   const tasks = useTask()
   const { status, start } = tasks
-  const isStored = useOffline((state) => state.ready)
+  const isStored = useOffline((state) => state.status === 'stored')
   const [parts, setParts] = useState(() => ({ notes: true, map: showsMap(getState()) }))
   const tickbox = (label: string, part: keyof typeof parts): ReactElement => (
     <label className="tickbox">
