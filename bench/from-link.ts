@@ -6,6 +6,13 @@ import { median, row } from './statistics.ts'
 
 export const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 export const PAGE = { viewport: { width: 1366, height: 768 } }
+/** 1.6 Mb/s, in bytes a second, and the round trip in ms. */
+export const SLOW_LINE = {
+  offline: false,
+  downloadThroughput: 200_000,
+  uploadThroughput: -1,
+  latency: 150,
+}
 
 interface Sample {
   readonly ms: number

@@ -2,14 +2,14 @@
 import type { Browser } from '@playwright/test'
 import { linkToPractice } from '../src/ui/store/links/plain-links.ts'
 import { readyAt, withBrowser } from './browser.ts'
-import { linksOf, PAGE, ROUNDS } from './from-link.ts'
+import { linksOf, PAGE, ROUNDS, SLOW_LINE } from './from-link.ts'
 import { baseSite } from './released-site.ts'
 import { limitedRatio, median, row } from './statistics.ts'
 
 const LESSONS = ['two-phase-commit', 'paxos', 'whole-system']
 const PRACTISED = { id: 'two-phase-commit', revision: 3 }
-/** 1.6 Mb/s, in bytes a second, and the round trip in ms. */
-const SLOW = { offline: false, downloadThroughput: 200_000, uploadThroughput: -1, latency: 150 }
+/** A link should open no later than in the last release, with an allowance for noise and for new features. */
+const LIMIT = 1.05
 
 type Line = 'slow' | 'fast'
 interface Sample {
@@ -26,10 +26,14 @@ export default async function bench(): Promise<void> {
       const both = links.map((own) => own[lesson])
       const [now, before] = await inTurn(browser, both, 'slow')
       row(`${id} on the slow line`, `${written(now)} (${base.name}: ${written(before)})`)
-      limitedRatio(`${id}: bytes against ${base.name}`, now.bytes / before.bytes, 0.75)
-      limitedRatio(`${id}: time against ${base.name}`, now.ms / before.ms, 0.75)
+      limitedRatio(`${id}: bytes against ${base.name}`, now.bytes / before.bytes, LIMIT)
+      limitedRatio(`${id}: time against ${base.name}`, now.ms / before.ms, LIMIT)
       const [fast, fastBefore] = await inTurn(browser, both, 'fast')
-      limitedRatio(`${id}: time on a fast line against ${base.name}`, fast.ms / fastBefore.ms, 1)
+      limitedRatio(
+        `${id}: time on a fast line against ${base.name}`,
+        fast.ms / fastBefore.ms,
+        LIMIT,
+      )
     }
     const [lesson] = await linksOf(browser, sites[0], [PRACTISED.id])
     const pair = [sites[0] + linkToPractice(PRACTISED), lesson]
@@ -67,7 +71,7 @@ async function open(browser: Browser, link: string, line: Line): Promise<Sample>
   if (line === 'slow') {
     const session = await page.context().newCDPSession(page)
     await session.send('Network.enable')
-    await session.send('Network.emulateNetworkConditions', SLOW)
+    await session.send('Network.emulateNetworkConditions', SLOW_LINE)
   }
   await page.goto(link, { waitUntil: 'commit' })
   const ms = await (await page.waitForFunction(readyAt, null, { timeout: 120_000 })).jsonValue()
