@@ -1,5 +1,6 @@
 /** All bytes that the host sends in the minute after a first link. Needs dist/. */
 import { once } from 'node:events'
+import { existsSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { pipeline } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -14,6 +15,9 @@ const MINUTE_MS = 60_000
 
 export default async function bench(): Promise<void> {
   const base = baseSite()
+  for (const folder of ['dist', base.folder])
+    if (!existsSync(`${folder}/sw.js`))
+      throw new Error(`${folder} has no service worker, so it is not from “npm run build”.`)
   await withBrowser(['dist', base.folder], async (browser, sites) => {
     const ids = process.env.SCENARIOS?.split(',') ?? LESSONS
     const links = await Promise.all(sites.map((site) => linksOf(browser, site, ids)))

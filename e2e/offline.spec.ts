@@ -105,10 +105,11 @@ test.describe('with the service worker', () => {
 
   test('a link stores nothing, until the user goes on to the gallery', async ({ page, site }) => {
     storeOnly(site.folder, ['lost-reply'])
+    await page.clock.install()
     await page.goto(site.url + LINK)
     await finished(page)
+    await page.clock.fastForward(60_000)
     await page.keyboard.press('?')
-    // The button appears when the page has decided.
     await storeButton(page).waitFor()
     expect(await registrations(page)).toBe(0)
     await page.keyboard.press('Escape')
@@ -128,8 +129,10 @@ test.describe('with the service worker', () => {
   }) => {
     await saveData(page)
     rmSync(join(site.folder, 'update.html'))
+    await page.clock.install()
     await page.goto(site.url)
     await storeButton(page).waitFor()
+    await page.clock.fastForward(60_000)
     expect(await registrations(page)).toBe(0)
     await storeButton(page).press('Enter')
     await expect(page.getByText('The site could not be stored.')).toBeFocused()

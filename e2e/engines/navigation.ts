@@ -1,4 +1,5 @@
 // Reloading and going back, in which browsers differ.
+import assert from 'node:assert/strict'
 import { preview } from 'vite'
 import { until } from './drivers.ts'
 import { click, find, visit } from './elements.ts'
@@ -40,17 +41,20 @@ export async function reloadAfterLostScripts(browser, link) {
 
 /** `address` opens the whole system. */
 export async function leaveLevels(browser, address) {
+  // The level in the address and the path on screen, as they first were at each depth.
+  const places = []
   const reaches = (depth) =>
-    until(`the entry and the screen at depth ${depth}`, () =>
-      browser.evaluate(
-        (depth) =>
-          (history.state.outer?.length ?? 0) === depth &&
-          /inside=([a-z]+)/.exec(location.hash)?.[1] ===
-            [undefined, 'transaction', 'message'][depth] &&
-          Boolean(document.querySelector('[aria-label=Levels]')) === depth > 0,
-        depth,
-      ),
-    )
+    until(`the level at depth ${depth}`, async () => {
+      const [entries, ...place] = await browser.evaluate(() => [
+        history.state.outer?.length ?? 0,
+        /inside=\w+/.exec(location.hash)?.[0],
+        document.querySelector('[aria-label=Levels]')?.textContent,
+      ])
+      assert.deepEqual([entries, ...place.map(Boolean)], [depth, depth > 0, depth > 0])
+      places[depth] ??= place
+      assert.deepEqual(place, places[depth])
+      return true
+    })
   await visit(browser, address)
   await click(browser, '[data-settled=true] button', 'Run the build')
   for (const depth of [1, 2]) {

@@ -28,7 +28,14 @@ const hasStore = (): Promise<boolean> =>
   caches.match('index.html', { ignoreSearch: true }).then(Boolean, () => false)
 
 /** Plain HTTP and some private windows have no service workers, and a frame in another page does not store the site. */
-const canStore = (): boolean => IS_FULL_SITE && parent === window && 'serviceWorker' in navigator
+function canStore(): boolean {
+  try {
+    return IS_FULL_SITE && parent === window && Boolean(navigator.serviceWorker)
+  } catch {
+    // A sandboxed page may not even ask.
+    return false
+  }
+}
 
 const withoutStore = (): OfflineState['status'] => (canStore() ? 'absent' : 'unavailable')
 
@@ -116,9 +123,12 @@ export function enableOfflineLater(store: StoreApi<Store>): void {
     isWanted = true
     schedule()
   })
+  if (!canStore()) return
+  const { serviceWorker } = navigator
+  // A button that appeared later would move the controls below it.
+  if (!serviceWorker.controller) useOffline.setState({ status: 'absent' })
   // Another tab may store the site, and an update must then count this one.
-  if (canStore())
-    navigator.serviceWorker.addEventListener('controllerchange', () => enableOffline(false))
+  serviceWorker.addEventListener('controllerchange', () => enableOffline(false))
 }
 
 /** `not stored`: this page did not come from the service worker, so a reload gets the newest version. */
