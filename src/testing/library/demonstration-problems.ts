@@ -10,15 +10,24 @@ import { explainDemonstration } from '../../ui/store/explanations/demonstration.
 import { cachedTrial } from './cached-runs.ts'
 import { SLIDE_SIZES, slideProblems } from './slides.ts'
 
-async function pictureProblems(document: ScenarioDocument, need: Need, kind: 'without' | 'with') {
-  const { inputs, from, highlight } = need[kind]
+export async function demonstratedRuns(
+  document: ScenarioDocument,
+  need: Need,
+  kind: 'without' | 'with',
+) {
+  const { inputs, highlight } = need[kind]
   const trial = cachedTrial(document, inputs)
   const model = await loadLessonModel(trial)
   const run = { model, inputs, summary: trial.summary }
   const { picture } = explainDemonstration(document, run, { rule: need.rule, kind }).steps.at(-1)
-  const start = rangeStart(model.trace, from)
-  if (!start || compareCursors(start, picture.to) >= 0) return ['"from" does not occur before "at"']
-  const runs = [{ model, cursor: picture.to, step: { ...picture, highlight } }]
+  return [{ model, cursor: picture.to, step: { ...picture, highlight } }]
+}
+
+async function pictureProblems(document: ScenarioDocument, need: Need, kind: 'without' | 'with') {
+  const runs = await demonstratedRuns(document, need, kind)
+  const [{ model, cursor }] = runs
+  const start = rangeStart(model.trace, need[kind].from)
+  if (!start || compareCursors(start, cursor) >= 0) return ['"from" does not occur before "at"']
   return SLIDE_SIZES.flatMap((size) =>
     slideProblems({ runs }, sceneOf(runs, undefined, unzoomed(size, scaleFor(size)))).map(
       (problem) => `${problem} at ${size.width} px`,

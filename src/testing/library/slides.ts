@@ -49,7 +49,7 @@ export const askedInputsOf = (
 ): Partial<RunInputs> =>
   run ? namedInputs(document, run) : { parameters: overrides, interventions }
 
-async function slideOf(
+export async function slideOf(
   document: ScenarioDocument,
   words: Pick<Slide, 'name' | 'title' | 'text'>,
   picture: Picture,

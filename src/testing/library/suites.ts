@@ -27,6 +27,7 @@ import { testMessages } from './message-tests.ts'
 import { testNotes } from './notes-tests.ts'
 import { testOutages } from './outage-tests.ts'
 import { testParameters } from './parameter-tests.ts'
+import { testPhonePictures } from './phone-tests.ts'
 import { testPlaceInCourse } from './place-in-course-tests.ts'
 import { testPlayback } from './playback-tests.ts'
 import { testPractice } from './practice-tests.ts'
@@ -92,6 +93,7 @@ const LESSON_WALKS: readonly Suite[] = [
   testRandomPictures,
   testFigures,
   testExplanations,
+  testPhonePictures,
 ]
 
 /** These try shared code with further faults, actions and frames, which no other suite needs. */

@@ -194,7 +194,7 @@ export class Sketch {
   readonly events = new Map<Shape, { readonly record: number; readonly x: number }>()
   /** For screen readers: what the targets do not say. */
   description = ''
-  /** Whether a figure leaves out rows or columns. */
+  /** Whether a figure leaves out rows or columns, or a diagram lacks the room for a label. */
   isPartial = false
   /** Whether it draws the machines in their present state. */
   isStage = false

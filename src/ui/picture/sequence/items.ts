@@ -254,6 +254,9 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
     // A sandbox cannot make room for the arrows that are yet to come.
     if (sketch.scrolls && isMisplaced(each, shown)) each.box = undefined
   }
+  // A phone's picture grows until every label has room on its own arrow.
+  if (moment.grows && !moment.show.history && range && prefix >= range.prefix)
+    sketch.isPartial = shown.some((each) => isMisplaced(each, shown))
   const drawEach = (draw: (placed: Placed) => void): void => {
     for (const each of shown) sketch.ofEvent(each.item.at, each.x, () => draw(each))
   }

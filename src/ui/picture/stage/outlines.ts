@@ -62,10 +62,12 @@ export function drawHeadings(
   { plan, slots, bus, scale }: StageLayout,
 ): Target[] {
   const menus: Target[] = []
+  const sideOf = ({ side, inRow, tier }: StageLayout['slots'][number]): string =>
+    inRow ? (tier ? 'below' : 'above') : side
   // A set that stands on both sides of the cable has a heading on each.
   const rows = plan.machines.flatMap((set) => {
     const members = slots.filter((slot) => slot.set === set)
-    const sides = groupBy(members, ({ side }) => bus && plan.upright && side)
+    const sides = groupBy(members, (slot) => slot.inRow !== undefined && sideOf(slot))
     return [...sides.values()].map((own) => ({ set, own, members }))
   })
   for (const { set, own, members } of rows) {
@@ -75,10 +77,10 @@ export function drawHeadings(
       for (const { body } of own) sketch.highlight(body, [range])
     if (!set.label || !own[0]) continue
     const all = union(own.map(({ extent }) => extent))
-    const { side } = own[0]
+    const side = sideOf(own[0])
     // Along a cable, the headings of one side share a line.
     const row = bus
-      ? union(slots.filter((slot) => slot.side === side).map(({ extent }) => extent))
+      ? union(slots.filter((slot) => sideOf(slot) === side).map(({ extent }) => extent))
       : all
     const y = side === 'below' ? row.y + row.height - 8 : row.y + 6
     const half = textWidth(set.label, TYPE) / 2

@@ -183,7 +183,11 @@ export function slotAt(plan: StagePlan, actor: Actor, centre: Point, usualSide: 
     0,
   )
   const outlined = set.sets ? withHeading(grown(box, SET_PADDING), side, SETS_MAX * HEADING) : box
-  const extent = withHeading(union([outlined, heading]), side, headings * HEADING)
+  const extent = withHeading(
+    union([outlined, heading]),
+    actor.inRow && actor.tier ? 'below' : side,
+    headings * HEADING,
+  )
   return { ...actor, side, body, box, extent, things, name: [centre[0], y + NAME_LINE / 2] }
 }
 

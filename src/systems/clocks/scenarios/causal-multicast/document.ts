@@ -16,7 +16,7 @@ export const document = protocolDocument({
   minutes: 6,
   asks: 'How can a group keep a reply from overtaking its question?',
   from: 'Birman, Schiper and Stephenson 1991: Lightweight Causal and Atomic Group Multicast.',
-  view: { figure: 'hold-back' },
+  view: { figure: 'sequence' },
   protocol,
   protocolDisplay,
   switches: parameters,

@@ -61,6 +61,7 @@ const ending: EndingQuestion = {
     strikes('one-account-updated', restart(1600), {
       rule: 'redo',
       ...ONLY_STAGE,
+      reveal: { highlight: [] },
       because:
         'The flag is set, so recovery **redoes** the whole list. Writing 5 to A a second time changes nothing, and B gets its 20.',
     }),

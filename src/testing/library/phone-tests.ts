@@ -1,0 +1,36 @@
+/** On the narrowest phone, a picture has all its events and highlights, and no label is shortened or covered. */
+import { expect, test } from 'vitest'
+import type { ScenarioDocument } from '../../document/document.ts'
+import type { LibraryEntry } from '../../document/library-entry.ts'
+import { answerPicture, stepPicture } from '../../document/pictures.ts'
+import { practiceRound } from '../../document/practice-round.ts'
+import { needsOf } from '../../document/rule-runs.ts'
+import { sampleOf } from '../sweep-size.ts'
+import { demonstratedRuns } from './demonstration-problems.ts'
+import { answeringRun, cachedPool } from './practice-problems.ts'
+import { phoneProblems, slideOf, slidesOf } from './slides.ts'
+
+export function testPhonePictures(document: ScenarioDocument, entry: LibraryEntry): void {
+  test('a phone draws each step and demonstration whole', async () => {
+    for (const slide of await slidesOf(document))
+      expect.soft(phoneProblems(slide), slide.name).toEqual([])
+    for (const need of needsOf(document))
+      for (const kind of ['without', 'with'] as const) {
+        const runs = await demonstratedRuns(document, need, kind)
+        expect.soft(phoneProblems({ runs }), `${need.rule}.${kind}`).toEqual([])
+      }
+  })
+
+  if (entry.practice)
+    test('a phone draws each practice question and its answer whole', async () => {
+      for (const question of sampleOf(await cachedPool(entry))) {
+        const { name, step, prediction } = question
+        const round = practiceRound(document, [question])
+        const words = { name, title: step.title, text: '' }
+        const asked = await slideOf(round, words, stepPicture(round, step))
+        const answer = answerPicture(round, step, prediction)
+        const answered = await slideOf(round, words, answer, answeringRun(entry, question))
+        expect.soft([asked, answered].map(phoneProblems), name).toEqual([[], []])
+      }
+    })
+}
