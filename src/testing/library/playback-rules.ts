@@ -21,7 +21,7 @@ const SHARES = [0.15, 0.4, 0.65, 0.9]
 /** A lane is one straight line. The outline of a growing bar may have the same colour. */
 const STRAIGHT = /^M[\d. ]+L[\d. ]+$/
 
-const isDiagram = ({ name }: Panel): boolean => name.endsWith('Sequence diagram')
+const isDiagram = ({ name }: Panel): boolean => name.includes('Sequence diagram')
 
 /** Where the panels are, and a diagram's lanes and events. A figure may change its scale with its contents. */
 function placesIn(panels: readonly Panel[]): [what: string, where: string][] {
@@ -48,14 +48,19 @@ function placesIn(panels: readonly Panel[]): [what: string, where: string][] {
 }
 
 /** Replies without their requests, requests without their replies, and fans with only some of their arrows. */
-function partialRounds(run: PictureRun, { sketch }: Panel): string[] {
+function partialRounds(run: PictureRun, parts: readonly Panel[]): string[] {
+  if (!parts[0]) return []
   const show = run.step?.show
   const whole = momentOf(
     { ...run, model: withSubject(summarised(run.model, show), show) },
     run.step,
   )
-  const [moment] = withFixedRows(forLayout(whole), sketch, 0)
-  const { slots, axis } = layoutOf(moment, sketch, 0)
+  const [moment] = withFixedRows(forLayout(whole), parts[0].sketch, 0)
+  const layouts = parts.map(({ sketch }) => {
+    const part = { ...forLayout(whole), range: sketch.range ?? whole.range }
+    return layoutOf(withFixedRows(part, sketch, 0)[0], sketch, 0)
+  })
+  const [slots, axis] = [layouts.flatMap((each) => each.slots), layouts[0]?.axis]
   // A time axis has no place for what precedes it.
   const first = (axis && moment.range?.first) || 0
   const drawn = new Set(
@@ -101,9 +106,12 @@ function pictureProblems(frames: readonly AppState[], box: Size): string[] {
     for (const [what, where] of places) known.set(what, where)
     return [
       ...(moved ? [`${moved[0]} moves`] : []),
-      ...panels
-        .filter(isDiagram)
-        .flatMap((panel) => partialRounds(runs[panel.comparedRun - 1] as PictureRun, panel)),
+      ...runs.flatMap((run, i) =>
+        partialRounds(
+          run,
+          panels.filter((each) => isDiagram(each) && each.comparedRun === i + 1),
+        ),
+      ),
     ]
   })
 }

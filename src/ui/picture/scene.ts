@@ -150,6 +150,7 @@ function addDiagram(content: Content, part: Box, scale: number, view: View, add:
       const height = wrapped.height * scale
       const name = i === 0 ? 'Sequence diagram' : `Sequence diagram, part ${i + 1}`
       const sketch = add(name, { ...part, y: part.y + i * height, height }, scale * wrapped.scale)
+      sketch.range = range
       drawSequence(sketch, { ...content.moment, range, peer: undefined }, 0)
       if (range.continuesBelow) underline(sketch)
     }

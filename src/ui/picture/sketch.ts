@@ -2,7 +2,7 @@
 
 import type { Tone } from '../../analysis/lesson/figure.ts'
 import { clamp } from '../../trace/arithmetic.ts'
-import type { PictureRun } from './moment.ts'
+import type { PictureRun, Range } from './moment.ts'
 import { fitText, monoWidth, textWidth } from './text.ts'
 import type { TimeScale } from './time-scale.ts'
 import { inkOf, TONES } from './tones.ts'
@@ -196,6 +196,8 @@ export class Sketch {
   description = ''
   /** Whether a figure leaves out rows or columns, or a diagram lacks the room for a label. */
   isPartial = false
+  /** The part of a wrapped range that it draws. */
+  range?: Range
   /** Whether it draws the machines in their present state. */
   isStage = false
   /** Whether it draws a part of a complete history. */
