@@ -15,7 +15,7 @@ export async function demonstratedRuns(
   need: Need,
   kind: 'without' | 'with',
 ) {
-  const { inputs, highlight } = need[kind]
+  const { inputs, highlight = [] } = need[kind]
   const trial = cachedTrial(document, inputs)
   const model = await loadLessonModel(trial)
   const run = { model, inputs, summary: trial.summary }

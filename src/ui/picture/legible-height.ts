@@ -119,7 +119,8 @@ function leastHeight(runs: readonly PictureRun[], box: PictureSize, part: Part):
   const heights = goesFurther ? [...ADDED_HEIGHTS, ...FURTHER_HEIGHTS] : ADDED_HEIGHTS
   const most = Math.max(...heights)
   const best = goesFurther ? drawnWith(most) : usual
-  const isEnough = ({ legibility, lanes, depth, incomplete }: Drawn): boolean =>
+  const isEnough = ({ legibility, lanes, depth, incomplete, hasProblems }: Drawn): boolean =>
+    (!hasProblems || best.hasProblems) &&
     lanes >= best.lanes &&
     (depth >= LEAST_DEPTH || best.depth < LEAST_DEPTH) &&
     incomplete <= best.incomplete &&

@@ -157,6 +157,20 @@ function addDiagram(content: Content, part: Box, scale: number, view: View, add:
   else drawSequence(add('Sequence diagram', part, scale), content.moment, pannedItems)
 }
 
+function addingTo(panels: Panel[], { title, moment }: Content, comparedRun: 1 | 2): AddPanel {
+  return (
+    name,
+    { x, y, width, height },
+    scale,
+    sketch = new Sketch(width / scale, height / scale),
+  ) => {
+    if (x > 0) sketch.line([0, 0], [0, sketch.height], { stroke: 'line', weight: 1 })
+    const fullName = [title, name].filter(Boolean).join(': ')
+    panels.push({ name: fullName, comparedRun, x, y, scale, sketch, isNarrow: moment.grows })
+    return sketch
+  }
+}
+
 function panelsOf(
   content: Content,
   other: Content | undefined,
@@ -166,19 +180,9 @@ function panelsOf(
 ): Panel[] {
   const { title, moment, figures } = content
   const panels: Panel[] = []
-  const add = (
-    name: string,
-    { x, y, width, height }: Box,
-    scale = 1,
-    sketch = new Sketch(width / scale, height / scale),
-  ): Sketch => {
-    if (x > 0) sketch.line([0, 0], [0, sketch.height], { stroke: 'line', weight: 1 })
-    const fullName = [title, name].filter(Boolean).join(': ')
-    panels.push({ name: fullName, comparedRun, x, y, scale, sketch, isNarrow: moment.grows })
-    return sketch
-  }
+  const add = addingTo(panels, content, comparedRun)
   const top = box.y + (title ? TITLE : 0)
-  if (title) drawTitle(add('', { ...box, height: TITLE }), title)
+  if (title) drawTitle(add('', { ...box, height: TITLE }, 1), title)
   const quoted = quotedRules(moment, box.width)
   if (quoted) add(QUOTED_RULES, { ...box, y: top }, 1, quoted)
   const y = top + (quoted?.height ?? 0)
@@ -227,7 +231,7 @@ function panelsOf(
     } else addDiagram(content, part, scale, view, add)
   }
   if (buttonRow) {
-    const sketch = add('History', { ...box, y: y + height, height: buttonRow })
+    const sketch = add('History', { ...box, y: y + height, height: buttonRow }, 1)
     drawHistoryButton({ sketch, scale: 1 }, moment.show, [])
   }
   return panels

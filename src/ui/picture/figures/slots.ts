@@ -193,16 +193,19 @@ function aboveLegend({ sketch, box }: Canvas, legend: string | undefined): Box {
   return { ...box, height: box.height - LINE }
 }
 
+/** The width beside a row and the height above it. On a phone, long labels stand above, or the cells would be too small to read. */
+function roomForLabels({ grows, box, scale }: Canvas, slots: Slots, cellsWidth: number): Point {
+  if (slots.steady) return [STEADY_LABEL, 0]
+  const labels = slots.rows.map(({ label = '' }) => label)
+  const width = labels.some(Boolean) ? widest(labels, TEXT) + 14 : 0
+  const isTooWide = width > 1.5 * STEADY_LABEL && 0.8 * (width + cellsWidth) > box.width * scale
+  return grows && slots.columns?.length && isTooWide ? [0, LINE] : [width, 0]
+}
+
 export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
   const { rows, columns: headings = [], wrap, frame, final = slots } = slots
   const measured = final === slots ? rows : [...rows, ...final.rows]
   const box = aboveLegend(canvas, slots.legend)
-  const labels = measured.map(({ label = '' }) => label)
-  const widestLabel = slots.steady
-    ? STEADY_LABEL
-    : labels.some(Boolean)
-      ? widest(labels, TEXT) + 14
-      : 0
   const least = Math.max(22, widestCell(measured), widest(headings, NOTE)) + GAP
   const longest = Math.max(
     1,
@@ -210,13 +213,11 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
     final.columns?.length ?? 0,
     ...measured.map(({ cells }) => cells.length),
   )
-  // On a phone, long labels stand above their rows, or the cells would be too small to read.
-  const isStacked =
-    canvas.grows &&
-    headings.length > 0 &&
-    widestLabel > 1.5 * STEADY_LABEL &&
-    0.8 * (widestLabel + longest * least) > box.width * canvas.scale
-  const [labelWidth, labelLine] = isStacked ? [0, LINE] : [widestLabel, 0]
+  const [labelWidth, labelLine] = roomForLabels(
+    canvas,
+    { ...slots, rows: measured },
+    longest * least,
+  )
   const room = box.width - labelWidth
   // A line is easier to read whole, so only long rows wrap before the type has to shrink.
   const isTooLong = canvas.scale <= 1.15 && 0.8 * longest * least > room * canvas.scale
@@ -255,8 +256,8 @@ export function drawSlots(canvas: Canvas, slots: Growing<Slots>): void {
     const { label = '' } = line.row
     const place = {
       x: columns.left - labelWidth,
-      y: isStacked ? y - 3 : y + line.top + 8,
-      width: isStacked ? textWidth(label, TEXT) + 10 : labelWidth - 4,
+      y: labelLine ? y - 3 : y + line.top + 8,
+      width: labelLine ? textWidth(label, TEXT) + 10 : labelWidth - 4,
       height: TEXT + 5,
     }
     if (label && line.first === 0) drawLabel(canvas, place, label, slots.steady)
