@@ -1,7 +1,6 @@
 /** The rules by which a sequence diagram is true at its edges, and about the time that it folds away. */
 import { shortTime } from '../../analysis/numbers.ts'
 import { ribbonsOf } from '../../ui/picture/sequence/transfers.ts'
-import { writeBoxOf } from '../../ui/picture/sequence/writes.ts'
 import type { Diagram, Drawn } from './drawn-diagram.ts'
 
 /** A bar that began before all else in a range starts at the left edge and is open there, unless a band gives the time since. */
@@ -94,18 +93,15 @@ function ribbonsKeepOutOfWaits({ layout, prefix }: Diagram): string[] {
   })
 }
 
-/** Where events are spaced by their order, the picture itself warns against reading a bar's length as its duration. */
-function barsAreNotReadAsDurations({ model, layout, drawn, texts }: Diagram): string[] {
-  const bars = drawn.filter(
-    (slot) => slot.item.type === 'span' || writeBoxOf(model.trace, layout, slot),
-  )
+/** Where events are spaced by their order, the picture itself warns against reading a length as a duration. */
+function lengthsAreNotReadAsDurations({ layout, texts }: Diagram): string[] {
   const isSaid = texts.includes('Time is not to scale')
   if (layout.axis) return isSaid ? ['a time axis is said not to be to scale'] : []
-  return bars.length > 0 && !isSaid ? ['nothing says that the bars are not to scale'] : []
+  return isSaid ? [] : ['nothing says that time is not to scale']
 }
 
 export const EDGE_RULES = {
-  barsAreNotReadAsDurations,
+  lengthsAreNotReadAsDurations,
   earlierBarsAreOpen,
   cursorFollowsLastWait,
   similarWaitsHaveBands,

@@ -1,6 +1,5 @@
 /** The sequence diagram: lanes, phases, partitions and the playhead around the items in view. */
 
-import { writeEndOf } from '../../../analysis/lesson/lane-events.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { capital } from '../../../analysis/names.ts'
 import { count } from '../../../analysis/numbers.ts'
@@ -117,39 +116,13 @@ function countEarlier({ model, show }: Moment, { slots, window, axis }: Layout):
 const IN_ORDER = 'Events are in order, not to scale'
 const NOT_TO_SCALE = 'Time is not to scale'
 
-/**
- * Whether a reader would take lengths for durations: those of bars and ribbons, those of phases beside each other or another run's,
- * or the distances beside a wait that states its own.
- */
-function invitesComparison(moment: Moment, layout: Layout): boolean {
-  const { model, peer, prefix } = moment
-  const { axis, slots, until, startTime = 0 } = layout
-  if (axis) return false
-  if (endedWaits(layout, moment).length > 0 || ribbonsOf(layout, prefix).length > 0) return true
-  const { trace, phases } = model
-  const bars = slots.filter(
-    ({ item }) =>
-      item.type === 'span' || (item.type === 'mark' && writeEndOf(trace, item.at) !== undefined),
-  )
-  const first = Math.max(0, countWhile(phases, ({ at }) => trace.time(at) <= startTime) - 1)
-  const bands = phases
-    .slice(
-      first,
-      countWhile(phases, ({ at }) => at < until),
-    )
-    .filter(({ text }) => text)
-  return bars.length > 0 || bands.length >= (peer ? 1 : 2)
-}
-
 /** The notes at the right end of the footer. Returns the x at which they begin. */
 function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): number {
   const hasButtons = frame.scroll && !moment.show.history?.still
   const onward = moment.range?.continuesBelow ? 'Continued below' : 'later events ›'
   const later = frame.until < moment.prefix && !hasButtons ? onward : ''
   let right = sketch.width - MARGIN - (hasButtons ? BUTTON_WIDTH + MARGIN : 0)
-  for (const text of [later, invitesComparison(moment, frame) ? NOT_TO_SCALE : ''].filter(
-    Boolean,
-  )) {
+  for (const text of [later, frame.axis ? '' : NOT_TO_SCALE].filter(Boolean)) {
     sketch.text([right, y], text, { size: 12, ink: 'ink-3', anchor: 'end' })
     right -= textWidth(text, 12) + MARGIN
   }
@@ -186,7 +159,7 @@ function drawFooter(sketch: Sketch, moment: Moment, frame: Frame): void {
     label: 'footnotes',
     list: notes.map((text) => ({ text })),
     printed: (frame.scroll?.earlier ? [] : notes)
-      .filter((note) => !(note.startsWith(IN_ORDER) && invitesComparison(moment, frame)))
+      .filter((note) => !note.startsWith(IN_ORDER))
       .filter((_, i, all) => textWidth(all.slice(0, i + 1).join(' '), PRINTED_SIZE) <= room)
       .join(' '),
   })
