@@ -49,7 +49,9 @@ function cutsOf({ model: { unfolded, trace } }: Moment, range: Range): Cut[] {
     if (!previous || previous.at === at) return []
     const before = items.slice(0, i).flatMap(eventsOf)
     const after = [...items.slice(i).flatMap(eventsOf), ...barEnds.filter((end) => end.at >= at)]
-    const underWay = before.filter((each) => each.at > at && each.at < range.prefix)
+    const underWay = before.filter((each) => each.at > at)
+    // A message that has not arrived by the end must reach the playhead, which is in the last part.
+    if (underWay.some((late) => late.at >= range.prefix)) return []
     if (underWay.some((late) => after.some((each) => each.to === late.to && each.at < late.at)))
       return []
     const time = trace.time(Math.max(...before.map((each) => (each.at <= at ? each.at : 0))))
