@@ -225,6 +225,15 @@ function isMisplaced({ box, item, rays }: Placed, shown: readonly Placed[]): boo
 const breakBoxesOf = ({ breaks = [], grid }: Layout): Box[] =>
   breaks.flatMap(({ x, nodes }) => nodes.map((node) => boxAround([x, laneY(grid, node)], 12, 14)))
 
+const roundsOf = ({ cycle }: Bracket, until: number): number =>
+  countWhile(cycle.rounds, (at) => at < until)
+
+/** A phone's picture grows until every label has room on its own arrow. */
+function needsHeight({ grows, show, range, prefix }: Moment, shown: readonly Placed[]): boolean {
+  if (!grows || show.history || !range || prefix < range.prefix) return false
+  return shown.some((each) => isMisplaced(each, shown))
+}
+
 export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhead: number): void {
   const { prefix, step, range } = moment
   const { slots, brackets, textSize, grid } = layout
@@ -254,9 +263,7 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
     // A sandbox cannot make room for the arrows that are yet to come.
     if (sketch.scrolls && isMisplaced(each, shown)) each.box = undefined
   }
-  // A phone's picture grows until every label has room on its own arrow.
-  if (moment.grows && !moment.show.history && range && prefix >= range.prefix)
-    sketch.isPartial = shown.some((each) => isMisplaced(each, shown))
+  sketch.isPartial = needsHeight(moment, shown)
   const drawEach = (draw: (placed: Placed) => void): void => {
     for (const each of shown) sketch.ofEvent(each.item.at, each.x, () => draw(each))
   }
@@ -279,9 +286,8 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
     drawStops(sketch, grid, each.item, each.rays[0])
     drawUnderWay(sketch, grid, each)
   })
-  const roundsOf = ({ cycle }: Bracket): number =>
-    countWhile(cycle.rounds, (at) => at < Math.min(prefix, layout.until))
-  const repeated = brackets.filter((each) => roundsOf(each) > 1)
+  const until = Math.min(prefix, layout.until)
+  const repeated = brackets.filter((each) => roundsOf(each, until) > 1)
   for (const { box } of repeated) drawBracket(sketch, box)
   drawEach((each) => {
     drawLabel(sketch, layout, each, prefix)
@@ -289,7 +295,7 @@ export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhe
   })
   for (const bracket of repeated) {
     const { cycle, box } = bracket
-    const rounds = countOf(layout, bracket, roundsOf(bracket), Math.min(prefix, layout.until))
+    const rounds = countOf(layout, bracket, roundsOf(bracket, until), until)
     const count = drawCount(sketch, box, rounds, textSize + 2)
     for (const { source } of slots)
       for (const { at, end } of source.cycle === cycle ? (source.repeats ?? []) : [])
