@@ -51,7 +51,7 @@ const onPrepare: ActionQuestion = {
     arrival('prepare-after-missed-accept', 'A2', 'PREPARE(12)', afterP1(lose('P1/accept.1@A2'))),
     arrival('late-prepare', 'A2', 'PREPARE(11)', {
       ...together(delay('P1/prepare.1@A2', 3.5)),
-      picture: { show: { messages: ['PREPARE', 'PROMISE', 'NACK'] } },
+      picture: { show: { lanes: ['P1', 'A2', 'P2'], messages: ['PREPARE', 'PROMISE', 'NACK'] } },
     }),
   ],
 }

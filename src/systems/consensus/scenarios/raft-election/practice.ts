@@ -33,11 +33,17 @@ const ADOPTS = changes('current_term')
 const YES = { message: 'YES' }
 const NO = { message: 'NO' }
 
+/** Nothing is sent before the first server stands, at 1 ms. */
+const ALIKE = { ...ON_ARRIVAL, picture: { from: { ms: 1 } } }
+const MESSAGES = ['RequestVote', 'YES', 'NO', 'heartbeat']
+/** A phone has no room for every bar of a long history. The stage shows each server's present state. */
+const withBars = (...bars: string[]) => ({ messages: [...MESSAGES, ...bars] })
+
 const OF_REQUEST =
   'The number in a message is its term. All logs are equal. A server considers a request even if it knows of a leader.'
 
 const onRequest: ActionQuestion = {
-  ...ON_ARRIVAL,
+  ...ALIKE,
   given: OF_REQUEST,
   choices: [
     { text: 'It keeps its term, and says YES', when: [YES, not(ADOPTS)] },
@@ -50,6 +56,7 @@ const onRequest: ActionQuestion = {
       id: 'second-candidate',
       ...gets('S3', 'RequestVote', 2),
       ...ofThree(APART, ...RIVALS),
+      picture: { show: withBars('voted*') },
       because: 'Its one vote has gone to S1.',
     },
     {
@@ -63,6 +70,7 @@ const onRequest: ActionQuestion = {
       rule: 'restart',
       ...gets('S3', 'RequestVote', 2),
       ...ofThree(APART, ...RIVALS, delay('S2/request_vote.1@S3', 6), fault(16, 'reboot', 'S3')),
+      picture: { show: withBars() },
       because: 'S3 keeps its term and its vote on disk. Otherwise S1 and S2 could both win term 1.',
     },
     {
@@ -75,6 +83,7 @@ const onRequest: ActionQuestion = {
         stands(26, 'S2'),
         lose('S2/request_vote.1@S3'),
       ),
+      picture: { show: withBars() },
       because:
         'S3 has not voted at all, but a heartbeat has brought it to term 2. It refuses any request of an older term.',
     },
@@ -117,7 +126,7 @@ const onRequest: ActionQuestion = {
       given: `${OF_REQUEST} S1’s own request never reached S5.`,
       ...gets('S5', 'RequestVote'),
       ...ofFive(...RIVALS, lose('S1/request_vote.1@S5'), delay('S2/request_vote.1@S5', 28)),
-      picture: { show: { lanes: ['S1', 'S2', 'S5'] } },
+      picture: { show: { ...withBars(), lanes: ['S1', 'S2', 'S5'] } },
       because:
         'S5 learnt of term 1 from a heartbeat, which uses up no vote. The YES does no harm, because a majority has voted for S1.',
     },
@@ -125,7 +134,7 @@ const onRequest: ActionQuestion = {
 }
 
 const onVote: ActionQuestion = {
-  ...ON_ARRIVAL,
+  ...ALIKE,
   given: 'A YES or a NO carries the term that its sender had when it answered.',
   choices: [
     { text: 'It becomes the leader', rule: 'count', when: [changes('role', 'leader')] },
@@ -209,7 +218,7 @@ const onVote: ActionQuestion = {
 }
 
 const onHeartbeat: ActionQuestion = {
-  ...ON_ARRIVAL,
+  ...ALIKE,
   given: 'The number in a message is its term.',
   choices: [
     { text: 'It follows {sender}', when: [handling('on_heartbeat'), not(sending('reject'))] },
@@ -220,6 +229,7 @@ const onHeartbeat: ActionQuestion = {
       id: 'candidate-hears-the-winner',
       ...gets('S2', 'heartbeat'),
       ...ofThree(...RIVALS, delay('S1/heartbeat.1@S3', 6)),
+      picture: { show: withBars('candidate*', 'leader*') },
       because:
         'The heartbeat is of S2’s own term, and a term has at most one leader. So S2 has lost, and becomes a follower.',
     },
@@ -240,6 +250,7 @@ const onHeartbeat: ActionQuestion = {
         stands(40, 'S3'),
         delay('S3/request_vote.1', 12),
       ),
+      picture: { show: withBars('candidate*', 'leader*') },
       because:
         'S3 has won nothing, but it is already in term 2. Its answer carries that term, which ends S1’s leadership.',
     },

@@ -72,6 +72,7 @@ const bully: Rule[] = [
           text: 'P1 to P4 each get an OK from a higher process, and wait. Only P5 gets none, so it wins.',
           at: { ms: 39 },
           ...FIRST_ELECTION,
+          show: { ...show, messages: ['OK', 'COORDINATOR', 'leader', 'waiting'] },
         },
       },
     },

@@ -7,9 +7,9 @@ export const stage: StagePlan = {
     {
       names: ['S1', 'S2', 'S3', 'S4'],
       shape: 'workstation',
-      width: 146,
+      width: 116,
       inside: [{ state: 'status' }, { state: 'Range', label: 'range' }],
     },
-    { names: ['S*'], label: 'The others', shape: 'workstation', crowd: [104, 44] },
+    { names: ['S*'], label: 'The others', shape: 'workstation', crowd: [80, 58] },
   ],
 }

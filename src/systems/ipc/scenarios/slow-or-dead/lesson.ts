@@ -152,7 +152,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: A_REBOOTS,
       at: NEARLY_DONE,
-      show: { ...TO_SCALE, messages: ['RUN', 'LOOKUP, boot *', 'job', '*orphan', 'takes effect'] },
+      show: { messages: ['RUN', 'LOOKUP, boot *', 'job', '*orphan', 'takes effect'] },
       text: 'Every packet carries its sender’s **boot number**. A restarts with number 2, and looks S up.\n\nS sees the higher number and kills the orphan. This is called **reincarnation**.\n\nThe new job starts at once, but what the orphan did is not undone.',
       note: 'S need not guess from silence here. A higher boot number proves that A has restarted, so the process that asked for the old job no longer exists. If A never restarts, however, S never gets this proof.\n\nKilling an orphan saves processor time, but it is not a rollback. This orphan had already taken effect, so the job still takes effect twice. To undo its work, S would have to run it as a transaction.',
       ties: [
