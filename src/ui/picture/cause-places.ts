@@ -82,7 +82,10 @@ function eventOf(
   return own.find(({ x }) => x === instant?.x)?.box
 }
 
-/** Diagrams come after the machines, and are preferred to them. */
+/**
+ * Diagrams come after the machines, and are preferred to them. A fault that no diagram draws goes to its machine on the stage,
+ * because in a chart it would seem to have another time.
+ */
 function anchorOf(
   panels: readonly Panel[],
   cause: CauseMark,
@@ -91,19 +94,20 @@ function anchorOf(
 ): Anchor | undefined {
   const byRecord = cause.records.map((record) => (sketch: Sketch) => boxOf(sketch, record, cause))
   const byEvent = (sketch: Sketch): Box | undefined => eventOf(sketch, cause, model, step)
+  const byMachine = ({ targets }: Sketch): Box | undefined =>
+    targets.find(
+      ({ type, entity }) => cause.isFault && type === 'machine' && entity === cause.machine,
+    )?.box
   const searches = [
     // A fault that strikes a message as it is sent belongs to the arrow, and not to the sender's event.
     ...(cause.isFault ? [...byRecord, byEvent] : [byEvent, ...byRecord]),
     (sketch: Sketch) => instantOf(sketch, cause, model),
-    ({ targets }: Sketch) =>
-      targets.find(
-        ({ type, entity }) => cause.isFault && type === 'machine' && entity === cause.machine,
-      )?.box,
+    byMachine,
   ]
   // Beside a history, a number whose event has scrolled out of view goes with it.
   const timed = panels.filter(({ sketch }) => sketch.isHistory)
   for (const search of searches)
-    for (const panel of timed[0] ? timed : panels.toReversed()) {
+    for (const panel of timed[0] ? timed : search === byMachine ? panels : panels.toReversed()) {
       const box = search(panel.sketch)
       if (box) return [panel, box]
     }

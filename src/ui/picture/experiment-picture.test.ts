@@ -322,3 +322,15 @@ test('the triangle of an entry gives way to the number of a cause', async () => 
   expect(hidden({ model }).length).toBeLessThan(places.length)
   expect(hidden({ model, causes })).toEqual(places)
 })
+
+test('a fault from before a chart’s range is numbered on the stage', async () => {
+  const { model } = await explainedRun(libraryDocument('ethernet-collision'), {
+    interventions: ['0ns:pin:S1=0', '51.675us:pin:S1=3', '222.5us:pin:S1=7'].map(parseFault),
+  })
+  const to = { time: 683_775, ordinal: -1 }
+  const runs = [{ model, cursor: to, step: { to, figures: ['space-time'] } }]
+  const panels = sceneOf(runs, undefined, { width: 930, height: 610 })
+  const fault = { number: 1, at: 0, records: [0], machine: 'S1', isFault: true }
+  expect(panels[1].sketch.pointAt('S1', 0, 0)).toBeUndefined()
+  expect(placeCauses(panels, [fault], model)[0].at[1]).toBeLessThan(panels[1].y)
+})
