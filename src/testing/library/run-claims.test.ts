@@ -112,6 +112,15 @@ describe('hosted-or-bare', () => {
     expect((await screenOf(id, 'inside')).text).toContain('We assume 0.25 ms for a switch')
   })
 
+  test('the two switches of the network messages have a bar in both compared runs', async () => {
+    const [, micro] = await screensOf(id, 'bare')
+    for (const { figure } of [await screenOf(id, 'saved'), micro])
+      expect(figure('cost-summary').rows[3]).toMatchObject({
+        label: 'of which switches',
+        parts: [{ value: expect.closeTo(0.5) }],
+      })
+  })
+
   test('the opening has the seven messages of the request, and each message takes one switch', async () => {
     const { figure, run } = await screenOf(id, 'problem')
     expect(figure('route').arrows.filter(({ label }) => Number(label) > 0)).toHaveLength(7)

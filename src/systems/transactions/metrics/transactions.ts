@@ -112,6 +112,9 @@ export const TRANSACTION_METRICS = defineMetrics({
   /** Redos started, including interrupted ones. */
   replays: countOf('transactionOpen', ({ isRedo }) => isRedo),
 
+  /** Entries of intentions lists that were written to their accounts, including those that were redone. */
+  entriesApplied: countOf('carriedOut'),
+
   /** Uncommitted lists that recovery discarded. */
   listsDiscarded: countOf('recoveryClose', ({ outcome }) => outcome === 'discarded'),
 })

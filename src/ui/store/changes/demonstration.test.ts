@@ -178,9 +178,13 @@ test('an example, and a need without a picture of its own, have the figure of th
   const names = () => panelsHere().map(({ name }) => name)
   await open(withRule(libraryDocument('lamport-clocks'), 'catch-up', plainNeed), { authored: true })
   await show({ rule: 'send', kind: 'example' })
-  expect(names()).toEqual(['Lamport timestamps', 'Rules'])
+  expect(names()).toEqual(['Lamport timestamps (not to scale)', 'Rules'])
   await show({ rule: 'catch-up', kind: 'without' })
-  expect(names()).toEqual(['Affected rules', 'Lamport timestamps', 'Sequence diagram'])
+  expect(names()).toEqual([
+    'Affected rules',
+    'Lamport timestamps (not to scale)',
+    'Sequence diagram',
+  ])
 })
 
 test('a link to a former need keeps its words and both of its runs', async () => {

@@ -87,19 +87,19 @@ def diagram(texts, lanes, readers, length=13.9, gap=1):
 
 @figure
 def vectors():
-    """The question and its reply"""
+    """The question and its reply (not to scale)"""
     if BY_HAND:
         texts = [text for text, _ in history("causes")][-4:]
         return {
             **diagram(texts, nodes(Process), nodes(Process)[-1:]),
-            "title": "The latest multicasts",
+            "title": "The latest multicasts (not to scale)",
         }
     return diagram(["question", "reply"], [P1, P2, P3], [P3])
 
 
 @figure
 def crossing():
-    """Two later posts, between P1 and P3"""
+    """Two later posts, between P1 and P3 (not to scale)"""
     return vectors() if BY_HAND else diagram(["notice", "news"], [P1, P3], [P1, P3], 6.6)
 
 
@@ -117,7 +117,7 @@ def state_note(p, drawn):
 
 @figure
 def delivery():
-    """The question and its reply"""
+    """The question and its reply (not to scale)"""
     drawn, p = vectors(), states(Process, crashed=True)[2]
     state = state_note(p, drawn)
     if has_delivered(P2, "reply") and not has_delivered(P3, "question"):
@@ -132,7 +132,7 @@ def delivery():
 
 @figure
 def consequences():
-    """The question, the reply and the notice"""
+    """The question, the reply and the notice (not to scale)"""
     drawn = diagram(["question", "reply", "notice"], [P1, P2, P3], [P3], 18, 2)
     for event in drawn["events"]:
         if (event["lane"], event["tone"]) == (P2, TONES["notice"]):

@@ -204,6 +204,7 @@ def exchange():
         for line in calculation(client, zero, *own[1:])
     ]
     title = f"{client} starts {verdict(T1 - start)}, and {ACTIONS[METHOD]}"
+    title += " (not to scale)" if BY_HAND else ""
     return with_own_ids({
         "type": "events", "lanes": ["S", client],
         "title": title if polls or not BY_HAND else "No client has asked yet",

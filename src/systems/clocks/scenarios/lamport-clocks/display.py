@@ -152,6 +152,7 @@ def timestamps():
     drawn = {**diagram(True), "title": f"{kind} timestamps"}
     if len(drawn["events"]) < len(history("events")):
         drawn["title"] += f" of the latest {MOST_SHOWN} events"
+    drawn["title"] += " (not to scale)"
     if BY_HAND and len(drawn["events"]) > 1 and drawn["notes"] == [""]:
         drawn["notes"] = [("Choose an event to see those concurrent with it", "muted")]
     return with_cones(drawn) if BY_HAND and CHOSEN != "f" else drawn
@@ -178,13 +179,13 @@ def rule():
 
 @figure
 def cones():
-    """An event’s past and future"""
+    """An event’s past and future (not to scale)"""
     return with_cones(diagram(False))
 
 
 @figure
 def stamped_cones():
-    """Timestamps and causality"""
+    """Timestamps and causality (not to scale)"""
     return with_cones(diagram(True))
 
 

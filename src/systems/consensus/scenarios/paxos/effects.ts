@@ -50,6 +50,18 @@ export const effects: readonly Effect[] = [
     'A proposer adopts the value of the highest ballot that the promises report, so a later ballot can only choose the same value again.',
   ),
   whenSet(
+    'promises',
+    'off',
+    [breaks('agreement')],
+    'The acceptors accept a lower ballot after they have promised a higher one, whose proposer therefore never hears of that value.',
+  ),
+  whenSet(
+    'promises',
+    'on',
+    [repairs('agreement')],
+    'The acceptors refuse the lower ballot, so what they reported to the higher one stays true.',
+  ),
+  whenSet(
     'backoff',
     'off',
     [breaks('termination')],

@@ -4,7 +4,7 @@ import { handled } from '../../../coordination/scenarios/instants.ts'
 import { whatIf } from './cases.ts'
 import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
-import { rules } from './rules.ts'
+import { RIVAL_BALLOTS, rules } from './rules.ts'
 import { DECIDES, IN_TURN, TOGETHER } from './shared.ts'
 
 const lose = (target: string) => ({ time: 0, action: 'lose' as const, target })
@@ -44,6 +44,10 @@ export const lesson: Lesson = {
         lose('P1/prepare.2@A3'),
         { time: 0, action: 'delay', target: 'P1/prepare.2@A1', amount: 1000 },
       ],
+    }),
+    run('broken-promise', 'Not Paxos: the acceptors refuse no ACCEPT', {
+      seed: TOGETHER,
+      overrides: { promises: 'off' },
     }),
     run('duel', 'Retry at once', { seed: TOGETHER, overrides: { backoff: 'off' } }),
     run('backoff', 'Random backoff', { seed: TOGETHER }),
@@ -147,12 +151,23 @@ export const lesson: Lesson = {
       suggestions: [],
       ask: 'rivals',
     }),
+    step.withoutButtons('broken-promise', 'Acceptors must keep their promises', {
+      run: 'broken-promise',
+      ...RIVAL_BALLOTS,
+      at: { ...DECIDES, nth: 2 },
+      highlight: ['PROMISE(12*', 'ACCEPTED(11)'],
+      text: 'In a new run, A2 has promised ballot 12 and reported no value, so P2 may propose Y. Suppose that A2 still accepts X in the lower ballot 11. A1 and A3 (not drawn) do the same, so P1 decides X, and P2 decides Y.\n\nOnly by refusing lower ballots does an acceptor keep its report true.',
+      ties: [
+        { sentence: 'Suppose that', at: handled('A2', 'accept') },
+        { sentence: 'A1 and A3', at: { ...DECIDES, nth: 2 } },
+      ],
+    }),
     step('duel', 'Duelling proposers', {
       run: 'duel',
       from: sent('P1/prepare.1'),
       at: handled('P2', 'nack'),
       show: { ...DUEL, messages: ['PREPARE(1*', 'PREPARE(21)', 'ACCEPT', 'NACK'] },
-      text: 'Both proposers start almost together. We follow A2; the other acceptors answer alike, a little later. A2 has promised 12, so it refuses ballot 11 with a NACK. P1 retries at once with 21, which ruins ballot 12. This can go on for ever: it is **livelock**.',
+      text: 'The acceptors keep their promises again, and both proposers start almost together. We follow A2; the other acceptors answer alike, a little later. A2 has promised 12, so it refuses ballot 11 with a NACK. P1 retries at once with 21, which ruins ballot 12. This can go on for ever: it is **livelock**.',
       note: 'No machine has crashed, and no message is lost. A ballot needs two round trips, and each time the rival’s PREPARE arrives between them. An acceptor cannot turn the newcomer away and wait for the first proposer, because that one may have crashed, and a crashed machine looks just like a slow one.\n\nThe duel never chooses two values, so **safety** holds. What fails is **liveness**: the guarantee that something is decided in the end.',
       highlight: ['NACK'],
       ties: [

@@ -24,7 +24,7 @@ const SECOND_BALLOT = {
   ...history('A*', 'PREPARE', 'PROMISE(12*', 'ACCEPTED'),
   highlight: ['A2: PROMISE(12*', 'ACCEPT(12*'],
 }
-const RIVAL_BALLOTS = {
+export const RIVAL_BALLOTS = {
   historyFrom: { ms: 4.9 },
   from: { ms: 7.15 },
   ...history('A2', 'PREPARE(12)', 'PROMISE(12*', 'ACCEPTED', 'NACK'),

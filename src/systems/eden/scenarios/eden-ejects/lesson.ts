@@ -77,10 +77,10 @@ export const lesson: Lesson = {
       historyFrom: { ...INVOKED, nth: 2 },
       from: { ...INVOKED, nth: 3 },
       at: BEFORE_CRASH,
-      show: { ...DELIVERY, cards: false },
+      show: DELIVERY,
       text: 'A delivers a third message, m3, and gets OK.',
       keywords: { OK: 'OK' },
-      highlight: ['DELIVER m3'],
+      highlight: ['DELIVER m3', 'H1: m3'],
       suggestions: [
         { label: 'Move the mailbox before the crash', set: { moveAfter: 3 } },
         { label: 'Never checkpoint', set: { checkpoint: 'never' } },

@@ -72,7 +72,7 @@ export const lesson: Lesson = {
       at: FIRST_LINE,
       show: AT_WORK,
       assumes: [is('leftBehind', 'nothing')],
-      text: 'The program does all its I/O by messages. It asks U’s name server which file “rates” means. It reads the rate, 3, from that file on F, and then its input. It computes for 30 ms. It prints on U’s terminal, just as if it ran on U. This is **network transparency**.',
+      text: 'The program does all its I/O by messages. It asks U’s name server which file “rates” means. It reads the rate, 3, from that file on F, and then its input. It prints the result on U’s terminal, just as if it ran on U. This is **network transparency**.',
       note: 'A Send to a process looks the same whether that process is local or remote. If the terminal and the files are reached only through server processes, the program therefore needs no change to run elsewhere. A program that wrote directly to the screen’s memory could not be moved in this way. The price is a network round trip for each of these operations.',
       ties: [
         { sentence: 'It asks', at: RESOLVED, highlight: ['U: Names'] },
@@ -87,7 +87,7 @@ export const lesson: Lesson = {
       from: { kind: 'sendOpen', entity: 'U.shell/send2' },
       at: { kind: 'environmentMade' },
       show: showing('EXEC*', 'create process', 'G2’s rates', 'READ', 'PRINT', 'WRITE'),
-      text: 'This time the environment has everything except U’s name server. The user may read both rates files: U’s holds 3, and G2’s holds 8.',
+      text: 'This time the environment has everything except U’s name server.',
       note: 'A short name such as “rates” has a meaning only in a **naming context**, just as a relative path name depends on the current directory. Falling back on the host’s context is worse than failing, because the results look plausible. The remedy is to pass the context along, or to use names that mean the same on every machine.',
       highlight: ['no name server'],
       ask: 'names',
@@ -127,12 +127,12 @@ export const lesson: Lesson = {
           'The file is still on F, but only U’s name server knows that “rates” means that file.',
         ),
         answer(
-          'An error message',
+          'An error: unknown name',
           '=',
           'not allowed, 0 lines',
           'That would be safer, but G2 has a name server of its own, in which the name “rates” also exists.',
         ),
-        answer('96, without a warning', '=', 'done, as a stranger, 4 lines'),
+        answer('A wrong number', '=', 'done, as a stranger, 4 lines'),
       ],
       because:
         'The program falls back on G2’s name server, for which “rates” means the file of G2’s owner. It reports no error, but multiplies by 8 instead of 3.',
@@ -161,10 +161,10 @@ export const lesson: Lesson = {
           'The writes were not part of a transaction, so F keeps each one that it has received.',
         ),
         answer(
-          'All four results, a little later',
+          'A shell that waits for ever',
           '=',
-          'done, 4 lines',
-          'The running program existed only in G2’s memory, and nothing starts it again on another host.',
+          'waiting, 2 lines',
+          'G2 cannot report its own crash, but U’s kernel repeats WAIT, and notices when G2’s kernel stops answering.',
         ),
       ],
       because:

@@ -58,7 +58,7 @@ export const lesson: Lesson = {
       from: RECEIVED,
       at: ANSWERED,
       ...KERNELS,
-      text: 'The server passes its answer to **Reply**, and waits in Receive again. Each packet crosses the Ethernet as one frame, which may be lost.',
+      text: 'The server passes its answer to **Reply**, and waits in Receive again. Each packet crosses the Ethernet as one frame. If no answer comes, A’s kernel sends the REQUEST again.',
       note: 'A general transport protocol acknowledges each message, because it cannot know whether an answer will follow. This kernel knows that every request gets a reply.\n\nThe REPLY needs no acknowledgement either. If it is lost, A’s kernel sends the REQUEST again, and S’s kernel answers with a copy of the reply that it has saved.',
       highlight: ['Reply()'],
       keywords: { Reply: 'Reply()' },
@@ -108,7 +108,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'frames',
-      question: 'If none is lost, how many frames does a reliable exchange need?',
+      question: 'If no frame is lost, how many frames does a reliable exchange need?',
       run: 'remote',
       reveal: {
         to: RETURNED,

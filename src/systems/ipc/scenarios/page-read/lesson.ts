@@ -41,7 +41,7 @@ export const lesson: Lesson = {
     step('moves', 'The server moves the page', {
       from: { kind: 'received' },
       at: WRITTEN,
-      text: 'F calls **MoveTo**, which sends the page as DATA. Any packet may be lost, and MoveTo must tell F whether it has succeeded.',
+      text: 'F calls **MoveTo**, which sends the page as DATA. MoveTo must tell F whether the page has arrived. If the READ or the REPLY is lost, W simply asks again.',
       highlight: ['DATA', 'W: Buffer'],
       ask: 'frames',
       historyFrom: CALLED,
@@ -96,7 +96,7 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'frames',
-      question: 'If none is lost, how many packets does the whole read take?',
+      question: 'If nothing is lost, how many packets does the whole read take?',
       run: 'move',
       reveal: {
         to: RETURNED,

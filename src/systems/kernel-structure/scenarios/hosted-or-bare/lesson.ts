@@ -62,7 +62,7 @@ export const lesson: Lesson = {
       figure: 'cost-summary',
       show,
       compare: { run: 'micro', at: DONE, place: 'below' },
-      text: 'The network and the file service take as long as before. The whole saving comes from the work in Unix and from the daemons’ twelve local messages.\n\nHow large it is depends on our invented costs.',
+      text: 'The whole saving comes from the work in Unix and from the daemons’ twelve local messages. How large it is depends on our invented costs.\n\nThe file service and the two network messages remain, and each of those messages includes a context switch.',
     }),
     step.withoutButtons('inside', 'A monolithic kernel', {
       ...STRUCTURE,

@@ -66,20 +66,17 @@ export const lesson: Lesson = {
     step.withoutButtons('bulk', 'Earliest deadline first', {
       run: 'edf-queue',
       from: { ms: 40 },
-      at: { ms: 143 },
+      at: { ms: 85 },
       assumes: [is('scheduler', 'edf')],
-      text: '**Earliest deadline first** (EDF) serves the most urgent request. This time V2 starts 20 ms later, and V1’s request is delayed. It arrives last, but is due first: at 266 ms, against V2’s 286 ms. So it overtakes V2’s, and all the bulk reads, which have no deadline.',
-      ties: [
-        { sentence: 'It arrives', at: { ms: 85 }, highlight: ['F: V1'] },
-        { sentence: 'So it', at: { kind: 'filmReadBegan', nth: 3 }, highlight: ['F: reading'] },
-      ],
+      text: '**Earliest deadline first** (EDF) serves the most urgent request. This time V2 starts 20 ms later, and V1’s request is delayed. It arrives last, but is due first: at 266 ms, against V2’s 286 ms. So it will be served next, ahead of V2’s request and of the bulk reads, which have no deadline.',
+      ties: [{ sentence: 'It arrives', at: { ms: 85 }, highlight: ['F: V1'] }],
       keywords: { due: 'V1 #1 due' },
     }),
     step.withoutButtons('edf', 'EDF meets the deadlines', {
       run: 'edf-queue',
       at: { ms: 478 },
       assumes: [is('scheduler', 'edf'), atMost('streams', 2), atMost('streamKbps', 2400)],
-      text: 'The disk is as busy as it was under FIFO. But block #1 is ready when it is due. In each period, EDF reads the viewers’ blocks first, and gives the rest of the time to the bulk reader.',
+      text: 'The disk reads for V1 next, and then for V2. It is as busy as it was under FIFO. But block #1 is ready when it is due. In each period, EDF reads the viewers’ blocks first, and gives the rest of the time to the bulk reader.',
       note: 'Why serve the earliest deadline first? Suppose that two waiting reads take equally long, and the less urgent goes first. Swapping them cannot make either late if both were in time before: the urgent one ends sooner, and the other ends when the urgent one used to. A read that has begun cannot be interrupted, however, so an urgent one may still wait for one bulk read.',
       invariants: [],
       ties: [
@@ -102,7 +99,7 @@ export const lesson: Lesson = {
       at: { ms: 340 },
       figure: 'budget',
       assumes: [is('admission', 'on')],
-      text: '**Admission control** accepts a stream only if all reads fit in one period. For each stream, F reserves a worst-case read of 63 ms. The first gets 7 ms more, for the network. Films of only 1.5 Mb/s have a period of 350 ms, so all four fit.',
+      text: '**Admission control** accepts a stream only if all reads fit in one period. For each stream, F reserves a worst-case read of 63 ms. V1’s bar also includes 7 ms for the network, which F reserves only once. Films of only 1.5 Mb/s have a period of 350 ms, so all four fit.',
       highlight: ['period*'],
       suggestions: [{ label: 'Let six viewers ask', set: { streams: 6 } }],
       invariants: ['reservation-fits'],

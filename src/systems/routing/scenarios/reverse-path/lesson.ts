@@ -198,7 +198,7 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'Routing tables define a broadcast tree',
-    picture: 'ask-extended',
+    picture: { run: 'basic', at: SETTLED, ...MESH },
     sources:
       'Both algorithms are from Dalal and Metcalfe, “Reverse Path Forwarding of Broadcast Packets” (1978). The network and its timers are invented.',
     text: 'Accept a broadcast only from the next hop to its source. The routing tables then define a spanning tree, with no state per packet, but delivery is only as good as the tables.',

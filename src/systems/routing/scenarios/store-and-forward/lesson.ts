@@ -29,13 +29,13 @@ export const lesson: Lesson = {
       run: 'stream',
       from: { ms: 0 },
       at: { ms: 2190 },
-      text: '**Gateways** join A’s network to B’s, which is network 2. No gateway has a map. In **distance-vector routing**, each tells its neighbours its distance to network 2, in ROUTES messages. GA takes the lowest offer, G1’s 3, and adds one. Its distance is 4, and its **next hop** is G1.',
+      text: '**Gateways** join A’s network to B’s, which is network 2. No gateway has a map. In **distance-vector routing**, each tells its neighbours its distance to network 2, in ROUTES messages. GA adds one to G1’s 3, so its distance is 4, and its **next hop** is G1. It keeps the shortest route, and the one through D1 would be 4 + 1.',
       note: 'Every path from GA begins with one of its neighbours. So its shortest distance is one more than the smallest of theirs, and it need not know the rest of the path. GB is attached to network 2, and the distances spread outwards from there, one line with each exchange. This is the **Bellman–Ford** algorithm. A table needs one entry per network, not per host.',
       figures: ['sequence'],
       show: { lanes: ['G*'], messages: ['ROUTES'] },
       ties: [
         {
-          sentence: 'GA takes',
+          sentence: 'GA adds',
           at: { kind: 'routeChanged', entity: 'GA.*', where: { network: 2 }, nth: -1 },
           highlight: ['GA: Route'],
         },

@@ -61,8 +61,8 @@ export const lesson: Lesson = {
       from: BEFORE_JOIN,
       at: JOINED,
       ...figuresWithoutCards('joining'),
-      text: 'With one point each, B had 7 keys and C only 2. With **virtual nodes**, each server has several points, so that A, B and C start with 4 keys each. D joins at three points. It takes one key from each of the others.',
-      note: 'Random points cut a ring into very unequal arcs. With many points, a server’s share is the sum of many small arcs, so the long and the short ones tend to cancel. Its arcs also border on many different servers, which share the work when it joins or leaves. A machine that is twice as large can be given twice as many points.\n\nWe chose these points by hand. With real hashes, an even load takes about a hundred points for each server.',
+      text: 'With one point each, B had 7 keys and C only 2. With **virtual nodes**, each server has several points, which tends to even out the shares. We placed these by hand, so that A, B and C start with 4 keys each. D joins at three points. It takes one key from each of the others.',
+      note: 'Random points cut a ring into very unequal arcs. With many points, a server’s share is the sum of many small arcs, so the long and the short ones tend to cancel. Its arcs also border on many different servers, which share the work when it joins or leaves. A machine that is twice as large can be given twice as many points.\n\nWith real hashes, an even load takes about a hundred points for each server.',
       ties: [
         { sentence: 'D joins', at: handled('*', 'join') },
         { sentence: 'It takes', at: LAST_MOVE, highlight: ['K19', 'K34', 'K54'] },

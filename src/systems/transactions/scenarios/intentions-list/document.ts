@@ -127,6 +127,7 @@ export const intentionsList = scenarioDocument({
     metric('recoveredState', 'State of the accounts at the end'),
     metric('balanceErrorUnits', 'Error in the sum of the accounts', 'dollars'),
     metric('replays', 'Lists redone'),
+    metric('entriesApplied', 'Entries applied'),
     metric('listsDiscarded', 'Lists discarded at a restart'),
     metric('commitMs', 'Commit latency', 'ms'),
     metric('recoveryMs', 'Recovery time', 'ms'),

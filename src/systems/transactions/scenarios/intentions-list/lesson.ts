@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       at: { kind: 'reboot' },
       ...WRITES,
       formerlyAt: [FINISHED],
-      text: 'F restarts with an empty memory. It has the list and the flag, but has not recorded how far it had got.',
+      text: 'F restarts with an empty memory. Recovery goes only by the flag and the list, which do not record how far F had got.',
       note: 'F could record its progress after each entry, but that would be a separate write. A crash between an update and its progress record would still make F repeat that update.\n\nThe flag is cleared last because it is the only sign that work remains. It must be clear before the next transaction reuses the list, or recovery could apply entries that were never committed.',
       ask: 'twice',
     }),
@@ -182,7 +182,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'twice',
-      question: 'What are the balances when recovery has finished?',
+      question: 'Which accounts does recovery write?',
       run: 'once',
       reveal: {
         from: { kind: 'reboot' },
@@ -193,26 +193,20 @@ export const lesson: Lesson = {
           { sentence: 'Only then', at: FINISHED, highlight: ['clear flag'] },
         ],
       },
-      metric: 'recoveredState',
+      metric: 'entriesApplied',
       choices: [
-        answer('A = 5, B = 20', '=', 'after'),
+        answer('Both A and B', '=', 3),
         answer(
-          'A = 10, B = 15',
-          '=',
-          'before',
+          'Only A, to undo the debit',
+          '<',
+          2,
           'The flag is still set, and a committed transaction is never undone, however often F crashes.',
         ),
         answer(
-          'A = 5, B = 15',
+          'Only B, to finish the transfer',
           '=',
-          'half',
-          'F need not know how far it had got: the flag says that the whole list must be applied.',
-        ),
-        answer(
-          'A is less than 5',
-          '=',
-          'wrong',
-          'The entry does not say “subtract 5”, so repeating it takes nothing more from A.',
+          2,
+          'Nothing in the list says that A has been written, and writing 5 to it again does no harm.',
         ),
       ],
       because:
