@@ -13,7 +13,7 @@ export const byHand: ByHand = {
   questions: [
     {
       question:
-        'You can also send a message by dragging from one line to another. Can two concurrent events have different timestamps?',
+        'Select a process’s line to send a message to any other. Can two concurrent events have different timestamps?',
       answer:
         'Yes. No message connects P3’s event with the others, yet its timestamp is 1, and that of P1’s send is 2. A lower timestamp does not prove that an event happened before another.',
       steps: ['P1:local', { afterMs: 1, do: 'P1:send P2' }, 'P3:local'],

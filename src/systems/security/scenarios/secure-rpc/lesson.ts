@@ -135,7 +135,7 @@ export const lesson: Lesson = {
     step('reboot', 'Is the challenge needed?', {
       from: CALLED,
       at: ATTACK,
-      text: 'We start again. Suppose that each call carries the ticket, and S never challenges. After one payment, S reboots.',
+      text: 'We start again. Suppose that each call carries the ticket, and S never challenges. S keeps the last sequence number in memory. After one payment, S reboots.',
       note: 'A sequence number shows that a call is new only to a server that remembers the previous number. After the reboot, everything in the recording is still genuine: the ticket, the ciphertext and the checksum. S could write each number to disk before it pays, but that would slow down every call. A challenge costs one round trip, and only when S does not know the conversation.',
       show: { ...PARTIES, messages: REPLAY },
       keywords: { ticket: 'A: ticket' },
