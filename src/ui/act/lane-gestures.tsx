@@ -79,7 +79,8 @@ export function LaneGestures({ svg, run, panels = [], lanes }: Props): ReactElem
           // biome-ignore lint/suspicious/noArrayIndexKey: entries can be equal, and hold no state
           key={i}
           className="entry-handle"
-          d={`M${x + width / 2} ${y}l${width / 2} ${height}H${x}z`}
+          // It is a diamond, because a triangle would look like the head of an arrow that ends nearby.
+          d={`M${x + width / 2} ${y}l${width / 2} ${height / 2}L${x + width / 2} ${y + height}L${x} ${y + height / 2}z`}
         />
       ))}
       {(byHand ? lanes : []).map((each) => (
