@@ -1,5 +1,7 @@
 /** If a high picture pushes the text out of view, its current sentence stands above the foot while it plays, and its heading afterwards. */
 import { type ReactElement, useEffect, useRef } from 'react'
+import { isTyped } from '../../trace/run-inputs.ts'
+import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
 import { heightBelowFoot, isBelowFoot, readOn, watchPlace } from './page-scrolling.ts'
 
@@ -20,22 +22,35 @@ function copyOfHeading(panel: Element): Node | undefined {
   return isHidden ? new Text(heading.textContent ?? '') : undefined
 }
 
-/** A Sandbox has no heading, so its latest operation and that operation's result stand there. */
-function copyOfOperation(panel: Element): Node | undefined {
-  const row = panel.querySelector('.sandbox-operations tr[data-state]:last-child')
-  const [label, result] = row?.children ?? []
-  if (!label || !result || !isBelowFoot(result)) return undefined
-  return new Text(`${label.textContent}: ${result.textContent}`)
+/** A Sandbox has no heading, so this says what lies below. A later fault may have outdated the latest result. */
+function summaryOfSandbox(panel: Element, isAfterFault: boolean): Node | undefined {
+  const leadTo = (part: Element | null, words: string): Node | undefined =>
+    part && isBelowFoot(part) ? new Text(words) : undefined
+  const later = panel.querySelector('.later-actions')
+  if (later) return leadTo(later, 'Your later actions will happen again')
+  if (isAfterFault)
+    return leadTo(panel.querySelector('.sandbox-events li:last-child'), 'What has happened')
+  const [label, result] =
+    panel.querySelector('.sandbox-operations tr[data-state]:last-child')?.children ?? []
+  if (label && result) return leadTo(result, `${label.textContent}: ${result.textContent}`)
+  return leadTo(panel.querySelector('.sandbox-questions > p'), 'What to try here')
+}
+
+function isLastActionFault({ inputs }: AppState): boolean {
+  const last = inputs?.interventions.at(-1)
+  return last !== undefined && last.action !== 'call' && !isTyped(last)
 }
 
 export function CurrentSentence(): ReactElement {
   const ref = useRef<HTMLDivElement>(null)
   const playing = useApp((s) => s.playing)
+  const isAfterFault = useApp(isLastActionFault)
   useEffect(() => {
     const [copy, panel] = [ref.current, ref.current?.parentElement]
     if (!copy || !panel) return undefined
     const update = (): void => {
-      const words = copyOfOperation(panel) ?? (playing ? copyOfSentence : copyOfHeading)(panel)
+      const words =
+        summaryOfSandbox(panel, isAfterFault) ?? (playing ? copyOfSentence : copyOfHeading)(panel)
       copy.classList.toggle('heading', words instanceof Text)
       if (!words) copy.replaceChildren()
       else if (!words.isEqualNode(copy.firstChild)) copy.replaceChildren(words)
@@ -52,7 +67,7 @@ export function CurrentSentence(): ReactElement {
       changes.disconnect()
       stop()
     }
-  }, [playing])
+  }, [playing, isAfterFault])
   return (
     <div
       ref={ref}

@@ -17,6 +17,9 @@ const SLACK = 4
 /** “Read on” scrolls by at most this share of the window, so that no line is passed over. */
 const MOST_SCROLLED = 0.6
 
+/** The height of a picture's last row, which has only its footnotes (px). */
+const PICTURE_FOOTER = 30
+
 const screenOf = (element: Element): Element => element.closest('.lesson-screen') ?? element
 
 /** How far an element's end lies below the foot's upper edge, in px. */
@@ -35,7 +38,12 @@ export function watchPlace(text: Element, onChange: (hasScrolled: boolean) => vo
   const screen = screenOf(text)
   const onScroll = (): void => onChange(true)
   const sizes = new ResizeObserver(() => onChange(false))
-  for (const each of [text, screen, ...screen.children]) sizes.observe(each)
+  for (const each of [
+    text,
+    screen,
+    ...screen.querySelectorAll(':scope > *, .lesson-drawing > div'),
+  ])
+    sizes.observe(each)
   screen.addEventListener('scroll', onScroll, true)
   return () => {
     sizes.disconnect()
@@ -54,11 +62,34 @@ function scrollUpToDrawing(screen: Element): void {
   screen.scrollTop += Math.min(0, top - screen.getBoundingClientRect().top)
 }
 
-/** The screen scrolls on an upright phone, and the panel on a turned one. */
+const scrollDown = (box: Element | null, px: number): void =>
+  box?.scrollBy({
+    top: Math.min(px, MOST_SCROLLED * innerHeight),
+    behavior: prefersNoAnimation() ? 'instant' : 'smooth',
+  })
+
+/** On a turned phone, the picture's half if more than its footer lies below its edge. */
+function unseenPicture(element: Element): Element | null {
+  const box = screenOf(element).querySelector('.picture-place')
+  const scrolls = box && getComputedStyle(box).overflowY === 'auto'
+  return scrolls && box.scrollHeight - box.clientHeight - box.scrollTop > PICTURE_FOOTER
+    ? box
+    : null
+}
+
+/** The screen scrolls on an upright phone, and both halves on a turned one. */
 export function readOn(text: Element): void {
-  const top = Math.min(heightBelowFoot(text) + SLACK, MOST_SCROLLED * innerHeight)
   for (const box of [screenOf(text), text.closest('.story-panel')])
-    box?.scrollBy({ top, behavior: prefersNoAnimation() ? 'instant' : 'smooth' })
+    scrollDown(box, Math.max(0, heightBelowFoot(text) + SLACK))
+  scrollDown(unseenPicture(text), innerHeight)
+}
+
+/** A tab changes what is drawn under the machines, which can fill a turned phone's half. */
+export function scrollToChart(tab: Element): void {
+  requestAnimationFrame(() => {
+    const box = unseenPicture(tab)
+    if (box?.scrollTop === 0) scrollDown(box, box.clientHeight / 2)
+  })
 }
 
 const pageName = (state: AppState): string =>
@@ -87,7 +118,7 @@ export function useHasUnreadText(text: ElementRef): boolean {
     let readHeight = 0
     let wasBelow = false
     return watchPlace(element, (hasScrolled) => {
-      const isBelow = isBelowFoot(endOfPage(element))
+      const isBelow = isBelowFoot(endOfPage(element)) || unseenPicture(element) !== null
       if (hasScrolled && wasBelow && !isBelow) readHeight = element.clientHeight
       wasBelow = isBelow
       setHasUnread(isBelow && element.clientHeight > readHeight)

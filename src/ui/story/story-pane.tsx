@@ -67,8 +67,9 @@ export function StoryPane(): ReactElement {
   // A press that waited for a run would act on a page that nobody has seen.
   const isWaiting = useApp((s) => s.waiting.length > 0 && !s.presenting)
   const goOn = (): void => {
-    if (isHeld || isWaiting) extendHold()
-    else if (hasUnreadText && text.current) readOn(endOfPage(text.current))
+    if (isHeld && asking) extendHold()
+    if (isHeld || isWaiting) return
+    if (hasUnreadText && text.current) readOn(endOfPage(text.current))
     else if (asking) reveal()
     else if (isExit) gallery()
     else storyStep(1)

@@ -1,6 +1,6 @@
 /** Chooses the picture: the diagram or the shell's figures, the rules, the states, the timeline, or the wire. */
 
-import type { ReactElement } from 'react'
+import type { MouseEvent, ReactElement } from 'react'
 import { capital } from '../../analysis/names.ts'
 import { hasTransaction } from '../../analysis/timeline/has-transaction.ts'
 import { Button } from '../controls/button.tsx'
@@ -14,6 +14,7 @@ import { stepFocus } from '../store/pictures/step-focus.ts'
 import { coversProtocol, hasTab, tabHere, withholdsProtocol } from '../store/pictures/tab.ts'
 import { shownState } from '../store/runs/held.ts'
 import { hasWire } from '../store/runs/on-screen.ts'
+import { scrollToChart } from '../story/page-scrolling.ts'
 import { hasShell } from '../story/system-panels.tsx'
 import { TimelineButtons } from '../timeline/buttons.tsx'
 import { useStageShare } from './stage-share.ts'
@@ -56,11 +57,12 @@ function ProtocolButton({
   const isWithheld = useApp((s) => withholdsProtocol(s, tab))
   if (!useApp((s) => hasTab(shownState(s), tab))) return null
   const reason = `The ${tab} would give the answer away. They appear when you reveal it.`
-  const choose = (): void => {
+  const choose = ({ currentTarget }: MouseEvent): void => {
     const { setPane, setTab, notify } = store.getState()
     if (coversProtocol(store.getState())) setPane('story')
     setTab(tab)
     if (isWithheld) notify({ sentence: reason })
+    else scrollToChart(currentTarget)
   }
   return (
     <Button
@@ -90,9 +92,10 @@ export function Tabs({ terminal }: Props): ReactElement {
     <Button
       title={DESCRIPTIONS[label]}
       aria-pressed={isOn && !terminal?.isShown}
-      onClick={() => {
+      onClick={({ currentTarget }) => {
         terminal?.show(false)
         setState(change)
+        scrollToChart(currentTarget)
       }}
     >
       {label}
