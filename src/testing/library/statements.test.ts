@@ -11,7 +11,7 @@ import { figureOf } from '../lesson-run.ts'
 import { faultsIn } from '../told.ts'
 import { trial } from '../trial.ts'
 import { panelsOf, runOf, slideOf, textOf } from './lesson-pages.ts'
-import { slideProblems } from './slides.ts'
+import { slideProblems, slidesOf } from './slides.ts'
 
 describe('byzantine-generals', () => {
   const document = libraryDocument('byzantine-generals')
@@ -189,4 +189,18 @@ test.each([
   const { runs } = await slideOf(id, step)
   const refusals = runs[0].model.unfolded.all.filter((item) => item.label === label)
   expect([...new Set(refusals.map(({ tone }) => tone))]).toEqual(['loss'])
+})
+
+test.each([
+  ['stream-from-disk', 'bulk', /286\|266/],
+  ['eden-ejects', 'unsaved', /m1\|m2\|m3/],
+  ['parallel-make', 'answer to unlimited', /\|critical path\|/],
+  ['eventual-consistency', 'partition', /4\. CART/],
+  ['reverse-path', 'takeaway', /10 discarded/],
+  ['nested-transactions', 'restart', /crashed/],
+  ['mutual-exclusion', 'idle-ring', /^(?!.*(inside|waiting)).*TOKEN/],
+])('%s %s draws what its caption argues from', async (id, name, words) => {
+  const slide = (await slidesOf(libraryDocument(id))).find((each) => each.name === name)
+  const shapes = panelsOf(slide).flatMap(({ sketch }) => sketch.shapes)
+  expect(shapes.flatMap(({ text }) => text ?? []).join('|')).toMatch(words)
 })

@@ -104,6 +104,7 @@ function describeSchedule(lesson: Lesson, schedule: Schedule, workers: readonly 
     if (chart.type !== 'gantt') return chart
     return {
       ...chart,
+      markers: [...bounds.slice(0, 1), ...(chart.markers ?? [])],
       title,
       rows: rows.flatMap(({ label }) => chart.rows.filter((row) => row.label === label)),
     }

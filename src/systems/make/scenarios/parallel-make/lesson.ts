@@ -113,7 +113,7 @@ export const lesson: Lesson = {
       at: { ms: 5000 },
       ...SCHEDULE,
       figures: ['schedule-excerpt'],
-      text: 'The same makefile, with {metric:workSeconds} of work, is now built by 24 workers. Every ready job can start at once.',
+      text: 'Now 24 workers share the {metric:workSeconds} of work, in the makefile’s order again. Every ready job can start at once.',
       ask: 'unlimited',
       suggestions: [{ label: 'Make big.o as short as the others', set: { biggestFactor: 1 } }],
     }),
@@ -123,7 +123,7 @@ export const lesson: Lesson = {
       at: { ms: 9890 },
       formerlyAt: [{ ms: 21_500 }],
       ...SCHEDULE,
-      text: 'With four workers and the makefile’s order again, P2 builds m7.o and then starts on m10.o.',
+      text: 'With four workers again, P2 builds m7.o and then starts on m10.o.',
       note: 'M cannot tell a crashed worker from one that is cut off, so the first attempt may have finished, or may still be running. Repeating it is safe because a compilation reads its sources and replaces its output: two runs leave the same file as one, provided that each replaces it in a single step. A job that appended to a file or sent mail could not simply be run again.',
       ask: 'crash',
       suggestions: [{ label: 'Crash P3 too', action: 'crash', target: 'P3' }],
@@ -161,7 +161,7 @@ export const lesson: Lesson = {
         answer('More than 16 s', '>', 16),
       ],
       because:
-        'The short jobs are soon done, but more workers cannot shorten the critical path. It limits the speedup, as a program’s serial part does in **Amdahl’s law**. File I/O, mostly queueing at F, brings the time to {metric:makespanSeconds}.',
+        'The short jobs are soon done, but more workers cannot shorten the critical path. It limits the speedup, as a program’s serial part does in **Amdahl’s law**. File I/O brings the time from {metric:criticalPathSeconds} to {metric:makespanSeconds}.',
     },
     {
       id: 'crash',
