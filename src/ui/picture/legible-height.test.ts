@@ -36,3 +36,11 @@ test('on a phone, a triangle of machines keeps its shape above the rules', async
   )
   expect(left.box.y).toBeGreaterThan(top.box.y + top.box.height)
 })
+
+test('on a phone, the six hosts of host selection stand in one row', async () => {
+  for (const { name, runs } of await slidesOf(libraryDocument('host-selection'))) {
+    const [{ isStage, targets }] = sketchesOf(runs, legibleSize(runs, PHONE))
+    const hosts = targets.filter(({ type, entity }) => type === 'machine' && /^H\d$/.test(entity))
+    if (isStage) expect(new Set(hosts.map(({ box }) => box.y)).size, name).toBe(1)
+  }
+})

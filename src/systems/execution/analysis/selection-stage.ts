@@ -1,5 +1,5 @@
 /** The stage of host selection: the run server, the users with their offers, and the hosts with their programs. */
-import { type Chip, hostName, type Lesson } from '../../../analysis/api.ts'
+import { type Chip, hostName, type Lesson, type StagePlan } from '../../../analysis/api.ts'
 import { hostsOf, runServerSet } from './load-table.ts'
 
 type Programs = ReadonlyMap<string, readonly { index: number; load: number; guests: number }[]>
@@ -44,35 +44,36 @@ export function describeSelectionStage(lesson: Lesson, programs: Programs): void
       )
     }
   describeOffers(lesson)
-  lesson.stage({
-    layout: 'tiers',
-    share: 0.55,
-    machines: [
-      { ...runServerSet(lesson, programs.size, 0), optional: false },
-      {
-        names: users,
-        shape: 'workstation',
-        tier: 1,
-        width: isAlone ? 320 : 146,
-        colour: 'role',
-        inside: isAlone
-          ? [
-              { state: 'status', large: true },
-              { state: 'Offers', as: 'cells', label: 'Offers', room: Math.min(6, programs.size) },
-            ]
-          : [{ state: 'status' }],
-      },
-      {
-        names: [...programs.keys()],
-        shape: 'workstation',
-        tier: 2,
-        width: 128,
-        colour: isAlone ? 'Manager' : 'role',
-        inside: isAlone
-          ? [{ state: 'status', large: true }, { state: 'Manager' }]
-          : [{ state: 'status', large: true }],
-        outside: [{ state: 'Programs', as: 'list', room: isAlone ? 3 : 6 }],
-      },
-    ],
-  })
+  const machines = (isNarrow: boolean): StagePlan['machines'] => [
+    { ...runServerSet(lesson, programs.size, 0), optional: false },
+    {
+      names: users,
+      shape: 'workstation',
+      tier: 1,
+      width: isAlone ? 320 : isNarrow ? 102 : 146,
+      colour: 'role',
+      inside: isAlone
+        ? [
+            { state: 'status', large: true },
+            { state: 'Offers', as: 'cells', label: 'Offers', room: Math.min(6, programs.size) },
+          ]
+        : [{ state: 'status', room: isNarrow ? 2 : 1 }],
+    },
+    {
+      names: [...programs.keys()],
+      shape: 'workstation',
+      tier: 2,
+      width: isNarrow ? 82 : 128,
+      colour: isAlone ? 'Manager' : 'role',
+      inside: isAlone
+        ? [
+            { state: 'status', large: true },
+            { state: 'Manager', room: isNarrow ? 2 : 1 },
+          ]
+        : [{ state: 'status', large: true }],
+      outside: [{ state: 'Programs', as: 'list', room: isAlone ? 3 : 6 }],
+    },
+  ]
+  // The hosts stay in one row on a phone, so that no message passes through another host.
+  lesson.stage({ layout: 'tiers', share: 0.55, machines: machines(false), narrow: machines(true) })
 }

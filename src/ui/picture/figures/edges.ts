@@ -218,7 +218,7 @@ export function drawRoutes({ sketch, highlights, live }: Canvas, routes: readonl
 
 /** Labels go on or beside their arrows, clear of boxes and text. Returns whether all found a place. */
 export function labelRoutes(
-  { sketch, highlights, live }: Canvas,
+  { sketch, highlights, live, grows, scale }: Canvas,
   routes: readonly Route[],
   boxes: readonly Box[],
 ): boolean {
@@ -253,7 +253,7 @@ export function labelRoutes(
             [edge.from, edge.to].every((id) => id === route.edge.from || id === route.edge.to) ||
             distanceTo(points, centreOf(box)) + slack >= distanceTo(route.points, centreOf(box)),
         )
-      const own = isFailed(route) ? clear.filter((box) => isOwn(box)) : []
+      const own = isFailed(route) || grows ? clear.filter((box) => isOwn(box)) : []
       const first = own.filter((box) => best.includes(box))
       const place = sketch.firstFree([...first, ...own, ...best, ...clear, ...free])
       // The sign of a loss says enough, and its label would mark the wrong link.
@@ -263,7 +263,8 @@ export function labelRoutes(
         sketch.keyed(`${idOf(route)} label`, () =>
           sketch.label(place, label, tone, highlights.of(label, route.owner)),
         )
-      return place !== undefined
+      // A phone does not magnify a figure so far that a label lies on another arrow.
+      return place !== undefined && (!grows || scale <= 1 || best.includes(place))
     })
   return placed.every(Boolean)
 }

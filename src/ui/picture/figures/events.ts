@@ -223,7 +223,9 @@ function drawRun(
     const usual = message.lost || message.cut ? source.box.x + 30 : latest + 60
     const goalX = left + (share ?? 0) * (right - left)
     const reach = share === undefined ? usual : Math.max(source.box.x + 20, goalX)
-    const short = message.moving || message.cut ? 0 : Math.sign(source.lane - goal) * 16
+    // In a Sandbox, the triangle under an event must not pass for the head of a lost message.
+    const gap = message.lost ? 0.4 * (y(1) - y(0)) : 16
+    const short = message.moving || message.cut ? 0 : Math.sign(source.lane - goal) * gap
     const tip: Point = [Math.min(right, reach), y(goal) + short]
     nodes.set(`tip ${i}`, { name: `${lane}, not arrived`, box: boxAround(tip, 1, 1), radius: 0 })
     return { bend: 0, ...message, to: `tip ${i}` }

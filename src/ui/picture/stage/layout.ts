@@ -186,6 +186,12 @@ function stretched(
   return { unit, place: scaleLinear([0, 1], [zero, zero + unit]) }
 }
 
+/** Both rows of a wrapped tier have their state on the same side, or it would seem to belong to another tier. */
+function sideOfTier(actors: readonly Actor[], actor: Actor): Side {
+  const tiers = actors.map(tierOf)
+  return 2 * tierOf(actor) > Math.min(...tiers) + Math.max(...tiers) ? 'below' : 'above'
+}
+
 /** `distortion` limits how much more one axis is stretched than the other. */
 function atPoints(
   plan: StagePlan,
@@ -198,8 +204,11 @@ function atPoints(
   const placed = isTurned ? points.map(([x, y]): Point => [y, x]) : points
   const [xs, ys] = [placed.map(([x]) => x), placed.map(([, y]) => y)]
   const middle = (Math.min(...ys) + Math.max(...ys)) / 2
-  const sideOf = (i: number): Side =>
-    !isTurned && (ys[i] ?? 0) > middle + 1e-6 ? 'below' : 'above'
+  const sideOf = (i: number): Side => {
+    if (plan.layout === 'tiers' && plan.upright === 'wrapped')
+      return sideOfTier(actors, actors[i] as Actor)
+    return !isTurned && (ys[i] ?? 0) > middle + 1e-6 ? 'below' : 'above'
+  }
   const extents = actors.map((actor, i) => slotAt(plan, actor, ORIGIN, sideOf(i)).extent)
   const across = (most?: number) =>
     stretched(
@@ -258,10 +267,11 @@ function staggered(plan: StagePlan, actors: readonly Actor[]): Point[] {
   })
   const rows = [...new Set(heights)].sort((a, b) => a - b)
   let bottom = 0
-  const ys = rows.map((row, n) => {
-    const side = n >= rows.length / 2 ? 'below' : 'above'
+  const ys = rows.map((row) => {
     const own = actors.filter((_, i) => heights[i] === row)
-    const { y, height } = union(own.map((actor) => slotAt(plan, actor, ORIGIN, side).extent))
+    const { y, height } = union(
+      own.map((actor) => slotAt(plan, actor, ORIGIN, sideOfTier(actors, actor)).extent),
+    )
     bottom += (row % 2 === 0 ? 1.5 * WAY : 2 * GAP) + height
     return bottom - height - y
   })

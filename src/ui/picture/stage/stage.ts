@@ -77,7 +77,8 @@ export function stageLayout(
   const scaleOf = (chosen: StagePlan): number => layOut(chosen, { width, height: 2 * width }).scale
   const planThatFits = (): StagePlan => {
     if (!(mayTurn || plan.narrow) || scaleOf(plan) >= least) return plan
-    if (plan.narrow) return { ...plan, machines: plan.narrow }
+    const narrow = plan.narrow && { ...plan, machines: plan.narrow }
+    if (narrow && (!mayTurn || scaleOf(narrow) >= least)) return narrow
     const others: StagePlan[] = [
       { ...plan, upright: 'wrapped' },
       { ...plan, upright: 'turned' },

@@ -130,7 +130,7 @@ export const lesson: Lesson = {
       formerlyAt: [{ ms: 335 }],
       figures: ['topology'],
       compare: { run: 'recovered', at: { ms: 340 }, highlight: ['Sum'], place: 'below' },
-      text: 'Now C gets its OK, and F crashes where it did at first: after the debit, when the total is $5 short. This time the journal holds all three values.\n\nBelow, recovery has redone all three writes, and the total is $200 again. Writing X\u00a0=\u00a095 twice does no harm.',
+      text: 'Now C gets its OK, and F crashes where it did at first: after the debit, when the total is $5 short. This time the journal holds all three values.\n\nIn the second picture, recovery has redone the writes, and the total is $200 again. Writing X\u00a0=\u00a095 twice does no harm.',
       note: 'The files can still be half updated at the moment of a crash. Nobody sees that, because F finishes its recovery before it serves a request. Recovery need not know how far F had got: the journal holds the new values, and writing a value a second time changes nothing. F clears the journal only when all three are in the files.',
       ties: [{ sentence: 'This time', at: { kind: 'crash' }, highlight: ['Sum', 'Journal'] }],
       keywords: { crashes: 'crashed' },
