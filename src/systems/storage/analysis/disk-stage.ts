@@ -2,6 +2,7 @@
 import type { Chip, EntityId, Lesson, RecordIndex } from '../../../analysis/api.ts'
 import { hostName, isRunByHand } from '../../../analysis/api.ts'
 
+const NARROW_DISK = 250
 const ARRANGED: Readonly<Record<string, string>> = { interrupt: 'crash', tear: 'tear' }
 
 /** Returns whether a fault is ever arranged for the disk. */
@@ -45,5 +46,9 @@ export function describeDiskStage(lesson: Lesson, lanes: ReadonlyMap<EntityId, s
     const outside = [...(set.outside ?? []), { state: `${lane} fault`, label: 'next write:' }]
     return { ...set, ...(hasRow && { outside }), entity: trace.nameOf(block) }
   })
-  lesson.stage({ ...setup.stage, machines }, { overrides: true })
+  // On a phone, the disks stand side by side below their server, so that both copies are in view.
+  const narrow = machines.map((set) =>
+    set.part && set.at ? { ...set, width: NARROW_DISK, at: set.at.map(([x = 0]) => [x, 1]) } : set,
+  )
+  lesson.stage({ ...setup.stage, machines, narrow }, { overrides: true })
 }

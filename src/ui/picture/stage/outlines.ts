@@ -109,7 +109,7 @@ export function drawHeadings(
   return menus
 }
 
-/** Writes a word above or below a box, or on its edge, if possible clear of the signs, and returns the word's place. */
+/** Writes a word above, below or beside a box, or on its edge, if possible clear of the signs, and returns the word's place. */
 function drawCaption(
   sketch: Sketch,
   box: Box,
@@ -124,7 +124,12 @@ function drawCaption(
   const places = shifts
     .filter((shift) => Math.abs(shift) <= box.width / 2)
     .flatMap((shift) => ys.map((y) => boxAround([x + shift, y], width, LINE)))
-  const clear = places.filter((each) => !signs.some((sign) => overlap(sign, each)))
+  const beside = [1, -1]
+    .map((side) =>
+      boxAround([x + (side * (box.width + width + 4)) / 2, centreOf(box)[1]], width, LINE),
+    )
+    .filter((each) => !sketch.targets.some((target) => overlap(target.box, each)))
+  const clear = [...places, ...beside].filter((each) => !signs.some((sign) => overlap(sign, each)))
   const aside = clear.filter((each) => !crossings.some((crossing) => overlap(crossing, each)))
   const place = sketch.firstFree([...aside, ...clear, ...places])
   if (place) sketch.label(place, text, 'loss')
