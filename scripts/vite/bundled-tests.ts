@@ -61,7 +61,7 @@ async function bundle(
     platform: 'node',
     external: (id) => !/^(\.|\0|virtual:)/.test(id) && !isAbsolute(id),
     tsconfig: false,
-    transform: { jsx: 'react-jsx', define: { ...define, 'import.meta.env.MODE': '"test"' } },
+    transform: { jsx: 'react-jsx', define: { ...define, 'import.meta.env': '{ MODE: "test" }' } },
     plugins: [likeModules, withoutAssets, rawImports, viteImportGlobPlugin({ root }), plugins],
     logLevel: 'silent',
     // Folding constants can put a line separator into the code, which shifts every later line of a stack trace.
