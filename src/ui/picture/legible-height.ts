@@ -14,7 +14,7 @@ import { BUTTON_ROW, isHistoryFolded } from './stage/seating.ts'
 import { mayBeTall } from './stage/stage.ts'
 
 /** The sizes of type for which a picture grows, in px on the screen. */
-const LEGIBLE = { labels: 8.5, figures: 11, sentences: 13 }
+const LEGIBLE = { labels: 8.5, stages: 9, figures: 11, sentences: 13 }
 /** The heights that may be added for one part of the picture. */
 const ADDED_HEIGHTS = [0, 30, 60, 100, 150, 210, 280, 360, 460, 580]
 /** These are added only for a stage, or for a part that could otherwise not be drawn as its step asks. */
@@ -71,9 +71,9 @@ function depthOf({ sketch, scale }: Panel, zoom: number): number {
   return tops.length > 0 ? (Math.max(...tops) - Math.min(...tops)) * scale * zoom : 0
 }
 
-function legibilityOf({ sketch, scale }: Panel, zoom: number, isTall: boolean): number {
-  if (sketch.isStage && isTall && scale !== 1)
-    return Math.min(1, (TYPE * scale * zoom) / LEGIBLE.figures)
+function legibilityOf({ sketch, scale }: Panel, zoom: number, stageType?: number): number {
+  if (sketch.isStage && stageType && scale !== 1)
+    return Math.min(1, (TYPE * scale * zoom) / stageType)
   // The width limits a stage or a history long before its type is as large as a figure's.
   const label = sketch.isStage || lanesOf(sketch) > 0 ? LEGIBLE.labels : LEGIBLE.figures
   const shares = sketch.shapes.flatMap((shape) =>
@@ -87,12 +87,19 @@ function legibilityOf({ sketch, scale }: Panel, zoom: number, isTall: boolean): 
 const hasTallStage = ({ model, step }: PictureRun): boolean =>
   !!model.stage && mayBeTall({ grows: true, model, show: step?.show ?? {} })
 
+/** A higher stage would scroll away from its text, so it grows further only where its state decides a practice question. */
+function stageTypeOf(runs: readonly PictureRun[]): number | undefined {
+  if (!runs.every(hasTallStage)) return undefined
+  const decides = runs.some(({ model, step }) => step?.isQuestion && !model.stage?.figure)
+  return decides ? LEGIBLE.figures : LEGIBLE.stages
+}
+
 function drawnAt(runs: readonly PictureRun[], size: PictureSize, part: Part): Drawn {
   const zoom = scaleFor(size)
   const panels = part(sceneOf(runs, undefined, unzoomed(size, zoom)))
   const sketches = panels.map(({ sketch }) => sketch)
   return {
-    legibility: panels.map((panel) => legibilityOf(panel, zoom, runs.every(hasTallStage))),
+    legibility: panels.map((panel) => legibilityOf(panel, zoom, stageTypeOf(runs))),
     lanes: sum(sketches.map(lanesOf)),
     depth: runs[0]?.model.stage && panels[0] ? depthOf(panels[0], zoom) : 0,
     incomplete: sketches.filter(({ isPartial, problems }) => isPartial || problems.length > 0)
