@@ -13,7 +13,7 @@ test('a station has no processor, but its backoff can be chosen', async ({ app, 
     .first()
     .click()
   const dialog = await choose(page, 'More faults…')
-  const slots = dialog.getByLabel(/Choose the slots of S1’s next backoff/)
+  const slots = dialog.getByLabel(/Set S1’s next backoff/)
   await expect(dialog).toContainText('is a load generator and has no processor')
   await choose(page, /^Back$/)
   await slots.fill('2')

@@ -226,10 +226,13 @@ function pinChoice(place: Place, host: EntityId): FaultChoice {
   const next = nextBackoff(place, host)
   const most = next === NONE ? 0 : trace.field(next, 'backoffOpen', 'window') - 1
   return {
-    label: `Choose the slots of ${target}’s next backoff`,
-    vain: next === NONE ? `${target} does not back off after this moment` : null,
+    label: `Set ${target}’s next backoff`,
+    vain:
+      next === NONE
+        ? `${target} does not back off after this moment; go back to before a collision`
+        : null,
     intervention: { time, action: 'pin', target, amount: 0 },
-    amount: { unit: `of 0–${most}`, usual: 0, counts: 1, joined: 'as', most },
+    amount: { unit: `slots (0–${most})`, usual: 0, counts: 1, joined: 'to', most },
   }
 }
 

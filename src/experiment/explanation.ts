@@ -14,6 +14,7 @@ import type { LessonModel } from '../analysis/lesson/model.ts'
 import type { Seating, Subject } from '../analysis/lesson/subject.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import type { WrittenCase } from '../document/schema/case-schema.ts'
+import type { Challenge } from '../document/schema/challenge-schema.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import type { RecordIndex } from '../trace/record.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
@@ -67,6 +68,8 @@ export interface Experiment {
   readonly omissions?: readonly Omission[] | undefined
   /** Whether a protocol's code is in view, so that a violation is told by its handlers and their lines. */
   readonly showsCode?: boolean | undefined
+  /** The challenge that the run is an attempt at. */
+  readonly challenge?: Challenge | null | undefined
   /** Explains this record in one step, instead of the run's result. */
   readonly subject?: RecordIndex | undefined
 }

@@ -1,5 +1,6 @@
 /** Finds where the picture of a result comes to rest: on a violation, or after the machines have caught up. */
 import { writeEndOf } from '../analysis/lesson/lane-events.ts'
+import { findRecord } from '../analysis/matching.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Operation } from '../trace/work.ts'
 import type { Context } from './context.ts'
@@ -84,4 +85,10 @@ export function inheritedOf(context: Context, { awaitsUser, verdict }: Account):
   const isFault = context.entries.length > 0 && context.asked.size === 0
   if (!isFault || awaitsUser || verdict === 'violation') return 0
   return latestOf(inheritedIn(context).map(({ record }) => record ?? 0))
+}
+
+/** The last of the events that a challenge asks for, or NONE if one of them does not occur. */
+export function goalOf({ challenge, run }: Context): RecordIndex {
+  const events = challenge?.metWhen?.flatMap((fact) => ('occurs' in fact ? fact.occurs : [])) ?? []
+  return Math.max(0, ...events.map((event) => findRecord(run.model.trace, event)))
 }

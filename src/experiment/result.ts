@@ -22,7 +22,7 @@ import { delayOf, differs, type TimedOperation, takesOtherTime } from './operati
 import { type Authored, authoredResult } from './outcomes.ts'
 import { pictureFor, promptAfter, withSeating } from './picture.ts'
 import { numbered, type Point } from './points.ts'
-import { inheritedOf, latestOf, restOf, witnessOf } from './rest.ts'
+import { goalOf, inheritedOf, latestOf, restOf, witnessOf } from './rest.ts'
 import { sameStepOf } from './same-step.ts'
 import type { Words } from './sentences.ts'
 import { stopsBefore } from './steps.ts'
@@ -106,7 +106,9 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
   const witness = goesBack ? account.witness : witnessOf(context, account)
   // A written outcome's picture must stay at the instant that its words describe.
   const inherited = authored ? 0 : inheritedOf(context, account)
-  const rest = hasWitness ? witness : latestOf([restOf(context, account, witness), inherited])
+  const rest = hasWitness
+    ? witness
+    : latestOf([restOf(context, account, witness), inherited, goalOf(context)])
   const isAboutAmounts =
     !hasWitness &&
     (plain.isMeasured || (authored && points.length === 0 && verdict !== 'violation'))

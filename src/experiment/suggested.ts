@@ -45,8 +45,10 @@ function isSuggested(experiment: Experiment): boolean {
 }
 
 export function withFittingOutcomes(experiment: Experiment): Experiment {
-  const { document } = experiment
-  const outcomes = document.outcomes?.filter(({ onlySuggested }) => !onlySuggested)
+  const { document, challenge } = experiment
+  const outcomes = document.outcomes?.filter(
+    ({ onlySuggested, title }) => !onlySuggested || title === challenge?.outcome,
+  )
   if (!outcomes || outcomes.length === document.outcomes?.length || isSuggested(experiment))
     return experiment
   return { ...experiment, document: { ...document, outcomes } }

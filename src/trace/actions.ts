@@ -91,10 +91,14 @@ const TABLE = {
     needsProtocol: true,
   },
   destroy: { target: 'process', words: 'kill a process' },
-  pin: { target: 'machine', words: 'fix a backoff', amount: { unit: 'slots', min: 0, max: 1023 } },
+  pin: {
+    target: 'machine',
+    words: 'choose a backoff',
+    amount: { unit: 'slots', min: 0, max: 1023 },
+  },
   decay: {
     target: 'disk',
-    words: 'corrupt a disk block',
+    words: 'let a disk block decay',
     amount: { unit: 'block', min: 0, max: 10_000_000 },
   },
   wreck: { target: 'disk', words: 'destroy a disk', repair: 'replace' },

@@ -75,6 +75,10 @@ export const challenge = objectOf({
     prose,
     'It is shown once the challenge is solved, so it must be true of every solution.',
   ),
+  outcome: optional(
+    sentence,
+    'The title of an outcome that may describe an attempt, although it has `onlySuggested`.',
+  ),
   solution: optional(
     list(intervention, LIMITS.interventions, 1),
     'Faults that “Show me” tries before it searches, written as in a named run.',

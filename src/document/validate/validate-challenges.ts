@@ -16,6 +16,9 @@ export function checkChallenges(document: ScenarioDocument): void {
     if (metWhen.length === 0 && !violates)
       throw new Refusal(place, 'it needs metWhen or violates, to say when the goal is reached')
     for (const fact of metWhen) checkFact(document, fact, `${place}: metWhen`)
+    const outcome = challenges[i]?.outcome
+    if (outcome && !document.outcomes?.some(({ title }) => title === outcome))
+      throw new Refusal(place, `there is no outcome ${shown(outcome)}`)
     if (violationSays && !violates) throw new Refusal(place, 'violationSays needs violates')
     // Otherwise a verdict could tick every line, and still say “Not solved”.
     const sentences = [...metWhen.map(({ says }) => says), ...(violates ? [violationSays] : [])]

@@ -5,7 +5,7 @@ import { shown } from '../../testing/shown.ts'
 const byHand = { parameters: { byHand: 'on' } }
 
 testStated('lamport-clocks', [
-  ['24.849ms:reboot:P1', { seed: 2134 }, /receives P1’s message at time 8/, /maximum/],
+  ['24.849ms:reboot:P1', { seed: 2134 }, /receives P1’s message at clock value 8/, /maximum/],
   ['11ms:lose:P3/message.1', { seed: 2134 }, /P2 never receives P3’s message/, /does not resend/],
   ['', { seed: 2134, parameters: { ties: 'off' } }, /timestamp 1/, /nothing breaks a tie/],
   [

@@ -16,8 +16,8 @@ const after = (...args) => ({ after: occurs(...args).occurs })
 
 const CLAIMS = {
   'whole-system': [
-    occurs('crash', 'W1', {}, after('diskOpen', 'W1/*', { access: 'write' })),
-    occurs('decided', 'F*/T550', { decision: 'commit' }),
+    occurs('reboot', 'F1', {}, { nth: 2 }),
+    occurs('decided', 'F1/*', { decision: 'commit' }, after('reboot', 'F1')),
   ],
   'ethernet-collision': [occurs('collision', 'S1/*', { attempt: 3 })],
   'lost-reply': [
@@ -35,7 +35,7 @@ const CLAIMS = {
     occurs('gapSeen', 'R4.member'),
     metricIs('orderViolations', '=', 0),
   ],
-  'stale-cache': [1, 2, 3].map((n) => occurs('lost', `F.files#2/send${n}/SEND.1`)),
+  'stale-cache': [occurs('limit', '*current-at-open', { limit: 'invalidation-undelivered' })],
   'stable-storage': [occurs('blockDecayed', 'S/disk1', {}, after('violation', 'pair-equal'))],
   'two-phase-commit': [
     occurs('decided', 'C/*', { decision: 'abort', source: 'votes' }),

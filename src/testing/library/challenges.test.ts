@@ -78,6 +78,7 @@ test('another seed is a solution only if the challenge does not fix its own', ()
 
 test.each([
   [{ violates: ['one-decision'] }, /every condition, or to none/],
+  [{ outcome: 'Nothing happens' }, /there is no outcome/],
   [{ violationSays: 'They disagree.' }, /needs violates/],
   [{ seed: 1, budget: { faults: 0, actions: [] } }, /nothing can be changed/],
 ])('a challenge with %j is refused', (change, sentence) => {

@@ -24,7 +24,15 @@ import { offersShell } from '../store/modes/shell.ts'
 import { challengeHere } from '../store/scenario.ts'
 import { namedCuts } from './cable-cuts.ts'
 import { CountMenu } from './count-menu.tsx'
-import { Acts, Faults, hasOnlyStations, type MenuPlace, menuPlaceOf, permitted } from './faults.tsx'
+import {
+  Acts,
+  Faults,
+  hasOnlyStations,
+  type MenuPlace,
+  menuPlaceOf,
+  offersMore,
+  permitted,
+} from './faults.tsx'
 import { LookInsideAct } from './look-inside-act.tsx'
 import { MenuList } from './menu-list.tsx'
 import { CableCut, Heal, NetworkFaults } from './network-faults.tsx'
@@ -154,7 +162,7 @@ function OpenMenu({ frame, ...props }: Props & { readonly frame: HTMLElement }):
       {subject || isMore ? null : <MenuList {...{ place, model }} onChoose={show} />}
       <Choices key={subject?.entity} {...props} {...{ place, machine, isMore }} />
       {challenge ? <p>Budget: {budgetWords(challenge)}</p> : null}
-      {isMore || menu.other ? null : <Links menu={menu} onMore={() => setExpanded({ subject })} />}
+      {isMore || menu.other ? null : <Links {...{ menu, place, setExpanded }} />}
     </Popup>
   )
 }
@@ -214,14 +222,20 @@ export function Choices({ menu, run, place, machine, isMore }: ChoicesProps): Re
   )
 }
 
-function Links({ menu, onMore }: { readonly menu: Menu; onMore(): void }): ReactElement {
+interface LinksProps extends Pick<ChoicesProps, 'menu' | 'place'> {
+  setExpanded(page: Pick<Menu, 'subject'>): void
+}
+
+function Links({ menu, place, setExpanded }: LinksProps): ReactElement {
   const store = useAppStore()
   const { subject, details = subject } = menu
   return (
     <div className="menu-section">
-      <button type="button" className="act" onClick={onMore}>
-        {subject ? 'More faults…' : 'Network faults…'}
-      </button>
+      {offersMore(store.getState(), place, !!subject) ? (
+        <button type="button" className="act" onClick={() => setExpanded({ subject })}>
+          {subject ? 'More faults…' : 'Network faults…'}
+        </button>
+      ) : null}
       {subject ? <LookInsideAct subject={subject} /> : null}
       {details ? (
         <button type="button" className="act" onClick={() => showDetails(store, details)}>

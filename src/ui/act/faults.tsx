@@ -14,7 +14,7 @@ import type { AppState, RunView } from '../store/app-state.ts'
 import { isByHandHere } from '../store/changes/by-hand.ts'
 import { useAppStore } from '../store/context.ts'
 import { hasClock } from '../store/playback/sandbox-clock.ts'
-import { challengeHere } from '../store/scenario.ts'
+import { challengeHere, mayUse } from '../store/scenario.ts'
 import { ActWithAmount } from './act-with-amount.tsx'
 import { sentAt } from './shown-messages.ts'
 
@@ -107,6 +107,17 @@ function repairsOf({ trace, prefix }: Place, entity: string, all: FaultChoice[])
   })
 }
 
+/** Whether anything stands under “More faults…” or, without a subject, under “Network faults…”. */
+export function offersMore(state: AppState, place: MenuPlace, hasSubject: boolean): boolean {
+  const actions = challengeHere(state)?.budget.actions
+  const hasNetworkFaults =
+    !place.isMessage &&
+    place.setup.hosts.length > 1 &&
+    (mayUse(state, 'isolate') || mayUse(state, 'disconnect'))
+  const isRare = (action: string): boolean => ![...COMMON, 'reboot', 'heal'].includes(action)
+  return hasNetworkFaults || (hasSubject && (actions?.some(isRare) ?? true))
+}
+
 export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactElement {
   const state = useAppStore().getState()
   const [chosen, choose] = useState(aim ?? '')
@@ -135,11 +146,10 @@ export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactEl
       (state.challenge !== null && action === 'reboot') ||
       (action === 'hold' && amount === HELD_US))
   const first = [...all.filter(isCommon), ...repairs]
-  const why = all.every(({ vain }) => vain) ? all[0]?.vain : null
+  // If no fault has an effect, the first one says why.
+  const shown = all.every(({ vain }) => vain) ? all.slice(0, 1) : first
   return (
     <>
-      <Acts choices={isMore ? all.filter((each) => !first.includes(each)) : first} />
-      {why && !isMore ? <p>A fault has no effect: {why}.</p> : null}
       {atOneReceiver.length > 0 ? (
         <label className="field-line">
           For the receiver
@@ -151,6 +161,7 @@ export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactEl
           </select>
         </label>
       ) : null}
+      <Acts choices={isMore ? all.filter((each) => !first.includes(each)) : shown} />
       {all.length === 0 && state.challenge ? <p>This challenge allows no fault here.</p> : null}
     </>
   )

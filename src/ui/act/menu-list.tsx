@@ -16,7 +16,7 @@ import { challengeHere, mayUse } from '../store/scenario.ts'
 import { CountList } from './count-menu.tsx'
 import { permitted } from './faults.tsx'
 import { processesWithOperations } from './process-operations.tsx'
-import { shownMessages } from './shown-messages.ts'
+import { allMessages, MOST_MESSAGES, shownMessages } from './shown-messages.ts'
 
 interface Props {
   readonly place: Place
@@ -25,8 +25,7 @@ interface Props {
 }
 
 export function MenuList({ place, model, onChoose }: Props): ReactElement {
-  const store = useAppStore()
-  const state = store.getState()
+  const state = useAppStore().getState()
   const challenge = challengeHere(state)
   const hosts = place.setup.hosts.filter(
     ({ name }) => !challenge || permitted(state, faultMenu(place, name)?.choices).length > 0,
@@ -34,7 +33,10 @@ export function MenuList({ place, model, onChoose }: Props): ReactElement {
   const blocks = challenge && mayUse(state, 'decay') ? namedBlocks(place) : []
   const mayStrike = FRAME_ACTIONS.some((action) => mayUse(state, action))
   const [picture] = mayStrike ? withCauses(state, pictureRuns(state)) : []
-  const messages = picture ? shownMessages(picture) : []
+  // A challenge is about the whole run, whereas a lesson must not give away what comes next.
+  const all = challenge && mayStrike ? allMessages(model) : null
+  const messages = all ?? (picture ? shownMessages(picture) : [])
+  const isPartial = mayStrike && !all && (!!challenge || messages.length === MOST_MESSAGES)
   const processes = mayUse(state, 'call') ? processesWithOperations(model, place.prefix) : []
   const item = (label: string, note: string | undefined, mark: Mark): ReactElement => (
     <button
@@ -47,10 +49,6 @@ export function MenuList({ place, model, onChoose }: Props): ReactElement {
       {label} <small>{note}</small>
     </button>
   )
-  const play = (): void => {
-    store.setState({ menu: null })
-    state.play(true)
-  }
   return (
     <>
       <div className="acts" role="group" aria-label="Machines">
@@ -73,16 +71,13 @@ export function MenuList({ place, model, onChoose }: Props): ReactElement {
         </div>
       ) : null}
       <div className="acts menu-section" role="group" aria-label="Messages">
-        {messages.map(({ label, time, ...mark }) => item(label, moment(time), mark))}
+        {isPartial ? (
+          <p>Only recent messages are listed. Move through the run for others.</p>
+        ) : null}
+        {messages.map(({ label, time, loss, ...mark }) =>
+          item(label, challenge && loss ? `${moment(time)}, ${loss}` : moment(time), mark),
+        )}
       </div>
-      {challenge && mayStrike && messages.length === 0 ? (
-        <div className="menu-section">
-          <p>For a fault on a message, play the run first. Then select the message.</p>
-          <button type="button" className="act" onClick={play}>
-            Play the run
-          </button>
-        </div>
-      ) : null}
     </>
   )
 }

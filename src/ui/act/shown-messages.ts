@@ -1,8 +1,8 @@
 /** The messages of the picture that a fault can be injected into, in the picture's words. */
 
 import { listed } from '../../analysis/describe-intervention.ts'
-import { faultMenu } from '../../analysis/fault-menu.ts'
-import type { Item } from '../../analysis/lesson/model.ts'
+import { faultMenuOf } from '../../analysis/fault-menu.ts'
+import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -10,7 +10,8 @@ import { type EntityId, NONE } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { momentOf, type PictureRun } from '../picture/moment.ts'
 
-const MOST_MESSAGES = 30
+export const MOST_MESSAGES = 30
+const MOST_SEARCHED = 300
 const RECEIVERS_NAMED = 3
 
 interface ShownMessage {
@@ -18,6 +19,8 @@ interface ShownMessage {
   readonly record: number
   readonly label: string
   readonly time: number
+  /** Such as “lost for S3”. It is empty if every copy arrives. */
+  readonly loss: string
 }
 
 /** The picture shows past messages too, so a fault on one takes effect when it was sent. Null if it is no message. */
@@ -35,24 +38,39 @@ function labelOf({ label, node, arrivals }: Item): string {
   return `${label} from ${node.name}${receivers.length > 0 ? ` to ${to}` : ''}`
 }
 
-/** The latest of them, if there are many. A message within one machine crosses no network and is left out. */
-export function shownMessages(run: PictureRun): ShownMessage[] {
-  const { trace, setup } = run.model
-  const { prefix, range, show } = momentOf(run, run.step)
+function lossOf({ arrivals }: Item): string {
+  const missed = arrivals.filter(({ lost }) => lost).map(({ to }) => to.name)
+  if (missed.length === 0) return ''
+  return missed.length === arrivals.length ? 'lost' : `lost for ${listed(missed)}`
+}
+
+/** A message within one machine crosses no network and is left out. */
+function messagesAmong({ trace, setup }: LessonModel, items: readonly Item[]): ShownMessage[] {
   const canBeLost = ({ type, entity }: Item): boolean => {
     const cursor = type === 'message' && sentAt(trace, entity)
     if (!cursor) return false
     const place = { trace, setup, prefix: trace.prefix(cursor), time: cursor.time }
-    return faultMenu(place, trace.nameOf(entity))?.choices[0]?.intervention.action === 'lose'
+    return faultMenuOf(place, entity)?.choices[0]?.intervention.action === 'lose'
   }
-  return withSubject(run.model, show)
-    .unfolded.overlapping(range?.first ?? 0, prefix, 10 * MOST_MESSAGES)
-    .filter(canBeLost)
-    .slice(-MOST_MESSAGES)
-    .map((item) => ({
-      entity: trace.nameOf(item.entity),
-      record: item.at,
-      label: labelOf(item),
-      time: trace.time(item.at),
-    }))
+  return items.filter(canBeLost).map((item) => ({
+    entity: trace.nameOf(item.entity),
+    record: item.at,
+    label: labelOf(item),
+    time: trace.time(item.at),
+    loss: lossOf(item),
+  }))
+}
+
+/** The latest of them, if there are many. */
+export function shownMessages(run: PictureRun): ShownMessage[] {
+  const { prefix, range, show } = momentOf(run, run.step)
+  const { unfolded } = withSubject(run.model, show)
+  const items = unfolded.overlapping(range?.first ?? 0, prefix, MOST_SEARCHED)
+  return messagesAmong(run.model, items).slice(-MOST_MESSAGES)
+}
+
+/** The messages of the whole run, or null if they are too many for a list. */
+export function allMessages(model: LessonModel): ShownMessage[] | null {
+  const items = model.unfolded.all.filter(({ type }) => type === 'message')
+  return items.length > MOST_SEARCHED ? null : messagesAmong(model, items)
 }

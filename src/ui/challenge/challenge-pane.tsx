@@ -17,7 +17,7 @@ import type { AppState } from '../store/app-state.ts'
 import { awaitsExplanation, explanationHere, isAtResult } from '../store/changes/experiment.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { openSuccessor, successorLabel } from '../store/modes/left-pages.ts'
-import { draftOf } from '../store/scenario.ts'
+import { challengeHere, draftOf } from '../store/scenario.ts'
 import { isGiven } from '../store/story/annotating.ts'
 import { Done } from '../story/done.tsx'
 import { InvariantList } from '../story/invariant-list.tsx'
@@ -37,6 +37,20 @@ const withholdsVerdict = (state: AppState): boolean =>
   (explanationHere(state) !== null &&
     !isAtResult(state) &&
     (state.approach !== null || state.presenting))
+
+export function ChallengeGoal(): ReactElement | null {
+  const challenge = useApp(challengeHere)
+  if (!challenge) return null
+  return (
+    <div className="challenge-goal">
+      <p className="step-count">Challenge</p>
+      <h2>{challenge.goal}</h2>
+      <p className="told">
+        <b>Budget:</b> {budgetWords(challenge)}
+      </p>
+    </div>
+  )
+}
 
 export function ChallengePane(): ReactElement | null {
   const { getState } = useAppStore()
@@ -61,13 +75,7 @@ export function ChallengePane(): ReactElement | null {
   }
   return (
     <div className="pane-content form">
-      <div>
-        <p className="step-count">Challenge</p>
-        <h2>{challenge.goal}</h2>
-        <p className="told">
-          <b>Budget:</b> {budgetWords(challenge)}
-        </p>
-      </div>
+      <ChallengeGoal />
       <VerdictBox document={document} challenge={challenge} />
       <div className="foot form-row">
         <MenuButton look="solid" />
@@ -178,7 +186,7 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
       {met && challenge.explanation ? <Prose text={challenge.explanation} /> : null}
       <p>
         {faultsUsed} of {count(challenge.budget.faults, 'fault')} used.{' '}
-        {met && !isDraft ? 'The link to this run is your solution: see Share.' : problems.join(' ')}
+        {met && !isDraft ? 'To hand in your solution, copy this page’s link.' : problems.join(' ')}
       </p>
     </div>
   )

@@ -50,7 +50,7 @@ export function standingOf(exercise: Exercise, check: CheckState | null): Standi
   if (shortfall) return [shortfall.isTooSlow ? TOO_SLOW : NOT_SOLVED, shortfall.sentence]
   return isStarter(exercise, check.document.protocol ?? '')
     ? [NOT_SOLVED, 'This is the starter, unchanged. Tell your teacher that it passes Check.']
-    : [SOLVED, 'The link to this page is your answer: see Share.']
+    : [SOLVED, 'To hand in your answer, copy this page’s link.']
 }
 
 /** The screen may still be scrolled from the lesson or exercise before. */

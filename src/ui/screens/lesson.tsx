@@ -12,6 +12,7 @@ import { showsMap } from '../store/changes/what-if.ts'
 import { useApp } from '../store/context.ts'
 import { showsCode, showsVariables } from '../store/scenario.ts'
 import { isAtReview } from '../store/story/review.ts'
+import { ChallengeGoal } from '../story/activity.tsx'
 import { LessonPanel } from '../story/lesson-panel.tsx'
 import { scrollToPicture } from '../story/page-scrolling.ts'
 import {
@@ -103,6 +104,7 @@ export function Lesson(): ReactElement {
       </TopBar>
       {isCode ? <CodePanel /> : null}
       <div className="picture-place">
+        {isNarrow && kind === 'challenge' && !isShellPhone ? <ChallengeGoal /> : null}
         {hasVariables ? <Variables /> : null}
         {(mode === 'page' || isNarrow || hasSideTerminals || isInside) && !isMap ? (
           <Tabs terminal={terminalTab} />

@@ -13,6 +13,9 @@ export const Draft = part(() =>
 export const Challenge = part(() =>
   import('../challenge/challenge-pane.tsx').then((module) => module.ChallengePane),
 )
+export const ChallengeGoal = part(() =>
+  import('../challenge/challenge-pane.tsx').then((module) => module.ChallengeGoal),
+)
 
 export function ExerciseLinks(): ReactElement {
   const id = useApp((s) => (s.authored ? null : s.document?.id))

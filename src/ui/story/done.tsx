@@ -4,7 +4,7 @@ import type { ReactElement } from 'react'
 import { actWords } from '../../analysis/describe-intervention.ts'
 import { shortTime } from '../../analysis/numbers.ts'
 import { actionWords } from '../../analysis/sandbox/event-lines.ts'
-import { isRepair } from '../../trace/actions.ts'
+import { actsOn, isRepair } from '../../trace/actions.ts'
 import { isCall } from '../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
 import { faultLine } from '../../trace/typed-faults.ts'
@@ -56,10 +56,13 @@ export function ActionControls({ action }: { readonly action: OwnAction }): Reac
   const store = useAppStore()
   const { what, index, sentence } = action
   const name = sentence.replaceAll('**', '')
+  // At another time, the fault would only miss its message.
+  const isTiedToMessage = useApp((s) => s.challenge !== null) && actsOn(what.action, 'message')
   return (
     <>
-      {what.typedOn ? null : <MoveForm what={what} index={index} name={name} />}
+      {what.typedOn || isTiedToMessage ? null : <MoveForm what={what} index={index} name={name} />}
       <Button
+        look="line"
         aria-label={`Remove: ${name}`}
         onClick={movingFocus(() => store.getState().removeIntervention(index))}
       >

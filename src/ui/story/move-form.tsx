@@ -29,13 +29,14 @@ export function MoveForm({ what, index, name }: Props): ReactElement {
   }
   return (
     <form className="move-form" onSubmit={move}>
+      New time
       <input
         className="link-text"
         aria-label={`New time: ${name}`}
         value={typed}
         onChange={(event) => setTyped(event.target.value)}
       />
-      <Button type="submit" aria-label={`Move: ${name}`}>
+      <Button look="line" type="submit" aria-label={`Move: ${name}`}>
         Move
       </Button>
     </form>

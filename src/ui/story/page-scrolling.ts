@@ -57,9 +57,12 @@ export function scrollToPicture(element: Element): void {
     box.scrollTo({ top: 0 })
 }
 
-function scrollUpToDrawing(screen: Element): void {
-  const top = screen.querySelector('.lesson-drawing')?.getBoundingClientRect().top ?? 0
-  screen.scrollTop += Math.min(0, top - screen.getBoundingClientRect().top)
+/** It scrolls down only past a challenge's goal, which may have pushed the drawing under the foot. */
+function scrollToDrawing(screen: Element, mayGoDown: boolean): void {
+  const drawing = screen.querySelector('.lesson-drawing')
+  const top = drawing?.getBoundingClientRect().top ?? 0
+  const hidden = mayGoDown && drawing ? heightBelowFoot(drawing.parentElement ?? drawing) : 0
+  screen.scrollTop += Math.min(Math.max(0, hidden), top - screen.getBoundingClientRect().top)
 }
 
 const scrollDown = (box: Element | null, px: number): void =>
@@ -148,20 +151,20 @@ export function usePageScrolling(panel: ElementRef): void {
     if (isNarrow && panel.current && pane === 'story' && !focusedPrompt())
       scrollToPicture(panel.current)
   }, [panel, isNarrow, page, pane])
+  const isChallenge = useApp((s) => s.challenge !== null)
   const actions = useApp((s) => s.inputs?.interventions.length)
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new action scrolls
   useLayoutEffect(() => {
     // The header may stay out of view, because a high stage needs its room.
     if (isNarrow && panel.current && pane === 'story' && !focusedPrompt())
-      scrollUpToDrawing(screenOf(panel.current))
+      scrollToDrawing(screenOf(panel.current), isChallenge && !!actions)
   }, [actions])
-  const isChallenge = useApp((s) => s.challenge !== null)
   // A verdict has scrolled the picture away, and the playback bar needs it for placing the next fault.
   useEffect(() => {
     const screen = panel.current && screenOf(panel.current)
     if (!screen || !isNarrow || !isChallenge) return undefined
     const onPress = ({ target }: Event): void => {
-      if ((target as Element).closest('.playback')) scrollUpToDrawing(screen)
+      if ((target as Element).closest('.playback')) scrollToDrawing(screen, true)
     }
     screen.addEventListener('pointerdown', onPress)
     return () => screen.removeEventListener('pointerdown', onPress)

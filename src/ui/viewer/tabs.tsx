@@ -84,6 +84,9 @@ export function Tabs({ terminal }: Props): ReactElement {
   const figure = useApp(
     (s) => isShell && tab === 'diagram' && (stepFocus(s).figures?.[0] ?? 'sequence'),
   )
+  const opensAtActivity = useApp(
+    (s) => isShell && s.challenge !== null && s.document?.view?.figure === 'activity',
+  )
   const isWholeSession = useApp((s) => s.mode.kind === 'shell' && s.inside === null)
   const offersTransaction = useApp((s) => isWholeSession && showsTransaction(s))
   const hasOneChart = useApp((s) => onlyTab(shownState(s)) !== undefined)
@@ -127,7 +130,7 @@ export function Tabs({ terminal }: Props): ReactElement {
           {isWired ? button('Wire', tab === 'wire', { tab: 'wire' }) : null}
           {isShell ? figureButton('Files', 'replicas') : null}
           {/* A stored step or link may still show this figure. */}
-          {figure === 'activity' ? figureButton('Activity', figure) : null}
+          {figure === 'activity' || opensAtActivity ? figureButton('Activity', 'activity') : null}
         </>
       )}
       {hasTabsBelow && isWholeSession && tab === 'timeline' ? (

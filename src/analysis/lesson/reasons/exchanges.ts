@@ -260,9 +260,16 @@ function addGroupSends(context: ReasonContext): void {
     // A lesson hides the replies that only confirm receipt.
     const isAnswer = packetsIn(entity).some((each) => each.isReply && isDrawn(each))
     const member = name(replier) === name(entity) ? 'its own member of the group' : name(replier)
+    // Without these words, the reply that hides a loss would be the same as in a run without that loss.
+    const dropped = request.arrivals.find(({ at, lost }) => lost === 'lost' && at < index)
+    const isResent = packetsIn(entity).some(
+      (each) => each !== request && each.type === request.type,
+    )
+    const despite =
+      dropped && isAnswer && !isResent ? `, although the copy for ${name(dropped.to)} was lost` : ''
     const reason = isLate
       ? `it takes ${name(replier)}’s late reply to ${label(request)} for the first reply to this Send`
-      : `${member} has ${isAnswer ? 'answered' : 'acknowledged'} ${label(request)}, and a group Send ends at its first reply`
+      : `${member} has ${isAnswer ? 'answered' : 'acknowledged'} ${label(request)}, and a group Send ends at its first reply${despite}`
     state(
       index,
       entity,

@@ -1,6 +1,10 @@
 /** The decisions that the whole system's records tell. Its programs state the others. */
 
 import type { Decision, Lesson, RecordIndex, Trace, WorkDraft } from '../../../analysis/api.ts'
+import {
+  tellUnnoticedWrites,
+  unnoticedWrites,
+} from '../../transactions/analysis/unnoticed-writes.ts'
 import type { Activity } from './activity.ts'
 import { hostsOf, secondSiteOf } from './stage-plan.ts'
 import { type Transaction, transactionsOf } from './transactions.ts'
@@ -80,6 +84,12 @@ export function describeReasons(
 ): void {
   describeCommits(lesson, work)
   markRoutine(lesson, work)
+  // The picture numbers the transactions differently from the log.
+  const writes = unnoticedWrites(lesson).map((each) => ({
+    ...each,
+    contents: each.contents.replace(/^T\d+ /, ''),
+  }))
+  tellUnnoticedWrites(work, writes)
 
   const previous = new Map<string, RecordIndex>()
   for (const { index, host, entity } of lesson.records('crash')) {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { findRecord } from '../../../analysis/matching.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
 import { explainedRun } from '../../../testing/experiments.ts'
@@ -109,3 +110,20 @@ testReasons('terminal-as-server', [
     stated(/E reads the line, because the terminal server’s reply to its request has arrived/),
   ],
 ])
+
+testReasons('whole-system', [
+  [
+    ['608ms:reboot:W1'],
+    {},
+    /keeps what it has committed/,
+    /commits after all, because a damaged block/,
+  ],
+])
+
+test('a coordinator that crashes just after its write keeps the decision', async () => {
+  const document = libraryDocument('whole-system')
+  const { trace } = (await explainedRun(document, {})).model
+  const written = findRecord(trace, { kind: 'diskClose', entity: 'W1/*', after: { kind: 'voted' } })
+  const { causes } = await told(document, [`${trace.time(written) + 1}ns:reboot:W1`])
+  expect(causes).toMatch(/keeps “commit” in its log/)
+})

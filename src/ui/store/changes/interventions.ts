@@ -16,7 +16,7 @@ import { withHorizonAt } from '../runs/horizon.ts'
 import { challengeHere } from '../scenario.ts'
 import { actionSentence, withAdded } from './added.ts'
 import { finishEntry, isByHandHere, watchTargets } from './by-hand.ts'
-import { hasTyped } from './faults.ts'
+import { hasTyped, userFaults } from './faults.ts'
 import { tryParameters } from './parameter-actions.ts'
 import { typeAtCursor } from './typing.ts'
 
@@ -56,6 +56,15 @@ export function injectFault(
     if (goOnInside(store, state, at.time)) return
     behaviourOf(store.getState()).showAction(store, { at, shownNs })
   })
+}
+
+/** A challenge counts faults, so another delay of the same message replaces the first, and does not add to it. */
+export function revisedBy(
+  state: AppState,
+  { action, target }: Intervention,
+): Intervention | undefined {
+  if (action !== 'delay' || !challengeHere(state)) return undefined
+  return userFaults(state).find((each) => each.action === action && each.target === target)
 }
 
 /** A challenge's menus leave out the faults that it forbids, but a click in the picture can still ask for one. */

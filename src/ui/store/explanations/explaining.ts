@@ -31,7 +31,7 @@ import { unfoldedAtFirst } from '../pictures/history-fold.ts'
 import { stepFocus } from '../pictures/step-focus.ts'
 import { showExperimentStep } from '../playback/experiment-playback.ts'
 import { isRunComplete, runOf } from '../runs/on-screen.ts'
-import { showsCode } from '../scenario.ts'
+import { challengeHere, showsCode } from '../scenario.ts'
 import { preparedRun } from '../story/step-runs.ts'
 import { captionHere, stepHere } from '../story/steps.ts'
 import { captionOf } from './caption.ts'
@@ -133,6 +133,7 @@ class Explainer {
     this.hadCode = experiment.showsCode
     const explanation = tryToExplain({
       ...experiment,
+      challenge: challengeHere(state),
       picture: baseline && pictureOfPage(document, before.page, baseline),
       omissions: isFinal ? omissions : undefined,
     })

@@ -4,7 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { AppActions } from '../app-actions.ts'
 import type { Answer, Store } from '../app-state.ts'
 import { editIntervention } from '../changes/by-hand.ts'
-import { applySuggestion, injectFault, withinRules } from '../changes/interventions.ts'
+import { applySuggestion, injectFault, revisedBy, withinRules } from '../changes/interventions.ts'
 import { setParameter } from '../changes/parameter-actions.ts'
 import { typeAtCursor } from '../changes/typing.ts'
 import { announcingUndo } from '../changes/undone.ts'
@@ -78,7 +78,9 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
       if (inputs) changeRun(store, { ...inputs, ...changes })
     },
     intervene: (fault, replaced, first) =>
-      withinRules(store, () => injectFault(store, fault, [], replaced, first))(fault),
+      withinRules(store, () =>
+        injectFault(store, fault, [], replaced ?? revisedBy(store.getState(), fault), first),
+      )(fault),
     removeIntervention: (index) => editIntervention(store, index),
     setParameter: (key, value) => setParameter(store, key, value),
     applySuggestion: (suggestion) => fromOutside(() => applySuggestion(store, suggestion)),

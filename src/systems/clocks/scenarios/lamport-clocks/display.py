@@ -252,7 +252,7 @@ def own_event(p, event):
     time = p.time()
     if not event.sent:
         p.begins("local event")
-        p.completes(time if event.asked else f"at time {time}",
+        p.completes(time if event.asked else f"timestamp {time}",
                     f"{p.id}’s local event has the timestamp {time}", words=f"timestamp {time}")
     elif event.asked:
         p.completes(time, f"{p.id}’s message carries the timestamp {time}",
@@ -268,10 +268,10 @@ def receipt(p, event):
     key, Tm = (event.sender, event.fields["n"]), event.fields["Tm"]
     if not event.recorded:
         return p.fails("rejected", f"{p.id} rejects a message from {event.sender}", key)
-    headline = f"{p.id} receives {event.sender}’s message at time {p.time()}"
+    headline = f"{p.id} receives {event.sender}’s message at clock value {p.time()}"
     if p.C <= Tm:
-        headline = f"{p.id} receives a message at time {p.C}, although it was sent at {Tm}"
-    p.completes(f"received at time {p.time()}", headline, key, wrong=p.C <= Tm)
+        headline = f"{p.id} receives a message at clock value {p.C}, although it was sent at {Tm}"
+    p.completes(f"received at clock value {p.time()}", headline, key, wrong=p.C <= Tm)
 
 
 @observer(Process, "lost")

@@ -270,6 +270,7 @@ export const lesson: Lesson = {
           says: 'The same write is committed at two indexes.',
         },
       ],
+      outcome: 'A write is committed twice',
       explanation:
         'The client got no reply in time, and sent its write again. A leader appended that copy although the first was already in its log, so the write is **committed twice**. It still takes effect only once, because the servers recognise the client’s serial number when they apply it.',
     },

@@ -1,26 +1,33 @@
 import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
-import { fault, metricIs } from '../../../../document/shorthand.ts'
+import { fault } from '../../../../document/shorthand.ts'
+
+const SECOND_STORE = { kind: 'fileCommitted', where: { version: 2 } }
 
 export const challenges: Challenge[] = [
   {
-    id: 'stale-despite-callbacks',
-    goal: 'Here F uses callbacks, and announces its restart. Cause a stale read all the same, by dropping at most three messages.',
-    hint: 'F resends an INVALIDATE until its receiver answers. For which message does F not know who should answer? You can drop a multicast for one receiver.',
-    set: { opens: 0, fanOut: 'parallel', restart: 'announced' },
+    id: 'two-versions-behind',
+    goal: 'F uses callbacks. Make W2 read version 0 after version 2 has been stored, although the network is whole during that store.',
+    hint: 'F sends INVALIDATE only to the workstations in its callback table. How could W2 leave that table without knowing it?',
+    set: { opens: 0, fanOut: 'parallel' },
     seed: 1,
-    budget: { faults: 3, actions: ['lose'] },
+    budget: { faults: 1, actions: ['isolate', 'heal'] },
     metWhen: [
       {
-        ...metricIs('staleReads', '>', 0),
-        says: 'A workstation opens an old version after a newer one has been stored.',
+        occurs: { ...SECOND_STORE, after: { kind: 'isolationEnded' } },
+        says: 'Your partition is healed before F stores version 2.',
+      },
+      {
+        occurs: {
+          kind: 'fileOpened',
+          entity: 'W2.user',
+          where: { version: 0 },
+          after: SECOND_STORE,
+        },
+        says: 'W2 reads version 0 after that store.',
       },
     ],
     explanation:
-      'A workstation missed every RESTARTED, and went on trusting a callback that F had forgotten. F could not notice that an answer was missing, because the crash had erased the list of holders. With callbacks, silence means that a copy is current, and lost messages look just like silence.',
-    solution: [
-      fault(4291, 'lose', 'F.files#2/send1/SEND.1@W2'),
-      fault(4313, 'lose', 'F.files#2/send2/SEND.1@W2'),
-      fault(4335, 'lose', 'F.files#2/send3/SEND.1@W2'),
-    ],
+      'F could not reach W2 when version 1 was stored, so it gave up and dropped W2’s callback. At the next store it had no reason to tell W2, which still trusted its copy. Healing the network does not end this disagreement. That is why real callbacks expire, like a **lease**.',
+    solution: [fault(1500, 'isolate', 'W2'), fault(4000, 'heal', 'cable')],
   },
 ]

@@ -15,7 +15,7 @@ export const challenges: Challenge[] = [
   {
     id: 'refuse-a-new-request',
     goal: 'Here S checks boot numbers, so that it executes nothing twice. Make it refuse a request that it has never executed.',
-    hint: 'S refuses a request that carries an old boot number. When does A learn that number?',
+    hint: 'S refuses a request that carries an old boot number. Even the first ADD carries one. How could that number be old by the time S looks at it?',
     set: { duplicateTable: 'volatile', storage: 'disk', binding: 'checked' },
     seed: 1,
     budget: { faults: 1, actions: ['crash', 'reboot'], at: ['S'] },
@@ -27,7 +27,7 @@ export const challenges: Challenge[] = [
       { ...metricIs('executions', '=', 0), says: 'S never executes the request.' },
     ],
     explanation:
-      'S crashed after it had told A its boot number, but before it had executed the request. Without its filter, it cannot tell this request from one that it has executed, so it must refuse both. A gets the same NACK in either case: **at most once** is not exactly once.',
+      'A’s request was bound to boot 1, but S crashed before it had executed it. Without its filter, S cannot tell this request from one that it has executed, so it must refuse both. A gets the same NACK in either case: **at most once** is not exactly once.',
     solution: [fault(2.6, 'reboot', 'S')],
   },
 ]

@@ -1,6 +1,6 @@
 /** A workstation's coordinator. It also dates commits, holds the fences, and can recover from a damaged log. */
 import type { Pid, Program, Received, Step } from '../../../../kernel/api.ts'
-import { GetTime, message, Note, NS_PER_MS, Reply, Send } from '../../../../kernel/api.ts'
+import { Because, GetTime, message, Note, NS_PER_MS, Reply, Send } from '../../../../kernel/api.ts'
 import { RepairableLog } from '../../../storage/model/log/repairable-log.ts'
 import { type Answers, askAll } from '../../../transactions/model/commitment/ask-all.ts'
 import {
@@ -120,6 +120,10 @@ class FileCoordinator extends Coordinator {
   private *recommit(tid: Tid): Step<number> {
     this.outcomes.set(tid, { commit: true, unacknowledged: 0 })
     yield* decided(tid, true, DecidedBy.participant)
+    yield* Because(
+      'commits after all',
+      'a damaged block of its log may have held COMMIT, and no participant has aborted',
+    )
     yield* traceState(tid, 'committed', false)
     return Request.committed
   }

@@ -1,25 +1,29 @@
 import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
 import { fault } from '../../../../document/shorthand.ts'
 
+const F2_IS_DOWN = 'F2 crashes before make begins, and stays down.'
+const BUILD = { entity: 'W1*', where: { command: 4 } }
+
 export const challenges: Challenge[] = [
   {
-    id: 'commit-unseen',
-    goal: 'Restart W1 so that its “echo hello > note” never finishes, and yet W2 reads the note. The Messages tab shows the write.',
-    hint: 'Play until the servers are in doubt, and then go on one event at a time. When has W1 made its decision? A server that has not heard it must wait until W1 restarts.',
+    id: 'build-without-f2',
+    goal: 'Crash F2 before make begins at 2 s, and leave it down. Get the build to succeed all the same.',
+    hint: 'Crash F2, and watch the other two file servers during the build. How many does a write need? The compilers wait for only about a second.',
     seed: 1,
-    budget: { faults: 1, actions: ['crash', 'reboot'], at: ['W1'] },
+    budget: { faults: 2, actions: ['crash', 'reboot'], at: ['F1', 'F2', 'F3'] },
     metWhen: [
       {
-        never: { kind: 'commandEnded', entity: 'W1*', where: { command: 1 } },
-        says: 'W1’s echo never finishes.',
+        occurs: { kind: 'commandBegun', ...BUILD, after: { kind: 'crash', entity: 'F2' } },
+        says: F2_IS_DOWN,
       },
+      { never: { kind: 'reboot', entity: 'F2' }, says: F2_IS_DOWN },
       {
-        occurs: { kind: 'textShown', entity: 'W2*', where: { output: 'hello*' } },
-        says: 'W2 reads “hello”.',
+        occurs: { kind: 'commandEnded', ...BUILD, where: { ...BUILD.where, status: 0 } },
+        says: 'The build succeeds.',
       },
     ],
     explanation:
-      'W1 crashed after it had written its decision to commit on its disk, but before it had told its user. From that write on, the note counts as saved. So a user whose machine crashes during a command cannot assume that the command had no effect.',
-    solution: [fault(610, 'reboot', 'W1')],
+      'F1 also crashes in this run, and F3 alone is no **majority**. You restarted F1 before the build gave up, so F1 and F3 could save its results. The system can survive more than one crash, if a majority is running whenever it is needed. That is why the time to repair a server matters.',
+    solution: [fault(1900, 'crash', 'F2'), fault(3600, 'reboot', 'F1')],
   },
 ]

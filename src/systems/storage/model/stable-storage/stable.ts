@@ -70,6 +70,8 @@ export function* StableGet(
       first.bytes
         ? 'the copy on disk 1 is readable'
         : 'disk 2 holds that value and disk 1 is unreadable',
+      // A read of another value is no repetition, so it must not be folded into an earlier one.
+      `returns ${nameOf(bytes)}`,
     )
   return bytes
 }
