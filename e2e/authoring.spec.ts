@@ -221,12 +221,8 @@ test('an embedded challenge offers only its faults, and reports the solution', a
   await expect(frame.getByText('Not solved').first()).toBeVisible()
   const dialog = await openMenuByButton(frame, 'C')
   await expect(dialog.getByRole('button', { name: /^Crash/ })).toBeVisible()
-  for (const next of ['More faults…', /^Back$/]) {
-    await expect(dialog.getByRole('button', { name: /Pause|Slow|Partition|Isolate/ })).toHaveCount(
-      0,
-    )
-    await choose(frame, next)
-  }
+  const others = /Pause|Slow|Partition|Isolate|More faults/
+  await expect(dialog.getByRole('button', { name: others })).toHaveCount(0)
   await dialog.getByRole('button', { name: /^Crash/ }).click()
   await received('solved').toMatchObject([{ faultsUsed: 1, link: expect.stringContaining('#s=') }])
 })

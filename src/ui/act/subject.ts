@@ -22,7 +22,7 @@ export function machineOf({ trace }: LessonModel, name: string): string | undefi
 
 export function titleOf(model: LessonModel, place: Place, menu: ActionMenu): string {
   const { subject, receiver, isOnLane, time } = menu
-  if (!subject) return `Machines at ${shortTime(time)}, and messages`
+  if (!subject) return `Machines and messages · ${shortTime(time)}`
   const { entity } = subject
   const id = model.trace.find(entity)
   if (machineOf(model, entity) !== entity) {
