@@ -56,6 +56,7 @@ test('every link and anchor of the pages of text leads somewhere', async ({ requ
   const contents = `${baseURL}lessons/`
   const found = new Set([contents])
   const titles = new Set()
+  const successors = new Map()
   for (const address of found) {
     const response = await request.get(address)
     expect(response.status(), address).toBe(200)
@@ -80,8 +81,12 @@ test('every link and anchor of the pages of text leads somewhere', async ({ requ
     )
     for (const { origin, pathname } of own) found.add(origin + pathname)
     const live = own.flatMap(({ href, hash }) => (href.startsWith(`${baseURL}#`) ? hash : []))
-    if (document) expectLiveLinks(document, live)
+    if (!document) continue
+    expectLiveLinks(document, live)
+    successors.set(document.id, html.match(/<footer>.*?href="\.\.\/([\w-]+)/)?.[1])
   }
+  // The pages were found in the order of the contents.
+  expect([...successors.values()]).toEqual([...[...successors.keys()].slice(1), undefined])
   expect(titles.size).toBe(library.length + 1)
 })
 

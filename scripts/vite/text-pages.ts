@@ -41,21 +41,27 @@ function contents({ lectures, gallery }: Library): string {
     return `<h2 id="${id}"><a href="#${id}">${i + 1}. ${escaped(lecture)}</a></h2>
 <dl>${items.map((item) => `<div>${item}</div>`).join('\n')}</dl>`
   })
+  const chapters = lectures.map(
+    (each) => `<li><a href="#${each.id}">${escaped(each.title)}</a></li>`,
+  )
   return framed(
     '../',
     { title, description },
-    `<h1>${title}</h1><p>${description}</p>${sections.join('\n')}`,
+    `<h1>${title}</h1><p>${description}</p><ol>${chapters.join('')}</ol>${sections.join('\n')}`,
   )
 }
 
-function sourcesOf({ documents, gallery, glossary }: Library): TextPageSource[] {
+function sourcesOf({ documents, gallery, glossary, lectures }: Library): TextPageSource[] {
+  const order = lectures.flatMap(({ inClass, afterClass }) => [...inClass, ...afterClass])
   return documents
     .filter(({ id }) => gallery.some((card) => card.id === id))
     .map((document) => {
-      const named = [...(document.notes?.readFirst ?? []), document.takeaway?.next]
+      const next = order[order.indexOf(document.id) + 1]
+      const named = [...(document.notes?.readFirst ?? []), next]
       const cards = gallery.filter(({ id }) => named.includes(id))
       return {
         document,
+        next,
         terms: glossary.filter(({ lessons }) => lessons.includes(document.id)),
         titles: Object.fromEntries(cards.map(({ id, title }) => [id, title])),
       }

@@ -65,7 +65,9 @@ export function illustrationsOf(lesson: WalkedLesson): Illustration[] {
     // A step's caption needs its picture nearby, whereas a summary may point far back.
     const isSummary = state === lesson.end || drawsRules(onScreen)
     const sameAs = drawn.slice(isSummary ? 0 : -1).find((each) => each.drawing === drawing)
-    if (!sameAs) drawn.push({ ...section, drawing })
+    // A link cannot lead to a picture in a folded answer.
+    const isFolded = lesson.steps.some(({ answer }) => answer === state)
+    if (!sameAs && !isFolded) drawn.push({ ...section, drawing })
     return { ...section, runs, sameAs }
   })
 }

@@ -43,7 +43,7 @@ function Question(answer: Illustration): ReactElement | null {
       <details id={answer.anchor}>
         <summary>The answer</summary>
         <p>
-          <b>{question.answer}</b>
+          <b>{question.answer.replace(/^(\d+)\. /, 'Choice $1: ')}</b>
         </p>
         <Paragraphs text={question.reason} />
         <Figure {...answer} />

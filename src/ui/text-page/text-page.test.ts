@@ -13,7 +13,8 @@ const plain = (text) => text.replace(/<[^>]*>|&[^;\s]*;|[^\p{L}\d]/gu, '')
 test('a page of text says all that its lesson says, folds the answers, and repeats no picture', async () => {
   const page = testPage(libraryDocument, { plays: false })
   let isOver = false
-  const simulated = simulatedPage({ document, terms: [], titles: {} }).finally(() => {
+  const terms = ['Coordinator', 'Alien'].map((term) => ({ term, definition: '', lessons: [] }))
+  const simulated = simulatedPage({ document, terms, titles: {} }).finally(() => {
     isOver = true
   })
   while (!isOver) await page.act(() => {})
@@ -28,6 +29,7 @@ test('a page of text says all that its lesson says, folds the answers, and repea
   for (const part of texts.flatMap((text) => text.split(/\{[^}]*\}/)))
     expect(words.includes(plain(part)), part).toBe(true)
   expect(words).not.toContain(plain(document.story.find((step) => step.try).try))
+  expect(markup.match(/(?<=<dt>)\w+/g)).toEqual(['Coordinator'])
 
   const unfolded = plain(markup.replace(/<details.*?<\/details>/gs, ''))
   for (const { id, question, because } of document.predictions) {
@@ -59,6 +61,12 @@ test('only a step’s `try` tells the reader to use the live page', () => {
     ...proseBesideCaptions(each),
   ])
   expect(texts.filter((text) => instruction.test(text))).toEqual([])
+})
+
+test('no caption depends on where its picture stands, or on the theme', () => {
+  const pointer = /\b(Above|Below)(,| is)|, (above|below),|\((white|black|dark)\)/
+  const texts = library.flatMap(({ story }) => story.map(({ text }) => text))
+  expect(texts.filter((text) => pointer.test(text))).toEqual([])
 })
 
 test('a loading lesson offers its text, but its practice and its challenges do not', () => {

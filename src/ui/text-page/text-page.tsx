@@ -1,8 +1,11 @@
 /** A lesson as an article that needs no script. Only the build renders it. */
 import { Fragment, type ReactElement, type ReactNode } from 'react'
+import { activeSteps } from '../../document/active-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
+import { proseBesideCaptions } from '../../document/lesson-prose.ts'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
 import { Bold } from '../controls/bold.tsx'
+import { termFinder } from '../glossary/find-terms.ts'
 import { Text } from '../share/handout-text.tsx'
 import type { WalkedLesson } from '../share/walk-lesson.ts'
 import { linkTo } from '../store/links/plain-links.ts'
@@ -20,6 +23,8 @@ export interface TextPageSource {
   readonly terms: readonly GlossaryEntry[]
   /** The titles of the lessons that it names, by id. */
   readonly titles: Readonly<Record<string, string>>
+  /** The id of the lesson that follows it in the contents. */
+  readonly next?: string | undefined
 }
 
 type Props = TextPageSource & {
@@ -30,11 +35,20 @@ type Props = TextPageSource & {
 /** A section without content is left out. */
 type Section = readonly [anchor: string, title: string, content: ReactNode]
 
+const hasContent = ([, , content]: Section): boolean => Boolean(content)
+
 export function TextPage(props: Props): ReactElement {
   const { document } = props
-  const sections = [...notesBefore(props), ...stepsAndTakeaway(props), ...notesAfter(props)].filter(
-    ([, , content]) => content,
-  )
+  const before = notesBefore(props).filter(hasContent)
+  const steps = stepsAndTakeaway(props)
+  const after = notesAfter(props).filter(hasContent)
+  // The titles of later steps would answer the questions of earlier ones.
+  const listed = [
+    ...before,
+    [steps[0]?.[0], 'The steps'],
+    ['takeaway', 'Takeaway'],
+    ...after,
+  ] as const
   return (
     <article>
       <header>
@@ -44,10 +58,14 @@ export function TextPage(props: Props): ReactElement {
           This page contains the answers to the lesson’s questions. To try them first,{' '}
           <a href={SITE + linkTo(document)}>run the lesson</a>.
         </p>
+        <p>
+          Each picture shows the moment at which its step ends. In a diagram over time, a solid
+          vertical line marks that moment.
+        </p>
         <details className="contents">
           <summary>On this page</summary>
           <ul>
-            {sections.map(([anchor, title]) => (
+            {listed.map(([anchor, title]) => (
               <li key={anchor}>
                 <a href={`#${anchor}`}>{title}</a>
               </li>
@@ -55,7 +73,7 @@ export function TextPage(props: Props): ReactElement {
           </ul>
         </details>
       </header>
-      {sections.map(([anchor, title, content]) => (
+      {[...before, ...steps, ...after].map(([anchor, title, content]) => (
         <section key={anchor}>
           <h2 id={anchor}>
             <a href={`#${anchor}`}>{title}</a>
@@ -63,7 +81,7 @@ export function TextPage(props: Props): ReactElement {
           {content}
         </section>
       ))}
-      <footer>{lessonLink(props, 'Next lesson', document.takeaway?.next)}</footer>
+      <footer>{lessonLink(props, 'Next lesson', props.next)}</footer>
     </article>
   )
 }
@@ -118,8 +136,18 @@ function stepsAndTakeaway({ lesson, document }: Props): Section[] {
   ]
 }
 
+function termsUsed({ document, terms }: Props): GlossaryEntry[] {
+  const story = activeSteps(document)
+  const captions = story.flatMap(({ title, text }) => [title, text])
+  const words = [document.title, ...captions, ...proseBesideCaptions({ ...document, story })].join(
+    '. ',
+  )
+  return terms.filter((term) => termFinder([term], document.id)(words).some(({ entry }) => entry))
+}
+
 function notesAfter(props: Props): Section[] {
-  const { document, lesson, terms, experiments } = props
+  const { document, lesson, experiments } = props
+  const terms = termsUsed(props)
   const { assumptions, questions, history, readings } = document.notes ?? {}
   const { omits, sources } = document.takeaway ?? {}
   const asked = questions?.map(({ question, answer, step, suggestion }) => {

@@ -14,6 +14,17 @@ const arrowsByEvent = (near: string, far: string): Readonly<Record<string, reado
   sendClose: [{ from: near, to: 'client', label: 'Send() returns', tone: 'reply' }],
 })
 
+const requestsOf = (
+  { packets }: Lesson,
+  exchange: number | undefined,
+): { index: number; label: string }[] =>
+  packets
+    .filter((packet) => packet.exchange === exchange && packet.type === 'SEND')
+    .map(({ sent }, retry) => ({
+      index: sent,
+      label: retry ? `REQUEST (retry ${retry})` : 'REQUEST',
+    }))
+
 /** The first exchange, as calls to the kernels and packets between them. */
 function addKernelsFigure(lesson: Lesson): void {
   const { trace } = lesson
@@ -30,12 +41,7 @@ function addKernelsFigure(lesson: Lesson): void {
       index: step.index,
       type: step.type === 'sendClose' && step.result !== 'replied' ? 'failed' : step.type,
     }))
-  const requests = lesson.packets
-    .filter((packet) => packet.exchange === exchange && packet.type === 'SEND')
-    .map(({ sent }, retry) => ({
-      index: sent,
-      label: retry ? `REQUEST (retry ${retry})` : 'REQUEST',
-    }))
+  const requests = requestsOf(lesson, exchange)
   const latestRequest = (now: Now): Edge[] =>
     now
       .past(requests, 1)
@@ -51,18 +57,23 @@ function addKernelsFigure(lesson: Lesson): void {
   const [ofClient = [], ofServer = []] = [client, server].map((process) =>
     changes.filter(({ entity }) => entity === process),
   )
+  const hasReplied = (now: Now): boolean => now.past(own).some(({ type }) => type === 'replied')
   const box = (label: string, states: typeof changes, now: Now): Layer => {
     const last = label === 'client' && now.past(own, 1)[0]?.type
     if (last === 'sendClose') return { label, note: 'has the reply', tone: 'reply' }
     if (last === 'failed') return { label, note: 'has an error', tone: 'loss' }
-    const [note] = stateLabel(now.past(states, 1)[0]?.after ?? '')
+    const state = now.past(states, 1)[0]?.after ?? ''
+    // The arrow on which its first Receive returned is still drawn.
+    if (state === 'receiving' && hasReplied(now))
+      return { label, note: 'in its next Receive', tone: 'pending' }
+    const [note] = stateLabel(state)
     return { label, note, tone: note.startsWith('blocked') ? 'pending' : 'plain' }
   }
   /** The server's first call, until its Reply takes the arrow's place. */
   const receiveCall = (now: Now): Edge[] =>
     now.past(ofServer).some(({ after }) => after === 'receiving') &&
     now.past(ofServer, 1)[0]?.after !== 'dead' &&
-    !now.past(own).some(({ type }) => type === 'replied')
+    !hasReplied(now)
       ? [{ from: 'server', to: far, label: 'Receive()', tone: 'pending' }]
       : []
   lesson.figure('kernels', (now) => ({

@@ -9,7 +9,7 @@ import { jobGraph } from './make-graph.ts'
 import { madeName, makeIndex } from './make-index.ts'
 import { describeStage } from './stage.ts'
 
-const LEGEND = '(dark: critical path; grey: reading files)'
+const LEGEND = '(solid: critical path; grey: reading files)'
 const OTHER_ROWS = 3
 /** More workers than this do not shorten the time axis, so that their gain can be seen. */
 const AXIS_WORKERS = 4

@@ -215,7 +215,7 @@ function describeChart(
         })
     return {
       type: 'gantt',
-      title: 'Disk accesses (dark: the write after a seek; number: the value read)',
+      title: 'Disk accesses (solid: the write after a seek; number: the value read)',
       origin: Math.min(origin, from),
       from,
       to: Math.max(time, from + length),

@@ -159,7 +159,7 @@ export function describeProcessor(lesson: Lesson, spans: readonly ActivitySpan[]
     return {
       type: 'gantt',
       rowHeight: 26,
-      title: 'The server over time (dark: running)',
+      title: 'The server over time (solid: running)',
       from,
       to: Math.max(now.until, now.time),
       rows: [

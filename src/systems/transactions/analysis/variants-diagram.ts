@@ -99,7 +99,7 @@ function describeLockTime(lesson: Lesson, host: string): void {
     if (type === 'crash' || (type === 'change:lockHolder' && record.after < 0))
       schedule.end(record, 'Lock')
   }
-  const source = schedule.figure(`${host}’s lock and log writes (dark: forced)`, 12)
+  const source = schedule.figure(`${host}’s lock and log writes (solid: forced)`, 12)
   const origin = records.find(({ type }) => type === 'change:lockHolder')?.time ?? 0
   const acks = lesson.packets
     .filter(

@@ -32,6 +32,14 @@ test('a narrow bar between two others has its label below, and never on a neighb
   expect(textsOf(bars, 42)).toEqual([])
 })
 
+test('a highlighted bar’s label points to it from a neighbour, and hides none of that', () => {
+  const sketch = new Sketch(CHART.width, CHART.height)
+  const bars = [bar('', 0, 580), { ...bar('frozen', 580, 8), matches: ['frozen'] }]
+  drawGanttBars({ sketch, scale: 1 }, bars, 42, CHART)
+  expect(sketch.shapes.at(-1).text).toBe('frozen →')
+  expect(sketch.shapes.filter(({ fill }) => fill === 'surface')).toEqual([])
+})
+
 test('a bar that began before the chart has no outline at its left end', () => {
   const sketch = new Sketch(CHART.width, CHART.height)
   drawGanttBars({ sketch, scale: 1 }, [{ ...bar('', 0, 80), isCarried: true }], 60, CHART)

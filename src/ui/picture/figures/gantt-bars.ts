@@ -58,6 +58,25 @@ function writeInside(sketch: Sketch, { place, label, tone }: PlacedBar): boolean
   return true
 }
 
+/** On a neighbour, a label's background would look like a bar. So the label has none, and points to its own bar. */
+function writeOnNeighbour(sketch: Sketch, bar: PlacedBar, bars: readonly PlacedBar[]): boolean {
+  const own = withRing(bar)
+  const [x, y] = centreOf(own)
+  for (const side of [1, -1]) {
+    const text = side > 0 ? `← ${bar.label}` : `${bar.label} →`
+    const width = textWidth(text, LEGIBLE) + 4
+    const box = boxAround([x + side * ((own.width + width) / 2 + 1), y], width, LEGIBLE)
+    const under = bars.findLast(({ place }) => overlap(place, box))
+    if (!under || box.x < under.place.x || box.x + width > under.place.x + under.place.width)
+      continue
+    if (!sketch.firstFree([box])) continue
+    const { ink } = TONES[under.tone]
+    sketch.text(centreOf(box), text, { size: LEGIBLE, bold: true, anchor: 'middle', ink })
+    return true
+  }
+  return false
+}
+
 /** `chart` is the area between the rows' names and the right edge. */
 export function drawGanttBars(
   { sketch, scale }: Pick<Canvas, 'sketch' | 'scale'>,
@@ -69,7 +88,7 @@ export function drawGanttBars(
     if (isCarried) drawOpenBar(sketch, place, tone, matches, 3)
     else sketch.chip(place, '', tone, matches, 3)
   const named = new Map<string, number>()
-  const writeOutside = (bar: PlacedBar, mayCover: boolean): boolean => {
+  const writeOutside = (bar: PlacedBar, mayAdjoin: boolean): boolean => {
     const { place, label, tone } = bar
     const key = `${place.y} ${label}`
     if ((named.get(key) ?? Number.POSITIVE_INFINITY) - place.x < REPEAT_GAP) return false
@@ -81,7 +100,11 @@ export function drawGanttBars(
         const room = boxAround(centreOf(box), box.width + 2 * APART, box.height - 2)
         return each !== bar && overlap(other, isInRow ? room : box)
       })
-    const box = sketch.firstFree([...places.filter(isApart), ...(mayCover ? places : [])])
+    const isClear = (box: Box): boolean => !bars.some((each) => overlap(each.place, grown(box, -2)))
+    const box = sketch.firstFree([
+      ...places.filter(isApart),
+      ...(mayAdjoin ? places.filter(isClear) : []),
+    ])
     if (!box) return false
     sketch.label(box, label, tone)
     named.set(key, place.x)
@@ -91,6 +114,8 @@ export function drawGanttBars(
     textWidth(label, LEGIBLE / Math.max(1, scale)) <= place.width - 3
   const inside = (bar: PlacedBar): boolean => pitch >= 16 && writeInside(sketch, bar)
   const labelled = bars.filter(({ label }) => label !== '').reverse()
-  for (const bar of labelled.filter((each) => !(isWide(each) && inside(each))))
-    if (!writeOutside(bar, false) && !inside(bar) && bar.matches.length > 0) writeOutside(bar, true)
+  for (const bar of labelled.filter((each) => !(isWide(each) && inside(each)))) {
+    if (writeOutside(bar, false) || inside(bar) || bar.matches.length === 0) continue
+    if (!writeOnNeighbour(sketch, bar, bars)) writeOutside(bar, true)
+  }
 }

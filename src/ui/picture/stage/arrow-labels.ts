@@ -64,6 +64,12 @@ export function clearLabel(
   const length = distance(start, end) || 1
   const [dx, dy] = [(start[1] - end[1]) / length, (end[0] - start[0]) / length]
   const width = textWidth(text, TYPE) + 12
+  // With hardly any arrow, a copy's label would seem to be another message.
+  const isCopy = flights.some(
+    ({ hasArrived, item }) =>
+      hasArrived && item.node === flight.item.node && item.label === flight.item.label,
+  )
+  if (flight.fate === 'cut off' && isCopy && length < 2 * TIP) return undefined
   const [asideX, asideY] =
     Math.abs(dx) > 0.4 ? [Math.sign(dx) * (width / 2 + 6), 0] : [0, Math.sign(dy) * HEIGHT]
   const taken = [...obstacles, ...tipsOf(flights)]

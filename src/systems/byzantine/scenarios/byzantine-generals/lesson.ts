@@ -123,7 +123,7 @@ export const lesson: Lesson = {
     }),
     step('twin', 'G2 cannot tell who is lying', {
       ...twins('attack', 'G2', 'orders'),
-      text: 'Would another rule for ties help? In run 1, validity requires G2 to attack, so we let a tie mean “obey G1”.\n\nIn run 2, G1 is the traitor, but G2 receives the same two messages. Any rule that makes it attack in run 1 also makes it attack in run 2.',
+      text: 'Would another rule help? Call that case run 1. Validity requires G2 to attack, so let a tie mean “obey G1”.\n\nIn run 2, G1 is the traitor, but G2 receives the same two messages. Any rule that makes it attack in run 1 also makes it attack in run 2.',
       ties: [{ sentence: 'In run 2', at: DECIDED }],
       keywords: { attack: 'ATTACK' },
       suggestions: [FOURTH],
@@ -141,7 +141,7 @@ export const lesson: Lesson = {
       ...ORDERS,
       figures: ['two-lieutenants'],
       text: 'Here is run 2 again. Validity in run 1 forces G2 to attack, and validity in run 3 forces G3 to retreat.\n\nBoth are loyal, so agreement is violated. Every rule fails in at least one of the three runs.',
-      note: 'A general can decide only from the messages that it receives, so it must act alike in two runs that look alike to it. These runs cover every rule that decides after two rounds; more rounds do not help, but that is not shown here.\n\nThe bound for m traitors follows from this case. If 3m generals could tolerate m traitors, three generals could each play the parts of m of them. One traitor among the three would control only m parts, so the three would have a solution, which is impossible.',
+      note: 'A general can decide only from the messages that it receives, so it must act alike in two runs that look alike to it. These runs cover every rule that decides after two rounds; more rounds do not help, but that is not shown here.\n\nIt follows that m traitors require at least 3m + 1 generals. If 3m generals could tolerate m traitors, three generals could each play the parts of m of them. One traitor among the three would control only m parts, so the three would have a solution, which is impossible.',
       ties: [{ sentence: 'Both are', at: DECIDED, highlight: ['G2', 'G3'] }],
       keywords: { attack: 'ATTACK', retreat: 'RETREAT' },
       suggestions: [{ label: 'Let a tie mean ATTACK', set: { tie: 'attack' } }],

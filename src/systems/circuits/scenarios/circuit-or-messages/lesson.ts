@@ -73,7 +73,7 @@ export const lesson: Lesson = {
     step('whole', 'Messages keep their boundaries', {
       aliases: ['fragments', 'boundaries'],
       ...BOTH_STREAMS,
-      text: 'A **message transport**, below, starts a new packet for each write. It splits only c, which is too long for one.\n\nIt needs more data packets, but each read returns exactly one write, whatever its length.',
+      text: 'A **message transport** starts a new packet for each write. It splits only c, which is too long for one.\n\nIt needs more data packets, but each read returns exactly one write, whatever its length.',
     }),
     step('full', 'A slow reader stops the writer', {
       run: 'slow-reader',

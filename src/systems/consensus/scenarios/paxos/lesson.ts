@@ -141,12 +141,11 @@ export const lesson: Lesson = {
     }),
     step('rivals', 'Two promises report different values', {
       from: sent('P1/prepare.2'),
-      at: { ms: 50.7 },
+      at: { ms: 51.2 },
       // The stage would show the answer, because P2 has decided.
       show: { cards: false, machines: ['P1', 'A*'], messages: ['PREPARE', 'PROMISE'] },
-      highlight: ['PROMISE'],
       text: 'This time only A1 accepted X, and P2, which did not hear of it, proposed Y in ballot 12. We follow P1, which tries again with ballot 21. Its PREPARE to A3 is lost.',
-      note: 'Could X have been chosen in ballot 11? Then one of P2’s promises would have reported it, and ballot 12 would have proposed X. Ballot 12 proposed Y, so X was not chosen, but Y may have been.\n\nThe same holds in general. Once a value is chosen, every higher ballot proposes it, because each hears from an acceptor of the choosing majority, and so its highest report is from the choosing ballot or a later one.',
+      note: 'Could X have been chosen in ballot 11? Then one of P2’s promises would have reported it, and ballot 12 would have proposed X. Ballot 12 proposed Y, so X was not chosen, but Y may have been.\n\nThe same holds in general. Once a value is chosen, each higher ballot hears from an acceptor of the choosing majority, so its highest report is from the choosing ballot or one in between. By induction, all of those proposed the chosen value, so this ballot does too.',
       keywords: { PREPARE: 'PREPARE', lost: 'lost' },
       suggestions: [],
       ask: 'rivals',
@@ -221,7 +220,7 @@ export const lesson: Lesson = {
         ),
       ],
       reveal: {
-        from: { ms: 50.7 },
+        from: { ms: 51.2 },
         to: { ms: 52.3 },
         historyFrom: sent('P1/prepare.2'),
         ...onStage('PROMISE', 'Accepted *', 'Promised *'),

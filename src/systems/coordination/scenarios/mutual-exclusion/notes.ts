@@ -15,7 +15,7 @@ export const notes: Notes = {
     {
       question: 'Why does a stamp need the process number?',
       answer:
-        'Two processes that have not heard from each other can choose the same logical time. If both then reply, both enter, as they do in this run. If both deferred instead, they would wait for each other for ever. The process number makes them agree on which goes first.',
+        'Two processes that have not heard from each other can choose the same logical time. If both then reply, both enter, as they do in the linked run. If both deferred instead, they would wait for each other for ever. The process number makes them agree on which goes first.',
       step: 'request',
       suggestion: { label: 'Do not break ties', set: { bug: 'no-tie-break' } },
       facts: [{ occurs: { kind: 'violation', entity: 'exclusion' } }],

@@ -148,7 +148,9 @@ def diagram(shown, has_cut=True, marks_crossings=True):
             ):
                 label, arrow["tone"] = f"${m['fields']['amount']} not recorded", "loss"
             named = end if how == "in transit" and MARKERS != "none" else start
-            events[named].update(label=label, tone=arrow["tone"])
+            events[named]["label"] = label
+            for event in [start, end] if end else [start]:
+                events[event]["tone"] = arrow["tone"]
         arrows.append(arrow)
     # Events stand in the order of their times, but close together, which keeps the markers steep.
     # Only a delayed message is drawn longer.

@@ -9,7 +9,7 @@ export const notes: Notes = {
     'A channel carries messages in one direction between two processes. A global state consists of the state of every process and the messages in every channel. You should know the happened-before relation.',
   readFirst: ['lamport-clocks'],
   assumptions:
-    'No bank fails, and each channel delivers every message exactly once, in the order of sending. The banks share neither a clock nor memory. Delays may have any finite length, and only postpone the end of the snapshot. If a marker is lost, its channel is never closed. The rules for restarts and for numbered snapshots are ours.',
+    'No bank fails, and each channel delivers every message exactly once, in the order of sending. The banks share neither a clock nor memory. Delays may have any finite length, and only postpone the end of the snapshot. If a marker is lost, its channel is never closed. The rules for restarts and for the Sandbox’s repeated snapshots are ours.',
   history:
     'Chandy and Lamport published the algorithm in 1985. They wanted to detect conditions that no single process can see, such as a deadlock or the end of a computation, without disturbing that computation. They compare the task to photographing a sky full of migrating birds: several photographers must piece their pictures together, and the birds do not hold still.',
   questions: [

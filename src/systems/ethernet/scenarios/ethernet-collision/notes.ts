@@ -15,7 +15,7 @@ export const notes: Notes = {
     {
       question: 'Does this still work if more than two stations collide?',
       answer:
-        'Yes, but it usually takes more attempts. With three stations and only two slots to draw from, at least two must draw the same one. The range doubles with each collision, and soon has room for everyone. In this run all three frames get through, and none needs more than four attempts.',
+        'Yes, but it usually takes more attempts. With three stations and only two slots to draw from, at least two must draw the same one. The range doubles with each collision, and soon has room for everyone. In the linked run, all three frames get through, and none needs more than four attempts.',
       step: 'news',
       suggestion: { label: 'Add a third station', set: { stations: 3 } },
       facts: [

@@ -121,7 +121,7 @@ export const lesson: Lesson = {
       at: ALL_STARTED,
       ...STAGE,
       assumes: [is('placements', 'counted')],
-      text: 'We start again, and R now adds 1 to a host’s entry for each program that it places there. H2 soon stops looking best. The five guests spread out, each after one request and one reply like U3’s. R still misses what the owners have done since its poll.',
+      text: 'We start again, and R now adds 1 to a host’s entry for each program that it places there. H2 soon stops looking best. The five guests spread out, each after one request and one reply. R still misses what the owners have done since its poll.',
       highlight: ['U3: WHICH HOST?', 'USE H6'],
       note: 'Why use a table at all? Asking R takes one request and one reply, however many hosts there are. A multicast query interrupts every host, and draws an offer from each one that is lightly loaded. In return, R must poll the hosts even when nobody needs one.',
       ties: [
@@ -138,7 +138,7 @@ export const lesson: Lesson = {
       ...STAGE,
       show: { messages: ['START'] },
       text: 'Without R, the five users multicast, and all choose H6, whose offer comes first. H6 checks its load at each START, and accepts two guests. It refuses the other three users, who must ask again.',
-      note: 'Fresh information does not prevent a herd, because all five users ask before any program has started. Some one place has to see the requests in turn and count them. With a run server that place is R, and with multicast it is the chosen host.\n\nA refusal costs a user another query. Choosing at random among several good offers would make such conflicts less likely.',
+      note: 'Fresh information does not prevent a herd, because all five users ask before any program has started. A single machine has to see the requests in turn and count them. With a run server that machine is R, and with multicast it is the chosen host.\n\nA refusal costs a user another query. Choosing at random among several good offers would make such conflicts less likely.',
       highlight: ['REFUSED', 'STARTED'],
       ties: [
         { sentence: 'H6 checks', at: { ...ACCEPTED, nth: 2 }, highlight: ['guest'] },

@@ -21,7 +21,7 @@ export const notes: Notes = {
     {
       question: 'What if busy hosts replied as quickly as idle ones?',
       answer:
-        'The order of the offers would then say nothing about the load. The first could come from any host below the threshold. In this run the program goes to a host that already runs one, although H6 is idle.',
+        'The order of the offers would then say nothing about the load. The first could come from any host below the threshold. In the linked run, the program goes to a host that already runs one, although H6 is idle.',
       step: 'taken',
       suggestion: { label: 'Let every host reply at once', set: { policy: 'first' } },
       facts: [metricIs('loadAtStart', '=', 1)],

@@ -29,7 +29,7 @@ export const notes: Notes = {
     {
       question: 'Why not simply trust a copy for a fixed time?',
       answer:
-        'That is a time to live. It needs no table at the server and few messages, but it only limits how stale a read can be. With 30 s, W2 still reads the old version in this run. It differs from a lease in that the server has promised nothing, and does not notify anyone.',
+        'That is a time to live. It needs no table at the server and few messages, but it only limits how stale a read can be. With 30 s, W2 still reads the old version in the linked run. It differs from a lease in that the server has promised nothing, and does not notify anyone.',
       step: 'problem',
       suggestion: {
         label: 'Trust a copy for 30 s',

@@ -102,7 +102,7 @@ export const lesson: Lesson = {
     step('ask-speed', 'What limits the rate?', {
       from: FIRST_ON_LINE,
       at: FIRST_ON_LINE,
-      text: 'G2 sends twelve packets with a window of four, and a round trip takes 50 ms. Below, a packet takes 4 ms to send. Above, the line has half the speed.',
+      text: 'G2 sends twelve packets with a window of four, and a round trip takes 50 ms. At 2 Mb/s, a packet takes 4 ms to send. The other line is half as fast.',
       show: LINE,
       compare: { run: 'window', from: FIRST_ON_LINE, at: acknowledged(12), place: 'below' },
       ask: 'speed',
@@ -111,7 +111,7 @@ export const lesson: Lesson = {
       run: 'window',
       from: FIRST_ON_LINE,
       at: acknowledged(12),
-      text: 'A small window leaves the line idle for most of each round trip.\n\nBelow, G2 sends twice as much in less time, because the first ACK returns before the window is used up. To keep the line busy, the window must exceed the **bandwidth-delay product**: 2 Mb/s × 50 ms, or about 13 packets.',
+      text: 'A small window leaves the line idle for most of each round trip.\n\nWith a large one, G2 sends twice as much in less time, as it never waits for an ACK. To keep the line busy, the window must exceed the **bandwidth-delay product**: 2 Mb/s × 50 ms, or about 13 packets.',
       note: 'The first ACK returns one round trip after the first packet has left. To stay busy until then, G2 must be allowed to send all that the line can carry in that time: 2 Mb/s × 50 ms is 100,000 bits, or 12.5 KB. With a smaller window, the rate is about one window per round trip. Once the line is busy all the time, a larger window gains nothing.',
       show: LINE,
       compare: { run: 'wide', from: FIRST_ON_LINE, at: acknowledged(24), place: 'below' },

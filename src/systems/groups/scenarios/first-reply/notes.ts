@@ -23,7 +23,7 @@ export const notes: Notes = {
     {
       question: 'Is a group with one member as reliable as a single server?',
       answer:
-        'Yes. Only that member’s ACK can end the Send, so A retransmits until it arrives or A gives up. In this run one frame in five is lost, and the replica still applies each of the whole run’s twenty updates exactly once.',
+        'Yes. Only that member’s ACK can end the Send, so A retransmits until it arrives or A gives up. In the linked run, one frame in five is lost, and the replica still applies each of the twenty updates exactly once.',
       step: 'half-way',
       suggestion: { label: 'Use a single replica', set: { members: 1 } },
       facts: [

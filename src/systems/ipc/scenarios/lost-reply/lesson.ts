@@ -130,7 +130,7 @@ export const lesson: Lesson = {
       from: LOST,
       at: TIMED_OUT,
       text: 'This time S keeps its filter in memory, like the balance. It crashes, and restarts with a balance of 100. A times out, and will send #1 again.',
-      note: 'The right balance is an accident: the crash erased the first update together with the record of it. An effect that outlives a crash, such as a disk write or a payment, would have happened twice.\n\nWriting the filter to disk separately is not enough either. If S writes it before the update, a crash between the two loses the update. If S writes it afterwards, a crash between them lets the update be repeated.',
+      note: 'The right balance is an accident: the crash erased the first update together with the record of it. An effect that outlives a crash, such as a disk write or a payment, would have happened twice.\n\nWriting the filter to disk separately does not give exactly-once semantics. If S writes it before the update, a crash between the two loses the update. If S writes it afterwards, a crash between them lets the update be repeated.',
       // S’s card would give the answer away.
       show: { cards: false },
       highlight: ['crashed'],
@@ -142,7 +142,7 @@ export const lesson: Lesson = {
       historyFrom: CALLED,
       from: SENT_AGAIN,
       at: RETURNED,
-      text: 'Now the balance is on disk, but the filter is still in memory. S counts its boots. Above, A has learned this **boot number** by **binding** to S, and sends it with each request.\n\nS is in boot 2, so it answers the retransmission with a refusal (NACK).\n\nThe call fails, and A cannot tell whether it ran. But S has added 5 only once. Below, it adds 5 twice.',
+      text: 'Now the balance is on disk, but the filter is in memory. Each restart raises S’s **boot number**. A learns it by **binding** to S, and sends it with each request.\n\nS is in boot 2, so it answers the retransmission with a refusal (NACK).\n\nThe call fails, and A cannot tell whether it ran. But S has added 5 only once. Without the check, it does so twice.',
       show: { cards: false },
       compare: {
         run: 'unchecked',
@@ -164,8 +164,8 @@ export const lesson: Lesson = {
       from: CALLED,
       at: RETURNED,
       figures: ['protocol-rules'],
-      text: 'With the filter on disk, a call is executed at most once, despite crashes and lost or repeated messages. This assumes that S checks and updates its filter in one step, and that no copy of a request arrives after its entry has expired. A failed call may have been executed.\n\nA sends LOOKUP to find S.',
-      try: 'A machine’s name marks the last rule that it followed.',
+      text: 'With the filter on disk, a call is executed at most once, despite crashes and lost or repeated messages. This assumes that S checks and updates its filter in one step, and that no copy of a request arrives after its entry has expired. A failed call may have been executed.',
+      try: '\n\nA sends LOOKUP to find S. A machine’s name marks the last rule that it followed.',
     }),
   ],
   predictions: [

@@ -77,7 +77,7 @@ export const lesson: Lesson = {
       run: 'remote',
       from: CALLED,
       at: REPLIED,
-      text: 'Below, both processes run on A. The programs are the same, but the kernel copies REQUEST and REPLY in memory.\n\nSend blocks for **{metric:exchangeMs@remote}** between two machines, and for only **{metric:exchangeMs@local}** on one.',
+      text: 'Now both processes run on A. The programs are the same, but the kernel copies REQUEST and REPLY in memory.\n\nSend blocks for **{metric:exchangeMs@remote}** between two machines, and for only **{metric:exchangeMs@local}** on one.',
       note: 'A remote arrow ends when the receiving kernel has taken the packet. It therefore includes that kernel’s work, and is longer than the packet’s time on the cable.',
       ties: [{ sentence: 'Send blocks', at: REPLIED }],
       keywords: { REQUEST: 'REQUEST', REPLY: 'REPLY' },

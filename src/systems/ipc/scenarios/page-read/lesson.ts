@@ -63,7 +63,7 @@ export const lesson: Lesson = {
       run: 'write',
       ...ONE_CALL,
       highlight: ['WRITE + page'],
-      text: 'Above, the page travels in the WRITE request. Below, F must fetch it with **MoveFrom**, the opposite of MoveTo: it sends MOVE-FROM, and W answers with DATA.\n\nPiggybacking again saves a round trip: a write takes **{metric:pageWriteMs@write}** instead of {metric:pageWriteMs@fetch}.',
+      text: 'The page can travel in the WRITE request. Otherwise, F must fetch it with **MoveFrom**, the opposite of MoveTo: it sends MOVE-FROM, and W answers with DATA.\n\nPiggybacking again saves a round trip: a write takes **{metric:pageWriteMs@write}** instead of {metric:pageWriteMs@fetch}.',
       compare: { run: 'fetch', ...ONE_CALL, place: 'below' },
       ties: [{ sentence: 'Piggybacking', at: RETURNED }],
       keywords: { WRITE: 'WRITE*' },

@@ -72,7 +72,7 @@ export const lesson: Lesson = {
       run: 'slow',
       from: CALLED,
       at: RETURNED,
-      text: 'Above, S is only slow. Below, it crashes. A hears nothing in either run.\n\nAfter two unanswered retries, the call fails. Below, A is right to suspect a crash. Above, it is a **false suspicion**.',
+      text: 'S is slow in one run, and crashes in the other. A hears nothing.\n\nAfter two unanswered retries, the call fails. A suspects a crash. If S is only slow, that is a **false suspicion**.',
       note: 'Up to the moment when it gives up, A has observed exactly the same in both runs, so no rule that it follows can treat them differently. A longer timeout does not remove the problem, because a server may be slower still. Silence would prove a crash only if messages were never lost, and there were known limits on their delay and on the server’s time. A system with known limits on time is called a synchronous system.',
       show: COMPARED,
       compare: {

@@ -51,7 +51,7 @@ export const lesson: Lesson = {
     step('leg', 'Would a faster network help?', {
       aliases: ['null-call'],
       at: SENT,
-      text: 'The reply has the same costs as the request. Above, the Ethernet is replaced with a network that takes almost no time.',
+      text: 'The reply has the same costs as the request. One run replaces the Ethernet with a network that takes almost no time.',
       note: 'The hardware takes 0.4 ms of the 1.4 ms, or 29%, and removing it cannot save more than that. This is **Amdahl’s law**: if a part takes a fraction f of the time, improving only that part makes the whole at most 1 / (1 − f) times as fast. Here the limit is 1.4 times.',
       ...BUDGET,
       compare: { ...BASELINE, at: RECEIVED },
@@ -62,7 +62,7 @@ export const lesson: Lesson = {
     step('heavyweight', 'Software can cost far more', {
       run: 'heavyweight',
       at: RETURNED,
-      text: 'Both runs now use the Ethernet. Above, scheduling takes ten times as long, as it may if each switch also changes the address space.\n\nThat call takes **{metric:nullRpcMs}**. This is why fast RPC systems use lightweight processes, or threads.',
+      text: 'Both runs use the Ethernet. In one, scheduling takes ten times as long, as it may if each switch also changes the address space.\n\nThat call takes **{metric:nullRpcMs}**. This is why fast RPC systems use lightweight processes, or threads.',
       note: 'Threads of one program share an address space, so a switch between them changes little more than the registers. On a real machine, another program may be running when a packet arrives. A switch from its address space also changes the memory mapping, and the processor may have to refill its caches afterwards. The factor of ten is an assumption of this lesson. It raises each of the two switches from 0.25 ms to 2.5 ms.',
       ...BUDGET,
       compare: BASELINE,

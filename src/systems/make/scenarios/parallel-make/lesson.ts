@@ -39,7 +39,7 @@ export const lesson: Lesson = {
     step('graph', 'A makefile is a graph of jobs', {
       aliases: ['graph-of-lua', 'stale', 'edited', 'due', 'up-to-date'],
       at: { kind: 'makeBegun' },
-      text: 'A job is **ready** once its prerequisites are built, and ready jobs can run in parallel.\n\nThe chain of dependent jobs that takes longest is the **critical path**, drawn solid. It accounts for {metric:criticalPathSeconds} of the {metric:workSeconds} of work.',
+      text: 'A job is **ready** once its prerequisites are built, and ready jobs can run in parallel.\n\nThe chain of dependent jobs that takes longest is the **critical path**. It accounts for {metric:criticalPathSeconds} of the {metric:workSeconds} of work.',
       figures: ['dependencies'],
       show: { cards: false },
       suggestions: [{ label: 'Omit a dependency', set: { graph: 'missing' } }],

@@ -187,6 +187,18 @@ export const lesson: Lesson = {
       from: { ms: 300 },
       at: MOVED,
       figures: ['protocol-rules'],
+      show: {
+        messages: [
+          'ALLOCATE MEMORY',
+          'PAGES',
+          'freeze',
+          'KERNEL STATE',
+          'TAKE OVER',
+          'resume',
+          'NEW LOCATION',
+          'delete copy',
+        ],
+      },
       text: 'If nothing fails, the program goes on at the destination exactly where it was frozen. We assume that the kernels resend lost messages, and discard repeated or outdated ones.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),

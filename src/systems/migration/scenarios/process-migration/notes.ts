@@ -24,7 +24,7 @@ export const notes: Notes = {
     {
       question: 'What if TAKE OVER gets no reply?',
       answer:
-        'Old cannot know whether New has resumed the program. If Old resumed it too, two copies might run, and if Old deleted it, there might be none. So Old keeps its copy frozen, and asks New. In this run only the reply was lost, and the program ends up on New.',
+        'Old cannot know whether New has resumed the program. If Old resumed it too, two copies might run, and if Old deleted it, there might be none. So Old keeps its copy frozen, and asks New. In the linked run, only the reply was lost, and the program ends up on New.',
       step: 'thawed',
       suggestion: { label: 'Lose the handover’s reply', set: { happens: 'word-lost' } },
       facts: [{ occurs: { kind: 'moveInDoubt' } }, metricIs('runningCopyState', '=', 'New')],

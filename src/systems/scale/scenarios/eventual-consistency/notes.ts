@@ -16,7 +16,7 @@ export const notes: Notes = {
     {
       question: 'Why keep a tombstone, and not simply delete the item?',
       answer:
-        'Another replica still holds the addition, and the next merge would copy it back as if it were new. That happens to the milk in this run. A tombstone can be discarded safely only when every replica has seen it, and no older state can still arrive.',
+        'Another replica still holds the addition, and the next merge would copy it back as if it were new. That happens to the milk in the linked run. A tombstone can be discarded safely only when every replica has seen it, and no older state can still arrive.',
       step: 'crdt',
       suggestion: { label: 'Delete without a tombstone', set: { tombstones: 'off' } },
       facts: [metricIs('items_returned', '>', 0)],

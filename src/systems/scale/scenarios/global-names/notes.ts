@@ -16,7 +16,7 @@ export const notes: Notes = {
     {
       question: 'Does everything stop if the root crashes?',
       answer:
-        'Not at once. Thanks to the resolver’s cache, all the lookups in this run are still answered. A name under org would fail, and so would the others once the cached referrals expired. Real zones therefore have several servers.',
+        'Not at once. Thanks to the resolver’s cache, all the lookups in the linked run are still answered. A name under org would fail, and so would the others once the cached referrals expired. Real zones therefore have several servers.',
       step: 'iterative',
       suggestion: { label: 'Crash the root after this lookup', action: 'crash', target: 'root' },
       facts: [metricIs('answered', '=', 8), metricIs('root_queries', '=', 1)],

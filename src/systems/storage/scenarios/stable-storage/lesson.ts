@@ -67,7 +67,7 @@ export const lesson: Lesson = {
       formerlyAt: [{ ms: 524 }],
       ...CHART,
       text: 'After a restart, **Cleanup** reads both copies. Disk 1 fails its checksum three times. So Cleanup overwrites it from disk 2. The balance is 100, as if the write had never begun.',
-      note: 'Cleanup reads a block several times because a read can fail although the block is sound.\n\nLosing the new value is acceptable here. StablePut had not returned, so nobody was told that the balance was 70. An atomic write promises the old value or the new one after a crash, and the new one only once it has returned.',
+      note: 'Cleanup reads a block several times because a read can fail although the block is sound.\n\nLosing the new value is acceptable here. StablePut had not returned, so nobody was told that the balance was 70. A crash during an atomic write may leave the old value or the new one. Once the write has returned, the new one is certain.',
       ties: [
         { sentence: 'Disk 1 fails', at: { ms: 451.4 }, highlight: ['wrong'] },
         { sentence: 'So Cleanup', at: { ms: 502.2 }, highlight: ['S: Disk 1'] },
@@ -89,7 +89,7 @@ export const lesson: Lesson = {
       at: { ms: 322 },
       ...CHART,
       text: 'To save time, S writes 70 to both disks at once.',
-      note: 'Two copies help only if one event cannot damage both. A crash interrupts every write that is in progress, so two simultaneous writes can fail together. The dangerous interval is short: a crash while the disks are still finding the block would leave both old copies intact. Stable storage takes one access time longer, in order to have no such interval at all.',
+      note: 'Two copies help only if one event cannot damage both. A crash interrupts every write that is in progress, so two simultaneous writes can fail together. The dangerous interval is short: a crash while the disks are still finding the block would leave both old copies intact. Stable storage takes longer, in order to have no such interval at all.',
       suggestions: [
         { label: 'Write one disk after the other', set: { copies: 'one-after-the-other' } },
       ],
@@ -99,12 +99,12 @@ export const lesson: Lesson = {
       run: 'second',
       historyFrom: SECOND_PUT,
       from: { ms: 345 },
-      at: { ms: 552.2 },
+      at: { ms: 526 },
       ...CHART,
-      text: 'With the writes in order, a crash tears at most one copy. Here it tears the second, when disk 1 already has 70. Cleanup repairs disk 2, and so completes the write.',
+      text: 'With the writes in order, a crash tears at most one copy. Here it tears the second, when disk 1 already has 70. Cleanup will repair disk 2, completing the write.',
       ties: [
         { sentence: 'Here it', at: { ms: 376 }, highlight: ['torn'] },
-        { sentence: 'Cleanup repairs', at: { ms: 552.1 }, highlight: ['S: Disk 2'] },
+        { sentence: 'Cleanup will', at: { ms: 525 }, highlight: ['S: Disk 2'] },
       ],
       keywords: { tears: 'torn' },
       suggestions: [{ label: 'Crash during the first write instead', set: { cutAfter: 1 } }],
@@ -166,12 +166,11 @@ export const lesson: Lesson = {
       reveal: {
         historyFrom: SECOND_PUT,
         from: { ms: 322 },
-        to: { ms: 489.2 },
+        to: repaired('firstToSecond'),
         ...CHART,
         ties: [
           { sentence: 'S crashes', at: CRASH },
           { sentence: 'Cleanup reads', at: repaired('firstToSecond'), highlight: ['S: Disk 1'] },
-          { sentence: 'Cleanup copies', at: { ms: 463.9 }, highlight: ['S: Disk 2'] },
         ],
       },
       metric: 'recoveredState',
@@ -191,7 +190,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'S crashes between the writes. Cleanup reads 70 and 100, and knows that StablePut writes disk 1 first. Cleanup copies 70 to disk 2.',
+        'S crashes between the writes. Cleanup reads 70 and 100, and knows that StablePut writes disk 1 first. It will copy 70 to disk 2.',
     },
   ],
   invariants: ['old-or-new', 'pair-equal'],

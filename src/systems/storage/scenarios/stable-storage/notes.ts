@@ -30,7 +30,7 @@ export const notes: Notes = {
     {
       question: 'Why does Cleanup also run when there has been no crash?',
       answer:
-        'A decayed copy goes unnoticed until somebody reads it, and meanwhile the block has only one good copy. Regular checks, also called scrubbing, keep that time short. In this run blocks decay at random for ten days, Cleanup runs every hour, and the balance survives.',
+        'A decayed copy goes unnoticed until somebody reads it, and meanwhile the block has only one good copy. Regular checks, also called scrubbing, keep that time short. In the linked run, blocks decay at random for ten days, Cleanup runs every hour, and the balance survives.',
       step: 'first-safe',
       suggestion: { label: 'Let blocks decay for ten days', set: { decayPerDay: 1 } },
       facts: [

@@ -37,7 +37,7 @@ const ending: EndingQuestion = {
   ...ALIKE,
   kind: 'ending',
   question: 'What does a read return after Cleanup?',
-  given: `${REPLACES} A block changes only in the dark bar that follows the seek. ${FORWARDS}`,
+  given: `${REPLACES} A block changes only in the solid bar that follows the seek. ${FORWARDS}`,
   choices: [
     { text: '100', when: reads('reads 100') },
     { text: '70', when: reads('reads 70') },

@@ -40,7 +40,7 @@ export const lesson: Lesson = {
     step('overlap', 'Overlap the stages', {
       aliases: ['ask-rate', 'pairs'],
       at: { kind: 'bulkStageEnded' },
-      text: 'Above, each stage starts on the next packet as soon as it is free.',
+      text: 'With overlap, each stage starts on the next packet as soon as it is free.',
       note: 'The processor, the interface and the wire are separate devices, so they can work at once if there are buffers for several packets. The first packet still takes 2.4 ms, but then another arrives every 0.8 ms. Ten packets take 2.4 + 9 × 0.8 = 9.6 ms.\n\nIn a long transfer the time to fill the pipeline hardly counts, and the slowest stage sets the rate.',
       ...STAGES,
       compare: SERIAL,
@@ -62,7 +62,7 @@ export const lesson: Lesson = {
       aliases: ['ask-loss', 'layered', 'loss'],
       run: 'lean',
       at: delivered(4),
-      text: 'Now the network is a 10 Mb/s Ethernet, with 1 KB packets and no overlap. Above is our protocol so far, a lean one that rarely waits for an ACK.\n\nA layered one, below, also computes a checksum, and must receive and handle an ACK after each packet. That extra work costs over a third of the throughput.',
+      text: 'Now the network is a 10 Mb/s Ethernet, with 1 KB packets and no overlap. Our protocol so far is a lean one that rarely waits for an ACK.\n\nA layered one also computes a checksum, and must receive and handle an ACK after each packet. That extra work costs over a third of the throughput.',
       note: 'Waiting for an ACK after every packet is called **stop-and-wait**. Each ACK is itself a packet that the protocol code must handle, and no data moves meanwhile. The lean protocol sends up to 64 packets before it waits for one ACK, which is called a **blast**. That suits a local network, on which losses are rare.',
       ...STAGES,
       compare: {
@@ -77,7 +77,7 @@ export const lesson: Lesson = {
     }),
     step('ask-upgrade', 'Does a faster network help?', {
       at: { kind: 'bulkStageEnded' },
-      text: 'Below, a slower host on that Ethernet needs 3 ms per packet for the lean protocol. Above, it gets a wire that is ten times as fast.',
+      text: 'A slower host on that Ethernet needs 3 ms per packet for the lean protocol. In the upper run, it gets a wire that is ten times as fast.',
       note: 'On the Ethernet, a packet takes about 3.9 ms, of which only 0.8 ms are spent on the wire. The faster wire cuts that part to 0.08 ms, so a packet takes about 3.2 ms. Even a wire that took no time would leave 3.1 ms. This is **Amdahl’s law**: speeding up one part cannot save more time than that part took.',
       ...STAGES,
       compare: { run: 'slow-wire', at: delivered(4), place: 'below' },

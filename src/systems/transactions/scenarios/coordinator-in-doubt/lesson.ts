@@ -137,7 +137,7 @@ export const lesson: Lesson = {
       at: { ms: 1185 },
       show: { ...SITES, messages: ['COMMIT', 'DECISION?', 'in doubt', 'log COMMIT'] },
       text: 'Suppose instead that C’s COMMIT reaches P1. P2 and P3 get no answer from C, so they ask P1, which replies COMMITTED. Both commit and release x, while C is still down.',
-      note: 'A participant that asks a peer can find one of three things. If the peer knows the decision, it copies that decision. If the peer has not voted, the peer can abort, and then both may, because C cannot commit without that vote. If the peer is in doubt too, it learns nothing. So cooperative termination blocks in fewer runs, but it still blocks when every reachable peer is in doubt.',
+      note: 'A participant that asks a peer can find one of three things. If the peer knows the decision, the participant adopts it. If the peer has not voted, the peer can abort, and then both may, because C cannot commit without that vote. If the peer is in doubt too, the participant learns nothing. So cooperative termination blocks in fewer runs, but it still blocks when every reachable peer is in doubt.',
       ties: [
         { sentence: 'P2 and P3', at: { ms: 1137 }, highlight: ['P1: Log'] },
         {

@@ -16,7 +16,7 @@ export const notes: Notes = {
     {
       question: 'What if C has not crashed, but is only cut off?',
       answer:
-        'The participants see the same silence, and must wait in the same way. In this run C has all the votes, and commits while it is cut off. Silence is therefore no evidence that the transaction has aborted.',
+        'The participants see the same silence, and must wait in the same way. In the linked run, C has all the votes, and commits while it is cut off. Silence is therefore no evidence that the transaction has aborted.',
       step: 'problem',
       suggestion: { label: 'Partition C instead', set: { fault: 'partition' } },
       facts: [metricIs('decisionState', '=', 'committed'), metricIs('inDoubtMs', '>', 5000)],

@@ -21,7 +21,7 @@ export const notes: Notes = {
     {
       question: 'Is a child’s abort useful when nothing crashes?',
       answer:
-        'Yes. A program can try something and take it back, without writing any code to undo it. In this run W books a room at B, rejects it, and aborts that child. It keeps the flight, and books at C instead.',
+        'Yes. A program can try something and take it back, without writing any code to undo it. In the linked run, W books a room at B, rejects it, and aborts that child. It keeps the flight, and books at C instead.',
       step: 'child-aborts',
       suggestion: { label: 'Let W reject the room at B', set: { failure: 'rejected' } },
       facts: [
