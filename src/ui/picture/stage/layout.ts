@@ -65,7 +65,12 @@ interface Arrangement {
   readonly bus?: Box
   readonly fits: boolean
 }
-type Arrange = (plan: StagePlan, actors: readonly Actor[], room: Box) => Arrangement
+type Arrange = (
+  plan: StagePlan,
+  actors: readonly Actor[],
+  room: Box,
+  savesHeight: boolean,
+) => Arrangement
 
 const ORIGIN: Point = [0, 0]
 const tierOf = ({ set, tier }: Actor): number => tier ?? set.tier ?? 0
@@ -248,12 +253,13 @@ function shareOf(actors: readonly Actor[], actor: Actor, offset: number): number
   return (peers.indexOf(actor) + offset) / peers.length
 }
 
-const onRing: Arrange = (plan, actors, room) => {
+const onRing: Arrange = (plan, actors, room, savesHeight) => {
   const inner = actors.filter((actor) => tierOf(actor) > 0).length > 1 ? 0.4 : 0
   const points = actors.map((actor) =>
     pointRadial(2 * Math.PI * shareOf(actors, actor, 0), tierOf(actor) > 0 ? inner : 1),
   )
-  return atPoints(plan, actors, points, room, 1.15)
+  // A low circle would leave most of a phone's width empty, and its messages no room.
+  return atPoints(plan, actors, points, room, savesHeight ? 3 : 1.15)
 }
 
 /** On a phone, a tier with more machines takes two rows. */
@@ -330,6 +336,7 @@ export function layOutStage(
       plan,
       placed,
       grown({ x: 0, y: top, width: width / scale, height: height / scale - top }, -MARGIN),
+      wanted >= LEGIBLE_SCALE,
     )
   const usual = Math.max(Math.sqrt(width * height) / USUAL_SIDE, width / 840, wanted)
   const scales = SCALES.map((each) => each * usual)
