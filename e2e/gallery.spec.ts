@@ -1,5 +1,5 @@
 // The gallery as a place in which one finds something.
-import { linkToLesson, linkToPage } from './lesson-links.ts'
+import { linkToLecture, linkToLesson, linkToPage } from './lesson-links.ts'
 import { PHONE } from './lessons/phone.ts'
 import { expect, test } from './page.ts'
 
@@ -71,6 +71,30 @@ test('the short course keeps its order in a shared link, continues after the las
   await expect(app.story).toContainText('note stays locked until W1 is back')
   await page.goBack()
   await expect(run).toBeFocused()
+})
+
+test('Present, a teacher’s lecture and an embed do not meet the course’s openings', async ({
+  app,
+  page,
+}) => {
+  const ending = linkToPage('lost-reply')
+  await app.receive(`./?path=short-course${ending}`)
+  const openings = page.locator('a[href^="#course/"]')
+  await expect(openings).toHaveCount(1)
+  await app.press('p')
+  await expect(openings).toHaveCount(0)
+  await app.story.getByRole('button', { name: 'Next lesson' }).press('Enter')
+  await expect(page).toHaveURL(/#s=.*first-reply@/)
+
+  const lecture = linkToLecture('Week 1', ['lost-reply', 'paxos'])
+  await app.receive(`./?path=short-course${lecture}`)
+  await app.story.getByRole('button', { name: 'Next lesson' }).click()
+  await expect(app.story).toContainText('Lesson 2 of 2 in Week 1')
+
+  await page.goto(`./?embed=1&path=short-course${ending}`)
+  await expect(app.story).toHaveAttribute('data-last', 'true')
+  await expect(openings).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Next lesson' })).toHaveCount(0)
 })
 
 test('the search and the filter for practice lead into a round', async ({ app, page }) => {

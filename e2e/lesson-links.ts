@@ -1,4 +1,5 @@
 // Links that open a state at once, which costs far less than clicking through to it.
+import { TAKEAWAY } from '../src/document/pictures.ts'
 import { fixtureDocument } from '../src/testing/fixtures/scenarios.ts'
 import { linkTo } from '../src/ui/store/links/plain-links.ts'
 import { defaultInputs, encodeLink, libraryDocument, recordPages, USUAL_VIEW } from './product.ts'
@@ -20,6 +21,15 @@ export function linkToPage(id: string, step?: string, { isAnswer = false } = {})
   return recordPages(libraryDocument(id)).find(
     (page) => page.step === step && (page.kind === 'answer') === isAnswer,
   ).link
+}
+
+/** A teacher's lecture, at the takeaway of its first lesson. */
+export function linkToLecture(title: string, ids: string[]): string {
+  const lessons = ids.map((id) => ({ title: id, link: [linkToLesson(id)] }))
+  return linkToRun(defaultInputs(libraryDocument(ids[0])), {
+    page: { step: TAKEAWAY },
+    lecture: { title, lessons, index: 0 },
+  })
 }
 
 /** A Sandbox at its last call. Each call is its time in ms, its machine and its text. */

@@ -78,6 +78,8 @@ export interface EndingQuestion extends Presentation {
 }
 
 export interface StateSituation extends Situation {
+  /** Takes the place of the question's, so that a round's review can tell its situations apart. */
+  readonly title?: string
   readonly atMs: number
   readonly because: string
   /** The name of the continuation that the answer plays. */

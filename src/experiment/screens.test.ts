@@ -109,7 +109,7 @@ test('the participants’ retries share their lines, and a first COMMIT is not s
   const count = (lines) => lines.reduce((sum, { repeats = [] }) => sum + 1 + repeats.length, 0)
   expect(folded.filter(({ isQuiet }) => isQuiet).map(({ sentence }) => sentence)).toEqual([
     expect.stringMatching(/^P1 \*\*resends/),
-    expect.stringMatching(/^P1 \*\*gives up/),
+    expect.stringMatching(/^P1 \*\*times out on DECISION\?/),
   ])
   expect(count(folded)).toBe(count(causes))
   expect(folded.at(-1)).toMatchObject({

@@ -48,7 +48,7 @@ export async function stateInstance(
   }
   const [, answer] = rightChoice(choices, holds)
   return {
-    title,
+    title: situation.title ?? title,
     eventNs,
     endNs,
     answer,

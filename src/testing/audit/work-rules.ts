@@ -59,7 +59,9 @@ function answerBefore(
   // A claim about one request, as in “resends READ”, says nothing of the machine's others.
   const [, request] = /^resends (.*?), because/.exec(text) ?? []
   const exchangeOf = (entity: number): number => model.trace.within(entity, EntityType.exchange)
-  const exchange = !/^(resends|gives up on) /.test(text) ? NONE : exchangeOf(model.trace.entity(at))
+  const exchange = !/^(resends|gives up on|times out on) /.test(text)
+    ? NONE
+    : exchangeOf(model.trace.entity(at))
   const sent = asked.filter(
     ({ label, entity }) =>
       (!request || label === request) && (exchange === NONE || exchangeOf(entity) === exchange),

@@ -36,7 +36,7 @@ import {
 import { LookInsideAct } from './look-inside-act.tsx'
 import { MenuList } from './menu-list.tsx'
 import { CableCut, Heal, NetworkFaults } from './network-faults.tsx'
-import { hasManyFields, Operations, RingTimer, Timers } from './operations.tsx'
+import { FoldedInLesson, hasManyFields, Operations, RingTimer, Timers } from './operations.tsx'
 import { showDetails } from './pick.ts'
 import { entityOf } from './pointing.ts'
 import { OwnOperations } from './process-operations.tsx'
@@ -217,7 +217,7 @@ export function Choices({ menu, run, place, machine, isMore }: ChoicesProps): Re
           Remove <small>{entry.text ?? actWords(run.trace, entry).split('**')[1]}</small>
         </button>
       ))}
-      {areLast ? operations : null}
+      {areLast ? <FoldedInLesson>{operations}</FoldedInLesson> : null}
     </>
   )
 }

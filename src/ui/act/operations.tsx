@@ -1,12 +1,12 @@
 /** What machines can be asked to do: those of one machine in its menu, and those of all beside a challenge. */
 
-import { type ReactElement, useState } from 'react'
+import { type ReactElement, type ReactNode, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
 import { machineName } from '../../analysis/lesson/work.ts'
 import { identityMatcher } from '../../analysis/matching.ts'
 import { shortTime } from '../../analysis/numbers.ts'
-import { type Offer, type OfferedArgument, offersOf } from '../../trace/calls.ts'
+import { isByHand, type Offer, type OfferedArgument, offersOf } from '../../trace/calls.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { pendingTimers } from '../../trace/timers.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
@@ -51,11 +51,27 @@ export function Operations({ machine, time, other }: PlaceProps): ReactElement |
 /** Operations with more fields than this come after the faults, which they would otherwise push out of view. */
 const MOST_FIELDS = 4
 
-export function hasManyFields({ run }: AppState, machine: string, time: number): boolean {
+export function hasManyFields(state: AppState, machine: string, time: number): boolean {
+  const { run } = state
   const offers = offersOf(run?.setup.offers, machine).filter((offer) =>
     isOffered(lessonModelOf(run), machine, offer, time),
   )
-  return offers.flatMap(({ args }) => args).length > MOST_FIELDS
+  return !isDown(state, machine, time) && offers.flatMap(({ args }) => args).length > MOST_FIELDS
+}
+
+/** A lesson has not introduced what a long form asks for, so there the form waits behind a button. */
+export function FoldedInLesson({ children }: { readonly children: ReactNode }): ReactNode {
+  const [isOpen, setOpen] = useState(false)
+  const isFolded = useApp((s) => !isByHand(s.inputs?.parameters ?? {}) && mayUse(s, 'call'))
+  if (!isFolded) return children
+  return (
+    <>
+      <button type="button" className="act" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        Operations…
+      </button>
+      {isOpen ? children : null}
+    </>
+  )
 }
 
 const MOST_RECEIVERS = 4

@@ -12,6 +12,7 @@ import { lookInside } from '../store/inside/entering.ts'
 import { viewDiagram } from '../store/pictures/diagram-view.ts'
 import { showEvent } from '../store/playback/experiment-playback.ts'
 import { hasStory, showsCode } from '../store/scenario.ts'
+import { isAsking } from '../store/story/questions.ts'
 import { sentAt } from './shown-messages.ts'
 import { machineOf } from './subject.ts'
 
@@ -34,6 +35,8 @@ export function pick(store: StoreApi<Store>, model: LessonModel, picked: Picked)
     return demonstrate(store, { rule: entity, kind: 'without' })
   if (type === 'rule') return state.openMenu({ rule: entity, anchor })
   if (type === 'part') return store.setState({ rulePart: entity as RulePart, menu: null })
+  // An event's relations to the others could give an answer away.
+  if (type === 'choice' && isAsking(state)) return
   if (type === 'choice')
     return store.setState({ chosenEvent: entity === state.chosenEvent ? null : entity })
   if (type === 'scroll')

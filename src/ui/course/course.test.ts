@@ -5,7 +5,7 @@ import { fault } from '../../document/shorthand.ts'
 import { libraryDocument, practices } from '../../registry/catalogue.ts'
 import { SHORT_COURSE } from '../../registry/lectures.ts'
 import { terminalRecords, terminalState } from '../../systems/shell/analysis/screen.ts'
-import { pageUser, textOf } from '../../testing/page-user.ts'
+import { pageUser, textOf, userOf } from '../../testing/page-user.ts'
 import { trial } from '../../testing/trial.ts'
 import { placeToContinue } from '../gallery/course-places.ts'
 import { linkTo, linkToPractice, linkToStep } from '../store/links/plain-links.ts'
@@ -71,6 +71,13 @@ test('the three things to try end as their answers say', () => {
     locked,
     expect.stringContaining('No such file'),
   ])
+})
+
+test('the first thing to try ends on the replies that answer its question', async () => {
+  const scene = scenesOf(system).find(({ label }) => label === THINGS_TO_TRY[0].scene)
+  const user = await userOf(system.id, { inputs: sceneInputs(system, scene) })
+  await user.act((s) => s.applySuggestion(scene))
+  for (const label of ['>READ note<', '>v1<', '>v2<']) expect(user.picture()).toContain(label)
 })
 
 const finished = (lesson) => ({ lesson, isFinished: true })

@@ -91,7 +91,7 @@ export function ExperimentAccount(): ReactElement {
     >
       <p className={scene ? 'step-count scene-name' : 'step-count'}>
         {progress}
-        <LecturePlace />
+        {scene ? null : <LecturePlace />}
       </p>
       {scene?.watch && !isDecided ? <p className="told scene-watch">{scene.watch}</p> : null}
       {compared ? <p className="step-count">In the run “{compared}”</p> : null}

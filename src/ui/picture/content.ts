@@ -1,5 +1,6 @@
 /** Finds the machines and figures that a run's picture shows at its cursor. */
 import { withLevel } from '../../analysis/inside/on-stage.ts'
+import { isRunByHand } from '../../analysis/lesson/by-hand.ts'
 import { type Figure, type FigureSource, nowAt } from '../../analysis/lesson/figure.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { positionAt } from '../../analysis/lesson/position.ts'
@@ -11,6 +12,8 @@ import { remembered } from './remembered.ts'
 import type { View } from './scene.ts'
 import { isHistoryFolded } from './stage/seating.ts'
 
+const ROOM_AFTER_STEP = 1.5
+
 function figureAt(
   source: FigureSource,
   { model, prefix, time, step, show }: Moment,
@@ -19,6 +22,15 @@ function figureAt(
 ): Figure {
   const ask = (prefix: number, time: number, until: number): Figure => {
     const figure = source(nowAt(prefix, time, until))
+    // A run by hand leaves room for what the user does next, which a step does not need.
+    if (
+      figure.type === 'space-time' &&
+      step?.time &&
+      isRunByHand(model) &&
+      !show.sandbox &&
+      !show.history
+    )
+      return { ...figure, to: Math.min(figure.to, ROOM_AFTER_STEP * until) }
     if (figure.type !== 'events') return figure
     // In a sandbox, an arrow must not give away where its message is going to arrive.
     return withChosenEvent(show.sandbox ? { ...figure, goals: new Map() } : figure, event)

@@ -55,7 +55,7 @@ export function ChallengeButtons(): ReactElement | null {
             })
           }}
         >
-          Challenge: {challenge.goal}
+          Challenge, in a new run: {challenge.goal}
         </Button>
       ))}
     </div>

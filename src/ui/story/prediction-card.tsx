@@ -11,6 +11,7 @@ import type { Answer, AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { storyInputs } from '../store/modes/bookmark.ts'
 import { answerHere } from '../store/modes/mode.ts'
+import { isRound } from '../store/scenario.ts'
 import { pageText } from '../store/story/page-text.ts'
 import {
   isAnswerShown,
@@ -41,14 +42,17 @@ export function PredictionCard({ question }: { readonly question: Prediction }):
   // An answer is shown only together with the run that gave it.
   const isDecided = useApp(isAnswerShown)
   const revealed = useApp(isAnswerTied) || isDecided
-  const answer = { ...stored, revealed }
+  const isPractice = useApp(isRound)
+  // A practice question that is met again must not suggest the earlier choice.
+  const isAskedAgain = useApp((s) => isPractice && stored.revealed && !answerHere(s))
+  const answer = isAskedAgain ? NONE : { ...stored, revealed }
   const runs = useRunAnswer(question)
   const lead = useApp((s) => pageText(s).question?.lead)
   const text = useApp((s) => pageText(s).question?.text ?? '')
   const asksNumber = wantsNumber(runs)
   const isNone = answer.revealed && !asksNumber && runs?.choice === null
   return (
-    <div className="predict" data-deciding={revealed && !isDecided}>
+    <div className="predict" data-practice={isPractice} data-deciding={revealed && !isDecided}>
       <Premise />
       <h3 tabIndex={-1}>
         {revealed ? null : <small>{lead}</small>}
@@ -72,7 +76,7 @@ export function PredictionCard({ question }: { readonly question: Prediction }):
   )
 }
 
-/** The caption of the question stays above its answer. */
+/** The caption of the question stays with its answer. */
 function Premise(): ReactElement | null {
   const text = useApp((s) => (answerHere(s) ? pageText(s).caption : ''))
   return text ? (
@@ -122,7 +126,7 @@ function Feedback({ answer }: Pick<AnswerProps, 'answer'>): ReactElement | null 
   const text = useApp((s) => !s.presenting && pageText(s).question?.feedback[answer.choice ?? -1])
   return text ? (
     <div className="feedback">
-      <Prose text={`**Why not ${(answer.choice ?? 0) + 1}?** ${text}`} />
+      <Prose text={`**Why not your answer?** ${text}`} />
     </div>
   ) : null
 }

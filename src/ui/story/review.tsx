@@ -68,9 +68,7 @@ function Row({
       <i>{index + 1}</i>
       <span>
         {title}{' '}
-        {isScored && !isRight ? (
-          <small>You chose {chosen ? `“${chosen}”` : 'no answer'}. </small>
-        ) : null}
+        {isScored ? <small>You chose {chosen ? `“${chosen}”` : 'no answer'}. </small> : null}
         {isCorrected ? (
           <small className="corrected">You got it right when you tried again. </small>
         ) : null}

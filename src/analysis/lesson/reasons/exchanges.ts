@@ -230,7 +230,9 @@ function addFailures(context: ReasonContext): void {
       result === 'staleBinding' ? context.outageBefore(server, index)?.at : undefined,
       death && death.index < index ? death : undefined,
     ]
-    const act = `gives up on ${context.label(request)}`
+    // A question such as DECISION? may be asked again, so only this attempt is over.
+    const label = context.label(request)
+    const act = `${result === 'noAnswer' && label.includes('?') ? 'times out' : 'gives up'} on ${label}`
     context.work.because(index, entity, act, reason, {
       rule: `${act}: ${result}`,
       restsOn: grounds,

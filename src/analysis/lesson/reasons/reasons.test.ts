@@ -12,6 +12,7 @@ const VOLATILE = { duplicateTable: 'volatile' }
 test.each([
   ['lost-reply', [], {}, /^A resends ADD 5 \(#1\), because no reply .* 100 ms.* \[lost\]/],
   ['lost-reply', [], {}, /^S resends its stored reply, because it recognises the request/],
+  ['two-phase-commit', ['79ms:crash:C'], {}, /^P1 times out on DECISION\?/],
   ['lost-reply', ['12ms:crash:S'], {}, /^A gives up on ADD 5 .* from S in 602\sms\. \[lost,crash/],
   [
     'lost-reply',

@@ -8,6 +8,7 @@ import { answeringRun, cachedPool } from '../../../testing/library/practice-prob
 import { pageUser, userOf } from '../../../testing/page-user.ts'
 import { reportResults } from '../../embed/embed-results.ts'
 import { momentOf } from '../../picture/moment.ts'
+import { LessonPanel } from '../../story/lesson-panel.tsx'
 import { demonstrate } from '../changes/demonstration.ts'
 import { placesHere } from '../modes/places.ts'
 import { pictureRuns } from '../pictures/step-focus.ts'
@@ -93,6 +94,8 @@ test('the review asks only the missed questions again, and the first answer coun
   expect(user.column().match(/right when you tried again/g)).toHaveLength(2)
   expect(user.column()).not.toContain('missed')
   await user.act(() => showStep(user.store, 1))
+  expect(user.markup(LessonPanel)).toContain('class="choice ')
+  expect(user.markup(LessonPanel)).not.toContain('choice mine')
   await user.answerAll(1)
   expect(user.column()).toContain('You answered 1 of 3 correctly')
 })

@@ -9,10 +9,12 @@ import { stepOfPicture, withSecondRun } from '../../picture/composition.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { PictureRun, PictureStep, Playback } from '../../picture/moment.ts'
 import type { AppState, RunView } from '../app-state.ts'
+import { experimentStep, isAtResult } from '../changes/experiment.ts'
 import { hasTyped, isChangedHere } from '../changes/faults.ts'
 import { grows, levelHere, shownLevel } from '../inside/level-here.ts'
 import type { RunMode } from '../modes/mode.ts'
 import { answerHere, isAtTakeaway, runModeOf } from '../modes/mode.ts'
+import { sceneHere } from '../modes/shell.ts'
 import { hasSessionPace } from '../playback/lesson-playback.ts'
 import { draftOf, replacesCards } from '../scenario.ts'
 import { preparedRun } from '../story/step-runs.ts'
@@ -93,7 +95,11 @@ function storyFocus(state: AppState): PictureStep {
   if (!document || !run) return { to }
   if (hasTyped(state) && isChangedHere(state)) {
     const section = latest(lessonModelOf(run)?.sections ?? [], run.trace.prefix(cursor))
-    return { to: cursor, figures: [section?.figure ?? 'sequence'] }
+    // At its result, a prepared session may choose what to draw of its last command.
+    const isAtEnd = isAtResult(state) && cursor.time === experimentStep(state)?.picture.to.time
+    const show = isAtEnd ? sceneHere(state)?.outcome?.show : undefined
+    const chosen = show && section && { show, first: run.trace.cursorAfter(section.at) }
+    return { to: cursor, figures: [section?.figure ?? 'sequence'], ...chosen }
   }
   const picture = pictureHere(state)
   if (!picture) {

@@ -16,7 +16,7 @@ const inTurn = (...steps: string[]): Intervention[] =>
 const PICTURE = { figures: ['rule'], show: { cards: false }, highlight: [] }
 const ALIKE = {
   kind: 'action' as const,
-  title: 'The dashed message is about to reach {machine}',
+  title: 'A message is about to reach {machine}',
   question: 'Which timestamp does {machine} give to the receive event?',
   picture: PICTURE,
 }
@@ -63,8 +63,8 @@ const onMessage: ActionQuestion = {
 
 const onVector: ActionQuestion = {
   ...ALIKE,
-  given:
-    'The processes have vector clocks, with entries for P1, P2 and P3. A receipt counts as an event.',
+  title: '{message} is about to reach {machine}',
+  given: 'Tm is the message’s vector timestamp, for P1, P2 and P3. A receipt counts as an event.',
   picture: { ...PICTURE, figures: ['stamped-cones'] },
   choices: ['[2,1,0]', '[2,2,0]', '[2,2,1]', '[3,2,0]'].map(stamp),
   situations: [

@@ -60,7 +60,7 @@ export const lesson: Lesson = {
       at: { ...DECIDES, nth: 2 },
       ...onStage('ACCEPT'),
       highlight: ['ACCEPT'],
-      text: 'There are two **proposers**: P1 wants X, and P2 wants Y. Each numbers its attempt with a **ballot**. The **acceptors** must choose one value: this is **consensus**.\n\nSuppose that one acceptor were enough: a **quorum** of 1. P1 decides X. P2 is cut off with A3, and decides Y. Paxos therefore requires a majority.',
+      text: 'There are two **proposers**: P1 wants X, and P2 wants Y. Their attempts, or **ballots**, are numbered 11 and 12. The **acceptors** must choose one value: this is **consensus**.\n\nSuppose that one acceptor were enough: a **quorum** of 1. P1 decides X. P2 is cut off with A3, and decides Y. Paxos therefore requires a majority.',
       note: 'One fixed acceptor could take the first value that arrives, but its crash would stop everything. So would any crash if all acceptors had to agree. A majority can still answer when a minority is down, and no partition leaves a majority on both sides.\n\nA single round of voting is not enough, however, because the votes may split. Proposers must be able to try again, and the promises of the next step make that safe.',
       ties: [
         { sentence: 'P1 decides', at: DECIDES },

@@ -46,7 +46,7 @@ const proposes = (value: string) => ({
 export const onReports: ActionQuestion = {
   ...ON_ARRIVAL,
   given:
-    '{machine} wants Z. The inner brackets of a PROMISE hold the ballot and value that its sender last accepted.',
+    '{machine} has changed its mind, and now wants Z. The inner brackets of a PROMISE hold the ballot and value that its sender last accepted.',
   picture: { from: { ms: 30 }, show: { cards: false, messages: ['PROMISE', 'ACCEPT'] } },
   choices: [
     proposes('X'),
@@ -146,7 +146,7 @@ export const whatIsChosen: StateQuestion = {
     },
     {
       id: 'other-value-is-chosen-after-all',
-      ...inTurn(3, [X_AT_A1, Y_AT_A3, X_AT_A2, ['Y', [1, 3], [1, 3]]]),
+      ...inTurn(3, [X_AT_A1, Y_AT_A3, X_AT_A2, ['Y', [1, 3], [2, 3]]]),
       atMs: 57,
       because:
         'Ballot 22 is the first that a majority has accepted. Before it, A1 and A2 both held X, but from **different ballots**, so X was never chosen.',

@@ -44,7 +44,7 @@ export const lesson: Lesson = {
       at: { ms: 180 },
       formerlyAt: [{ ms: 178 }],
       show: VOTING,
-      text: 'A server whose timer runs out starts an election, and raises its **term** number. S2 becomes a **candidate** in term 1, and votes for itself. The dots count its votes.\n\nS2 sends RequestVote to the others.',
+      text: 'A server whose timer runs out starts an election, and raises its **term** number. S2 becomes a **candidate** in term 1, and votes for itself.\n\nS2 sends RequestVote to the others.',
       ties: [{ sentence: 'S2 becomes', at: handled('S2', 'timeout') }],
       keywords: { timer: 'timeout', candidate: 'S2: standing', RequestVote: 'RequestVote*' },
       suggestions: [{ label: 'Crash the candidate', action: 'crash', target: 'S2' }],

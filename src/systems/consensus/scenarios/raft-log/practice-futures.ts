@@ -5,7 +5,15 @@ import { fault } from '../../../../document/shorthand.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import { crashes, heals, ofFive, ofThree, stands, writes } from './practice-runs.ts'
 
-const LOGS = { figures: ['topology'] }
+const LOGS = { figures: ['aligned-logs'], show: { cards: false } }
+const VOTES = { cards: false, lanes: ['S*'], messages: ['RequestVote*', 'YES*', 'NO*'] }
+/** The logs, and the election that begins at this time. */
+const electionAt = (ms: number) => ({
+  from: { ms },
+  to: { ms: ms + 26 },
+  figures: ['aligned-logs', 'sequence'],
+  show: VOTES,
+})
 const restarts = (ms: number, server: string): Intervention => fault(ms, 'reboot', server)
 
 /** The leader appends an entry that reaches only these followers, and crashes before it hears from them. */
@@ -31,9 +39,8 @@ const [S2, S3] = [wins('S2'), wins('S3')]
 export const whoCanWin: StateQuestion = {
   kind: 'state',
   title: 'The leader has crashed',
-  question: 'Which of S2 and S3 could become the next leader?',
-  given:
-    'The servers that are down stay down, and the others can reach each other. Any of them may time out first, and more than once.',
+  question: 'Which of S2 and S3 could be elected next?',
+  given: 'Crashed servers stay down. The others are connected, and may time out at any moment.',
   picture: LOGS,
   withinMs: 55,
   // A first attempt may only bring the candidate's term up to date.
@@ -50,22 +57,27 @@ export const whoCanWin: StateQuestion = {
   situations: [
     {
       id: 'shorter-log-can-win',
+      title: 'The leader’s last entry reached S2',
       ...ofFive(...lastWrite(80, 'S1', 2, 'S2')),
       atMs: 110,
       plays: 'S3',
+      reveal: electionAt(110),
       because:
         'Every running server would vote for S2. But a leader does not need the best log: here S3 wins with its own vote and those of S4 and S5.',
     },
     {
       id: 'shorter-log-lacks-a-majority',
+      title: 'The last entry reached S2 and S4',
       ...ofFive(...lastWrite(80, 'S1', 2, 'S2', 'S4')),
       atMs: 110,
       plays: 'S3',
+      reveal: electionAt(110),
       because:
         'Every running server would vote for S2. Here S3 tries, but S2 and S4 have longer logs, and refuse. S3 gets only its own vote and S5’s, and needs three.',
     },
     {
       id: 'longest-log-cannot-win',
+      title: 'The leader of term 2 has crashed',
       ...ofFive(
         fault(80, 'isolate', 'S1,S2'),
         writes(81, 'S1', 2),
@@ -77,14 +89,17 @@ export const whoCanWin: StateQuestion = {
       ),
       atMs: 205,
       plays: 'S2',
+      reveal: electionAt(205),
       because:
         'S3’s log ends in term 2, so every running server would vote for it. Here S2 tries, but its longer log ends in term 1, so S3 and S4 refuse. That leaves two votes of five.',
     },
     {
       id: 'every-survivor-must-agree',
+      title: 'The leader and S5 have crashed',
       ...ofFive(crashes(79, 'S5'), ...lastWrite(80, 'S1', 2, 'S4')),
       atMs: 110,
       plays: 'S2',
+      reveal: electionAt(110),
       because:
         'With two servers down, a candidate needs all three remaining votes. S4 refuses both S2 and S3, although its extra entry is not committed. Only S4 can win.',
     },
@@ -136,14 +151,17 @@ export const canBeLost: StateQuestion = {
     },
     {
       id: 'entry-is-safe-before-commit',
+      title: 'S1 copied x=2 to S3, and crashed',
       ...ofThree(...lastWrite(80, 'S1', 2, 'S3')),
       atMs: 110,
       plays: 'S2',
+      reveal: electionAt(110),
       because:
         'No server knows it, but the entry is safe. Only S2 lacks it. Here the servers restart, S2 stands, and both S1 and S3 refuse, because their logs are longer.',
     },
     {
       id: 'old-entry-on-a-majority',
+      title: 'S1 led term 3, and crashed',
       ...ofThree(...RIVAL_ENTRY, crashes(240, 'S1')),
       atMs: 255,
       plays: 'S3',
@@ -152,14 +170,17 @@ export const canBeLost: StateQuestion = {
     },
     {
       id: 'later-entry-protects',
+      title: 'S1 copied x=4 to S2, and crashed',
       ...ofThree(...RIVAL_ENTRY, ...lastWrite(240, 'S1', 4, 'S2')),
       atMs: 270,
       plays: 'S3',
+      reveal: { ...electionAt(270), to: { ms: 324 } },
       because:
         'The logs of S1 and S2 end in term 3, so both refuse S3 when it restarts and stands. An entry of the leader’s own term on a majority protects all entries before it.',
     },
     {
       id: 'later-entry-on-a-minority',
+      title: 'S1 appended x=4, and crashed',
       ...ofThree(...RIVAL_ENTRY, ...lastWrite(240, 'S1', 4)),
       atMs: 270,
       plays: 'S3',

@@ -49,7 +49,7 @@ def aligned_logs():
             rows[peer.index - 1]["cursor"] = {"at": max(0, i - earlier), "label": f"nextIndex {i}"}
     return {"type": "slots", "title": title, "rows": rows, "steady": True,
             "columns": [f"1–{earlier}" if earlier > 1 else 1] + list(latest),
-            "legend": "Dashed: the server does not know that it is committed."}
+            "legend": "Dashed: the server does not know whether it is committed."}
 
 
 if BY_HAND:

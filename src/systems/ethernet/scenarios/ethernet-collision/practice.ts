@@ -143,6 +143,7 @@ const whoDetects: StateQuestion = {
     },
     {
       id: 'first-frame-is-long',
+      title: 'A long frame starts before a short one',
       ...run(LONG, sends(1, 'S1', 128), sends(31, 'S2')),
       atMs: 0.036,
       given: `${TOO_LONG} S1’s frame lasts 109 µs, and S2’s 58 µs. S2 began 30 µs after S1.`,
@@ -151,6 +152,7 @@ const whoDetects: StateQuestion = {
     },
     {
       id: 'second-frame-is-long',
+      title: 'A short frame starts before a long one',
       ...run(LONG, sends(1, 'S2'), sends(26, 'S1', 128)),
       atMs: 0.031,
       given: `${TOO_LONG} S1’s frame lasts 109 µs, and S2’s 58 µs. S1 began 25 µs after S2.`,
@@ -159,6 +161,7 @@ const whoDetects: StateQuestion = {
     },
     {
       id: 'short-frames-cross',
+      title: 'Both stations send unpadded frames',
       ...run({ ...LONG, padding: 'off' }, sends(1, 'S1', 24), sends(6, 'S2', 24)),
       atMs: 0.012,
       given: `${TOO_LONG} The frames are not padded, and each lasts 26 µs. S2 began 5 µs after S1.`,

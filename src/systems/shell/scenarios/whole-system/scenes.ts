@@ -120,6 +120,7 @@ export const SCENES: readonly Scene[] = [
       title: 'W2 reads the new note and repairs F1',
       when: [{ occurs: { kind: 'isolated' } }],
       witness: { ...shown('new*'), entity: 'W2.*' },
+      show: { lanes: ['W2', 'F*'], messages: ['W2: READ note*', 'W2: INSTALL*', 'cat note'] },
       text: 'F1 does not know that it has missed the write, and answers with v1. Any **majority** includes a server with v2, so W2 takes that version and installs it on F1.',
     },
   },
