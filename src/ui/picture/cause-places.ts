@@ -334,8 +334,8 @@ export function placeCauses(
     const before = between.filter(
       (each) => isEntry && Math.abs(centreOf(each)[1] - box.y) < 1 && centreOf(each)[0] <= box.x,
     )
-    // Standing beside its event matters more than standing in order.
-    const ordered = [...between, ...after, ...(isSession ? [] : free)]
+    // Standing beside its event matters more than standing in order, except on an axis to scale.
+    const ordered = [...between, ...after, ...(isSession || sketch.isToScale ? [] : free)]
     const near = ordered.filter((each) => distanceTo(box, centreOf(each)) <= NEAR * radius)
     const later = anchors.filter((each, n) => n > i && each && causes[n]?.machine === cause.machine)
     const covering = cause.isFault ? ordered[0] : undefined

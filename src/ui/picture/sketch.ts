@@ -187,6 +187,8 @@ export class Sketch {
   pointAt?: (machine: string, record: number, time: number) => Point | undefined
   /** The x of a diagram's playhead. What stands right of it would seem to lie in the future. */
   playhead = Number.POSITIVE_INFINITY
+  /** Whether a place along its lanes can be read as a time. */
+  isToScale = false
   /** Arrowheads and the signs of failures, which nothing may cover. */
   readonly signs: Box[] = []
   readonly highlights: { readonly matches: Matches; readonly box: Box }[] = []

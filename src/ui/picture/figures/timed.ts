@@ -202,6 +202,7 @@ function addLanes(
   y: (metre: number) => number,
 ): void {
   const { sketch } = canvas
+  sketch.isToScale = true
   sketch.lanes = stations.map(({ label, metre }) => ({
     name: label,
     machine: canvas.live.machineOf(label)?.name,
