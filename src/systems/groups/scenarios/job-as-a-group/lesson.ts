@@ -6,6 +6,8 @@ import { notes } from './notes.ts'
 const SMALL = { workers: 3, destroyAtMs: 250 }
 const SEARCH = { workers: 3, suspendAtMs: 0 }
 const LOST_AT_W1 = [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }] as const
+const BOUND_LOST = { time: 0, action: 'lose', target: 'W3.worker/bound3/BOUND.1@W1' } as const
+const SEARCHED = { kind: 'searchEnded' }
 const DESTROY = { kind: 'controlAsked', entity: 'O.operator/end*' }
 const LANES = ['O', 'W*']
 const ENDING = { lanes: LANES, messages: ['DESTROY', 'ACK', 'late ACK', 'job ended', 'orphaned'] }
@@ -29,19 +31,28 @@ const CRASH_O = {
 const SUSPENDED = { kind: 'controlled', where: { operation: 'suspend' }, nth: -1 }
 /** O has begun DESTROY, so the ACKs of the previous operation are gone. */
 const DESTROYING = { ms: 250.3 }
+const ANSWERED = { ms: 252.58 }
 
 export const lesson: Lesson = {
   runs: [
     run('small', 'No frame is lost', { overrides: SMALL }),
     // With this seed O's process runs between the first ACK of DESTROY and the second.
     run('late-acks', 'Two ACKs are late', { overrides: SMALL, seed: 17 }),
-    run('first-ack', 'DESTROY is lost at W1; O waits for one ACK', {
+    run('first-ack', 'DESTROY is lost at W1', {
       overrides: SMALL,
       interventions: LOST_AT_W1,
+    }),
+    run('ack-lost', 'Only W1’s ACK is lost', {
+      overrides: SMALL,
+      interventions: [{ time: 0, action: 'lose', target: 'O.operator/end*/REPLY.1' }],
     }),
     run('all-acks', 'DESTROY is lost at W1; O checks its list', {
       overrides: { ...SMALL, destroy: 'all-reliable' },
       interventions: LOST_AT_W1,
+    }),
+    run('two-losses', 'A BOUND and DESTROY are lost at W1', {
+      overrides: SEARCH,
+      interventions: [BOUND_LOST, ...LOST_AT_W1],
     }),
     run('sharing', 'The workers share their bounds', { overrides: SEARCH }),
     run('not-sharing', 'No bound is multicast', { overrides: { ...SEARCH, share: 'never' } }),
@@ -52,24 +63,44 @@ export const lesson: Lesson = {
       run: 'small',
       from: { ms: 0 },
       at: { ms: 10.5 },
-      text: 'A master and three workers run a parallel search. The master gives the first task to its local worker, and sends a TASK to each of the other two.\n\nHow can operator O stop such a job? All four processes join one **process group**, whose identifier names the whole job.',
+      text: 'A master and three workers search for the shortest tour of nine cities. The master gives the first task to its local worker, and sends a TASK to each of the other two.\n\nAll four processes join one **process group**. With its identifier, a worker or the operator O can address the whole job.',
       note: 'The job’s processes start on whichever machines are free, and more may be added while it runs. The group’s identifier stays the same throughout, so O can address the job without knowing where its parts are. The group consists of processes, not machines: a kernel acts only on the members, and leaves its other processes alone.',
       show: { messages: ['TASK*'], lanes: LANES },
       ties: [{ sentence: 'The master', at: { kind: 'replied' } }],
       keywords: { TASK: 'TASK*' },
       suggestions: [CRASH_W2],
     }),
+    step.withoutButtons('sharing', 'One multicast tells every worker', {
+      run: 'sharing',
+      from: { ms: 20 },
+      at: { ms: 60 },
+      assumes: [is('share', 'on-improvement')],
+      text: 'A worker that finds a shorter tour multicasts its length to the group, as a BOUND. It need not know who the other workers are, or where they run.',
+      show: { lanes: ['W*'], messages: ['BOUND*'] },
+      keywords: { BOUND: 'BOUND*' },
+    }),
+    step.withoutButtons('pruning', 'Shared bounds shorten the search', {
+      run: 'sharing',
+      from: { ms: 0 },
+      at: SEARCHED,
+      assumes: [is('share', 'on-improvement')],
+      text: 'A worker skips every route that cannot beat the shortest tour that it knows of. With the others’ bounds it can skip more, so the search takes {metric:searchMs@sharing} instead of {metric:searchMs@not-sharing}.',
+      note: 'This method is called branch and bound. A worker builds a route city by city, and abandons it as soon as it cannot beat the bound. The search takes {metric:nodesExpanded@sharing} steps with the multicasts, and {metric:nodesExpanded@not-sharing} without them.',
+      figures: ['job-states'],
+      show: { cards: false },
+      compare: { run: 'not-sharing', from: { ms: 0 }, at: SEARCHED, place: 'below' },
+    }),
     step('suspend', 'One multicast suspends the job', {
       aliases: ['suspended'],
       run: 'small',
       from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
       at: { ms: 110 },
-      text: 'O multicasts SUSPEND to the group. Each **kernel** stops its own members, which need no code for this. O keeps a list of the four processes. They are on three hosts, so it waits for an ACK from each of those kernels.',
-      note: 'The kernels carry out the operation because the processes themselves may not cooperate. A worker that is busy computing, or is stuck in a loop, would never read a message that asked it to stop.\n\nThere are three ACKs for four processes because W1 runs both the master and a worker, and its kernel answers for both.',
+      text: 'The job runs again, and this time O interrupts it with one multicast of SUSPEND. Each **kernel** stops its own members of the group, which need no code for this. It then answers with an ACK.',
+      note: 'The kernels carry out the operation because the processes themselves may not cooperate. A worker that is busy computing, or is stuck in a loop, would never read a message that asked it to stop.\n\nThere are three ACKs for four processes because W1 runs both the master and a worker, and its kernel answers for both. For SUSPEND and RESUME, O checks that no ACK is missing, in the way that the last step explains.',
       show: { messages: ['SUSPEND', 'ACK'] },
       ties: [
         { sentence: 'Each', at: SUSPENDED },
-        { sentence: 'O keeps', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
+        { sentence: 'It then', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
       ],
       keywords: { SUSPEND: 'SUSPEND', ACK: 'ACK' },
     }),
@@ -95,7 +126,7 @@ export const lesson: Lesson = {
       historyFrom: DESTROY,
       from: DESTROYING,
       at: END,
-      text: 'To end the job, O multicasts DESTROY. Suppose that it had no list. Each kernel terminates its members and acknowledges. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
+      text: 'To end the job, O multicasts DESTROY. Each kernel terminates its members and acknowledges. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
       show: ENDING,
       invariants: ['job-gone'],
       ties: [
@@ -104,23 +135,31 @@ export const lesson: Lesson = {
       ],
       keywords: { DESTROY: 'DESTROY', ACK: 'ACK' },
     }),
-    step('loss', 'What if DESTROY is lost?', {
-      historyFrom: DESTROY,
-      from: DESTROYING,
-      at: { ms: 251.2 },
-      text: 'Suppose that DESTROY reaches W2 and W3, but is lost at W1.',
+    step.withoutButtons('two-losses', 'What if a multicast is lost?', {
+      from: { ms: 128 },
+      at: { ms: 136 },
+      text: 'In a new run, W1 misses this BOUND. O will destroy the job once the search has finished, and W1 will miss that DESTROY too. The other machines miss nothing.',
       note: 'An orphan is a process that keeps running, or keeps its memory, although nobody wants its result any more.\n\nOne ACK is enough when any member will do, as in a search for a server. DESTROY makes a claim about every member, and the ACK of one kernel says nothing about another. Repeating the multicast would make orphans less likely, but O still could not know that none was left.',
-      show: ENDING,
-      keywords: { DESTROY: 'DESTROY', lost: 'lost' },
+      show: { lanes: LANES, messages: ['BOUND 74'] },
+      keywords: { BOUND: 'BOUND*', misses: 'lost' },
       ask: 'missed',
     }),
-    step('end', 'A list makes it reliable', {
+    step('loss', 'O cannot tell whether orphans are left', {
+      run: 'first-ack',
+      from: DESTROY,
+      at: ANSWERED,
+      text: 'In the first run, W1’s processes live on. In the second, they are gone. O hears from W2 and W3 in both, so it cannot tell the runs apart.\n\nThe group’s identifier does not even tell O that a third ACK is missing.',
+      show: { ...ENDING, cards: false },
+      invariants: [],
+      compare: { run: 'ack-lost', from: DESTROY, at: ANSWERED, place: 'below' },
+    }),
+    step('end', 'A list makes DESTROY reliable', {
       aliases: ['destroy-all', 'listed'],
       run: 'all-acks',
       historyFrom: DESTROY,
       from: DESTROYING,
       at: END,
-      text: 'DESTROY is lost at W1 again, but now O checks the ACKs against its list of the four processes, as it did for SUSPEND. At the timeout, two are unconfirmed. O sends DESTROY to each of them, and no orphan is left.',
+      text: 'DESTROY is lost at W1 again, but now O checks the ACKs against a **list** of the four processes. At the timeout, two are unconfirmed. O sends DESTROY to each of them, and no orphan is left.',
       note: 'The multicast does the work when nothing is lost, and the list is needed only to notice what is missing. Sending DESTROY again is safe, because destroying a process twice has the same effect as doing it once.\n\nThe result is only as good as the list. A process that has joined without O’s knowledge and misses the multicast still survives.',
       show: { lanes: LANES, messages: ['DESTROY', 'timeout'] },
       invariants: ['job-gone'],
@@ -135,42 +174,35 @@ export const lesson: Lesson = {
       keywords: { lost: 'lost', timeout: 'timeout', ACKs: 'ACK' },
       suggestions: [{ label: 'Wait for one ACK only', set: { destroy: '1-reliable' } }],
     }),
-    step.withoutButtons('sharing', 'The workers use the group too', {
-      run: 'sharing',
-      from: { ms: 20 },
-      at: { ms: 60 },
-      assumes: [is('share', 'on-improvement')],
-      text: 'The job searches for the shortest tour of nine cities. A worker that finds a shorter tour multicasts its length as a BOUND, and the others skip routes that cannot beat it.\n\nRun to its end, the search takes {metric:searchMs@sharing}, against {metric:searchMs@not-sharing} without these multicasts.',
-      note: 'This method is called branch and bound. Unlike DESTROY, a BOUND needs no acknowledgement and no list. A worker that misses one searches more routes than it had to, but the job still finds the shortest tour.',
-      show: { lanes: ['W*'], messages: ['BOUND*'] },
-      keywords: { BOUND: 'BOUND*' },
-    }),
   ],
   predictions: [
     {
       id: 'missed',
-      run: 'first-ack',
-      question: 'What becomes of W1’s two processes?',
+      run: 'two-losses',
+      question: 'Which of the two losses does lasting harm?',
       metric: 'jobState',
       choices: [
         answer(
-          'Both end: O’s kernel retransmits',
+          'Neither: whatever matters is sent again',
           '=',
           'ended',
-          'O’s kernel retransmits only until the first ACK, and W2 and W3 both send one.',
+          'O’s kernel resends DESTROY only until the first ACK, which W2 or W3 supplies.',
         ),
         answer(
-          'Both live on, and O keeps waiting',
+          'The BOUND: the search cannot finish',
           '=',
           'running',
-          'Without a list, O does not know that an ACK from W1 is missing.',
+          'No worker waits for a BOUND: each goes on with the shortest tour that it knows of.',
         ),
-        answer('Both live on, and O thinks that they have ended', '=', 'orphaned'),
+        answer('The DESTROY: part of the job lives on', '=', 'orphaned'),
       ],
       because:
-        'Another kernel’s ACK completes the call, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
+        'Without the BOUND, W1 only skips fewer routes, and the RESULT is still the shortest tour. But another kernel’s ACK completes DESTROY, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
       reveal: {
-        to: END,
+        historyFrom: { ms: 128 },
+        from: SEARCHED,
+        to: { ms: 398 },
+        show: { lanes: LANES, messages: ['BOUND 74', 'RESULT *', ...ENDING.messages] },
         ties: [{ sentence: 'The two', at: ENDED, highlight: ['* orphan'] }],
         keywords: { ACK: 'ACK', orphans: 'orphaned' },
       },
@@ -217,7 +249,7 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'One name for the job, and a list to be sure',
-    text: 'A process group gives a distributed job one name, so one multicast can suspend, resume or destroy it. To be sure that the operation reached every process, the sender needs a list of the members.',
+    text: 'A process group gives a distributed job one name, so one multicast can suspend, resume or destroy it. A hint such as a bound may safely be lost. An order such as DESTROY must reach every process, and to be sure of that, the sender needs a list of the members.',
     picture: 'end',
     today:
       'Slurm also ends all processes of a job by one name, but its controller keeps a list of the job’s machines.',

@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import { hostName } from '../../../../analysis/api.ts'
+import { packetsOf } from '../../../../analysis/lesson/packets.ts'
 import { SweptFaults } from '../../../../testing/applied-faults.ts'
+import { runOf } from '../../../../testing/library/lesson-pages.ts'
 import { spreadSeeds } from '../../../../testing/sweep-size.ts'
 import { records, type Trial, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
@@ -44,6 +47,11 @@ describe('the search', () => {
     const deaf = run({}, { interventions })
     expect(found(deaf)).toBe(found(run()))
     expect(deaf.summary.metrics.nodesExpanded).not.toBe(metrics().nodesExpanded)
+  })
+  test('the bound that the lesson loses costs work and not the answer', () => {
+    const [whole, lossy] = ['sharing', 'two-losses'].map((id) => runOf(jobAsAGroup.id, id))
+    expect(found(lossy)).toBe(found(whole))
+    expect(lossy.summary.metrics.nodesExpanded).toBeGreaterThan(whole.summary.metrics.nodesExpanded)
   })
   test('is faster with six workers than with one, but not six times', () => {
     const ratio = Number(metrics({ workers: 1 }).searchMs) / Number(metrics().searchMs)
@@ -90,6 +98,21 @@ describe('the end', () => {
     expect(metrics({}, { interventions }).processesAlive).toBe(left)
     const all = metrics({ destroy: 'all-reliable' }, { interventions })
     expect(all.processesAlive).toBe(0)
+  })
+  test.each([
+    ['first-ack', 2],
+    ['ack-lost', 0],
+  ])('in the run %s, O hears from W2 and W3, and %i processes are left', (id, left) => {
+    const result = runOf(jobAsAGroup.id, id)
+    const { trace, summary } = result
+    const heard = packetsOf(result)
+      .filter(
+        ({ entity, arrivals }) =>
+          /operator.end\d+.REPLY/.test(trace.nameOf(entity)) && !arrivals[0].lost,
+      )
+      .map(({ from }) => hostName(trace, from))
+    expect(heard).toEqual(['W3', 'W2'])
+    expect(summary.metrics.processesAlive).toBe(left)
   })
   test('in the middle of the search ends it', () => {
     const { summary, trace } = run({ destroyAtMs: 120, suspendAtMs: 0 })
