@@ -50,15 +50,20 @@ function describeReplica(lesson: Lesson, host: string): void {
 function describeHistory(lesson: Lesson, host: string): void {
   const history: (string | undefined)[] = []
   const delivered = new Set<string>()
+  // A token that is passed without a message uses up a number too, but leaves no gap.
+  const hasMessage: boolean[] = []
   lesson.row(0, host, 'History', [], ON_STAGE)
-  for (const record of lesson.records('held', 'logged', 'historyCut')) {
+  for (const record of lesson.records('held', 'logged', 'historyCut', 'listBegins')) {
+    if (record.type === 'held') hasMessage[record.sequence] = true
     if (record.host !== host) continue
     if (record.type === 'held') history[record.sequence] = record.message
     else if (record.type === 'logged') delivered.add(record.message)
+    else if (record.type === 'listBegins') hasMessage.splice(record.timestamp + 1)
     else history.splice(record.timestamp + 1)
-    const chips = history.flatMap((text): Chip[] =>
-      text ? [{ text, tone: delivered.has(text) ? 'reply' : 'pending' }] : [],
-    )
+    const chips = [...history].flatMap((text, sequence): Chip[] => {
+      if (text) return [{ text, tone: delivered.has(text) ? 'reply' : 'pending' }]
+      return hasMessage[sequence] ? [{ text: '?', tone: 'loss' }] : []
+    })
     lesson.row(record, host, 'History', chips, ON_STAGE)
   }
 }

@@ -11,6 +11,14 @@ const only = (...messages: string[]) => ({ lanes: ['R*'], messages })
 const REFORMATION = ['timeout*', 'REFORM', 'JOIN', 'NEW-LIST']
 const HEALED = { kind: 'cableHealed' }
 const REFORMED = { kind: 'installed', nth: -1 }
+const missesB1 = (site: string) =>
+  ['BROADCAST', 'TOKEN-ACK'].map(
+    (type) => ({ time: 0, action: 'lose', target: `R2.site/letter1/${type}.1@${site}` }) as const,
+  )
+const GAP_SEEN = { ms: 31.9 }
+const ANNOUNCED = { ms: 574.2 }
+const RECOVERED = { ms: 603 }
+const ALL_DELIVERED = { kind: 'logged', nth: -1 }
 
 export const lesson: Lesson = {
   runs: [
@@ -20,11 +28,26 @@ export const lesson: Lesson = {
       overrides: SMALL,
       interventions: [{ time: 0, action: 'lose', target: 'R2.site/letter1/BROADCAST.1@R3' }],
     }),
-    run('crash', 'The token site crashes', {
+    run('token-waits', 'R3 misses a message and its ACK', {
+      overrides: SMALL,
+      interventions: missesB1('R3'),
+    }),
+    run('crash', 'L = 1: R1 waits for a second copy', {
       overrides: { ...SMALL, happens: 'token-site-crashes' },
     }),
     run('short-crash', 'The token site crashes; two messages follow', {
       overrides: { ...SMALL, happens: 'token-site-crashes', letters: 2 },
+    }),
+    run('one-copy', 'L = 0: R1 delivers at once', {
+      overrides: { ...SMALL, happens: 'token-site-crashes', resilience: 0 },
+    }),
+    run('two-copies', 'R2 delivers a message and crashes', {
+      overrides: { ...SMALL, letters: 2 },
+      interventions: [
+        ...missesB1('R3'),
+        ...missesB1('R4'),
+        { time: 25e6, action: 'crash', target: 'R2' },
+      ],
     }),
   ],
   story: [
@@ -52,21 +75,42 @@ export const lesson: Lesson = {
       ],
       keywords: { ACK: 'ACK *', token: 'token' },
     }),
-    step('delivered', 'Taking the token proves receipt', {
-      aliases: ['taken', 'taken-unchecked', 'delivered-at-once'],
+    step.withoutButtons('gap', 'A site with a gap may not take the token', {
+      aliases: ['hole', 'not-heard'],
+      run: 'token-waits',
+      from: sent('R2'),
+      at: GAP_SEEN,
+      text: 'This time R3 misses B1 and its ACK. The next ACK numbers C1 as #2, which shows R3 a **gap** in its history.\n\nThat ACK also passes the token to R3. But a site may take the token only if it has every numbered message, so the token waits.',
+      show: only('DATA *', 'ACK *', 'gap *'),
+      ties: [{ sentence: 'The next', at: { kind: 'gapSeen' }, highlight: ['R3: ?'] }],
+      keywords: { misses: 'lost', ACK: 'ACK *' },
+    }),
+    step.withoutButtons('taken', 'Taking the token proves receipt', {
+      aliases: ['taken-unchecked'],
+      run: 'token-waits',
+      historyFrom: { ms: 31.2 },
+      from: GAP_SEEN,
+      at: { ms: 36 },
+      text: 'R3 sends a **negative acknowledgement** (NACK), and R2 resends its history from #1 on. Only when it has B1 does R3 take the token.\n\nSo each time the token moves, one more site is known to have the whole history.',
+      show: only('DATA #*', 'ACK *', 'NACK *', 'gap *'),
+      ties: [{ sentence: 'Only when', at: takesToken('R3'), highlight: ['R3: token'] }],
+      keywords: { NACK: 'NACK *', token: 'token' },
+    }),
+    step('delivered', 'Delivery waits for a second copy', {
+      aliases: ['delivered-at-once'],
       run: 'idle',
       historyFrom: sent('R2'),
       from: { ms: 21.3 },
       at: { kind: 'logged', nth: 4 },
-      text: 'So that a message survives L crashes, a site **delivers** it only when it knows that L+1 token sites have it. Its cell then turns solid. We replay B1 with L = 1, and less traffic. R2 may take the token only if it has B1, which proves a second copy. R2’s next ACK would tell the others. No message comes within 20 ms, so R2 sends CONFIRM instead.',
-      note: 'Here R2 happens to be B1’s sender too, but the rule does not rely on that. A site may take the token only if it has every message that has been numbered so far, and it must first fetch any that it lacks.\n\nTaking the token thus acknowledges the whole history. After L passes, L + 1 different sites have the message, so L crashes leave at least one copy.',
+      text: 'To outlast L crashes, a message needs L + 1 copies. A site **delivers** it once it knows that L + 1 token sites have it. Its cell then turns solid.\n\nHere L = 1, and B1 is sent on a quiet network. R2 takes the token from R1, and delivers. Its next ACK would tell the others, but no message comes, so it sends CONFIRM.',
+      note: 'To deliver a message is to hand it to the application, which cannot be undone. The protocol counts only the sites that have held the token since the message was numbered. Others may have it too, but they have not said so. After L passes of the token, L + 1 different sites have the message.',
       show: only('DATA *', 'ACK *', 'CONFIRM'),
       waits: [
         { lane: 'R2', from: takesToken('R2'), to: { kind: 'packetOut', entity: '*/CONFIRM.*' } },
       ],
       ties: [
-        { sentence: 'R2 may', at: { kind: 'logged' }, highlight: ['R2: B1'] },
-        { sentence: 'R2’s next', at: { kind: 'logged', nth: 4 }, highlight: ['B1'] },
+        { sentence: 'R2 takes', at: { kind: 'logged' }, highlight: ['R2: B1'] },
+        { sentence: 'Its next', at: { kind: 'logged', nth: 4 }, highlight: ['B1'] },
       ],
       keywords: { token: 'token', ACK: 'ACK *', CONFIRM: 'CONFIRM' },
       invariants: ['held-by-resilience'],
@@ -79,20 +123,6 @@ export const lesson: Lesson = {
       show: only('DATA *', 'ACK *'),
       ask: 'frames',
     }),
-    step.withoutButtons('gap', 'Only a site with a gap sends a NACK', {
-      aliases: ['hole', 'not-heard'],
-      run: 'gap',
-      from: sent('R2'),
-      at: { ms: 28 },
-      text: 'This time R3 misses B1. The ACK names a message that R3 does not have, which shows it the **gap**.\n\nR3 sends a negative acknowledgement (NACK), and R1 retransmits the DATA from its history. R3 may not take the token while it has a gap.',
-      figures: ['sequence'],
-      show: only('DATA *', 'ACK *', 'NACK *', 'gap *'),
-      ties: [
-        { sentence: 'The ACK', at: { kind: 'gapSeen' }, highlight: ['R3'] },
-        { sentence: 'R3 sends', at: { ms: 22.4 } },
-      ],
-      keywords: { misses: 'lost', ACK: 'ACK *', NACK: 'NACK *' },
-    }),
     step('failure', 'What if the token site crashes?', {
       aliases: ['dies', 'unanswered', 'cut-off', 'crash', 'partition'],
       from: sent('R1'),
@@ -104,33 +134,54 @@ export const lesson: Lesson = {
       keywords: { lost: 'lost' },
       ask: 'survives',
     }),
-    step.withoutButtons('reformation', 'A majority forms a new ring', {
-      aliases: ['suspected'],
-      run: 'short-crash',
-      from: { kind: 'suspected' },
-      at: { ms: 576 },
-      text: 'R2 gives up waiting, and invites the others to a **reformation**. Each JOIN tells it how long that site’s history is. Three sites of four are a majority, so R2 announces a ring without R1. No history is longer than its own, so R2 makes a new token. The ACKs for B1 and another waiting message, C1, pass it on to R4.',
-      note: 'The new ring must continue from the longest history among its members. A shorter one might lack a message that some site has already delivered, and its number would then be given to another message.\n\nThe ring needs every site to take its turn, so the crash of any site forces a reformation, even if it did not hold the token.',
-      show: only('REFORM', 'JOIN', 'NEW-LIST', 'ACK *'),
-      ties: [
-        { sentence: 'Each JOIN', at: { ms: 571.6 } },
-        { sentence: 'Three sites', at: { kind: 'installed' } },
-        { sentence: 'No history', at: { ms: 573.1 } },
-      ],
-      keywords: { JOIN: 'JOIN', token: 'token' },
-    }),
-    step('new-list', 'The logs agree', {
+    step('new-list', 'The logs agree only if delivery waits', {
       aliases: ['others-go-on', 'two-lists', 'back', 'end', 'majority'],
       run: 'crash',
-      from: { ms: 574.5 },
-      at: { ms: 603 },
-      text: 'With more messages the token goes round the three survivors. The table shows that they deliver the same eight messages in the same order. X1 is in no log.\n\nWhatever a site delivers has L + 1 copies, so at least one outlasts L crashes.',
+      from: sent('R1'),
+      at: RECOVERED,
+      text: 'The survivors recover from that crash, and deliver further messages.\n\nWith L = 1, X1 is lost, but no application has seen it. With L = 0, R1 has delivered a message that no other site will ever get.',
       figures: ['delivery-logs'],
-      show: only('ACK *', 'CONFIRM'),
-      ties: [{ sentence: 'Whatever', at: { kind: 'logged', nth: -1 } }],
-      keywords: { token: 'token' },
-      invariants: ['prefix-logs'],
+      show: { cards: false },
+      invariants: [],
+      compare: { run: 'one-copy', from: sent('R1'), at: RECOVERED, place: 'below' },
       suggestions: [{ label: 'Crash R3 as well', action: 'crash', target: 'R3', at: { ms: 36 } }],
+    }),
+    step.withoutButtons('two-copies', 'A site delivers, and then crashes', {
+      run: 'two-copies',
+      from: sent('R2'),
+      at: { ms: 26 },
+      text: 'In a new run with L = 1, R3 and R4 miss B1 and its ACK. R2 takes the token, delivers B1 and crashes.\n\nNow the survivors must deliver B1 too, and only R1 has a copy.',
+      show: only('DATA *', 'ACK *', '*deliver B1'),
+      ties: [
+        { sentence: 'R2 takes', at: { kind: 'logged' } },
+        { sentence: 'Now the', at: { kind: 'crash' }, highlight: ['R1: B1'] },
+      ],
+      keywords: { miss: 'lost' },
+    }),
+    step.withoutButtons('reformation', 'A majority forms a new ring', {
+      aliases: ['suspected'],
+      run: 'two-copies',
+      from: { kind: 'suspected' },
+      at: ANNOUNCED,
+      text: 'R1 gives up on R2, and invites the others to a **reformation**. Each JOIN tells it how long that site’s history is. Three sites of four are a majority, so R1 announces a ring without R2. The longest history is R1’s, so the ring continues from it, and R1 numbers a waiting message, C1.',
+      note: 'The new ring must continue from the longest history among its members. A shorter one might lack a message that some site has already delivered, and its number would then be given to another message.\n\nThe ring needs every site to take its turn, so the crash of any site forces a reformation, even if it did not hold the token.',
+      show: only('REFORM', 'JOIN', 'NEW-LIST'),
+      ties: [
+        { sentence: 'Each JOIN', at: { ms: 572.4 } },
+        { sentence: 'Three sites', at: { kind: 'installed' } },
+        { sentence: 'The longest', at: { ms: 573.8 } },
+      ],
+      keywords: { JOIN: 'JOIN' },
+    }),
+    step.withoutButtons('survivors', 'The delivered message survives', {
+      run: 'two-copies',
+      from: ANNOUNCED,
+      at: { ms: 603 },
+      text: 'R3 and R4 see their gaps, and fetch B1 from R1. All three survivors deliver it as #1, just as R2 did before its crash.\n\nWhatever a site delivers has L + 1 copies, so at least one outlasts L crashes.',
+      figures: ['delivery-logs'],
+      show: only('NACK *', 'DATA #1 *', 'CONFIRM'),
+      ties: [{ sentence: 'All three', at: ALL_DELIVERED }],
+      invariants: ['prefix-logs'],
     }),
   ],
   predictions: [

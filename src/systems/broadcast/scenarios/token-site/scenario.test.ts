@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { SweptFaults } from '../../../../testing/applied-faults.ts'
+import { runOf } from '../../../../testing/library/lesson-pages.ts'
 import { spreadSeeds } from '../../../../testing/sweep-size.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { records, trial } from '../../../../testing/trial.ts'
+import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { tokenSite } from './document.ts'
 
@@ -30,6 +32,26 @@ test('a token site that crashes with a message takes it along at L = 0 only', ()
       run({ happens: 'token-site-crashes', resilience, lossPercent: 0 }).metrics.messagesLost,
   )
   expect(lost).toEqual([1, 0, 0, 0, 0])
+})
+
+test('in the lesson, R3 takes the token only after its gap is repaired', () => {
+  const { trace } = runOf(tokenSite.id, 'token-waits')
+  const [repair] = records(trace, Kind.packetOut, /REPAIR/)
+  expect(records(trace, Kind.tokenAccepted, /^R3/)[0]).toBeGreaterThan(repair)
+})
+
+test('in the lesson, only R2 delivers B1 before its crash, and every survivor does later', () => {
+  const { trace } = runOf(tokenSite.id, 'two-copies')
+  const [crash] = records(trace, Kind.crash)
+  const deliveries = records(trace, Kind.logged)
+    .filter((i) => trace.read(i).message === 'B1')
+    .map((i) => `${trace.nameOf(trace.entity(i))} ${i < crash ? 'before' : 'after'}`)
+  expect(deliveries.sort()).toEqual([
+    'R1.site after',
+    'R2.site before',
+    'R3.site after',
+    'R4.site after',
+  ])
 })
 
 test('whatever happens, all messages are delivered where L is 1 or more', () => {
