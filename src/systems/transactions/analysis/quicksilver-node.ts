@@ -38,7 +38,7 @@ export function describeNode(lesson: Lesson): void {
     const arrived = now.past(messages)
     return {
       type: 'events',
-      title: `The commit messages that ${node}’s manager sends and receives`,
+      title: `The commit at ${node} (not to scale)`,
       from: 0,
       to: 2 * messages.length + 1,
       lanes,

@@ -39,6 +39,7 @@ test.each([
 
 test.each([
   ['sweep-after-crash', 'answer to in-commit', ['waited 802 ms']],
+  ['sweep-after-crash', 'sweep', ['waited 802 ms']],
   ['ordered-multicast', 'elected', ['waited 553 ms', 'waited 553 ms']],
 ])('in %s, each machine that acts on a silence has its bar', async (lesson, slide, bars) => {
   expect((await textsOfSlide(lesson, slide)).match(/waited \d+ ms/g)).toEqual(bars)

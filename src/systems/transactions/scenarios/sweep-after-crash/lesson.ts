@@ -14,6 +14,11 @@ const A_IS_FREE = { ms: 2847 }
 const PROBES = { messages: ['PROBE', 'ABORT', 'abort'] }
 const A_PROBES = { kind: 'sendOpen', entity: 'A.*', after: CRASH }
 const A_WAITS = { lane: 'A', from: A_PROBES, to: { ...A_PROBES, kind: 'sendClose' } }
+const B_PROBES = { ...A_PROBES, entity: 'B.*' }
+const B_WAITS = [
+  { lane: 'B', from: CRASH, to: B_PROBES },
+  { lane: 'B', from: B_PROBES, to: { ...B_PROBES, kind: 'sendClose' } },
+]
 const VOTED = { ms: 538.3 }
 
 export const lesson: Lesson = {
@@ -62,42 +67,6 @@ export const lesson: Lesson = {
       note: 'No machine needs a list of everything that the program has touched. Each manager knows only its own servers, its parent and its children. B can therefore add or change a replica without telling its clients. Votes are combined on their way up the tree, and the outcome spreads down it, so W deals with two managers however many replicas B has.',
       highlight: ['WINDOW T1', 'FILE T1', 'B: UPDATE T1'],
     }),
-    step.withoutButtons('vote', 'A commit follows the tree', {
-      run: 'commit',
-      from: { kind: 'ownerCommits' },
-      at: VOTED,
-      show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
-      assumes: [is('cleanup', 'on')],
-      text: 'When the program ends, the managers run **two-phase commit**. W asks its children in turn, B first. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. The open file needs no log, and is simply freed.',
-      note: 'In this model, B frees the open file as soon as it is asked to prepare. The program has ended, so the file is not needed, whichever way T1 is decided. The servers at A are told only at the end. QuickSilver let each server choose when it wanted to be told.',
-      ties: [
-        { sentence: 'PREPARE travels', at: { ms: 504.3 } },
-        { sentence: 'The update', at: { ms: 538.1 } },
-      ],
-      keywords: { PREPARE: 'PREPARE', YES: 'YES' },
-      highlight: ['PREPARE', 'YES'],
-    }),
-    step.withoutButtons('links', 'What does a normal commit cost?', {
-      aliases: ['protocols', 'commit'],
-      historyFrom: { kind: 'ownerCommits' },
-      from: VOTED,
-      at: { ms: 538.5 },
-      show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
-      text: 'W now turns to A. Its window server and lock server have only **volatile** state, which needs no log.',
-      note: 'A window need not survive a crash, and is removed whether T1 commits or aborts. Its server needs only to hear that T1 has ended. Between machines, the managers still run both phases. The vote tells W that A has nothing to log, and END tells A that T1 is over.',
-      highlight: ['A: Resources'],
-      ask: 'links',
-    }),
-    step.withoutButtons('one-phase', 'A volatile server can use just one phase', {
-      run: 'commit',
-      from: VOTED,
-      at: ENDED,
-      figures: ['node'],
-      show: { cards: false },
-      assumes: [is('cleanup', 'on')],
-      text: 'Here is the same commit, with separate lanes for A’s manager and its servers. The two managers run both phases.\n\nBut the lock server and the window server get no PREPARE. Each is only told that T1 has ended. For them it is a **one-phase commit**.',
-      highlight: ['END'],
-    }),
     step.withoutButtons('detect', 'The managers notice a crash', {
       aliases: ['crash', 'partition'],
       run: 'crash',
@@ -106,7 +75,7 @@ export const lesson: Lesson = {
       show: { lanes: ['W', 'A'], messages: ['PROBE', 'abort'] },
       waits: [A_WAITS],
       assumes: [isNot('failure', 'commit')],
-      text: 'This time W crashes before it commits. Each manager checks on its parent with a PROBE. A tries four times, but gets no answer. It has not voted, so it may **abort** T1, and free the window and the lock.',
+      text: 'Now W crashes. Each manager checks on its parent with a PROBE every {switch:detectionSeconds}. A tries four times, but gets no answer. It has promised W nothing, so it may **abort** T1, and free the window and the lock.',
       note: 'A probe asks whether the transaction still exists, not whether the program is busy. A user can leave a window untouched for hours, and W’s manager will keep answering for it. A timeout on idle resources could not tell that user from a crashed one, and each server would need its own. Here one probe covers all the servers of a machine.\n\nR1 probes B, which answers that T1 is still undecided, so R1 keeps its update.',
       ties: [
         { sentence: 'Each manager', at: { ms: 2059 } },
@@ -129,8 +98,9 @@ export const lesson: Lesson = {
       historyFrom: { ms: 290 },
       from: A_IS_FREE,
       at: { ms: 2858 },
-      show: { lanes: ['*'], messages: ['ABORT', 'abort'] },
-      text: 'B gets no answer either, and aborts. Its ABORT travels down the tree to R1, which never talked to W. All five resources are free {metric:cleanupMs@crash} after the crash, and no server needed a timer of its own.',
+      show: { lanes: ['W', 'B', 'R*'], messages: ['B: PROBE', 'ABORT', 'abort'] },
+      waits: B_WAITS,
+      text: 'B waits until its next PROBE is due, then waits in vain for an answer, and aborts too. Its ABORT travels down the tree to R1, which never talked to W. All five resources are free {metric:cleanupMs@crash} after the crash, and no server needed a timer of its own.',
       ties: [
         { sentence: 'Its ABORT', at: { ms: 2855 } },
         { sentence: 'All five', at: RELEASED, highlight: ['Resources'] },
@@ -138,6 +108,41 @@ export const lesson: Lesson = {
       keywords: { free: 'R1: Resources' },
       highlight: ['B: ABORT'],
       suggestions: [{ label: 'Crash W during the commit', set: { failure: 'commit' } }],
+    }),
+    step.withoutButtons('vote', 'A commit follows the tree', {
+      run: 'commit',
+      from: { kind: 'ownerCommits' },
+      at: VOTED,
+      show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
+      assumes: [is('cleanup', 'on')],
+      text: 'If the program ends without a crash, the managers run **two-phase commit**. W asks its children in turn, B first. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. B also frees the open file.',
+      note: 'In this model, B frees the open file as soon as it is asked to prepare. The program has ended, so the file is not needed, whichever way T1 is decided. The servers at A are told only at the end. QuickSilver let each server choose when it wanted to be told.',
+      ties: [
+        { sentence: 'PREPARE travels', at: { ms: 504.3 } },
+        { sentence: 'The update', at: { ms: 538.1 } },
+      ],
+      keywords: { PREPARE: 'PREPARE', YES: 'YES' },
+      highlight: ['PREPARE', 'YES'],
+    }),
+    step.withoutButtons('one-phase', 'A volatile server can use just one phase', {
+      run: 'commit',
+      from: VOTED,
+      at: ENDED,
+      figures: ['node'],
+      show: { cards: false },
+      assumes: [is('cleanup', 'on')],
+      text: 'W then turns to A, whose window and lock are **volatile**: they need not survive a crash. A’s manager votes for both servers, and W announces the outcome with END.\n\nThe servers get no PREPARE, and are only told that T1 has ended. For them it is a **one-phase commit**.',
+      note: 'A window need not survive a crash, and is removed whether T1 commits or aborts. Its server needs only to hear that T1 has ended. Between machines, the managers still run both phases. The vote tells W that A has nothing to log, and END tells A that T1 is over.',
+      highlight: ['END'],
+    }),
+    step.withoutButtons('links', 'What does a normal commit cost?', {
+      aliases: ['protocols', 'commit'],
+      historyFrom: START,
+      from: { ms: 200 },
+      at: { kind: 'ownerCommits' },
+      text: 'We return to the start of that commit. B has a volatile server for the file, and a server that logs the update. R1 holds a replica of the update.',
+      highlight: ['B: Resources', 'R1: Resources'],
+      ask: 'links',
     }),
     step.withoutButtons('in-commit', 'W crashes during the commit', {
       from: { kind: 'ownerCommits' },
@@ -151,44 +156,39 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'links',
-      question: 'How many commit messages pass between W and A?',
+      question: 'How many messages pass between W and B in the whole commit?',
       run: 'commit',
       reveal: {
-        historyFrom: VOTED,
-        from: { ms: 538.5 },
+        from: { kind: 'ownerCommits' },
         to: ENDED,
-        show: { lanes: ['W', 'A'], messages: ['PREPARE', 'END', 'log *', 'free *'] },
+        show: { lanes: ['W', 'B', 'R*'], messages: ['PREPARE', 'END'] },
         highlight: ['END', 'ACK'],
-        ties: [
-          { sentence: 'A’s manager', at: { ms: 540.3 } },
-          { sentence: 'END and', at: { ms: 596.4 } },
-        ],
-        keywords: { PREPARE: 'PREPARE', VOLATILE: 'VOLATILE', END: 'W: END', ACK: 'ACK' },
+        keywords: { PREPARE: 'PREPARE', YES: 'YES', END: 'W: END', ACK: 'ACK' },
       },
-      metric: 'fewestLinkMessages',
+      metric: 'messagesPerLink',
       choices: [
-        answer('Four, for the whole node', '=', 4),
+        answer('Four, the same as for A', '=', 4),
         answer(
-          'Eight, four for each server',
+          'Six: four for the update, two for the file',
+          '=',
+          6,
+          'W talks only to B’s manager, which deals with its local servers without using the network.',
+        ),
+        answer(
+          'Eight: four for B, four for R1',
           '=',
           8,
-          'W talks only to A’s manager, which deals with its local servers without using the network.',
+          'W knows nothing of R1. B asks R1 itself, and gives one vote for both.',
         ),
         answer(
-          'None, since A logs nothing',
-          '=',
-          0,
-          'A needs no log, but it must still learn that T1 has ended, or it would keep the window and the lock.',
-        ),
-        answer(
-          'Two, just END and ACK',
+          'Two, since B has logged its vote',
           '=',
           2,
-          'The managers run both phases even if A has nothing to log, so W sends PREPARE first.',
+          'A vote is only a promise, so B must still learn the outcome, and acknowledge it.',
         ),
       ],
       because:
-        'A’s manager answers PREPARE for both servers, with VOLATILE. END and ACK follow. The servers never vote, and just free their resources.',
+        'They are PREPARE, YES, END and ACK. B’s manager speaks for its own servers and for R1. Each link of the tree carries four messages, however many servers lie behind it.',
     },
     {
       id: 'in-commit',

@@ -3,7 +3,7 @@ export const settings: TestSettings = {
   scale: { sessions: 10 },
   otherAnswers: [
     { prediction: 'in-commit', parameters: { failure: 'crash' }, answer: /^All/ },
-    { prediction: 'links', parameters: { failure: 'crash', cleanup: 'off' }, answer: /^None/ },
+    { prediction: 'links', parameters: { failure: 'crash' }, answer: /^Two/ },
   ],
   outage: [
     outage(['310ms:destroy:A.manager'], {
