@@ -68,7 +68,7 @@ async function whenSettled(picture: string) {
         problems: pictureProblems(svg),
       }
   }
-  throw new Error('The lesson has not settled.')
+  throw new Error(`The lesson has not settled at ${location.hash}.`)
 }
 
 export async function settled(page: Page): ReturnType<typeof whenSettled> {

@@ -1,7 +1,7 @@
 /** A narrow picture is drawn as high as it must be to have all its parts, with labels that can be read. */
 import { cursorAt } from '../../analysis/lesson/position.ts'
 import { BEGIN } from '../../analysis/steps.ts'
-import { sum } from '../../trace/arithmetic.ts'
+import { clamp, sum } from '../../trace/arithmetic.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { contentOf } from './content.ts'
 import { QUOTED_RULES, quotedRules } from './figures/quoted-rules.ts'
@@ -199,8 +199,8 @@ function sizeWithStage(run: PictureRun, box: PictureSize, steady: number): Pictu
   const zoom = scaleFor(size)
   const panels = WHOLE(sceneOf([run], undefined, unzoomed(size, zoom)))
   const below = panels[0]?.sketch.isStage && panels[run.model.stage?.figure ? 2 : 1]
-  const extra = below ? Math.min(0, Math.ceil(below.y * zoom + LEAST_BELOW - steady)) : 0
-  return { ...size, height: steady + extra, extra }
+  const height = below ? clamp(Math.ceil(below.y * zoom + LEAST_BELOW), box.height, steady) : steady
+  return { ...size, height, extra: height - steady }
 }
 
 export function legibleSize(runs: readonly PictureRun[], given: Size): PictureSize {
