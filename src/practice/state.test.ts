@@ -40,7 +40,7 @@ const votesFor = ({ log }, voters) =>
     .length
 
 test('a Raft server can win if its log is not behind those of a running majority', () =>
-  expectAnswers('raft-log', 'next leader', (state) => {
+  expectAnswers('raft-log', 'elected next', (state) => {
     const running = serversOf(state).filter(({ isDown }) => !isDown)
     const winners = running.filter(
       (each) => /S[23]/.test(each.name) && votesFor(each, running) >= 3,

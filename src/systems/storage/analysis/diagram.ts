@@ -215,7 +215,7 @@ function describeChart(
         })
     return {
       type: 'gantt',
-      title: 'Disk accesses (solid: the write after a seek; number: the value read)',
+      title: 'Disk accesses (a read shows its value, and a write ends solid)',
       origin: Math.min(origin, from),
       from,
       to: Math.max(time, from + length),

@@ -15,7 +15,7 @@ export const challenges: Challenge[] = [
       },
       {
         occurs: { kind: 'messageSent', entity: 'P1/accept*', where: { fields: "*'X'*" } },
-        says: 'P1 asks the acceptors to accept X. It goes by the first two promises that reach it, and must adopt the latest value that they report.',
+        says: 'P1 asks the acceptors to accept X. It is free to do so if neither of the first two promises that reach it reports a value.',
       },
       {
         occurs: { kind: 'nodeMarked', where: { label: 'decides X' } },

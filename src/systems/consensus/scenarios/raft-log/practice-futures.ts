@@ -176,7 +176,7 @@ export const canBeLost: StateQuestion = {
       plays: 'S3',
       reveal: { ...electionAt(270), to: { ms: 324 } },
       because:
-        'The logs of S1 and S2 end in term 3, so both refuse S3 when it restarts and stands. An entry of the leader’s own term on a majority protects all entries before it.',
+        'Here the servers restart, and S3 stands. The logs of S1 and S2 end in term 3, so both refuse. An entry of the leader’s own term on a majority protects all entries before it.',
     },
     {
       id: 'later-entry-on-a-minority',

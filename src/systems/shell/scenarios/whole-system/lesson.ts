@@ -3,7 +3,7 @@ import { answer, run, step } from '../../../../document/lesson-parts.ts'
 import { atLeast, is } from '../../../../document/shorthand.ts'
 import { ON_TOUR } from '../shared.ts'
 import { whatIf } from './cases.ts'
-import { challenges } from './challenges.ts'
+import { BUILD_WITHOUT_F2, challenges } from './challenges.ts'
 import { notes } from './notes.ts'
 import { KILLED_JOB, SCENES, STALE_REPLICA } from './scenes.ts'
 import { PLAIN_BUILD, STEPS_INSIDE } from './steps-inside.ts'
@@ -207,6 +207,7 @@ export const lesson: Lesson = {
   suggestions: SCENES,
   whatIf,
   notes,
+  outcomes: [BUILD_WITHOUT_F2],
   challenges,
   takeaway: {
     title: 'Many machines act as one',
