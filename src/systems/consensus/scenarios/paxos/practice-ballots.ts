@@ -111,7 +111,7 @@ export const whatIsChosen: StateQuestion = {
   title: 'No message is on its way',
   question: 'Is a value chosen?',
   given:
-    'The chart shows only the second phase of each ballot. Every ACCEPT that arrived was accepted, and each ✕ is a lost ACCEPT.',
+    'The chart shows only the second phase of each ballot. Every ACCEPT that arrived was accepted, and “lost” always marks an ACCEPT.',
   picture: { show: { cards: false, messages: ['ACCEPT'] } },
   withinMs: 1,
   choices: [
