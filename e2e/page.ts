@@ -90,7 +90,8 @@ export class AppPage {
 
   /** Opens a scenario from its card, with the pointer or with the Enter key, and turns animation off. */
   async scenario(title: RegExp | string, by: 'pointer' | 'key' = 'pointer'): Promise<void> {
-    const card = this.page.getByRole('link', { name: title }).and(this.page.locator('.scn')).first()
+    const outsideCourse = this.page.locator('a:not(.course a)')
+    const card = this.page.getByRole('link', { name: title }).and(outsideCourse).first()
     if (by === 'key') await card.press('Enter')
     else await card.click()
     await this.page.emulateMedia({ reducedMotion: 'reduce' })
