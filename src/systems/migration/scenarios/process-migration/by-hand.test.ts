@@ -2,6 +2,7 @@ import { testStaged } from '../../../../testing/staged.ts'
 
 const DURING = 'Old:migrate, +1000:C:call'
 const AFTER = 'C:call, Old:migrate, +7000:C:call'
+const FAILED = '] A failed migration leaves the program on Old'
 const STOP = { method: 'freeze-and-copy' }
 
 testStaged('process-migration', 100, [
@@ -11,17 +12,20 @@ testStaged('process-migration', 100, [
   [DURING, { ...STOP, replyPending: 'off' }, '[violation]', 'call |  | fails'],
   [`${AFTER}, crash:Old, C:call`, {}, 'The program answers 3 on New', 'its process identifier'],
   [`${AFTER}, crash:New, C:call`, {}, 'The call of the program fails', 'loses the program'],
-  ['Old:migrate, +1000:crash:New', {}, 'The program stays on Old'],
+  ['Old:migrate, +1000:crash:New', {}, FAILED],
   [
     'Old:migrate, +1000:reboot:New, +2000:Old:migrate',
     {},
-    '] The program moves to New',
+    FAILED,
+    '2. Old: migrate |  | moves to New',
     'stays on Old',
   ],
   [
     'C:call, Old:migrate, +1000:isolate:New, +2000:heal:cable, C:call, Old:migrate, +7000:C:call',
     {},
-    'The program answers 3 on New',
+    FAILED,
+    'New serves the call',
+    '5. C: call |  | 3',
     'stays on Old',
   ],
   ['Old:migrate, +1000:crash:Old', {}, 'The program is lost with Old'],
