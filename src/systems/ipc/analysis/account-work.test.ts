@@ -25,7 +25,12 @@ testReasons('lost-reply', [
     /fails, although it is executed twice/,
     /^(?!.*5 times).*takes ADD 5 \(#1\) for a new request/s,
   ],
-  [{ alienRetentionMs: 20 }, {}, /executed twice and returns 110/, /no record of the first copy/],
+  [
+    { alienRetentionMs: 20 },
+    {},
+    /executed twice and returns 110/,
+    /its record of the first copy for only 20/,
+  ],
 ])
 
 test.each([

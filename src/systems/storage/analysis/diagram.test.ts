@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { chipText } from '../../../analysis/lesson/figure.ts'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
+import { stepCursors } from '../../../analysis/story-steps.ts'
 import { namedInputs } from '../../../document/pictures.ts'
 import { inputsOf } from '../../../document/rule-runs.ts'
 import { parseFault } from '../../../search/mutants.ts'
@@ -57,15 +58,17 @@ test.each([
   expect(drawn.map(String)).toEqual(labels)
 })
 
-test('the question about two good copies shows no new copy, and its answer rests on the repair', async () => {
+test('the question about two good copies shows no new copy, and its answer rests where they differ', async () => {
   const { at } = stableStorage.story.find(({ ask }) => ask === 'between')
   const { run, reveal } = stableStorage.predictions.find(({ id }) => id === 'between')
   const shown = trial(stableStorage, namedInputs(stableStorage, run))
   const copies = await figureOf(shown, 'copies')
-  const balancesAt = ({ ms }) =>
-    copies(shown.trace.firstAt(ms * 1e6)).rows.map(({ cells }) => chipText(cells[0]))
+  const balancesAt = (at) =>
+    copies(shown.trace.prefix(stepCursors(shown.trace, [{ at }])[0])).rows.map(({ cells }) =>
+      chipText(cells[0]),
+    )
   expect(balancesAt(at)).toEqual(['100', '100'])
-  expect(balancesAt(reveal.to)).toEqual(['70', '70'])
+  expect(balancesAt(reveal.to)).toEqual(['70', '100'])
 })
 
 test('a block has no value while it is being written, even with the same contents', async () => {

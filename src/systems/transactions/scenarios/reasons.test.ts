@@ -81,7 +81,7 @@ testReasons('intentions-list', [
   [
     { entries: 4 },
     { cutAfter: 0 },
-    /The transfer completes/,
+    /Entries applied: 2 → 4/,
     /every list entry, commit flag and account/,
   ],
   [
