@@ -41,6 +41,14 @@ function waitsOf(
   ]
 }
 
+const staysOn = (source: string): string => `stays on ${source}`
+
+/** A later migration may succeed, so a failed one speaks only of itself. */
+const headingOf = (result: string, source: string): string =>
+  result === staysOn(source)
+    ? `A failed migration leaves the program on ${source}`
+    : `The program ${result}`
+
 /** A user may ask again after the program has stayed. Returns the end of the last attempt. */
 function describeMove(lesson: Lesson, work: WorkDraft, home: string, attempt: number): Move[0] {
   const { records } = lesson
@@ -80,12 +88,11 @@ function describeMove(lesson: Lesson, work: WorkDraft, home: string, attempt: nu
     'waiting',
     `${frozen ? 'remains frozen on' : 'has not left'} ${source}`,
   ]
-  const stays = `stays on ${source}`
   if (arrived && resumed) move = [thaws.at(-1), 'done', 'resumes on both machines']
   else if (crash && !arrived) move = [crash, 'failed', `is lost with ${crash.host}`]
   else if (arrived)
     move = [arrived, 'done', `moves to ${arrived.host}${isStale ? ' with stale memory' : ''}`]
-  else if (ended) move = [ended, 'failed', ended.outcome === 'lost' ? 'is lost' : stays]
+  else if (ended) move = [ended, 'failed', ended.outcome === 'lost' ? 'is lost' : staysOn(source)]
   const [at, state, result] = move
   const isUnconfirmed =
     state === 'done' &&
@@ -98,18 +105,13 @@ function describeMove(lesson: Lesson, work: WorkDraft, home: string, attempt: nu
     ({ host, index }) => state === 'done' && host === source && index > (at?.index ?? NONE),
   )
   const end = later.find(({ type }) => type !== 'moveInDoubt') ?? later[0] ?? at
-  // A later migration may succeed, so this heading speaks only of its own.
-  const summary =
-    result === stays
-      ? `A failed migration leaves the program on ${source}`
-      : `The program ${result}`
   if (begun)
     work.operation(begun, end, source, {
       label: request && servesCalls(lesson.trace.nameOf(request.entity)) ? 'migrate' : 'migration',
       plural: 'migrations',
       state,
       result: at ? `${result}${isUnconfirmed ? ', unconfirmed' : ''}` : 'the destination',
-      sentence: `${summary}${isUnconfirmed ? `, but ${source} never learns of it` : ''}`,
+      sentence: `${headingOf(result, source)}${isUnconfirmed ? `, but ${source} never learns of it` : ''}`,
       isWrong: arrived && (isStale || !!resumed),
       restsOn,
       waits: waitsOf(lesson, begun, isOwn),
