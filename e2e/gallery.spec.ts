@@ -129,6 +129,8 @@ test('the menus fit a phone, and the keyboard reaches every tool', async ({ app,
     await expect(button).toBeFocused()
     await expect(button).toHaveAttribute('aria-expanded', 'false')
   }
+  // Further down, the open menu would half cover links, which the audit then takes for small targets.
+  await page.evaluate(() => scrollTo(0, 0))
   // The browser intercepts the dialog only some time after it is asked to.
   const chooser = page.waitForEvent('filechooser', { timeout: 0 })
   await page.keyboard.press('Enter')

@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react'
 import { SHORT_COURSE } from '../../registry/lectures.ts'
 import { COURSE_END, courseLink } from '../store/links/plain-links.ts'
+import { HAS_TEXT_PAGES } from '../text-page/text-link.tsx'
 import { CourseLink } from './course-link.tsx'
 import { courseLessons, isOfCourse, linkToOpening, placeToContinue } from './course-places.ts'
 import { useProgress } from './progress.tsx'
@@ -36,6 +37,7 @@ export function CourseOutline({ isMain = false }: { readonly isMain?: boolean })
           </CourseLink>
         ) : null}
         <CourseLink to={courseLink(COURSE_END)}>Review the course</CourseLink>
+        {HAS_TEXT_PAGES ? <a href="lessons/">All lessons as text</a> : null}
       </footer>
     </section>
   )
