@@ -215,7 +215,7 @@ function describeChart(
         })
     return {
       type: 'gantt',
-      title: 'Disk accesses (a read shows its value, and a write ends solid)',
+      title: 'Disk accesses (writes are solid, and numbers are values read)',
       origin: Math.min(origin, from),
       from,
       to: Math.max(time, from + length),

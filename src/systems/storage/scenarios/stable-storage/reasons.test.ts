@@ -49,7 +49,7 @@ test('blocks without checksums are drawn without them', async () => {
   const { row, figure } = await shown('stable-storage', [], { checksums: 'off' })
   expect(row('S', 'Disk 1 checksum')).toEqual(['none'])
   expect(figure('accesses').title).toBe(
-    'Disk accesses (a read shows its value, and a write ends solid)',
+    'Disk accesses (writes are solid, and numbers are values read)',
   )
 })
 
