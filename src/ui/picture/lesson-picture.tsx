@@ -15,6 +15,7 @@ const STRIPS = 3.5
 export function LessonPicture({
   size: fixed,
   scrolls = false,
+  grows = false,
   isStrip = false,
   view = AT_REST,
   onView,
@@ -25,6 +26,8 @@ export function LessonPicture({
   readonly size?: Size | undefined
   /** In a narrow box, it may be taller than the box. */
   readonly scrolls?: boolean
+  /** Its box has grown as a phone's picture does, so its stage is arranged in the same way. */
+  readonly grows?: boolean
   /** It is one row of cards, whose type grows with less height than a whole picture's. */
   readonly isStrip?: boolean
   readonly view?: View | undefined
@@ -44,7 +47,7 @@ export function LessonPicture({
   const box = fixed ?? measured
   const zoomed = { width: box.width * pageZoom, height: box.height * pageZoom }
   const [sizeOf] = useState(() => keepLast(legibleSize))
-  const size = scrolls ? sizeOf(atStepEnd(props.runs), zoomed) : zoomed
+  const size = scrolls ? sizeOf(atStepEnd(props.runs), zoomed) : { ...zoomed, grows }
   const scale = isStrip ? scaleFor({ ...size, height: size.height * STRIPS }) : props.scale
   const overflows = size.height > box.height
   const figures = props.runs.map(({ step }) => step?.figures).join()

@@ -214,6 +214,7 @@ function MachinesAbove(props: MachinesProps): ReactElement {
             {...magnifying}
             runs={timed.map((each) => above(each, figure, isLarge))}
             size={grown}
+            grows={growth > 0}
             isStrip={isLarge && !figure && timed.length === 1}
             selection={state.selection}
             event={state.chosenEvent ?? undefined}
