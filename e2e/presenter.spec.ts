@@ -366,8 +366,8 @@ test('a long list shows its current line on each page of an experiment', async (
   await page.keyboard.press('p')
   await openMenu(page, 'S2')
   await choose(page, 'Crash it')
-  for (const number of [1, 2, 3]) {
-    await expect(app.story).toContainText(`${number} of 3`)
+  for (const place of ['Step 1 of 3', 'Step 2 of 3', 'Result']) {
+    await expect(app.story).toContainText(place)
     await app.settled()
     await expect(page.locator('.event-list [aria-current]')).toBeInViewport({ ratio: 0.95 })
     await page.keyboard.press('PageDown')

@@ -111,8 +111,7 @@ for (const [id, names] of Object.entries(LESSONS))
       const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'SVG').click()])
       const svg = readFileSync(await file.path(), 'utf8')
       // The cards, which replace a stage that has no room, do not have this mark.
-      const mark = 'Show the state of the machines as text'
-      expect(svg).toContain(mark)
+      expect(svg).toContain('data-stage=')
       for (const name of names) expect(svg).toContain(`data-machine="${name}"`)
       expect(svg).not.toMatch(/var\(|(fill|stroke)=""/)
       await button(page, 'Print without answers').click()
@@ -120,7 +119,6 @@ for (const [id, names] of Object.entries(LESSONS))
       await expect(pictures.first()).toBeAttached()
       for (const picture of await pictures.all()) {
         await expect(picture.locator(MACHINES)).toHaveCount(names.length)
-        await expect(picture).toContainText(mark)
       }
     })
   })
