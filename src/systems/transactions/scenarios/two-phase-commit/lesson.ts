@@ -226,7 +226,7 @@ export const lesson: Lesson = {
         keywords: { 'in doubt': 'in doubt', COMMITTED: 'COMMITTED' },
       },
       because:
-        'C sends COMMIT to P3 six times, 100 ms apart (one arrow). P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
+        'C sends COMMIT to P3 six times, 100 ms apart. One arrow stands for all six. P3 finds PREPARED in its log, so it is still in doubt. It asks for the decision, and C answers COMMITTED from its own log.',
     },
     {
       id: 'blocking',
