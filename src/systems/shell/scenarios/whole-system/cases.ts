@@ -73,7 +73,7 @@ export const whatIf: WhatIf = {
       label: 'two are enough',
       effect: 'succeeds',
       title: 'F2 and F3 are enough',
-      text: 'Every file has a copy on each of the three servers, and a read or write needs only a **majority**. Whoever gets no answer from F1 goes on with F2 and F3, so every command succeeds.',
+      text: 'Every file has a copy on each of the three servers, and a read or write needs only a **majority**. A machine that gets no answer from F1 goes on with F2 and F3, so every command succeeds.',
       domains: [silenceOf('F1')],
       when: [SAME_FATES, BUILT],
     },

@@ -35,7 +35,7 @@ export const challenges: Challenge[] = [
       },
     ],
     explanation:
-      'The partition kept a YES from reaching C, which gave up waiting and aborted. Whoever was cut off from C stayed in doubt until the partition was healed. Three YES votes allow a commit, but only C’s COMMIT record makes one. That is why a participant in doubt may not commit on its own.',
+      'The partition kept a YES from reaching C, which gave up waiting and aborted. Any participant that was cut off from C stayed in doubt until the partition was healed. Three YES votes allow a commit, but only C’s COMMIT record makes one. That is why a participant in doubt may not commit on its own.',
     solution: [fault(70, 'isolate', 'P3'), fault(900, 'heal', 'cable')],
   },
 ]
