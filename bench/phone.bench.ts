@@ -48,6 +48,9 @@ export default async function bench(): Promise<void> {
       detail(`A frame of ${id}`, `${now.toFixed(1)} ms (${base.name}: ${before.toFixed(1)} ms)`)
       limitedRatio(`A frame of ${id}, against ${base.name}`, now / before, 1.1)
       const page = await openLesson(browser, sites[0], id)
+      // With its tabs and slider, even a short page has to scroll.
+      await page.getByRole('button', { name: 'Views' }).click()
+      await page.locator('.playback').waitFor()
       changes += await page.evaluate(changesWhileScrolling)
       await page.close()
     }
