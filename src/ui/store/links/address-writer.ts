@@ -1,0 +1,155 @@
+/**
+ * Writes the store's link into the browser's history, now or later. The writer is in one of four states.
+ *
+ * | State     | Begins with          | Ends when                                                  |
+ * |-----------|----------------------|------------------------------------------------------------|
+ * | idle      | `write` or `enter`   | the link changes                                           |
+ * | scheduled | `scheduleWrite`      | its timer writes; a refused write is scheduled again       |
+ * | due       | `writeAfterPlayback` | playback stops, which schedules the write                  |
+ * | returning | `goBack`             | the browser arrives, or else its timer rewrites this entry |
+ */
+
+import type { StoreApi } from 'zustand/vanilla'
+import type { Store } from '../app-state.ts'
+import { rememberUnwritten, takeUnwritten } from '../memory.ts'
+import { currentEntry, type OuterEntry, storedExits } from './history-entry.ts'
+import { linkOf } from './link.ts'
+
+/** Browsers refuse more than a hundred replacements in half a minute. */
+const WRITE_INTERVAL_MS = 600
+const RETRY_MS = 2000
+
+export const urlOf = (link: string): string => `${location.pathname}${location.search}${link}`
+
+/** Browser tests read the address only when this attribute has gone. */
+function markPending(isPending: boolean): void {
+  globalThis.document?.body?.toggleAttribute('data-address-pending', isPending)
+}
+
+export class AddressWriter {
+  /** The id of the history entry that the store shows; null while a link is loading. */
+  entry: number | null | undefined
+  /** The `outer` entries of that entry, which the browser no longer tells once it has moved. */
+  outer: readonly OuterEntry[] = []
+  /** The state in which the user left a level, until the browser has gone back to the entry for it. */
+  returning: Store | null = null
+  /** Whether the user has done anything since the last write. */
+  hasActed = false
+  /** Whether the address must be written when playback stops. */
+  private isDue = false
+  private timer: ReturnType<typeof setTimeout> | undefined
+  /** The unwritten links that storage has refused. */
+  private readonly unstored = new Map<number | undefined, string>()
+  private readonly store: StoreApi<Store>
+
+  constructor(store: StoreApi<Store>) {
+    this.store = store
+  }
+
+  write(how: 'push' | 'replace', state = this.store.getState(), outer = this.outer): void {
+    this.cancelPending()
+    // The browser has moved to an entry that the store does not show yet.
+    if (how === 'replace' && this.entry !== currentEntry().id) return
+    const url = urlOf(linkOf(state))
+    // A page restored from the browser's cache has newer state than it kept.
+    if (how === 'replace') takeUnwritten(currentEntry().id)
+    // Playback to the next step starts from the instant that the address has already.
+    if (url === urlOf(location.hash) && !(how === 'push' && state.approach)) return
+    const noted = { own: true, exits: storedExits(state) }
+    const previous: unknown = history.state
+    try {
+      // A frame shares its history with the page that embeds it.
+      if (how === 'push' && !state.embed)
+        history.pushState({ ...noted, id: Math.random(), outer }, '', url)
+      else history.replaceState({ ...currentEntry(), ...noted }, '', url)
+    } catch {
+      // After too many writes, WebKit throws for a while, whereas Chromium silently ignores them.
+    }
+    if (history.state === previous) this.writeAfter(RETRY_MS)
+    this.noteEntry()
+  }
+
+  scheduleWrite(): void {
+    if (this.timer === undefined) this.writeAfter(WRITE_INTERVAL_MS)
+  }
+
+  writeAfterPlayback(): void {
+    this.isDue = true
+  }
+
+  scheduleIfDue(): void {
+    if (this.isDue) this.scheduleWrite()
+  }
+
+  /** Adds an entry, and returns whether that succeeded. Back returns to `left`, the last state of the current one. */
+  push(left: Store, outer: readonly OuterEntry[]): boolean {
+    if (this.isPending) this.write('replace', left)
+    const { entry } = this
+    this.write('push', this.store.getState(), outer)
+    return this.entry !== entry
+  }
+
+  /** Asks the browser for the outer entry at `depth`, which is to show `state`. Forward returns to `left`. */
+  goBack(depth: number, state: Store, left: Store): void {
+    if (this.isPending) this.write('replace', left)
+    this.returning = state
+    history.go(depth - this.outer.length)
+    // A browser does not report that it has nowhere to go.
+    this.writeAfter(RETRY_MS)
+  }
+
+  /** Follows the browser to its current entry. A new entry gets its id, and an old one its unwritten link. */
+  enter(): void {
+    if (!this.returning) this.keepPending()
+    this.cancelPending()
+    const { id } = currentEntry()
+    const link = takeUnwritten(id) ?? this.unstored.get(id) ?? null
+    this.unstored.delete(id)
+    try {
+      if (!id) history.replaceState({ ...currentEntry(), id: Math.random() }, '')
+      else if (link !== null)
+        history.replaceState({ ...currentEntry(), own: true }, '', urlOf(link))
+    } catch {
+      // The address opens as it is.
+    }
+    this.noteEntry()
+  }
+
+  /** Keeps the latest link for a reload, or for a return to this page. */
+  leavePage(): void {
+    // A reload uses the address from when it began, which may have been replaced since.
+    if (this.entry && currentEntry().own) rememberUnwritten(this.entry, location.hash)
+    this.keepPending()
+  }
+
+  private get isPending(): boolean {
+    return this.timer !== undefined || this.isDue
+  }
+
+  /** An entry that has been left cannot be written, so its link is kept until the user returns. */
+  private keepPending(): void {
+    if (!this.isPending || !this.entry) return
+    const link = linkOf(this.store.getState())
+    if (!rememberUnwritten(this.entry, link)) this.unstored.set(this.entry, link)
+  }
+
+  private writeAfter(ms: number): void {
+    this.timer = setTimeout(() => this.write('replace'), ms)
+    markPending(true)
+  }
+
+  private cancelPending(): void {
+    clearTimeout(this.timer)
+    this.timer = undefined
+    this.isDue = false
+    this.hasActed = false
+    this.returning = null
+    markPending(false)
+  }
+
+  private noteEntry(): void {
+    const { id, outer = [] } = currentEntry()
+    this.entry = id
+    this.outer = outer
+  }
+}
