@@ -102,14 +102,9 @@ export const mentionsId = (trace: Trace, pattern: string): boolean =>
 export const withIds = (trace: Trace, label: string): string =>
   label.replace(/\w+(?:#\d+)?/g, (word) => idsByName(trace).get(word) ?? word)
 
-/**
- * `UPDATE` for `UPDATE T1`, `voting` for `voting on T1`, and in a run with a user's transaction `committed` for
- * `T1 committed`. Stored steps may quote a label from before it had the name.
- */
+/** `UPDATE` for `UPDATE T1`, and `voting` for `voting on T1`. Stored steps may quote a label from before it had the name. */
 export function withoutName(trace: Trace, label: string): string {
   const ids = idsByName(trace)
   if (ids.size === 0) return label
-  const [, name = '', state = ''] = /^(T\d+) (\S+)$/.exec(label) ?? []
-  if (userNamesOf(trace).size > 0 && ids.has(name)) return state
   return label.replace(/(?: on)? (\S+)$/, (ending, word) => (ids.has(word) ? '' : ending))
 }

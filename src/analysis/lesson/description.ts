@@ -199,8 +199,8 @@ export interface Lesson extends LessonRun {
   node(where: Where, options?: NodeOptions): void
   role(where: Where, role: string, from?: When): void
   group(label: string, members: readonly Where[], options?: GroupOptions): void
-  /** The node's state in a few words; '' clears it. */
-  status(at: When, where: Where, text: string, tone?: Tone): void
+  /** The node's state in a few words; '' clears it. A step may also call it `alias`. */
+  status(at: When, where: Where, text: string, tone?: Tone, alias?: string): void
   /**
    * From then on, the page offers only these of the machine's operations. A name that is followed by one of the machine's
    * processes, as in `join b1`, is offered in that process's menu.

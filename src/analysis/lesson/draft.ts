@@ -117,8 +117,8 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     role: (where, text, from = 0) =>
       draft.roles.push({ where, text, at: indexOf(from), tone: 'plain' }),
     group: (label, members, options) => draft.groups.push({ label, members, ...options }),
-    status: (at, where, text, tone = 'plain') =>
-      draft.statuses.push({ at: indexOf(at), where, text, tone }),
+    status: (at, where, text, tone = 'plain', alias) =>
+      draft.statuses.push({ at: indexOf(at), where, text, tone, ...(alias && { alias }) }),
     offered: (at, where, names) => draft.offered.push({ at: indexOf(at), where, names }),
     row: (at, where, label, chips, options) =>
       draft.rows.push({

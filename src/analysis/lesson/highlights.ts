@@ -2,6 +2,7 @@
 
 import { countWhile } from '../../trace/search.ts'
 import { withoutIsolates } from '../../trace/text-direction.ts'
+import { cached } from '../cached.ts'
 import { identityMatcher } from '../matching.ts'
 import { mentionsId, withIds, withoutName } from '../transaction-names.ts'
 import type { Item, LessonModel } from './model.ts'
@@ -27,6 +28,14 @@ const plain = (text: string): string => withoutIsolates(text).replaceAll(', ', '
 /** A figure's label is still matched after the model has added a failure to it. */
 const withoutFailure = (label: string): string => label.replace(/,? \(?(crashed|cut off)\)?$/, '')
 
+/** The aliases of the statuses by their texts, which bars and chips repeat. */
+const statusAliases = cached((cards: LessonModel['cards']): ReadonlyMap<string, string> => {
+  const aliases = new Map<string, string>()
+  for (const { statuses } of cards)
+    for (const { text, alias } of statuses) if (alias) aliases.set(text, alias)
+  return aliases
+})
+
 export class Highlights {
   readonly patterns: readonly string[]
   private readonly all: readonly Matcher[]
@@ -35,10 +44,12 @@ export class Highlights {
   /** Stored lessons may name a script by its number. */
   private readonly numbers: ReadonlyMap<string, string>
   private readonly trace: LessonModel['trace']
+  private readonly cards: LessonModel['cards']
 
   constructor(patterns: readonly string[], { cards, lanes, setup, trace }: LessonModel) {
     this.patterns = patterns
     this.trace = trace
+    this.cards = cards
     this.all = patterns.map((pattern) => {
       const [label = '', ns] = pattern.split(/ @(\d+)ns$/)
       const matches = identityMatcher(plain(label))
@@ -64,7 +75,7 @@ export class Highlights {
     if (label === '' || this.ofLabels.length === 0) return []
     const forms = [
       label,
-      withoutName(this.trace, label),
+      statusAliases(this.cards).get(label) ?? withoutName(this.trace, label),
       label.replace(/^([\w-]+)\(.*\)/s, '$1'),
       label.replace(/ \/ .*/s, ''),
       label.replace(/[\w-]+(?:\.[\w-]+)?/g, (word) => this.numbers.get(word) ?? word),

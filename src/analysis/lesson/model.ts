@@ -16,6 +16,8 @@ interface OfPower {
 export interface Status extends Timed, OfPower {
   readonly text: string
   readonly tone: Tone
+  /** Another text by which a step may highlight it. */
+  readonly alias?: string
 }
 export interface RowState extends Timed {
   /** The last few of `total`. */

@@ -1,5 +1,6 @@
 /** The tracks of a shell session: its jobs, the programs of each machine, and the collisions on its cables. */
 import { NONE } from '../../trace/record.ts'
+import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { cached } from '../cached.ts'
 import type { LessonModel, LessonNode } from '../lesson/model.ts'
@@ -11,9 +12,21 @@ import { type Span, spansIn, type TimeRange, type Track, trackOf } from './track
 
 export type MachineKind = 'workstation' | 'pool' | 'file-server' | 'remote' | 'other'
 
+/** The names of the machines whose file servers are in the group that a shell asks for /remote. */
+export const remoteServersOf = cached(({ hosts, programs = {} }: RunSetup): ReadonlySet<string> => {
+  const groups = new Set(Object.values(programs).flatMap(({ args }) => args.remoteFiles ?? []))
+  const members = hosts.filter(({ name, processes }) =>
+    processes.some((process) => {
+      const group = programs[`${name}.${process}`]?.args.group
+      return group !== undefined && groups.has(group)
+    }),
+  )
+  return new Set(members.map(({ name }) => name))
+})
+
 export function kindOf({ setup }: LessonModel, { host }: LessonNode): MachineKind {
-  const { role, roleLabel = '' } = setup.hosts.find(({ entity }) => entity === host) ?? {}
-  if (role === 'file-server') return roleLabel.startsWith('remote') ? 'remote' : role
+  const { role, name = '' } = setup.hosts.find(({ entity }) => entity === host) ?? {}
+  if (role === 'file-server') return remoteServersOf(setup).has(name) ? 'remote' : role
   return role === 'workstation' || role === 'pool' ? role : 'other'
 }
 

@@ -2,6 +2,7 @@
 
 import type { Chip, EntityId, FigureSource, Lesson, LessonRecord } from '../../../analysis/api.ts'
 import { chipText, chipTone, NONE, nowAt } from '../../../analysis/api.ts'
+import { remoteServersOf } from '../../../analysis/timeline/session-tracks.ts'
 import { FAULT } from '../records.ts'
 import { type Activity, activityFigure } from './activity.ts'
 import { describeReasons } from './command-reasons.ts'
@@ -38,7 +39,7 @@ const chipLabel = (label: string): string =>
 function describeMachines(lesson: Lesson): void {
   const withRole = (role: string, isThere = false): string[] =>
     lesson.setup.hosts
-      .filter((host) => host.role === role && host.roleLabel.startsWith('remote') === isThere)
+      .filter((host) => host.role === role && isRemote(lesson, host.name) === isThere)
       .map(({ name }) => name)
   const { hosts } = lesson.setup
   // Machines without state get no card, so a large system would be rearranged by every command.
@@ -230,8 +231,7 @@ function whileServing(lesson: Lesson): (record: LessonRecord) => boolean {
   return ({ entity, index }) => index > (since.get(entity) ?? NONE)
 }
 
-const isRemote = ({ setup }: Lesson, server: string): boolean =>
-  setup.hosts.some(({ name, roleLabel }) => name === server && roleLabel.startsWith('remote'))
+const isRemote = ({ setup }: Lesson, server: string): boolean => remoteServersOf(setup).has(server)
 
 function replicaFigure(lesson: Lesson, servers: readonly string[]): FigureSource {
   const isServing = whileServing(lesson)

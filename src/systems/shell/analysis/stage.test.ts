@@ -197,3 +197,15 @@ test('a processor that has only joined the group is not said to run the build', 
   const [, first, second] = recordsOf(model.trace, ['taskBegun'])
   expect(captionAt(model, second.index)).toContain(`${first.host} runs “cc`)
 })
+
+test('the servers of /remote are the second site, whatever the machines’ labels say', async () => {
+  const lesson = libraryDocument('whole-system')
+  const hosts = lesson.hosts.map((host) => ({
+    ...host,
+    label: host.name === 'F' ? 'remote disk' : 'machine',
+  }))
+  const run = trial({ ...lesson, hosts }, { parameters: { remoteServers: 2 } })
+  const { groups } = await loadLessonModel(run)
+  const { members } = groups.find(({ label }) => label === 'Second site')
+  expect(members.map(({ name }) => name)).toEqual(['R1', 'R2'])
+})

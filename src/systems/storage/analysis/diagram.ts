@@ -159,8 +159,9 @@ function transferOf(lesson: Lesson, open: LessonRecord): LessonRecord | undefine
 
 interface Access {
   readonly lane: string
-  readonly open: LessonRecord
-  readonly label: string
+  readonly open: LessonRecord<'diskOpen'>
+  /** The label of a read's bar in the chart. */
+  readonly brief: string
   readonly tone: Tone
 }
 
@@ -190,12 +191,11 @@ function describeChart(
     const barsOf = (name: string) =>
       accesses
         .filter(({ lane, open }) => lane === name && from <= open.time && open.time < time)
-        .flatMap(({ open, label, tone }) => {
+        .flatMap(({ open, brief, tone }) => {
           const [begins, ends] = [open.time, endOf(open)]
-          if (!label.startsWith('write')) {
+          if (open.access !== 'write') {
             // A label that does not fit in its bar would stand beside it, perhaps where S is down.
             const isCut = outages.some((each) => each.type === 'crash' && each.time === ends)
-            const brief = label.replace(/^read (?=.)| read$/, '')
             return { from: begins, to: ends, label: isCut ? '' : brief, tone }
           }
           // A write changes the block only after the disk has found it.
@@ -257,21 +257,22 @@ function describeAccesses(lesson: Lesson, lanes: ReadonlyMap<EntityId, string>):
       const isReadBack = written.delete(entity)
       // An access that a crash cuts short is closed after that crash, which its bar must not outlast.
       const crash = isRunByHand(lesson) ? crashAfter(lesson, host, index) : undefined
-      const add = (label: string, tone: Tone): void => {
+      const add = (label: string, tone: Tone, brief = label): void => {
         const last = Math.min(close, crash?.index ?? NONE)
         // The user who aims a crash must see that a write changes nothing while the disk seeks.
         const seeks = isRunByHand(lesson) && record.access === 'write'
         const begins = seeks ? transferOf(lesson, record) : record
         if (seeks) lesson.span(record, begins ?? last, lane, 'seek', { tone: 'request' })
         if (begins) lesson.span(begins, last, lane, label, { tone })
-        accesses.push({ lane, open: record, label, tone })
+        accesses.push({ lane, open: record, brief, tone })
       }
       if (record.access === 'write') {
         written.add(entity)
         add(`write ${putting.get(host) ?? value}`, 'strong')
         markIfUnwritten(lesson, record, lane)
-      } else if (end?.outcome === 'badChecksum') add('bad read', 'loss')
-      else add(isReadBack ? 'verify' : `read ${value}`, 'plain')
+      } else if (end?.outcome === 'badChecksum') add('bad read', 'loss', 'bad')
+      else if (isReadBack) add('verify', 'plain')
+      else add(`read ${value}`, 'plain', value || undefined)
       continue
     }
     putting.set(host, type === 'stablePutOpen' ? words.get(record.digest) : undefined)

@@ -2,6 +2,7 @@
 
 import type { ByCode, Chip, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { groupBy, hostName, isRunByHand, listed, userNames } from '../../../analysis/api.ts'
+import { wholeTransactionNames } from '../../../analysis/transaction-names.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { describeCommitWork } from './commit-work.ts'
 import { describeItemsStage } from './items-stage.ts'
@@ -68,6 +69,14 @@ export function describeBranches(lesson: Lesson, unreported?: ReadonlySet<number
   // Beside a user's transaction, a bare “committed” would be read as its outcome.
   const hasUsers = lesson.records('userBegan').length > 0
   const named = userNames(lesson)
+  const wholeNames = new Set(wholeTransactionNames(lesson.trace).values())
+  const showState = (record: LessonRecord, state: string, tone: Tone | undefined): void => {
+    if (!hasUsers) return lesson.status(record, record.entity, state, tone)
+    const name = named(record.name)
+    // A step that highlights “committed” does not mean a transaction that the user has named.
+    const alias = name === record.name || wholeNames.has(name) ? state : undefined
+    lesson.status(record, record.entity, `${name} ${state}`, tone, alias)
+  }
   const inDoubt = new Map<number, LessonRecord>()
   for (const record of lesson.records('change:branchState', 'recovered', 'logForced')) {
     if (unreported?.has(record.index)) continue
@@ -83,9 +92,8 @@ export function describeBranches(lesson: Lesson, unreported?: ReadonlySet<number
     const { entity } = record
     const since = inDoubt.get(entity)
     const text = record.type === 'recovered' ? record.state : record.after
-    const whose = hasUsers ? `${named(record.name)} ` : ''
-    if (text !== 'none') lesson.status(record, entity, whose + text, TONES[text])
-    else if (readOnly.has(entity)) lesson.status(record, entity, `${whose}read-only`, 'muted')
+    if (text !== 'none') showState(record, text, TONES[text])
+    else if (readOnly.has(entity)) showState(record, 'read-only', 'muted')
     if (since && text === 'prepared' && record.type !== 'recovered') continue
     if (since) lesson.span(since, record, entity, 'in doubt', { tone: 'timer' })
     inDoubt.delete(entity)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { recordSentence } from '../../../../analysis/describe-record.ts'
 import { invariantsAt } from '../../../../analysis/invariants.ts'
-import { withoutName } from '../../../../analysis/transaction-names.ts'
+import { Highlights } from '../../../../analysis/lesson/highlights.ts'
 import { RandomStream } from '../../../../engine/random.ts'
 import type { ExplainedRun } from '../../../../experiment/explanation.ts'
 import { parseFault } from '../../../../search/mutants.ts'
@@ -157,7 +157,9 @@ test('beside the user’s transaction, each state names its own', async () => {
     model.cards.map(({ statuses }) => statuses.at(-1)?.text)
   const both = await explainedRun(twoPhaseCommit, BESIDE_LESSON)
   expect(statesIn(both)).toEqual(['T aborted', 'T aborted', 'T1 committed', 'T1 committed'])
-  expect(withoutName(both.model.trace, 'T1 committed')).toBe('committed')
+  const highlights = new Highlights(['committed', 'aborted'], both.model)
+  expect(highlights.of('T1 committed')).toEqual(['committed'])
+  expect(highlights.of('T aborted')).toEqual([])
   expect(statesIn(await explainedRun(twoPhaseCommit, {}))).toEqual(Array(4).fill('committed'))
 })
 
