@@ -2,6 +2,7 @@
 import type { Browser } from '@playwright/test'
 import { linkToPractice } from '../src/ui/store/links/plain-links.ts'
 import { readyAt, withBrowser } from './browser.ts'
+import { firstLoadBytes } from './first-load.ts'
 import { linksOf, PAGE, ROUNDS, SLOW_LINE } from './from-link.ts'
 import { baseSite } from './released-site.ts'
 import { limitedRatio, median, row } from './statistics.ts'
@@ -20,6 +21,7 @@ interface Sample {
 export default async function bench(): Promise<void> {
   const base = baseSite()
   await withBrowser(['dist', base.folder], async (browser, sites) => {
+    row('First load of the gallery, gzip', `${(firstLoadBytes('dist') / 1000).toFixed(1)} KB`)
     const ids = process.env.SCENARIOS?.split(',') ?? LESSONS
     const links = await Promise.all(sites.map((site) => linksOf(browser, site, ids)))
     for (const [lesson, id] of ids.entries()) {

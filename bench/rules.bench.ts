@@ -1,17 +1,14 @@
-/** What the rules cost: in a moving frame, in a full Sandbox, and when a lesson opens. Needs dist/. */
+/** What the rules cost in a moving frame, also in a full Sandbox. Needs dist/. */
 import type { Browser } from '@playwright/test'
 import { LIMITS } from '../src/document/limits.ts'
 import { libraryDocument } from '../src/registry/catalogue.ts'
 import { signed } from '../src/share/signed.ts'
 import { withBrowser } from './browser.ts'
 import { movingFrameMs, pageForFrames, pressPlay } from './frames.ts'
-import { compareOpenings } from './from-link.ts'
 import { linkAfter } from './raft-sandbox.ts'
-import { baseSite } from './released-site.ts'
-import { detail, limitedRatio, median, ratioRow } from './statistics.ts'
+import { detail, limitedRatio, median } from './statistics.ts'
 
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
-const OPENED = ['lost-reply', 'two-phase-commit', 'paxos']
 /** The seconds of watching between the writes of a full Sandbox, and after the last. */
 const GAP = 4
 const LEFT = 60
@@ -29,13 +26,7 @@ const PLAYED = [
 ]
 
 export default async function bench(): Promise<void> {
-  const base = baseSite()
-  await withBrowser(['dist', base.folder], async (browser, sites) => {
-    await compareFrames(browser, sites[0])
-    const { ms, cpuMs } = await compareOpenings(browser, sites, base.name, OPENED)
-    limitedRatio(`These lessons from a link, against ${base.name}`, ms, 1)
-    ratioRow(`Their processor time, against ${base.name}`, cpuMs)
-  })
+  await withBrowser(['dist'], (browser, [site]) => compareFrames(browser, site))
 }
 
 async function compareFrames(browser: Browser, site: string): Promise<void> {
