@@ -38,8 +38,12 @@ export function testLesson(document) {
       outcomes.length + scenesOf(document).filter(({ outcome }) => outcome).length,
     ).toBeGreaterThan(0)
     expect(predictions.filter(({ run }) => !run).map(({ id }) => id)).toEqual([])
-    for (const id of [takeaway.next, ...outcomes.map(({ lesson }) => lesson)].filter(Boolean))
+    for (const id of outcomes.map(({ lesson }) => lesson).filter(Boolean))
       expect(library.map((each) => each.id)).toContain(id)
+  })
+
+  test('leaves the next lesson to the order of the lectures, which cannot lead in a circle', () => {
+    expect(takeaway.next).toBeUndefined()
   })
 
   if (takeaway?.sandbox)

@@ -1,6 +1,7 @@
+import { lectures } from 'virtual:library'
 import { afterEach, expect, test } from 'vitest'
 import { LEAD } from '../thumbs/film.ts'
-import { nextLesson, placeInPath, selectPath } from './path.ts'
+import { lessonsOf, nextLesson, placeInPath, selectPath } from './path.ts'
 
 afterEach(() => selectPath(null))
 
@@ -27,6 +28,11 @@ test('the short course leads from the Start here card through twelve lessons of 
     ...['raft-election', 'raft-log', undefined],
   ])
   expect(placeInPath('paxos')).toMatchObject({ title: 'A short course', index: 9, length: 12 })
+})
+
+test('without a path, Next lesson visits every lesson once, and ends', () => {
+  const lessons = lectures.flatMap(lessonsOf)
+  expect(lessons.map((id) => nextLesson(id)?.id)).toEqual([...lessons.slice(1), undefined])
 })
 
 test.each([null, 'recovery', 'unknown'])(

@@ -110,7 +110,7 @@ export function LessonPanel(): ReactElement {
   )
 }
 
-/** A lecture path decides what comes next; outside one, the lesson does. */
+/** The order of the lectures decides what comes next. Outside a lecture, a teacher's file may name another lesson. */
 function useSuccessor(): void {
   const store = useAppStore()
   const lesson = (state: Store): Pick<Store, 'document' | 'authored'> =>

@@ -287,6 +287,5 @@ export const lesson: Lesson = {
       'The benchmark’s total time is fitted, but its phases differ from the paper’s: with 70 files, compiling takes about 90 % of the time here, and under two thirds there. NFS sends 4.6 times as many packets as AFS-2 here, and 2.7 times there. The model omits volumes, access control and renaming. All three designs share one transport, which answers a repeated request with its stored reply. The NFS server of 1988 stored none: it executed the request again, so a repeated request that was not idempotent could fail. Real NFS clients also read ahead, wrote behind and trusted directories for 30 s, so their consistency was weaker than here.',
     sources:
       'The designs and the benchmark follow Howard et al., “Scale and performance in a distributed file system” (1988). The processor costs are fitted to its benchmark times. The lesson compiles 7 source files. The original has about 70, with which one workstation kept the real server 22 % busy under NFS and 3 % under AFS-2.',
-    next: 'whole-file-or-pages',
   },
 }

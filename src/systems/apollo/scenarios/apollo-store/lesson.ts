@@ -264,6 +264,5 @@ export const lesson: Lesson = {
     omits: 'The model omits read-ahead, naming, locating objects and recovery of the home node.',
     sources:
       'The protocol was written from memory of the descriptions of Apollo Domain (Leach et al. 1983), and was not checked against them. The times are our own.',
-    next: 'stale-cache',
   },
 }

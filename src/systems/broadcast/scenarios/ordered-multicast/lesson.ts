@@ -319,6 +319,5 @@ export const lesson: Lesson = {
     sources:
       'The protocol is that of Amoeba (Kaashoek and Tanenbaum, 1991). The lesson shows its PB method; with BB the sender multicasts the data. The default timeout is 50 ms instead of Amoeba’s 1 s. The messages carry only names: the figure reads each B as “double” and any other as “add 100”.',
     omits: 'In these runs a crashed member cannot rejoin, and the timeouts do not adapt.',
-    next: 'token-site',
   },
 }

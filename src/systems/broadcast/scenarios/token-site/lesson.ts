@@ -303,6 +303,5 @@ export const lesson: Lesson = {
     sources:
       'The protocol follows Chang and Maxemchuk, “Reliable Broadcast Protocols” (1984), who call the sequence number a timestamp and the ring a token list. Its details are written from memory of that paper, and the timeouts are our own.',
     omits: 'A crashed site cannot rejoin, and the reformation of the ring is simplified.',
-    next: 'price-of-consistency',
   },
 }

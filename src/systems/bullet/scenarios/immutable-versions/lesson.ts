@@ -250,6 +250,5 @@ export const lesson: Lesson = {
       'Git never changes a stored file or commit either. A branch is a name that moves from one version to the next.',
     omits:
       'The model has no access rights and does not use Amoeba’s own transport. F1 stores the names, which in Amoeba belong to the directory server of the next lesson.',
-    next: 'swap-the-name',
   },
 }

@@ -235,6 +235,5 @@ export const lesson: Lesson = {
       'Apache Iceberg also updates a table by writing new files and then swapping one pointer. A writer that loses the race retries.',
     omits:
       'The model has no nested directories or access rights. Its two servers tolerate a crash, but not a partition.',
-    next: 'two-phase-commit',
   },
 }

@@ -310,6 +310,5 @@ export const lesson: Lesson = {
       'The signatures are not real cryptography. Clocks do not drift, and rounds are synchronous.',
     sources:
       'The algorithms OM(m) and SM(m) and the argument for three generals follow Lamport, Shostak and Pease, “The Byzantine Generals Problem” (1982). The three runs rule out every way of deciding after these two rounds. That further rounds do not help is not shown here.',
-    next: 'two-phase-commit',
   },
 }

@@ -232,6 +232,5 @@ export const lesson: Lesson = {
     omits: 'The model omits message bodies, port protection and the propagation of RPC aborts.',
     sources:
       'Ports, migration and the addressing modes follow the later ChorusOS documentation. The messages that locate and move a port, and all times, are our own.',
-    next: 'eden-ejects',
   },
 }

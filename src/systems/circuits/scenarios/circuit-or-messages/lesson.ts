@@ -322,6 +322,5 @@ export const lesson: Lesson = {
     today:
       'gRPC sends its messages over a byte stream, so it must mark their boundaries. It reuses a connection for many calls.',
     omits: 'The model has no congestion control or adaptive timeouts, and copying takes no time.',
-    next: 'rpc-stubs',
   },
 }

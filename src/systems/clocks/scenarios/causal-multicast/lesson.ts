@@ -231,6 +231,5 @@ export const lesson: Lesson = {
       'The group is fixed, and no process fails. Lost messages are not retransmitted, and duplicates are not removed.',
     sources:
       'The delivery rule is that of CBCAST in Birman, Schiper and Stephenson, “Lightweight Causal and Atomic Group Multicast” (1991), written from memory. Kleppmann’s lecture notes have an equivalent rule, whose stamp does not count the message itself. The invariant compares lists of delivered messages, and does not use the vectors.',
-    next: 'snapshots',
   },
 }

@@ -189,6 +189,5 @@ export const lesson: Lesson = {
       'Clocks jump, even backwards. Real NTP makes small corrections gradually, corrects the rate too, and filters the samples of several servers.',
     sources:
       'The estimates follow Cristian, “Probabilistic Clock Synchronization” (1989), and NTP’s on-wire protocol (RFC 5905). Both are written from memory, with the minimum delay taken as zero. The delays are ours, and the drift of 100 parts per million is that of a poor crystal.',
-    next: 'lamport-clocks',
   },
 }

@@ -249,6 +249,5 @@ export const lesson: Lesson = {
       'The processes act at random and do no useful work. Influence that bypasses the messages, such as a telephone call, is invisible to these clocks.',
     sources:
       'The clock’s rules and the total order are from Lamport, “Time, Clocks, and the Ordering of Events in a Distributed System” (1978), and vector clocks from Fidge and from Mattern (1988), all from memory. Both algorithms were checked against Kleppmann’s lecture notes. The past and future are computed from the messages, without the timestamps.',
-    next: 'causal-multicast',
   },
 }

@@ -299,6 +299,5 @@ export const lesson: Lesson = {
       'One value is chosen, not a log of them, and there is no leader. The paper ends a duel by electing one proposer, whereas ours back off at random. The proposers are also the learners. An acceptor repeats its promise for an equal ballot, where the paper requires a higher one. Writing to stable storage takes no time.',
     sources:
       'The two phases and the duel follow Lamport, “Paxos Made Simple” (2001); NACK is an optimization that the paper suggests. The impossibility result is by Fischer, Lynch and Paterson (1985). The latencies are ours: A2 is nearer than the others, which lets a duel last.',
-    next: 'raft-election',
   },
 }

@@ -311,6 +311,5 @@ export const lesson: Lesson = {
       'The data is one variable, and the primary handles one operation at a time. Servers keep their state on disk, so a reboot loses nothing. There are no leases, which would allow local reads. Clients are assumed not to fail, and the view server always comes back.',
     sources:
       'The rules follow the primary-backup labs of MIT 6.824 and of DSLabs (University of Washington), and were checked against the latter’s course notes. The timers, the restarts and the fixed first view are ours.',
-    next: 'paxos',
   },
 }

@@ -280,6 +280,5 @@ export const lesson: Lesson = {
       'There is no log, so every candidate is eligible, and a heartbeat is answered only to reject it. Disk writes take no time. Unlike the paper’s servers, a candidate never repeats an unanswered RequestVote within its term. Pre-votes and changes of membership are left out.',
     sources:
       'The rules follow Figure 2 and section 5.2 of Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014), which recommends timeouts of 150 to 300 ms. The latency of 8 to 12 ms is our choice.',
-    next: 'raft-log',
   },
 }

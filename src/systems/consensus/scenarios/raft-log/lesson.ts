@@ -288,6 +288,5 @@ export const lesson: Lesson = {
       'A message carries at most one entry, and disk writes take no time. A new leader appends no empty entry, and reads use the log in place of a round of heartbeats or a lease. A repeated read gets the current value, not the saved response. Unlike the paper’s servers, a candidate never repeats an unanswered RequestVote within its term. Snapshots and changes of membership are left out.',
     sources:
       'The rules follow Figure 2 and sections 5.3, 5.4 and 8 of Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014), and the run with five servers is its Figure 8. Timeouts are shortened to between 20 and 40 ms, and a client retransmits to all servers.',
-    next: 'price-of-consistency',
   },
 }

@@ -256,7 +256,6 @@ export const lesson: Lesson = {
       'The ring does not detect or bypass failed processes. The bully algorithm lacks the paper’s phase that halts the lower processes before a new leader starts. The highest process waits for answers like any other, and a rebooted one first waits for a heartbeat; in the textbook, both act at once.',
     sources:
       'The algorithms follow Garcia-Molina (1982) and Chang and Roberts (1979), in the form of the textbook by Coulouris and others, from memory. The heartbeats and all times are ours.',
-    next: 'raft-election',
   },
   challenges: [
     {

@@ -324,6 +324,5 @@ export const lesson: Lesson = {
       'There is no failure detection and no recovery of a lost token. Maekawa’s voting algorithm is left out.',
     sources:
       'The distributed algorithm follows Ricart and Agrawala, “An Optimal Algorithm for Mutual Exclusion in Computer Networks” (1981), and the other two follow the textbook by Coulouris and others, all from memory. The times are ours.',
-    next: 'leader-election',
   },
 }

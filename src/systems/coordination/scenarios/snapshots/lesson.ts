@@ -271,6 +271,5 @@ export const lesson: Lesson = {
       'There is only one snapshot, and no process collects its parts. The algorithm tolerates neither crashes nor lost messages. Markers must be able to reach every process, which is certain here because each bank has a channel to every other.',
     sources:
       'The rules follow Chandy and Lamport, “Distributed Snapshots: Determining Global States of Distributed Systems” (1985), from memory. The banks and their delays are ours.',
-    next: 'mutual-exclusion',
   },
 }

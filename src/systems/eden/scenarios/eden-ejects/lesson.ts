@@ -205,7 +205,6 @@ export const lesson: Lesson = {
     omits: 'The model omits access rights, replicated checksites and threads within an object.',
     sources:
       'Ejects, capabilities, checkpoints and checksites were written from memory of Lazowska et al. (1981), and not checked against the paper. The protocol that chooses the node (CLAIM, PROBE and TAKE OVER) is ours, not Eden’s.',
-    next: 'stable-storage',
   },
   challenges: [
     {

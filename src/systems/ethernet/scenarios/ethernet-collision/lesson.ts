@@ -212,7 +212,6 @@ export const lesson: Lesson = {
       'Switched Ethernet has no collisions, but Wi-Fi still listens before sending, and backs off at random.',
     omits:
       'The model has no attenuation or reflections, and none of the repeaters that a cable this long would need. Idle time during a backoff counts as the interframe gap; some textbooks add 96 bit times after it.',
-    next: 'ethernet-under-load',
   },
   challenges,
 }

@@ -171,6 +171,5 @@ export const lesson: Lesson = {
     today:
       'Switches replaced contention with queues. Wi-Fi still shares a channel, and aggregates frames to spread the cost of acquiring it.',
     omits: 'The model has no bursty traffic, and no higher protocols that slow down after a loss.',
-    next: 'lost-reply',
   },
 }

@@ -267,6 +267,5 @@ export const lesson: Lesson = {
     today:
       'The NGINX load balancer also counts its own placements, so that it can choose the server with the fewest connections.',
     omits: 'All hosts have the same speed. The owners’ workload is invented.',
-    next: 'processor-pool',
   },
 }

@@ -264,6 +264,5 @@ export const lesson: Lesson = {
       'Kubernetes also has a central scheduler, which scores the machines of a shared pool for each new job.',
     omits:
       'A processor runs one job at a time, and lost jobs are not restarted. The message that tells a workstation that its job has finished is not simulated. The workload is synthetic.',
-    next: 'remote-execution',
   },
 }

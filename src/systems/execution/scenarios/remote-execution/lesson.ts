@@ -228,6 +228,5 @@ export const lesson: Lesson = {
       'Bazel also sends a command’s environment to the machine that runs it, but copies the input files there in advance.',
     omits:
       'The model has no authentication, arguments or environment variables. The program is invented.',
-    next: 'process-migration',
   },
 }

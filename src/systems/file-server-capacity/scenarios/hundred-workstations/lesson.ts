@@ -200,6 +200,5 @@ export const lesson: Lesson = {
     omits: 'The model omits writes, caches and bursts of activity.',
     sources:
       'The service demands are fitted to those of Lazowska, Zahorjan, Cheriton and Zwaenepoel, “File access performance of diskless workstations” (1986), as reported in Flynn’s queueing model. The queues and the response times come from the simulation, and mean-value analysis (MVA) of the same demands predicts the throughput well, but overestimates the response time below saturation.',
-    next: 'andrew-or-nfs',
   },
 }

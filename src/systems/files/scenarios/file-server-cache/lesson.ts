@@ -267,6 +267,5 @@ export const lesson: Lesson = {
     omits: 'The model omits disk scheduling and battery-backed caches.',
     sources:
       'The server is modelled on V’s file server. The workload is our own. The costs of the third server setting are fitted to the measurements of Lazowska et al. (1986).',
-    next: 'stale-cache',
   },
 }

@@ -206,6 +206,5 @@ export const lesson: Lesson = {
     omits: 'Every disk access takes the same time here, and clients have no caches.',
     sources:
       'The time per remote page is compared with the measurements of Cheriton and Zwaenepoel (1983) on 10 MHz SUN workstations and a 3 Mb/s Ethernet. The speed of the local disk and the load of the other clients are our own choices.',
-    next: 'hundred-workstations',
   },
 }

@@ -278,6 +278,5 @@ export const lesson: Lesson = {
     omits: 'The model omits callback expiry, cache eviction and directories.',
     sources:
       'Callbacks follow the Andrew File System (Howard et al. 1988). The messages, the workload and the times are our own.',
-    next: 'andrew-or-nfs',
   },
 }

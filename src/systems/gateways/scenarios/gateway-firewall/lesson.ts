@@ -193,6 +193,5 @@ export const lesson: Lesson = {
     today:
       'As a reverse proxy, NGINX also stands in for servers, and passes on only the requests for which it has a rule.',
     omits: 'The model has no authentication, encryption or protocol for publishing services.',
-    next: 'protocol-conversion',
   },
 }

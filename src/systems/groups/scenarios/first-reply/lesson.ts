@@ -187,7 +187,6 @@ export const lesson: Lesson = {
       'The group Send follows Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. That a slow member answers a retransmission with REPLY-PENDING is our design choice.',
     omits:
       'Losses do not come in bursts: each interface loses frames independently, and far more often than on a real LAN.',
-    next: 'k-of-n-replies',
   },
   challenges,
 }

@@ -257,6 +257,5 @@ export const lesson: Lesson = {
       'Operations on process groups follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. The workload, a branch-and-bound search for the shortest tour of nine cities, is our own.',
     omits:
       'For SUSPEND and RESUME, O always checks its list. The model has no access control for these operations, and the master takes no checkpoints.',
-    next: 'ordered-multicast',
   },
 }

@@ -277,6 +277,5 @@ export const lesson: Lesson = {
     sources:
       'Send, GetReply and the term k-reliable follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. The end-to-end argument is from Saltzer, Reed and Clark, “End-to-End Arguments in System Design”. That a Send waits for a slow first reply, even past the deadline, is our design choice.',
     omits: 'Once A has finished with an update, nothing repairs a replica that missed it.',
-    next: 'reply-implosion',
   },
 }

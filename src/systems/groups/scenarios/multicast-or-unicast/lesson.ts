@@ -178,6 +178,5 @@ export const lesson: Lesson = {
       'Send to a group and GetReply follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory.',
     omits:
       'The model has no switches and no multicast routing. An initial query, from which A learns the members’ addresses, is shown only in the list of events. Bystander H1 differs from the others only if the interfaces filter by a hash: its own group has the same hash as the queried one.',
-    next: 'first-reply',
   },
 }

@@ -244,6 +244,5 @@ export const lesson: Lesson = {
       'The tables and the probing follow Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. The number of probes and their timeout are our own.',
     omits:
       'The model has no agreed membership views, as Isis has. In every run, a guest on C also tries to join, D creates a second group, and B crashes in the end. Each new member also reports to the founder in every run. The kernels make no use of these reports, so only the step about the founder’s list draws them.',
-    next: 'name-lookup',
   },
 }

@@ -230,6 +230,5 @@ export const lesson: Lesson = {
     sources:
       'The group Send follows Cheriton and Zwaenepoel, “Distributed Process Groups in the V Kernel” (1985), from memory. The time that the kernel needs for a frame is our estimate.',
     omits: 'The model has neither reply suppression nor aggregation trees.',
-    next: 'nobody-holds-the-list',
   },
 }

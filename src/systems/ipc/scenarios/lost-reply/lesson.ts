@@ -301,7 +301,6 @@ export const lesson: Lesson = {
     today: 'Stripe’s API also resends the saved reply, if a retry has the same key.',
     omits:
       'The model has no stubs or marshalling, and keeping the filter on disk costs nothing. By default, the balance is in memory, so a reboot resets it to 100. The pictures leave out the lookup with which A first finds S.',
-    next: 'slow-or-dead',
   },
   challenges,
 }

@@ -232,6 +232,5 @@ export const lesson: Lesson = {
     today:
       'The QNX microkernel has the same three calls, and its sender also blocks until the reply.',
     omits: 'The model has no marshalling, authentication or asynchronous sends.',
-    next: 'where-the-millisecond-goes',
   },
 }

@@ -167,6 +167,5 @@ export const lesson: Lesson = {
     text: '**Piggybacking** a page on the request or the reply cuts remote file access from four packets to two. Segments limit which memory a server can touch, and for how long.',
     today: 'NFS also carries the data in the reply to a READ, and in the request of a WRITE.',
     omits: 'The model has no disks or caches: the file is in the server’s memory.',
-    next: 'program-load',
   },
 }

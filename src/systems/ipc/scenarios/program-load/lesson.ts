@@ -242,7 +242,6 @@ export const lesson: Lesson = {
       'TCP also sends many packets before it waits, but its window limits them to what the receiver can store.',
     omits:
       'The model has no congestion control, routers or disk time. It overestimates the server’s processor time for a large transfer by up to 29 %.',
-    next: 'remote-disk-beats-local',
   },
   challenges: [
     {

@@ -244,6 +244,5 @@ export const lesson: Lesson = {
       'A gRPC call that misses its deadline also leaves the client unsure whether the server has executed it.',
     omits:
       'The model has no adaptive timeouts, and its orphans hold no locks and make no further calls.',
-    next: 'page-read',
   },
 }

@@ -152,6 +152,5 @@ export const lesson: Lesson = {
     today:
       'The eRPC library reduces both costs: it bypasses the kernel, and polls for packets instead of being woken.',
     omits: 'The model has no marshalling, caches or queueing.',
-    next: 'lost-reply',
   },
 }

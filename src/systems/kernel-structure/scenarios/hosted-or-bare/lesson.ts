@@ -223,6 +223,5 @@ export const lesson: Lesson = {
     sources:
       'Mullender (1988) compares systems on top of Unix with systems on bare hardware. The daemons and the costs of Unix are invented, and the 0.25 ms of a context switch is an assumption.',
     omits: 'Unix itself is not simulated: each message is charged a fixed cost for it.',
-    next: 'semaphores-and-threads',
   },
 }

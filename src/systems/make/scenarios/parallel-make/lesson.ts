@@ -263,6 +263,5 @@ export const lesson: Lesson = {
       'Bazel also runs a build’s independent jobs in parallel, and can send them to a pool of machines.',
     omits:
       'The model runs no real compiler. Failure timeouts are scaled down for teaching: 6 to 20 s, where Amoeba waited 220 s.',
-    next: 'processor-pool',
   },
 }

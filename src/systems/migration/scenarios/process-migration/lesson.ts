@@ -343,7 +343,6 @@ export const lesson: Lesson = {
     today: 'Xen moves a whole virtual machine by pre-copy, and freezes it only for the last round.',
     omits:
       'The model has no devices, paging or post-copy migration. Nothing is kept on disk, so the program is lost if Old crashes before the handover, or New during or after it. The workload is invented. The picture shows how many pages are dirty, but not which.',
-    next: 'parallel-make',
   },
   // A source in doubt retries indefinitely.
   challenges: [

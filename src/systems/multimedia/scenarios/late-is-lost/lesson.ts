@@ -284,6 +284,5 @@ export const lesson: Lesson = {
       'Mullender (1988) calls for system support for real-time voice and video. The protocols follow the usual textbook account, from memory. Frame sizes, the decoding time and the delays of the first two steps are illustrative.',
     omits:
       'The model omits clock drift, error correction, fast retransmit and a real codec. Speech travels inside the video frames.',
-    next: 'stream-from-disk',
   },
 }

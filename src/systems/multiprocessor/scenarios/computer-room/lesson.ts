@@ -217,6 +217,5 @@ export const lesson: Lesson = {
     sources:
       'Mullender (1988) foresees computer rooms of multiprocessors with coherent caches. MSI and the names of its bus transactions follow the usual textbook account, from memory. The bus times are illustrative.',
     omits: 'The model omits cache capacity, store buffers and directories.',
-    next: 'late-is-lost',
   },
 }

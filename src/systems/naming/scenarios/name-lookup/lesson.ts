@@ -226,7 +226,6 @@ export const lesson: Lesson = {
     sources:
       'The scheme follows the decentralised naming of V (Cheriton and Mann), from memory. That a lookup waits for a slow server is our design choice.',
     omits: 'Names are flat, and a move does not survive a crash.',
-    next: 'host-selection',
   },
   challenges: [
     {

@@ -229,6 +229,5 @@ export const lesson: Lesson = {
       'Mullender (1988) mentions Occam on networks of Transputers. The semantics of channels, SEQ, PAR and ALT are written from memory, and the switching time is illustrative.',
     omits:
       'Real links acknowledge each byte and have no header. Occam’s timers and priorities are left out.',
-    next: 'computer-room',
   },
 }

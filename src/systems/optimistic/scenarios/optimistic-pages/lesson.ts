@@ -264,6 +264,5 @@ export const lesson: Lesson = {
       'FoundationDB also takes no locks. It validates a transaction’s reads at commit, and the client retries after a conflict.',
     omits:
       'The model has no garbage collection of old versions, and none of Amoeba’s locks for updates that span files.',
-    next: 'swap-the-name',
   },
 }

@@ -236,6 +236,5 @@ export const lesson: Lesson = {
       'A Linux pipe is also a bounded buffer: the writer blocks while it is full, and the reader while it is empty.',
     omits:
       'Records are not replayed after a crash. The failure timeout is scaled down for teaching: 10 s, where Amoeba waited 220 s.',
-    next: 'parallel-make',
   },
 }

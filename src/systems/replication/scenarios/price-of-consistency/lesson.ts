@@ -319,7 +319,6 @@ export const lesson: Lesson = {
       'Every replica has one vote. A writer here first asks a read quorum for the version, and different writers use different numbers. The rule W > N/2 matters for protocols that lack these precautions, in which two writes could get the same version.',
     sources:
       'The rule R + W > N is from Gifford, “Weighted Voting for Replicated Data” (1979), and read write-back is from Attiya, Bar-Noy and Dolev (1995). Dynamo is described by DeCandia et al. (2007). The costs are counted in the simulation, not compared with published measurements.',
-    next: 'immutable-versions',
   },
   challenges: [
     {

@@ -206,6 +206,5 @@ export const lesson: Lesson = {
       'PIM, which routes IP multicast, makes the same check: a packet must arrive on the route that leads back to the root of its tree.',
     omits:
       'The model has no group membership or pruning, and no local networks behind the gateways.',
-    next: 'store-and-forward',
   },
 }

@@ -242,6 +242,5 @@ export const lesson: Lesson = {
       'IP routers also forward each datagram on its own, so a connection can survive a change of route.',
     omits:
       'The model has no retransmission or error packets. Routing timers are much shorter than Pup’s. Pup itself had no circuits in its gateways.',
-    next: 'gateway-firewall',
   },
 }

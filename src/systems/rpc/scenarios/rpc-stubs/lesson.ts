@@ -206,6 +206,5 @@ export const lesson: Lesson = {
     today: 'gRPC also generates the stubs of both sides from an interface definition.',
     omits:
       'The model has no name service, exceptions or linked data structures. The pictures leave out a third argument, an array that only makes the call larger.',
-    next: 'three-dialects',
   },
 }

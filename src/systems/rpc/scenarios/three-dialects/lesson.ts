@@ -271,6 +271,5 @@ export const lesson: Lesson = {
     today: 'An NFSv4.1 server also saves a reply until the client’s next request takes its place.',
     omits:
       'The model has no adaptive timers, FLIP network layer or Grapevine name service. The pictures and packet counts leave out the lookup with which each client first finds its server.',
-    next: 'secure-rpc',
   },
 }

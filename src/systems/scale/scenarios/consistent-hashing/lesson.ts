@@ -225,6 +225,5 @@ export const lesson: Lesson = {
       'Chord’s stabilization and successor lists. Here a newcomer announces itself to all, and fingers are computed from the list of members. Keys are not replicated. The answer to a lookup goes straight to the asker, whereas in the paper’s pseudocode it returns along the path.',
     sources:
       'The idea is from Karger et al. (1997), who give a key to the nearest server on either side. The ring and its clockwise rule are Chord’s. The ten servers, N26 and the lookup of K54 are the example of Stoica et al., “Chord” (2003), from memory. All other identifiers are chosen by hand, not hashed. Three virtual nodes balance these keys exactly; with real hashes, a good balance takes about a hundred.',
-    next: 'global-names',
   },
 }

@@ -220,6 +220,5 @@ export const lesson: Lesson = {
       'Whole states are sent, where real stores compare Merkle trees first. Tombstones are never collected. Clocks are exact; with skew, even a later write can lose. Clients are not simulated.',
     sources:
       'Push-pull anti-entropy follows Demers et al. (1987), version vectors Parker et al. (1983), the cart and its returning items Dynamo (DeCandia et al. 2007), and the observed-remove set Shapiro et al. (2011). All are written from memory of the papers.',
-    next: 'consistent-hashing',
   },
 }

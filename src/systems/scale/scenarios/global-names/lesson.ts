@@ -217,7 +217,6 @@ export const lesson: Lesson = {
       'Each zone has one server, and a referral names it without an address (glue). There are no aliases, missing names or signatures, and only the resolver caches. It does not match answers to queries, so it also caches a late one. RFC 1034 calls the resolver’s service to the client recursive too. Real TTLs range from seconds to days.',
     sources:
       'Zones, referrals and the TTL follow RFC 1034 (Mockapetris 1987), from memory. Mullender’s survey predicts a global addressing scheme and a name space for services and objects, but gives no mechanism. This lesson extends the one-network name lookup to that scale.',
-    next: 'secure-rpc',
   },
   challenges: [
     {

@@ -233,6 +233,5 @@ export const lesson: Lesson = {
     today:
       'A presigned URL of Amazon S3 is a capability: it names an object and a right, and whoever holds it can use it until it expires.',
     omits: 'The model has no key distribution or disk storage. Revocation is only in the Sandbox.',
-    next: 'immutable-versions',
   },
 }

@@ -256,6 +256,5 @@ export const lesson: Lesson = {
     today:
       'Kerberos also gives a client and a server a shared key, but it detects replays with timestamps instead of a challenge.',
     omits: 'The model has no real cryptography, encryption time, key expiry or denial of service.',
-    next: 'forged-capability',
   },
 }

@@ -269,7 +269,6 @@ export const lesson: Lesson = {
     text: 'After the move to F2, the commands that name F1 fail, and those that name no machine still work. Names that contain no location give **location transparency**. That is the basis of **migration transparency**: files can move without breaking commands.',
     today: 'A Kubernetes service also keeps its name when its servers move to other machines.',
     omits: 'All files move together, and hosts trust each other.',
-    next: 'message-exchange',
   },
   challenges: [
     {

@@ -228,6 +228,5 @@ export const lesson: Lesson = {
       'An X server also owns the keyboard and the screen. It buffers no lines, so every key travels to a client.',
     omits:
       'The model has no line editing, windows or compression, and its remote login has none of the acknowledgements of a real circuit.',
-    next: 'remote-execution',
   },
 }

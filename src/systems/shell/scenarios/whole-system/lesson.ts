@@ -223,6 +223,5 @@ export const lesson: Lesson = {
     text: 'The user types one command, and names no machine.\n\nA **process group** holds the job together across the pool. **Transactions** on a **majority** of the file servers save its results despite a crash.',
     today: 'Kubernetes also runs a job on a pool of machines that the user does not name.',
     omits: 'Users, permissions and program loading. The compiler only writes a checksum.',
-    next: 'one-machine-image',
   },
 }

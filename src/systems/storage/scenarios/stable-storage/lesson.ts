@@ -247,7 +247,6 @@ export const lesson: Lesson = {
       'MySQL’s InnoDB also writes each page twice, so that recovery can replace a torn page with a complete copy.',
     omits:
       'The model has no disk caches that reorder writes, and no corruption that a checksum misses.',
-    next: 'intentions-list',
   },
   challenges,
 }

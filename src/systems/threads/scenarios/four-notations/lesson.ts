@@ -220,6 +220,5 @@ export const lesson: Lesson = {
       'Mullender (1988) names the three languages, and implicit parallelism. Their semantics are written from memory of Modula-2+, Algol 68 and Ada. The fourth, implicit parallelism, has a step of its own when it is the chosen notation. The listings are pseudocode, and all times are illustrative.',
     omits:
       'The model omits the languages’ syntax, Hoare monitors, and rendezvous across a network.',
-    next: 'pipeline',
   },
 }

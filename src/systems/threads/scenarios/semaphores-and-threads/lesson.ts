@@ -225,6 +225,5 @@ export const lesson: Lesson = {
       'Mullender (1988) describes lightweight threads with blocking calls and semaphores. P and V are Dijkstra’s. The processor and disk times are illustrative, and the listing is a summary of the model’s code.',
     omits:
       'The model omits sending the block’s data, the cost of P and V, and event-driven servers.',
-    next: 'four-notations',
   },
 }

@@ -201,6 +201,5 @@ export const lesson: Lesson = {
       'Linux reduces its work per packet by passing large blocks to the network interface, which cuts them into packets.',
     omits:
       'The costs of both ends are charged to the sender. The layered protocol is stop-and-wait with fitted costs, not TCP. Real FDDI frames hold at most 4,500 bytes.',
-    next: 'late-is-lost',
   },
 }

@@ -279,6 +279,5 @@ export const lesson: Lesson = {
     omits: 'The model has no piggybacked ACKs and no checkpoints.',
     sources:
       'Delayed commit and the machines’ speeds follow Camelot (Spector, Pausch and Bruell 1988; Duchamp 1989). Three-phase commit is the quorum variant; in the textbook’s version, the two sides of a partition can decide differently. The timings are from memory and were not checked against the papers.',
-    next: 'sweep-after-crash',
   },
 }

@@ -273,6 +273,5 @@ export const lesson: Lesson = {
     omits: 'No operator steps in, and no new coordinator is elected.',
     sources:
       'The protocol is two-phase commit with presumed abort. In textbooks, a peer that has not voted always answers that the transaction has aborted; here one with no record of it answers UNDECIDED. The machines’ speeds are Camelot’s, from memory and not checked against its papers.',
-    next: 'nested-transactions',
   },
 }

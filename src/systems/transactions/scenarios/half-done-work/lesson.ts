@@ -257,6 +257,5 @@ export const lesson: Lesson = {
       'SQLite also uses a journal to make a transfer atomic. A file system’s own journal usually protects only its metadata, so the $5 could still vanish.',
     omits:
       'The model has no concurrent transactions, and its journal is never longer than one sector.',
-    next: 'stable-storage',
   },
 }

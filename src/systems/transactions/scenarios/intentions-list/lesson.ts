@@ -279,6 +279,5 @@ export const lesson: Lesson = {
     today:
       'PostgreSQL also logs its changes before it writes them to the tables on disk, and redoes them after a crash.',
     omits: 'The model has no concurrent transactions, undo logging or checkpoints.',
-    next: 'two-phase-commit',
   },
 }

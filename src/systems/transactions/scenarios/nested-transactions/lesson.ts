@@ -263,6 +263,5 @@ export const lesson: Lesson = {
       'The model has no shared read locks and no deadlock detection. Orphans are removed by a timeout.',
     sources:
       'The locking rules are those of Moss’s nested transactions, written from memory and not checked against the thesis.',
-    next: 'commit-bill',
   },
 }

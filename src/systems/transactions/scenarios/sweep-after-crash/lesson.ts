@@ -263,6 +263,5 @@ export const lesson: Lesson = {
       'QuickSilver’s managers form a graph, which may have cycles; ours form a tree. It also had a read-only vote and replicated coordinators. It moved the coordinator if that had only one subordinate; we move it if only one has recoverable state.',
     sources:
       'The design follows Haskin, Malachi, Sawdon and Chan, “Recovery Management in QuickSilver” (1988), sections 3 and 4. The probes and all times are our own.',
-    next: 'price-of-consistency',
   },
 }

@@ -311,7 +311,6 @@ export const lesson: Lesson = {
       'The model has no group commit, and no operator resolves a blocked transaction by hand. Presumed abort needs no ACK for an ABORT, but here every request has a reply, which the diagram leaves out.',
     sources:
       'The protocol is two-phase commit with presumed abort, whose counts of messages and forced writes agree with QuickSilver’s (Haskin et al. 1988, Table I). The lesson’s coordinator calls the participants in parallel; by default it calls them one after another. The time of a forced write is a parameter, not a measurement.',
-    next: 'coordinator-in-doubt',
   },
   challenges,
 }

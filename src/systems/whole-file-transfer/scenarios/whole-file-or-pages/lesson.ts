@@ -264,6 +264,5 @@ export const lesson: Lesson = {
       'The model omits read-ahead, the local cost of a cache hit, and a cache in the page client.',
     sources:
       'The page server follows NFS, and the whole-file server follows AFS (Howard et al. 1988). Their cost of 10 ms per request is invented. The third server, B, which no step discusses, is Amoeba’s Bullet server. It follows van Renesse, Tanenbaum and Wilschut (1989), and its speed is fitted to Amoeba’s published RPC rate.',
-    next: 'immutable-versions',
   },
 }
