@@ -11,11 +11,13 @@ import {
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { Script } from 'node:vm'
+import { rolldown } from 'rolldown'
 import { createServer, normalizePath } from 'vite'
 import { expect, onTestFinished, test } from 'vitest'
 import { bundledPage } from '../scripts/vite/bundled-page.ts'
 import { bundledWorkers } from '../scripts/vite/bundled-worker.ts'
 import { isSource } from '../scripts/vite/evaluated.ts'
+import { definition, generateChunks, LOADER, startCall } from '../scripts/vite/joined-chunks.ts'
 import { scenarioLibrary } from '../scripts/vite/library.ts'
 import { PAGE_PACKAGES } from '../scripts/vite/packages.ts'
 import { documents, gallery } from './registry/catalogue.ts'
@@ -112,4 +114,18 @@ test('the server knows every package that the page imports', () => {
     ])
     .map(([, name]) => name)
   expect(new Set(imported)).toEqual(new Set(PAGE_PACKAGES))
+})
+
+test('a worker’s joined chunks share their variables, and keep text that looks like an import', async () => {
+  const sources = {
+    counter: 'export let count = 0; export const add = () => count++',
+    later: `import { add } from 'counter'; add(); export const text = 'import"x";'`,
+    main: `import { add, count } from 'counter'; add()
+      export const result = import('later').then(({ text }) => [count, text])`,
+  }
+  const plugins = [{ name: 'sources', resolveId: (id) => id, load: (id) => sources[id] }]
+  const chunks = await generateChunks(await rolldown({ input: ['main', 'counter'], plugins }), true)
+  expect(chunks).toHaveLength(3)
+  const script = new Script([LOADER, ...chunks.map(definition), startCall('main')].join(''))
+  expect(await script.runInNewContext().result).toEqual([2, 'import"x";'])
 })

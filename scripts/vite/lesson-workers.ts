@@ -23,8 +23,8 @@ const SHARED =
 
 /** Stands in for a list of src/registry/generated. */
 function listDefinition(list: string, entries: readonly (readonly [string, string])[]): string {
-  const rows = entries.map(([system, entry]) => `'${system}':__import('${entry}').${list}`)
-  return `__chunks.${list}=()=>({${list}:{${rows.join()}}});\n`
+  const rows = entries.map(([system, entry]) => `'${system}':require('${entry}').${list}`)
+  return definition({ fileName: list, code: `exports.${list}={${rows.join()}}` })
 }
 
 /** Bundles the worker and further entries. The modules in `leftOut` are imported by their bare names, and are empty unless defined. */
