@@ -5,7 +5,7 @@ import { MAIN_NETWORK, networkOf } from '../trace/networks.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
-import { perTrace } from './cached.ts'
+import { cached } from './cached.ts'
 import { messageLabel } from './message-labels.ts'
 import { groupOf } from './sent-to.ts'
 
@@ -89,7 +89,7 @@ export interface Copy {
   readonly copy: number
 }
 
-const copies = perTrace(() => new Map<EntityId, Copy>())
+const copies = cached((_: Trace) => new Map<EntityId, Copy>())
 
 /** Many machines may answer a GetPid or a group Send, so copies are numbered per machine. */
 export function copyOf(trace: Trace, frame: EntityId): Copy {

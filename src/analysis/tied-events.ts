@@ -1,12 +1,14 @@
 /** Locates the events to which a caption's sentences are tied. */
 import type { Cursor } from '../trace/cursor.ts'
 import type { Trace } from '../trace/trace.ts'
-import { perTrace } from './cached.ts'
+import { cached } from './cached.ts'
 import { compareCursors } from './steps.ts'
 import { type StepPlace, stepCursors } from './story-steps.ts'
 
 /** Every frame asks for the events, so each search is made once. */
-const searched = perTrace(() => new WeakMap<readonly StepPlace[], readonly (Cursor | null)[]>())
+const searched = cached(
+  (_: Trace) => new WeakMap<readonly StepPlace[], readonly (Cursor | null)[]>(),
+)
 
 /** One cursor for each tie, or none at all unless every event occurs, in order, by the step's end `to`. */
 export function tiedEvents(

@@ -4,11 +4,11 @@
  */
 import type { EntityId } from '../trace/record.ts'
 import type { Trace } from '../trace/trace.ts'
-import { perTrace } from './cached.ts'
+import { cached } from './cached.ts'
 import { indexesOf, recordsOf } from './lesson/records.ts'
 
-const idsOf = perTrace(
-  (trace): ReadonlySet<string> =>
+const idsOf = cached(
+  (trace: Trace): ReadonlySet<string> =>
     new Set(recordsOf(trace, ['change:branchState']).map(({ name }) => name)),
 )
 
@@ -20,14 +20,14 @@ function freeNumbers(count: number, isTaken: (name: string) => boolean): string[
 }
 
 /** By the process that runs it. A whole transaction is numbered when the user asks for it, and so before it has an id. */
-export const wholeTransactionNames = perTrace((trace): ReadonlyMap<EntityId, string> => {
+export const wholeTransactionNames = cached((trace: Trace): ReadonlyMap<EntityId, string> => {
   const asked = recordsOf(trace, ['userAsked']).filter(({ request }) => /^run\b/.test(request))
   const names = freeNumbers(asked.length, (name) => idsOf(trace).has(name))
   return new Map(asked.map(({ entity }, i) => [entity, names[i] as string]))
 })
 
 /** By id. A name that is used again becomes `T#2`. */
-const userNamesOf = perTrace((trace): ReadonlyMap<string, string> => {
+const userNamesOf = cached((trace: Trace): ReadonlyMap<string, string> => {
   const names = new Map<string, string>()
   const uses = new Map<string, number>()
   for (const { transaction, entity, label: given } of recordsOf(trace, ['userBegan'])) {
@@ -54,7 +54,7 @@ export function userNames({ trace }: { readonly trace: Trace }): (text: string) 
 }
 
 /** By id. The user's T and U are not counted, so that they do not change the number of the lesson's own transaction. */
-const namesOf = perTrace((trace): ReadonlyMap<string, string> => {
+const namesOf = cached((trace: Trace): ReadonlyMap<string, string> => {
   // A shell's transactions have names already.
   if (indexesOf(trace, 'changeProposed').length > 0) return new Map()
   const users = userNamesOf(trace)
@@ -89,8 +89,8 @@ export function numbered<T>(trace: Trace, value: T): T {
   return Object.fromEntries(entries)
 }
 
-const idsByName = perTrace(
-  (trace): ReadonlyMap<string, string> =>
+const idsByName = cached(
+  (trace: Trace): ReadonlyMap<string, string> =>
     new Map([...namesOf(trace), ...userNamesOf(trace)].map(([id, name]) => [name, id])),
 )
 

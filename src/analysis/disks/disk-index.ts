@@ -7,7 +7,7 @@ import { Kind } from '../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import { countBelow, countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { perTrace } from '../cached.ts'
+import { cached } from '../cached.ts'
 import { BlockHistory } from './block-history.ts'
 
 interface Label {
@@ -166,7 +166,7 @@ function pushTo<T>(map: Map<EntityId, T[]>, key: EntityId, value: T): void {
   else map.set(key, [value])
 }
 
-const known = perTrace((trace) => new DiskIndex(trace))
+const known = cached((trace: Trace) => new DiskIndex(trace))
 
 /** Returns a trace's index, which covers at least its first `prefix` records. */
 export function diskIndexOf(trace: Trace, prefix: number): DiskIndex {

@@ -4,11 +4,11 @@ import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import { type Intervention, interventionIndex } from '../../trace/run-inputs.ts'
 import { countBelow, countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { perTrace } from '../cached.ts'
+import { cached } from '../cached.ts'
 import { hostName } from '../names.ts'
 import type { LessonRecord, LessonRun } from './description.ts'
 
-const byKind = perTrace((trace) => {
+const byKind = cached((trace: Trace) => {
   const lists: RecordIndex[][] = []
   for (let i = 0; i < trace.length; i++) {
     const list = lists[trace.kind(i)]
@@ -66,8 +66,8 @@ export function recordsOf<K extends RecordName>(
 }
 
 /** The program of each process. */
-export const programsOf = perTrace(
-  (trace) =>
+export const programsOf = cached(
+  (trace: Trace) =>
     new Map(
       indexesOf(trace, 'processCreated').map((i) => [
         trace.entity(i),

@@ -4,7 +4,7 @@ import type { Write } from '../../trace/dependencies.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { perTrace } from '../cached.ts'
+import { cached } from '../cached.ts'
 import { indexesOf } from '../lesson/records.ts'
 
 export interface Handler {
@@ -35,7 +35,7 @@ const lastAt = (all: readonly Handler[], record: RecordIndex): Handler | undefin
   all[countWhile(all, ({ at }) => at <= record) - 1]
 
 /** The trace must be complete. */
-export const handlersOf = perTrace((trace): readonly Handler[] => {
+export const handlersOf = cached((trace: Trace): readonly Handler[] => {
   const all = indexesOf(trace, 'handlerRan').map((at): Handler => {
     const { handler: name, message, entity: host } = trace.read(at, 'handlerRan')
     return {
@@ -67,7 +67,7 @@ export function lastRecordOf(trace: Trace, { at }: Handler): RecordIndex {
 }
 
 /** For each host and each of its variables, the handlers that changed it. The first gave it its first value. */
-export const changesOf = perTrace((trace) => {
+export const changesOf = cached((trace: Trace) => {
   const hosts = new Map<EntityId, Map<string, Handler[]>>()
   for (const handler of handlersOf(trace)) {
     const variables = hosts.get(handler.host) ?? new Map<string, Handler[]>()

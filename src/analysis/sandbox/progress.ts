@@ -1,11 +1,13 @@
 /** How far a message has come at an instant, judged only from what has happened by then. */
+
 import type { DeliveryNote } from '../../trace/deliveries.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { groupBy } from '../../trace/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { networkOfFrame } from '../../trace/networks.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { perTrace } from '../cached.ts'
+import type { Trace } from '../../trace/trace.ts'
+import { cached } from '../cached.ts'
 import { sideOf } from '../lesson/cable.ts'
 import type { Item, LessonModel, Partition } from '../lesson/model.ts'
 import { firstOf, recordsAt, transmissionsOf } from '../lesson/packets.ts'
@@ -26,7 +28,7 @@ const RECEIVING = ['interface, each end', 'from interface', 'protocol in']
 const isFrame = ({ trace, setup }: Run, { entity }: Item): boolean =>
   !setup.protocol && entity !== NONE && trace.typeOf(entity) === EntityType.frame
 
-const notesOf = perTrace(({ notes }) => {
+const notesOf = cached(({ notes }: Trace) => {
   const all = notes?.deliveries ?? []
   return {
     byMessage: groupBy(all, ({ message }) => message),

@@ -1,7 +1,9 @@
 /** What a typed session leaves the user to do at one instant: the jobs that can be stopped, and the servers that need repair. */
+
 import { NONE } from '../../trace/record.ts'
 import { INTERRUPT } from '../../trace/terminal.ts'
-import { perTrace } from '../cached.ts'
+import type { Trace } from '../../trace/trace.ts'
+import { cached } from '../cached.ts'
 import { partitionsAt } from '../lesson/cable.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { recordsOf } from '../lesson/records.ts'
@@ -13,7 +15,7 @@ export interface RunningJob {
   readonly stop: string
 }
 
-const indexOf = perTrace((trace) => ({
+const indexOf = cached((trace: Trace) => ({
   ends: new Map(recordsOf(trace, ['commandEnded']).map(({ command, index }) => [command, index])),
   // Only the shell's answer, such as `[1] sleep 9`, has the number that `kill` takes.
   jobNumbers: new Map(

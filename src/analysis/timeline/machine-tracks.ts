@@ -7,7 +7,7 @@ import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import { countBelow } from '../../trace/search.ts'
 import type { HostSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached, perTrace } from '../cached.ts'
+import { cached } from '../cached.ts'
 import { blockName } from '../describe-disk.ts'
 import { processStatus } from '../lesson/chips.ts'
 import { indexesOf } from '../lesson/records.ts'
@@ -24,7 +24,7 @@ function ownerOf(trace: Trace, record: RecordIndex): EntityId {
   return setBy !== NONE && trace.typeOf(setBy) === EntityType.processor ? setBy : entity
 }
 
-const byHost = perTrace(() => new Map<RecordName, Map<EntityId, RecordIndex[]>>())
+const byHost = cached((_: Trace) => new Map<RecordName, Map<EntityId, RecordIndex[]>>())
 
 function recordsOn(trace: Trace, host: EntityId, type: RecordName): readonly RecordIndex[] {
   const hosts =

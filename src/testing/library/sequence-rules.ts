@@ -1,7 +1,7 @@
 /** The rules of the sequence diagram. Each lists what a picture does wrong, judged by its shapes and the trace. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { perTrace } from '../../analysis/cached.ts'
+import { cached } from '../../analysis/cached.ts'
 import { fateOf } from '../../analysis/lesson/cable.ts'
 import { isReply, withExchanges } from '../../analysis/lesson/exchanges.ts'
 import { writeEndOf } from '../../analysis/lesson/lane-events.ts'
@@ -11,6 +11,7 @@ import { recordsOf } from '../../analysis/lesson/records.ts'
 import { pushTo } from '../../analysis/lesson/sorted.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
+import type { Trace } from '../../trace/trace.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
 import { writeBoxOf } from '../../ui/picture/sequence/writes.ts'
 import type { Point } from '../../ui/picture/sketch.ts'
@@ -32,7 +33,7 @@ const exchangeOf = ({ trace }: LessonModel, { entity, type }: Item): number =>
     : NONE
 
 /** When a host first takes an exchange's message. */
-const takesOf = perTrace((trace) => {
+const takesOf = cached((trace: Trace) => {
   const takes = new Map<string, number>()
   for (const record of recordsOf(trace, ['received']).toReversed())
     takes.set(`${record.entity} ${trace.within(record.receiver, EntityType.host)}`, record.index)

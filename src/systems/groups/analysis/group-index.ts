@@ -1,6 +1,6 @@
 /** An incremental index of memberships, the fate of each group message at each member, and the delivery logs. */
 
-import { perTrace } from '../../../analysis/cached.ts'
+import { cached } from '../../../analysis/cached.ts'
 import { isAnswer } from '../../../analysis/names.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { PACKET_NAMES } from '../../../trace/kinds.ts'
@@ -232,7 +232,7 @@ function packetTypeAt(trace: Trace, frame: EntityId): string {
   return ''
 }
 
-const known = perTrace((trace) => new GroupIndex(trace))
+const known = cached((trace: Trace) => new GroupIndex(trace))
 
 /** The index of a trace, good for its first `prefix` records. */
 export function groupIndexOf(trace: Trace, prefix: number): GroupIndex {

@@ -1,6 +1,6 @@
 /** An incremental index of a make's graph and job states. */
 
-import { perTrace } from '../../../analysis/cached.ts'
+import { cached } from '../../../analysis/cached.ts'
 import { Growing } from '../../../trace/growing.ts'
 import { kindNumber, type RecordName } from '../../../trace/named-record.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
@@ -135,7 +135,7 @@ export class MakeIndex {
   }
 }
 
-const known = perTrace((trace) => new MakeIndex(trace))
+const known = cached((trace: Trace) => new MakeIndex(trace))
 
 export function makeIndex(trace: Trace): MakeIndex {
   return known(trace).update()

@@ -1,7 +1,7 @@
 /** One sentence on what the system is doing now, and on the faults that are in force. */
 
 import type { EntityId, LessonRecord, LessonRun, Trace } from '../../../analysis/api.ts'
-import { countWhile, hostName, perTrace, pushTo, recordsOf } from '../../../analysis/api.ts'
+import { cached, countWhile, hostName, pushTo, recordsOf } from '../../../analysis/api.ts'
 import { machinesIn } from '../../../trace/run-inputs.ts'
 import { FAULT, FILE_BYTES_MAX, INTERRUPTED, Rule } from '../records.ts'
 import { poolUseSentence } from './pool-use.ts'
@@ -62,7 +62,7 @@ type Captioned<K extends (typeof KINDS)[number] = (typeof KINDS)[number]> = Less
 const NEWS_NS = 2.5e7
 const MOST_SEARCHED = 400
 
-const indexOf = perTrace((trace) => {
+const indexOf = cached((trace: Trace) => {
   // An empty line, such as the one that opens a sandbox, is nothing to tell of.
   const records = recordsOf(trace, KINDS).filter(
     (each) => !('command' in each) || lineOf(trace, each.command).trim() !== '',

@@ -1,12 +1,12 @@
 /** Tells a proposed deletion from a write. Their records are alike, so the client states the difference beside the trace. */
 import type { LessonRun, Packet, RecordIndex, Trace } from '../../../analysis/api.ts'
-import { countWhile, perTrace, recordsOf } from '../../../analysis/api.ts'
+import { cached, countWhile, recordsOf } from '../../../analysis/api.ts'
 import { groupBy } from '../../../trace/group-by.ts'
 import { Rule } from '../records.ts'
 import { baseName, isRemote } from './work.ts'
 
-const deletionsOf = perTrace(
-  ({ notes }) =>
+const deletionsOf = cached(
+  ({ notes }: Trace) =>
     new Set(notes?.work.decisions.filter(({ rule }) => rule === Rule.deletion).map(({ at }) => at)),
 )
 
@@ -14,7 +14,7 @@ const deletionsOf = perTrace(
 export const isDeletion = (trace: Trace, record: RecordIndex): boolean =>
   deletionsOf(trace).has(record)
 
-const proposalsOf = perTrace((trace) =>
+const proposalsOf = cached((trace: Trace) =>
   groupBy(recordsOf(trace, ['changeProposed', 'changeWrites']), ({ entity }) => entity),
 )
 

@@ -1,9 +1,9 @@
 /** How much of the pool a build has used, which tells why more processors do not always help. */
 import type { LessonRun, Trace } from '../../../analysis/api.ts'
-import { count, perTrace, recordsOf } from '../../../analysis/api.ts'
+import { cached, count, recordsOf } from '../../../analysis/api.ts'
 import { type Job, jobsOf, runsFrom } from './work.ts'
 
-const creations = perTrace((trace) => recordsOf(trace, ['processCreated']))
+const creations = cached((trace: Trace) => recordsOf(trace, ['processCreated']))
 
 /** make's option -j. It has one process for each recipe that it may run at once, and these are created right after it. */
 function limitOf(trace: Trace, { members }: Job): number {

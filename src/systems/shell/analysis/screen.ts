@@ -2,11 +2,11 @@
 
 import type { LessonRecord, LessonRun, RecordIndex, Trace } from '../../../analysis/api.ts'
 import {
+  cached,
   hostName,
   indexesOf,
   listed,
   NONE,
-  perTrace,
   programsOf,
   recordsOf,
 } from '../../../analysis/api.ts'
@@ -68,7 +68,7 @@ function noteOn(trace: Trace, { output, host }: LessonRecord<'textShown'>): stri
   return `[there is no P3 here; use @ ${other ? hostName(trace, other[0]) : host}]`
 }
 
-export const terminalRecords = perTrace((trace): TerminalRecord[] =>
+export const terminalRecords = cached((trace: Trace): TerminalRecord[] =>
   recordsOf(trace, KINDS).map((record) =>
     record.type === 'faultTyped'
       ? { ...record, reply: replyTo(trace, record) }

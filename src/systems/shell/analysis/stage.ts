@@ -1,7 +1,7 @@
 /** The stage of the whole system: commands on the screens, programs in the pool, and files on the servers. */
 
-import type { Chip, EntityId, Lesson, RecordIndex } from '../../../analysis/api.ts'
-import { groupBy, NONE, perTrace, pushTo, recordsOf } from '../../../analysis/api.ts'
+import type { Chip, EntityId, Lesson, RecordIndex, Trace } from '../../../analysis/api.ts'
+import { cached, groupBy, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
 import type { Activity } from './activity.ts'
 import type { ReplicaState } from './replica-chips.ts'
 import { chosenHost } from './stage-labels.ts'
@@ -200,7 +200,7 @@ function preparedAt(lesson: Lesson, server: string): Prepared[] {
 }
 
 /** The paths that each attempt to commit writes, by the coordinator's name for it. */
-const writtenPaths = perTrace((trace) => {
+const writtenPaths = cached((trace: Trace) => {
   const [paths, attempts] = [new Map<string, string[]>(), new Map<EntityId, string>()]
   for (const record of recordsOf(trace, ['changeProposed', 'changeWrites']))
     if (record.type === 'changeProposed') attempts.set(record.entity, `T${record.transaction}`)

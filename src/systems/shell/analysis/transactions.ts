@@ -7,7 +7,7 @@ import type {
   RecordIndex,
   Trace,
 } from '../../../analysis/api.ts'
-import { NONE, perTrace, pushTo, recordsOf } from '../../../analysis/api.ts'
+import { cached, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
 import { isDeletion } from './deletions.ts'
 import { baseName, commandOf, commandTopic, listed } from './work.ts'
 
@@ -170,9 +170,11 @@ class Reader {
   }
 }
 
-const votedIds = perTrace((trace) => new Set(recordsOf(trace, ['voted']).map(({ name }) => name)))
+const votedIds = cached(
+  (trace: Trace) => new Set(recordsOf(trace, ['voted']).map(({ name }) => name)),
+)
 
-const read = perTrace((trace) => {
+const read = cached((trace: Trace) => {
   const reader = new Reader(trace)
   const stored = new Map<string, LessonRecord<'replicaStored'>[]>()
   for (const record of recordsOf(trace, KINDS))
@@ -214,7 +216,7 @@ export const inDoubt = ({ votes, decisions }: Transaction, prefix: number): stri
     )
     .map(({ host }) => host)
 
-const allStops = perTrace((trace) => recordsOf(trace, ['inquiriesStopped']))
+const allStops = cached((trace: Trace) => recordsOf(trace, ['inquiriesStopped']))
 
 /** A server in doubt stops asking for the decision after a few rounds, until a request meets its lock. */
 export const stoppedInquiries = (

@@ -1,11 +1,11 @@
 /** A vote is cast on its server. The coordinator has it only once the reply to its PREPARE has arrived. */
 import type { LessonRecord, RecordIndex, Trace } from '../../../analysis/api.ts'
 import {
+  cached,
   countWhile,
   groupBy,
   hostName,
   NONE,
-  perTrace,
   programsOf,
   recordsOf,
 } from '../../../analysis/api.ts'
@@ -13,7 +13,7 @@ import { listed } from './work.ts'
 
 type Vote = LessonRecord<'voted'>
 
-const requestsByServer = perTrace((trace) =>
+const requestsByServer = cached((trace: Trace) =>
   groupBy(
     recordsOf(trace, ['received']).filter(
       ({ receiver }) => programsOf(trace).get(receiver) === 'file-replica',

@@ -7,10 +7,10 @@ import type {
   Trace,
 } from '../../../analysis/api.ts'
 import {
+  cached,
   countWhile,
   hostName,
   NONE,
-  perTrace,
   programsOf,
   pushTo,
   recordsOf,
@@ -43,7 +43,7 @@ export const shortLabel = (line: string): string =>
     .replace(/\w+:/g, '')
     .trim()
 
-const indexOf = perTrace((trace) => {
+const indexOf = cached((trace: Trace) => {
   const commands = new Map<EntityId, number>()
   const images = new Map<number, number>()
   const begun = new Map<string, LessonRecord<'commandBegun'>[]>()
@@ -81,7 +81,7 @@ export function commandOf(trace: Trace, process: EntityId, at: RecordIndex): num
   return own[countWhile(own, ({ index }) => index < at) - 1]?.command ?? 0
 }
 
-export const jobsOf = perTrace((trace): readonly Job[] => {
+export const jobsOf = cached((trace: Trace): readonly Job[] => {
   const { commands, lines } = indexOf(trace)
   const jobs: Job[] = []
   const current = new Map<number, Job>()
@@ -120,8 +120,8 @@ export const jobsOf = perTrace((trace): readonly Job[] => {
   return jobs
 })
 
-const programStarts = perTrace(
-  (trace) =>
+const programStarts = cached(
+  (trace: Trace) =>
     new Map(
       recordsOf(trace, ['taskBegun', 'guestThawed']).map(({ entity, index }) => [entity, index]),
     ),
@@ -131,8 +131,8 @@ const programStarts = perTrace(
 export const runsFrom = (trace: Trace, { process, from }: Member): RecordIndex =>
   Math.max(from, programStarts(trace).get(process) ?? NONE)
 
-const builds = perTrace(
-  (trace) =>
+const builds = cached(
+  (trace: Trace) =>
     new Set(
       recordsOf(trace, ['taskBegun'])
         .filter(({ entity }) => programsOf(trace).get(entity) === 'sh-make')
@@ -155,7 +155,7 @@ export function quotedLine(trace: Trace, command: number): string {
   return `“${line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)}…` : line}”`
 }
 
-const outputs = perTrace((trace) => {
+const outputs = cached((trace: Trace) => {
   const shown = new Map<number, LessonRecord<'textShown'>[]>()
   for (const record of recordsOf(trace, ['textShown'])) pushTo(shown, record.command, record)
   return shown

@@ -1,6 +1,6 @@
 /** Looks up the state that a thing on the stage draws. */
 
-import { perTrace } from '../../../analysis/cached.ts'
+import { cached } from '../../../analysis/cached.ts'
 import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
 import type { LessonNode, RowState } from '../../../analysis/lesson/model.ts'
 import { Intervals, latest } from '../../../analysis/lesson/sorted.ts'
@@ -8,6 +8,7 @@ import { clamp } from '../../../trace/arithmetic.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Thing } from '../../../trace/stage-plan.ts'
 import { pendingTimers } from '../../../trace/timers.ts'
+import type { Trace } from '../../../trace/trace.ts'
 import type { CardView } from '../machines/card-view.ts'
 import type { Moment } from '../moment.ts'
 
@@ -30,8 +31,8 @@ export interface State {
 }
 
 /** A long run has many timers, and each frame asks for those that are pending. */
-const timersOf = perTrace(
-  ({ notes }) =>
+const timersOf = cached(
+  ({ notes }: Trace) =>
     new Intervals((notes?.timers ?? []).map((each) => ({ ...each, at: each.from, end: each.to }))),
 )
 

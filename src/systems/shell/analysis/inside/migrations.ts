@@ -1,13 +1,6 @@
 /** A migration inside the command that asks for it, and inside the job that moves. */
 import type { LessonModel, LessonRecord, Trace } from '../../../../analysis/api.ts'
-import {
-  count,
-  hostName,
-  NONE,
-  perTrace,
-  recordsOf,
-  roughLength,
-} from '../../../../analysis/api.ts'
+import { cached, count, hostName, NONE, recordsOf, roughLength } from '../../../../analysis/api.ts'
 import { barOn } from '../../../../analysis/inside/chart.ts'
 import type { Clause } from '../../../../analysis/inside/clauses.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
@@ -27,7 +20,7 @@ export interface Migration {
   readonly commands: readonly number[]
 }
 
-const migrationsOf = perTrace((trace) =>
+const migrationsOf = cached((trace: Trace) =>
   recordsOf(trace, ['migrationBegun']).map((begun): Migration => {
     const { entity, host, index } = begun
     const end =

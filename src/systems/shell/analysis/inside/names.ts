@@ -1,6 +1,6 @@
 /** The names of a session's levels. Each is that of a process, so a later fault or another terminal's work leaves it alone. */
 import type { EntityId, LessonRecord, Trace } from '../../../../analysis/api.ts'
-import { groupBy, perTrace, recordsOf } from '../../../../analysis/api.ts'
+import { cached, groupBy, recordsOf } from '../../../../analysis/api.ts'
 import { type LevelKind, levelName } from '../../../../analysis/inside/level.ts'
 import { transactionsOf } from '../transactions.ts'
 import { commandTopic } from '../work.ts'
@@ -21,7 +21,7 @@ function byName<T>(
   )
 }
 
-export const namesOf = perTrace((trace) => {
+export const namesOf = cached((trace: Trace) => {
   const typed = recordsOf(trace, ['commandBegun']).filter(({ line }) => line.trim() !== '')
   const commands = byName(trace, 'command', typed, ({ entity }) => entity)
   const transactions = byName(trace, 'transaction', transactionsOf(trace), (each) => each.process)

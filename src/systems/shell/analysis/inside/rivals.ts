@@ -1,6 +1,6 @@
 /** The locks on the file servers, and the transactions whose locks or commits get in another's way. */
 import type { EntityId, LessonModel, RecordIndex, Trace } from '../../../../analysis/api.ts'
-import { groupBy, NONE, perTrace, recordsOf } from '../../../../analysis/api.ts'
+import { cached, groupBy, NONE, recordsOf } from '../../../../analysis/api.ts'
 import { barOn } from '../../../../analysis/inside/chart.ts'
 import type { Clause } from '../../../../analysis/inside/clauses.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
@@ -24,7 +24,7 @@ export interface Lock {
   end: RecordIndex
 }
 
-export const locksOf = perTrace((trace): readonly Lock[] => {
+export const locksOf = cached((trace: Trace): readonly Lock[] => {
   const paths = new Map(
     recordsOf(trace, ['changeWrites']).map(({ path }) => [lockName(path), path]),
   )
