@@ -3,19 +3,49 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { TAKEAWAY } from '../../../document/pictures.ts'
 import { isSame } from '../../picture/is-same.ts'
-import type { Opening, Store } from '../app-state.ts'
+import type { AppState, Opening, Store } from '../app-state.ts'
+import { isSameRun } from '../changes/values.ts'
 import { lookInside } from '../inside/entering.ts'
 import { findLevel } from '../inside/level-here.ts'
 import { seekInLevel } from '../inside/level-playback.ts'
-import { updateExperiment } from '../modes/go.ts'
-import { answerHere, demonstrationBehind, experimentHere, placeOf } from '../modes/mode.ts'
+import type { Bookmark } from '../modes/bookmark.ts'
+import { returnTo, updateExperiment } from '../modes/go.ts'
+import {
+  answerHere,
+  demonstrationBehind,
+  experimentHere,
+  isClocked,
+  placeOf,
+} from '../modes/mode.ts'
+import { linkedMode } from '../modes/recognise.ts'
 import { openedPage } from '../story/pages.ts'
 import { sameRun } from './loaded-runs.ts'
 import { openedRun, pinnedBy } from './opening.ts'
 
+/** The Sandbox from which the user has opened an explanation or the map, if the link leads to where it was left. */
+function sandboxLeft(state: AppState, opening: Opening): Bookmark | null {
+  const { back, mode, screen, document } = state
+  if (screen !== 'scenario' || !back?.inputs || !isClocked(back.mode) || isClocked(mode))
+    return null
+  const isThere =
+    !opening.isMap &&
+    opening.cursor?.time === back.cursor.time &&
+    isSame(opening.document, document) &&
+    isSameRun(opening.document, opening.inputs, back.inputs) &&
+    isClocked(linkedMode(state, opening))
+  return isThere ? back : null
+}
+
 /** Opens a link of the history, with the runs on screen if it needs no others. */
 export function revisit(store: StoreApi<Store>, opening: Opening): void {
   const state = store.getState()
+  const left = sandboxLeft(state, opening)
+  // The link alone would open it paused.
+  if (left)
+    return returnTo(store, left, {
+      ...left.sandbox,
+      diagramZoom: opening.viewpoint?.diagramZoom ?? null,
+    })
   const named = openedRun(opening)
   const isElsewhere = named !== state.named || openedPage(opening) || opening.step === TAKEAWAY
   const isLeaving = answerHere(state) || placeOf(state) === 'map'

@@ -8,9 +8,12 @@ import { testPage } from '../../../testing/page.ts'
 import { press } from '../../sandbox/pressing.ts'
 import { experimentIndex, experimentStep, isAtResult } from '../changes/experiment.ts'
 import { linkOf, readLink } from '../links/link.ts'
+import { revisit } from '../links/revisiting.ts'
 import { ALL_EVENTS, listHere, shownLines } from '../pictures/experiment-focus.ts'
+import { setPaused } from '../playback/sandbox-clock.ts'
 import { closeAccount, openAccount } from './account.ts'
 import { behaviourOf } from './behaviours.ts'
+import { mapThisRun } from './map.ts'
 
 async function linked(link: string) {
   const page = testPage()
@@ -42,6 +45,26 @@ test('Explain shows the reasons, its link shows the same page, and the Sandbox i
   await act(() => closeAccount(store))
   expect([linkOf(state()), state().mode.isPaused]).toEqual([sandbox, false])
 })
+
+test.each([false, true])(
+  'the browser’s Back and an action find the clock as it was left (paused: %s)',
+  async (isPaused) => {
+    const { store, state, act } = await withTwoTransactions()
+    setPaused(store, isPaused)
+    const { opening } = await readLink(linkOf(state()), libraryDocument)
+    const goBack = () => revisit(store, opening)
+    const crash = (s) => s.intervene({ time: s.cursor.time, action: 'crash', target: 'P1' })
+    for (const [leave, comeBack] of [
+      [openAccount, goBack],
+      [mapThisRun, goBack],
+      [openAccount, crash],
+    ]) {
+      await act(() => leave(store))
+      await act(comeBack)
+      expect(state().mode).toMatchObject({ kind: 'operations', isPaused })
+    }
+  },
+)
 
 test('in Present the account begins on its first page, and a fault there returns to the Sandbox', async () => {
   const { store, state, act } = await withTwoTransactions()

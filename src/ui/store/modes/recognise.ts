@@ -45,7 +45,8 @@ export function modeWith(
     demonstrationBehind(experiment) || isByHand(experiment.baseline.parameters)
   if (!isByHand(inputs.parameters) || hasGivenOperations)
     return { kind: isOnlyCode(state) ? 'code' : 'experiment', experiment }
-  const mode = runModeOf(state)
+  // An action in the account returns to the sandbox, whose clock is as it was left.
+  const mode = runModeOf((state.mode.kind === 'account' && state.back) || state)
   return operationsMode(experiment, mode.kind !== 'operations' || mode.isPaused)
 }
 
