@@ -34,15 +34,18 @@ const PAN_KEYS: Readonly<Record<string, number>> = { ArrowLeft: 0.25, ArrowRight
 /** In a sandbox, a zoomed range scrolls once the cursor has come this far across it. */
 const SCROLLS_FROM = 0.9
 
-/** A zoomed range moves along when the cursor leaves it. In a sandbox it scrolls, unless the user has panned away. */
-function useFollowing(time: number, isSandbox: boolean): void {
+/**
+ * A zoomed range moves along when the cursor leaves it. In a sandbox it scrolls, unless the user has panned away.
+ * The return to another `view` restores both its cursor and its range, and so moves nothing.
+ */
+function useFollowing(time: number, isSandbox: boolean, view: string): void {
   const store = useAppStore()
-  const before = useRef(time)
+  const before = useRef({ time, view })
   useLayoutEffect(() => {
     const { timeRange, playing } = store.getState()
-    const previous = before.current
-    before.current = time
-    if (previous === time || !timeRange) return
+    const { time: previous, view: previousView } = before.current
+    before.current = { time, view }
+    if (previous === time || previousView !== view || !timeRange) return
     const duration = timeRange.to - timeRange.from
     const shareOf = (each: number): number => (each - timeRange.from) / duration
     const scrolls = isSandbox && time > previous
@@ -53,7 +56,7 @@ function useFollowing(time: number, isSandbox: boolean): void {
     const share = scrolls ? SCROLLS_FROM : playing ? 0.1 : 0.5
     const from = Math.max(0, Math.round(time - duration * share))
     store.setState({ timeRange: { from, to: from + duration } })
-  }, [store, time, isSandbox])
+  }, [store, time, isSandbox, view])
 }
 
 export function Timeline({ tab, ...picture }: Props): ReactElement {
@@ -97,7 +100,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
       })
     return () => void drawnTimeline.delete(store)
   })
-  useFollowing(time, isSandbox)
+  useFollowing(time, isSandbox, levelOf(runs[0])?.name ?? (hidesFuture ? 'sandbox' : 'steps'))
   useGestures(ref, (factor, shift) => {
     if (!scene) return
     const { left, right } = scene
