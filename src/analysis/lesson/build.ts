@@ -68,7 +68,9 @@ function fillCards(draft: Draft, nodes: Nodes, outages: readonly Outage[]): void
     }
     const sorted = statuses.splice(0).sort(byRecord)
     for (const status of sorted)
-      if (status.text !== statuses.at(-1)?.text || status.tone !== statuses.at(-1)?.tone)
+      if (
+        (['text', 'tone', 'alias'] as const).some((key) => status[key] !== statuses.at(-1)?.[key])
+      )
         statuses.push(status)
     for (const row of rows) row.history.sort(byRecord)
   }

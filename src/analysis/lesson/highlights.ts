@@ -28,11 +28,12 @@ const plain = (text: string): string => withoutIsolates(text).replaceAll(', ', '
 /** A figure's label is still matched after the model has added a failure to it. */
 const withoutFailure = (label: string): string => label.replace(/,? \(?(crashed|cut off)\)?$/, '')
 
-/** The aliases of the statuses by their texts, which bars and chips repeat. */
+/** The aliases of the statuses by their texts, which bars and chips repeat. A text with several has none here. */
 const statusAliases = cached((cards: LessonModel['cards']): ReadonlyMap<string, string> => {
   const aliases = new Map<string, string>()
   for (const { statuses } of cards)
-    for (const { text, alias } of statuses) if (alias) aliases.set(text, alias)
+    for (const { text, alias } of statuses)
+      if (alias) aliases.set(text, (aliases.get(text) ?? alias) === alias ? alias : '')
   return aliases
 })
 

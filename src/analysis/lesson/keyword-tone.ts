@@ -38,10 +38,13 @@ export function thingsOfCard(card: LessonNode): Thing[] {
   const groups = (memberships?.all ?? []).map(
     ({ at, group }): Thing => ({ at, text: group, tone: 'group' }),
   )
-  return [...roles, ...statuses, ...values, ...(chips?.all.all ?? []), ...groups].map((thing) => ({
-    ...thing,
-    owner: name,
-  }))
+  const former = statuses.flatMap((each) => (each.alias ? { ...each, text: each.alias } : []))
+  return [...roles, ...statuses, ...former, ...values, ...(chips?.all.all ?? []), ...groups].map(
+    (thing) => ({
+      ...thing,
+      owner: name,
+    }),
+  )
 }
 
 /** The stage draws every timer in one colour. */

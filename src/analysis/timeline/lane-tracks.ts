@@ -55,10 +55,11 @@ export const laneTracks = cached((model: LessonModel) => {
     const spans = of('span')
     const statuses = untilNext(spans.every(({ power }) => power) ? node.statuses : [])
       .filter(({ text, power }) => text !== '' && !power)
-      .map(({ at, end, text, tone }) => ({
+      .map(({ at, end, text, tone, alias }) => ({
         at,
         end,
         label: text,
+        alias,
         tone,
         entity: host,
         isState: true,

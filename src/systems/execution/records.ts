@@ -110,6 +110,10 @@ export const records = {
     load: number('its new estimated load'),
   }),
   jobDispatched: point(1501, 'message', 'queue', { worker: entity(), job: number() }),
+  resultReceived: point(1502, 'transaction', 'process on the workstation of its user', {
+    job: number(),
+  }),
+  resultUnanswered: point(1503, 'transaction', 'process that computed it', { job: number() }),
 }
 
 /** A job number encodes its user and a sequence number. */

@@ -142,7 +142,9 @@ function chooseNodes(view: View, height: number): LessonNode[] {
     if (view.unfolded.includes(node.name) || highlights.ofName(node.name).length > 0) return 4
     // The status at the step's end keeps the rows still while the step plays.
     const status = latest(node.statuses, moment.step?.prefix ?? 0)
-    if (marked.has(node) || highlights.of(status?.text ?? '', node.name).length > 0) return 3
+    const texts = [status?.text ?? '', status?.alias ?? '']
+    if (marked.has(node) || texts.some((text) => highlights.of(text, node.name).length > 0))
+      return 3
     const { bars, marks, sent } = laneTracks(model)(node)
     const isBusy =
       [marks.spans, sent].some((spans) => spansIn(model.trace, spans, range, 1).length > 0) ||

@@ -2,6 +2,7 @@
 
 import {
   count,
+  groupBy,
   hostName,
   isRunByHand,
   type Lesson,
@@ -80,27 +81,33 @@ function describeJobs(lesson: Lesson, loads: Loads, schedule: Schedule): Sample[
 }
 
 /**
- * Each workstation shows how many of its jobs are unfinished. If there are none, it shows whether its last one was rejected.
- * Nobody tells it of a crash, so a lost job stays in its count.
+ * Each workstation shows what it knows: how many jobs it has sent, or that its last one was rejected.
+ * Stored steps find this status by the number of its unfinished jobs.
  */
 function describeUsers(lesson: Lesson): void {
-  const open = new Map<number, string>()
-  const rejected = new Set<string>()
-  const show = (record: LessonRecord, owner: string): void => {
-    if (record.type === 'jobSubmitted') rejected.delete(owner)
-    if (record.type === 'jobRefused') rejected.add(owner)
-    const jobs = [...open.values()].filter((each) => each === owner).length
-    if (record.type === 'jobRefused' || (jobs === 0 && rejected.has(owner)))
-      lesson.status(record, owner, 'rejected', 'loss')
-    else lesson.status(record, owner, count(jobs, 'job'), jobs > 0 ? 'pending' : 'plain')
-  }
-  for (const user of lesson.processes('pool-user')) lesson.status(0, user, '0 jobs')
-  for (const record of lesson.records('jobSubmitted', 'jobFinished', 'jobRefused')) {
-    const owner = record.type === 'jobSubmitted' ? record.host : open.get(record.job)
-    if (!owner) continue
-    if (record.type === 'jobSubmitted') open.set(record.job, owner)
-    else open.delete(record.job)
-    show(record, owner)
+  const owners = new Map(lesson.records('jobSubmitted').map(({ job, host }) => [job, host]))
+  const records = lesson.records('jobSubmitted', 'jobFinished', 'jobRefused', 'crash')
+  const byOwner = groupBy(records, (each) =>
+    each.type === 'crash' ? each.host : owners.get(each.job),
+  )
+  for (const user of hostsOf(lesson, 'pool-user')) {
+    const open = new Set<number>()
+    let [sent, isRejected] = [0, false]
+    lesson.status(0, user, '0 sent', 'plain', '0 jobs')
+    for (const record of byOwner.get(user) ?? []) {
+      if (record.type !== 'jobFinished') isRejected = record.type === 'jobRefused'
+      if (record.type === 'crash') {
+        sent = 0
+        continue
+      }
+      if (record.type === 'jobSubmitted') {
+        open.add(record.job)
+        sent++
+      } else open.delete(record.job)
+      const alias = count(open.size, 'job')
+      if (isRejected) lesson.status(record, user, 'rejected', 'loss', alias)
+      else lesson.status(record, user, `${sent} sent`, 'plain', alias)
+    }
   }
 }
 
@@ -189,6 +196,7 @@ export function describeLesson(lesson: Lesson): void {
   lesson.group(poolLabel(policy), pool, grouping)
   for (const worker of workers) lesson.status(0, worker, 'idle')
   lesson.nameMessages(({ program, type, request }) => {
+    if (request === 'job result') return type === 'SEND' ? 'RESULT' : null
     if (program === 'job-worker') return null
     if (request !== 'start a program') return undefined
     return type === 'SEND' ? 'RUN JOB' : 'ACCEPTED'

@@ -23,6 +23,9 @@ export const poolDescriptions = {
     `${record.who} queues ${jobName(record)}; **${count(record.queued, 'job')} ${record.queued === 1 ? 'waits' : 'wait'}** now.`,
   jobStarted: (record) => `${record.who} **starts ${jobName(record)}**.`,
   jobFinished: (record) => `${record.who} **finishes ${jobName(record)}**.`,
+  resultReceived: (record) => `${record.who} **receives the result** of ${jobName(record)}.`,
+  resultUnanswered: (record) =>
+    `${record.who} **gets no reply** to the result of ${jobName(record)}.`,
   jobRefused: (record) =>
     `${record.who} **cannot start ${jobName(record)}**: ${REFUSALS[record.reason]}.`,
   processorFree: ({ who }) => `${who} is **idle** and requests a job.`,

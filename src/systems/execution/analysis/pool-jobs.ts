@@ -1,6 +1,6 @@
-/** The jobs of a Sandbox. Each waits, runs, and finishes or is lost on the machine that has it. Its workstation is told none of this. */
+/** The jobs of a Sandbox. Each waits, runs, and finishes or is lost on the machine that has it. Its workstation is told only the result. */
 import type { Chip, EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
-import { groupBy, hostName } from '../../../analysis/api.ts'
+import { count, groupBy, hostName } from '../../../analysis/api.ts'
 import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { isSilence } from './pool-descriptions.ts'
 
@@ -88,8 +88,26 @@ function describeScreens(lesson: Lesson): void {
   }
 }
 
+/** A workstation cannot tell a lost job from a slow one, so that job's result stays due. */
+function describeResults(lesson: Lesson): void {
+  if (lesson.processes('result-receiver').length === 0) return
+  const records = lesson.records('jobSubmitted', 'jobRefused', 'resultReceived', 'crash')
+  for (const [host, own] of groupBy(records, (each) => each.host)) {
+    const due = new Set<number>()
+    for (const record of own) {
+      const show = (...chips: Chip[]): void => lesson.row(record, host, 'Results', chips, ON_STAGE)
+      if (record.type === 'crash') due.clear()
+      else due[record.type === 'jobSubmitted' ? 'add' : 'delete'](record.job)
+      if (due.size > 0) show({ text: `${count(due.size, 'result')} due`, tone: 'timer' })
+      else if (record.type === 'resultReceived') show({ text: 'has a result', tone: 'reply' })
+      else show()
+    }
+  }
+}
+
 export function describeSandboxJobs(lesson: Lesson, workers: readonly string[]): void {
   describeScreens(lesson)
+  describeResults(lesson)
   const changes = changesOf(lesson, workers)
   for (const own of groupBy(changes, ({ job }) => job).values()) drawJob(lesson, own)
   const losses = changes.filter(({ state }) => state === 'lost')

@@ -8,6 +8,7 @@ type MachineSet = StagePlan['machines'][number]
 
 const ON_STAGE = { stageOnly: true }
 const JOB = { state: 'Job', large: true }
+const SCREEN = [{ state: 'Screen' }, { state: 'Results' }]
 const QUEUE = { state: 'Queue', as: 'list', label: 'queue', room: 3 } as const
 const LOST = {
   state: 'Lost',
@@ -45,7 +46,7 @@ function sandboxPlan(
         label: 'Users’ workstations',
         width: 108,
         colour: 'role',
-        inside: [{ state: 'Screen' }],
+        inside: SCREEN,
       },
       {
         ...server,
@@ -104,7 +105,7 @@ function planOf(lesson: Lesson, users: string[], workers: string[], policy: stri
       {
         ...desks,
         tier: tiers.users,
-        inside: [{ state: isRunByHand(lesson) ? 'Screen' : 'status' }],
+        inside: isRunByHand(lesson) ? SCREEN : [{ state: 'status' }],
       },
       isShared
         ? { ...server, inside: [{ state: 'role' }, { state: 'Queue', as: 'queue', room: 6 }] }

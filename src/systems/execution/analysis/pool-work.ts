@@ -2,12 +2,21 @@
 
 import type { Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
 import { crashBehind, groupBy, isRunByHand, waiting } from '../../../analysis/api.ts'
-import type { Wait } from '../../../trace/work.ts'
+import { partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
+import type { Revision, Wait } from '../../../trace/work.ts'
 import { namesOfJob } from './job-names.ts'
 import { isSilence, REFUSALS } from './pool-descriptions.ts'
 
 const STOPS_USING = 'stops using '
-const STEPS = ['jobQueued', 'jobDispatched', 'jobStarted', 'jobFinished', 'jobRefused'] as const
+const STEPS = [
+  'jobQueued',
+  'jobDispatched',
+  'jobStarted',
+  'jobFinished',
+  'jobRefused',
+  'resultReceived',
+  'resultUnanswered',
+] as const
 type JobStep = LessonRecord<(typeof STEPS)[number] | 'jobSubmitted'>
 
 interface Ending extends Pick<Fate, 'state' | 'result' | 'isUnderWay'> {
@@ -16,9 +25,16 @@ interface Ending extends Pick<Fate, 'state' | 'result' | 'isUnderWay'> {
   readonly decision?: readonly [act: string, reason: string]
 }
 
-/** `loss` is the end of the process that had the job last. */
-function endingOf(last: JobStep, loss: LessonRecord | undefined): Ending {
-  if (last.type === 'jobFinished') return { at: last, state: 'done', result: 'finished' }
+/** `loss` is the end of the process that had the job last, and `goal` the step that completes a job. */
+function endingOf(last: JobStep, loss: LessonRecord | undefined, goal: JobStep['type']): Ending {
+  if (last.type === goal) return { at: last, state: 'done', result: 'finished' }
+  if (last.type === 'resultUnanswered')
+    return {
+      at: last,
+      state: 'failed',
+      result: 'result lost',
+      decision: ['gives up on returning the result of', 'the workstation does not answer'],
+    }
   if (last.type === 'jobRefused')
     return {
       at: last,
@@ -39,7 +55,7 @@ function endingOf(last: JobStep, loss: LessonRecord | undefined): Ending {
       ...waiting('a processor'),
       decision: ['forgets', 'the queue hands out each job only once'],
     }
-  const isRunning = last.type === 'jobStarted'
+  const isRunning = last.type === 'jobStarted' || last.type === 'jobFinished'
   return {
     at: last,
     ...waiting(isRunning ? 'its result' : 'a processor'),
@@ -47,9 +63,10 @@ function endingOf(last: JobStep, loss: LessonRecord | undefined): Ending {
   }
 }
 
-function wordsOf(name: string, isAsked: boolean, ending: Ending): Partial<Fate> {
+function wordsOf(name: string, isAsked: boolean, processor: string, ending: Ending): Partial<Fate> {
   const { at, state, result, isUnderWay, isUnanswered } = ending
-  if (state === 'done') return { sentence: `${name} finishes on ${at.host}` }
+  if (state === 'done') return { sentence: `${name} finishes on ${processor}` }
+  if (at.type === 'resultUnanswered') return { sentence: `The result of ${name} is lost` }
   if (state === 'waiting')
     return { sentence: `${name} ${isUnderWay ? 'is still running' : 'has not started'}` }
   return isAsked && isUnanswered
@@ -60,6 +77,7 @@ function wordsOf(name: string, isAsked: boolean, ending: Ending): Partial<Fate> 
 const WAITS: Partial<Record<JobStep['type'], string>> = {
   jobQueued: 'waits at',
   jobStarted: 'runs on',
+  jobFinished: 'awaits the result from',
 }
 
 /** A queue that dispatches a job to its own processor has thereby started it. */
@@ -71,6 +89,20 @@ const waitsOf = (history: readonly JobStep[]): Wait[] =>
     if (type === 'jobSubmitted') return { at: index, words: 'looks for a processor' }
     return words ? { at: index, words: `${words} ${host}` } : []
   })
+
+/** In a run without result messages, nothing else shows that a job has ended beyond its user's reach. */
+function cutOffEnd(
+  { model }: WorkDraft,
+  user: string,
+  { type, index, host }: LessonRecord,
+): Revision | undefined {
+  const sides = model.cards
+    .filter(({ id }) => id === user || id === host)
+    .map((card) => sideOf(partitionsAt(model, index), card))
+  return type === 'jobFinished' && new Set(sides).size > 1
+    ? { at: index, state: 'failed', words: `finished on ${host}, cut off from ${user}` }
+    : undefined
+}
 
 /** A processor that has just restarted looks idle, so a Sandbox says why it gets no job. */
 function describePassedOver(lesson: Lesson, work: WorkDraft): void {
@@ -97,6 +129,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       .map((each) => [each.entity, crashBehind(lesson, each)]),
   )
   const steps = groupBy(lesson.records(...STEPS), ({ job }) => job)
+  const goal = lesson.processes('result-receiver').length > 0 ? 'resultReceived' : 'jobFinished'
   const jobs = lesson.records('jobSubmitted').map((start) => {
     const history = [
       start,
@@ -105,19 +138,20 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
     // A job that a queue has taken is not rejected, even if its workstation never hears that.
     const isTaken = isRunByHand(lesson) && history.some(({ type }) => type === 'jobQueued')
     const last =
-      history.find(({ type }) => type === 'jobFinished') ??
+      history.find(({ type }) => type === goal) ??
       history.findLast(({ type }) => !isTaken || type !== 'jobRefused') ??
       start
     const queued = history.findLast(
       ({ type, index }) => type === 'jobQueued' && index <= last.index,
     )
-
-    return { start, queued, waits: waitsOf(history), ...endingOf(last, deaths.get(last.entity)) }
+    const finish = history.find(({ type }) => type === 'jobFinished')
+    const waits = waitsOf(history.filter(({ type }) => type !== goal))
+    return { start, queued, finish, waits, ...endingOf(last, deaths.get(last.entity), goal) }
   })
 
   // A job behind one that still runs is not stuck.
   const moving = new Set(jobs.filter((each) => each.isUnderWay).map(({ queued }) => queued?.entity))
-  for (const { start, queued, at, state, decision, isUnderWay, waits, ...fate } of jobs) {
+  for (const { start, queued, finish, at, state, decision, isUnderWay, waits, ...fate } of jobs) {
     const { label, name, isAsked } = namesOfJob(lesson.trace, start)
     if (decision)
       work.because(
@@ -127,24 +161,30 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
         decision[1],
         { rule: decision[0] },
       )
-    if (state === 'done')
+    if (finish)
       work.timing(
-        at,
-        at.host,
+        finish,
+        finish.host,
         'finishes a job',
         'that job has had its turn on the processor, which runs one job at a time',
       )
-    const result = isAsked && state === 'done' ? `finished on ${at.host}` : fate.result
+    const { host: processor } = finish ?? at
+    const result = isAsked && state === 'done' ? `finished on ${processor}` : fate.result
     work.operation(start, state === 'waiting' ? undefined : at, start.host, {
       label,
       plural: 'jobs',
       state,
       result,
-      ...wordsOf(name, isAsked, { at, state, isUnderWay, ...fate }),
+      ...wordsOf(name, isAsked, processor, { at, state, isUnderWay, ...fate }),
       isUnderWay: isUnderWay || (at === queued && moving.has(at.entity)) || undefined,
+      revision: isAsked && state === 'done' ? cutOffEnd(work, start.host, at) : undefined,
       durable: true,
       waits,
-      restsOn: [work.statedBy(start.entity, start, queued ?? at).at(-1)?.at, queued, at],
+      restsOn: [
+        work.statedBy(start.entity, start, queued ?? at).at(-1)?.at,
+        queued,
+        ...new Set([finish, at]),
+      ],
     })
   }
 }

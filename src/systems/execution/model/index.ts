@@ -4,6 +4,7 @@ import { executionManagerProgram } from './execution-manager.ts'
 import { homeNamesProgram, homeOwnerProgram, keyboardProgram, terminalProgram } from './home.ts'
 import { homeFilesProgram } from './home-files.ts'
 import { hostUserProgram } from './host-user.ts'
+import { resultReceiverProgram } from './job-results.ts'
 import { machineOwnerProgram } from './machine-owner.ts'
 import { jobQueueProgram, jobWorkerProgram, poolUserProgram } from './pool.ts'
 import { environmentProgram, programManagerProgram } from './program-manager.ts'
@@ -27,6 +28,7 @@ export const programs: readonly ProgramDefinition[] = [
   jobQueueProgram,
   jobWorkerProgram,
   poolUserProgram,
+  resultReceiverProgram,
   typistProgram,
   screenEditorProgram,
   windowManagerProgram,

@@ -22,6 +22,7 @@ import {
   Send,
 } from '../../../kernel/api.ts'
 import { JobRefusal, jobNumber, programOf } from '../records.ts'
+import { returnResult } from './job-results.ts'
 import { beside } from './machine-owner.ts'
 import { MEMORY_ARGS, memoryArgs, ProcessorMemory, releaseJob, takeIn } from './processor-memory.ts'
 import { Request } from './protocol.ts'
@@ -118,7 +119,12 @@ function handedOut(job: Message, memory: ProcessorMemory | null): Message {
 }
 
 /** Requests, loads and runs jobs. With a shared queue, it also manages the processor's memory. */
-export function* jobWorker(queue: Pid, againNs: number, memory: ProcessorMemory | null): Program {
+export function* jobWorker(
+  queue: Pid,
+  againNs: number,
+  memory: ProcessorMemory | null,
+  receivers: readonly Pid[],
+): Program {
   let done = NO_JOB
   let isBusy = false
   yield* IfLost(() => isBusy && memory !== null && ['loses its job', 'jobs exist only in memory'])
@@ -143,6 +149,7 @@ export function* jobWorker(queue: Pid, againNs: number, memory: ProcessorMemory 
     yield* computeInTurns(job.value * 1e6, LONG_TURN_NS)
     yield* Emit('jobFinished', { job: number })
     isBusy = false
+    yield* returnResult(receivers, number)
     if (memory) {
       yield* Emit('programEnded', { program: number, load: 0 })
       yield* releaseJob(memory, number)
@@ -258,6 +265,7 @@ export const jobWorkerProgram = defineProgram({
     central: arg.process('the shared queue'),
     order: arg.oneOf(['own', 'central'], 'which queue it serves'),
     againSeconds: arg.number('retry interval, s', 5),
+    receivers: arg.processes('the process that takes each user’s results, or none', ''),
     ...MEMORY_ARGS,
   },
   create: (args, self) =>
@@ -265,6 +273,7 @@ export const jobWorkerProgram = defineProgram({
       args.order === 'central' ? args.central : (beside(self, args.queues)[0] as Pid),
       Math.round(args.againSeconds * 1e9),
       args.order === 'own' ? null : new ProcessorMemory(memoryArgs(args)),
+      args.receivers,
     ),
 })
 

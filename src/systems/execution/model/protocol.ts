@@ -27,6 +27,8 @@ export const protocol = {
   anyAsked: [293, 'poller idle check'],
   /** A shared queue's reply to a waiting worker: request a job now. */
   jobAvailable: [1500, 'job available'],
+  /** From a worker to the job's workstation. The value is the job. */
+  jobResult: [1501, 'job result'],
 } as const satisfies Protocol
 
 export const Request = codesOf({ ...COMMON_REQUESTS, ...protocol })

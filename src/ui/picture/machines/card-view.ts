@@ -73,9 +73,12 @@ const groupsOf = (memberships: readonly Membership[]): string[] => [
 
 export function cardView({ model, prefix, highlights }: Moment, node: LessonNode): CardView {
   const { name } = node
-  const match = (label: string): string[] => highlights.of(label, name)
   const role = latest(node.roles, prefix)?.text ?? ''
   const status = latest(node.statuses, prefix)
+  const match = (label: string): string[] => [
+    ...highlights.of(label, name),
+    ...(label === status?.text ? highlights.of(status.alias ?? '', name) : []),
+  ]
   const rows = node.rows.flatMap((row) => {
     // A row that appeared early would give away what is going to happen.
     const state = latest(row.history, prefix)

@@ -44,6 +44,7 @@ const worker = (host: string, queues: string, own: boolean): ProcessSpec => ({
   args: {
     queues: { processes: queues },
     central: { process: 'R.all' },
+    receivers: { processes: 'results' },
     againSeconds: parameter('pollSeconds'),
     ...MEMORY,
     order: own
@@ -161,6 +162,7 @@ export const processorPool = scenarioDocument({
     worker('P', 'queue', false),
     ...workstations,
     user,
+    process('W.results', 'result-receiver', { restarts: true, when: [is('results', 'on')] }),
   ],
   interventions: [
     faultWhen('crash', 'R', HAPPENS_S * 1000, [is('happens', 'server-dies'), NOT_BY_HAND]),

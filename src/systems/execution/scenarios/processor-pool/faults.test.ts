@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
+import { Highlights } from '../../../../analysis/lesson/highlights.ts'
 import { parseFault } from '../../../../search/mutants.ts'
 import { trialDoubled } from '../../../../testing/doubled.ts'
 import { records, trial } from '../../../../testing/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { loadLessonModel } from '../../../../ui/picture/load-model.ts'
+import { cardView } from '../../../../ui/picture/machines/card-view.ts'
 import { processorPool } from './document.ts'
 
 const run = (parameters, ...faults) =>
@@ -45,11 +47,35 @@ test.each(['pooled', 'one-queue'])('two pools are checked separately: %s', (proc
   expect([summary.violations, summary.limits]).toEqual([[], undefined])
 })
 
-test('a workstation still counts the jobs that its processor has lost', async () => {
-  const interventions = [{ time: 55e9, action: 'crash', target: 'P4' }]
+test.each([
+  [{ time: 55e9, action: 'crash', target: 'P4' }],
+  [{ time: 55e9, action: 'isolate', target: 'P4' }],
+])('a workstation cannot tell what becomes of its jobs after %j', async (...interventions) => {
   const { cards, trace } = await loadLessonModel(
     trial(processorPool, { parameters: { processors: 'private' }, interventions }),
   )
   const { statuses } = cards.find(({ name }) => name === 'W4')
-  expect(statuses.findLast(({ at }) => trace.time(at) < 55.1e9).text).toBe('4 jobs')
+  expect(statuses.findLast(({ at }) => trace.time(at) < 55.1e9)).toMatchObject({
+    text: '4 sent',
+    alias: '4 jobs',
+  })
+  const later = statuses.filter(({ at }) => trace.read(at).type === 'jobFinished')
+  expect(later.map(({ text }) => text)).toEqual(
+    later.map((each) => statuses[statuses.indexOf(each) - 1].text),
+  )
+})
+
+test('a stored “4 jobs” highlights only the workstation that has four unfinished jobs', async () => {
+  const model = await loadLessonModel(
+    trial(processorPool, { parameters: { processors: 'private' } }),
+  )
+  const moment = {
+    model,
+    prefix: model.trace.firstAt(55e9),
+    highlights: new Highlights(['4 jobs'], model),
+  }
+  const found = model.cards
+    .map((card) => cardView(moment, card))
+    .filter(({ match, status }) => match(status?.text ?? '').length > 0)
+  expect(found.map(({ node }) => node.name)).toEqual(['W4'])
 })

@@ -263,6 +263,6 @@ export const lesson: Lesson = {
     today:
       'Kubernetes also has a central scheduler, which scores the machines of a shared pool for each new job.',
     omits:
-      'A processor runs one job at a time, and lost jobs are not restarted. The message that tells a workstation that its job has finished is not simulated. The workload is synthetic.',
+      'A processor runs one job at a time, and lost jobs are not restarted. The steps leave out the message that returns a job’s result; the Sandbox has it. The workload is synthetic.',
   },
 }

@@ -90,5 +90,10 @@ export const parameters: readonly Parameter[] = [
       'The run covers this much simulated time, and a longer one gives steadier averages.',
     unit: 'min',
   }),
+  choiceParameter('results', 'Result messages', {
+    description: 'Whether a processor sends the result of each job to its workstation.',
+    default: 'off',
+    added: ['receivers'],
+  }),
   byHandParameter(),
 ]

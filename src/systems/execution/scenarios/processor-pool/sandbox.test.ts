@@ -23,10 +23,35 @@ test('a job is lost at its processor, its workstation is not told, and a poll fi
     '1s:crash:P1',
     '20s:reboot:P1',
   ])
-  expect(stageAt(1001, 'W1')).toEqual(['P1 accepted'])
+  expect(stageAt(1001, 'W1')).toEqual(['P1 accepted', '1 result due'])
   expect(stageAt(1001, 'P1').at(-1)).toBe('W1')
   expect(stageAt(20_001, 'P1')).not.toContain('W1')
   expect(model.work().decisions.at(-1).act).toBe('sets P1’s load to 0')
+})
+
+test.each([
+  [[], 'finished on P1', 'has a result'],
+  [['1s:crash:P1'], 'lost', '1 result due'],
+  [['1s:isolate:P1'], 'result lost', '1 result due'],
+  [['1s:isolate:P1', '21s:heal:cable'], 'finished on P1', 'has a result'],
+])(
+  'after %j, a job’s fate is “%s” and its workstation shows “%s”',
+  async (faults, fate, screen) => {
+    const { operations, stageAt, violations } = await sandboxRun(processorPool, [SUBMIT, ...faults])
+    expect([operations(), violations]).toEqual([[`submit 20: ${fate}`], []])
+    expect(stageAt(40_000, 'W1')).toEqual(['P1 accepted', screen])
+  },
+)
+
+test('without result messages, a job that ends behind a partition is no success', async () => {
+  const { model, stageAt } = await sandboxRun(processorPool, [SUBMIT, '1s:isolate:P1'], {
+    results: 'off',
+  })
+  expect(model.work().operations[0].revision).toMatchObject({
+    state: 'failed',
+    words: 'finished on P1, cut off from W1',
+  })
+  expect(stageAt(40_000, 'W1')).toEqual(['P1 accepted'])
 })
 
 test('the word “lost” leaves the stage with the job that it labels', async () => {
@@ -48,7 +73,8 @@ test('jobs are drawn as they wait, run, finish and are lost', async () => {
   expect(stageAt(30_000, 'P1')).toEqual(['W1', 'W2', 'W3', 'W4'])
   expect(stageAt(45_000, 'P1')).toEqual(['W2', 'W3', 'W4'])
   expect(stageAt(51_000, 'P1').sort()).toEqual(['W2', 'W3', 'W4'])
-  for (const ms of [30_000, 45_000, 51_000]) expect(stageAt(ms, 'W3')).toEqual(['P1 accepted'])
+  for (const ms of [30_000, 45_000, 51_000])
+    expect(stageAt(ms, 'W3')).toEqual(['P1 accepted', '1 result due'])
   const drawnOn = (lane: string): string[] =>
     model.unfolded.all
       .filter(({ type, node }) => type !== 'message' && node.name === lane)
@@ -88,7 +114,7 @@ test('two workstations that hear nothing have the same screen, whatever becomes 
   expect(stageAt(21_000, 'W2')).toEqual(['no answer'])
   expect(stageAt(21_000, 'W4')).toEqual(['no answer'])
   expect(operations()[1]).toBe('submit 20: no answer')
-  expect(operations()[3]).toMatch(/finished/)
+  expect(operations()[3]).toBe('submit 20: result lost')
 })
 
 test('a stored step still finds an unanswered request by its former label', async () => {

@@ -3,7 +3,7 @@ import type { ByHand } from '../../../../document/schema/sandbox-schema.ts'
 export const byHand: ByHand = {
   readyMs: 500,
   unused: ['jobsPerMinute', 'happens'],
-  values: { users: 4, pool: 3 },
+  values: { users: 4, pool: 3, results: 'on' },
   buttons: [
     {
       label: '{machine} submits a 20 s job',
@@ -14,12 +14,19 @@ export const byHand: ByHand = {
       calls: ['W1:submit 20; W2:submit 20; W3:submit 20; W4:submit 20'],
     },
   ],
-  reasons: ['passes over', 'queues a job', 'loses its queue', 'loses its job', 'gives up on its'],
+  reasons: [
+    'passes over',
+    'queues a job',
+    'loses its queue',
+    'loses its job',
+    'gives up on its',
+    'gives up on returning',
+  ],
   questions: [
     {
       question: 'What becomes of a job if its processor crashes? Who is told?',
       answer:
-        'The job is lost, because it existed only in that processor’s memory. R notices at its next poll, but nobody tells the workstation.',
+        'The job is lost, because it existed only in that processor’s memory. R notices at its next poll, but nobody tells the workstation, which goes on waiting for the result.',
       steps: ['W1:submit 20', { afterMs: 5000, do: 'crash:P1' }],
       shows: ['W1*: lost', 'R stops using P1'],
     },
