@@ -22,5 +22,9 @@ export const sceneOfRun = (document: ScenarioDocument, inputs: RunInputs): Scene
   scenesOf(document).find(
     (each) =>
       each.scene.length === inputs.interventions.length &&
-      runKey(document, sceneInputs(document, each)) === runKey(document, inputs),
+      [document.sessionParameters ?? {}, ...(document.formerSessionParameters ?? [])].some(
+        (parameters) =>
+          runKey(document, { ...sceneInputs(document, each), parameters }) ===
+          runKey(document, inputs),
+      ),
   )

@@ -269,6 +269,10 @@ export const documentSchema = objectOf({
     table(parameterKey, parameterValue),
     'The parameters of scenes, and of a typed session that begins while no command runs.',
   ),
+  formerSessionParameters: optional(
+    list(table(parameterKey, parameterValue), 12),
+    'Earlier values of `sessionParameters`. A link to a scene that has them still opens as that scene.',
+  ),
   sessionButton: optional(
     objectOf({
       label: required(label, 'Its text.'),

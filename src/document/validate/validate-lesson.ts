@@ -46,6 +46,8 @@ export function checkLesson(document: ScenarioDocument, checks?: readonly string
   else if (picture !== undefined && !story.some(({ id }) => id === picture))
     throw new Refusal('takeaway: picture', `there is no step ${shown(picture)}`)
   valuesOf(document, document.sessionParameters ?? {}, 'sessionParameters')
+  for (const values of document.formerSessionParameters ?? [])
+    valuesOf(document, values, 'formerSessionParameters')
   for (const { label, when = [] } of document.sessionCommands ?? [])
     for (const condition of when)
       checkCondition(document, condition, `sessionCommands ${shown(label)}: when`)

@@ -46,6 +46,7 @@ export function workstationProcesses(
   settings: Args,
   shell: Args = {},
   coordinator: Args = {},
+  manager: Args = {},
 ): Processes {
   const session = {
     terminal: { process: 'terminal' },
@@ -63,6 +64,7 @@ export function workstationProcesses(
       group: { process: 'managers' },
       runServers: [],
       pool: 'no',
+      ...manager,
     }),
     service(host, 'coordinator', 'file-coordinator', { ...COMMIT, ...coordinator }),
     service(host, 'transactions', 'shell-transactions', session),

@@ -1,12 +1,6 @@
 /** A stand-in for the C compiler: it takes time in proportion to its input, and writes a checksum of every byte that it read. */
 
-import {
-  computeInTurns,
-  contentHash,
-  LONG_TURN_NS,
-  NS_PER_MS,
-  type Step,
-} from '../../../../kernel/api.ts'
+import { contentHash, NS_PER_MS, type Step } from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
 import { writeWhole } from '../../../files/model/file-client.ts'
 import { toUtf8 } from '../encoding.ts'
@@ -39,7 +33,7 @@ export const compiler: Command = {
           inputs.add(resolvePath(directoryOf(io.path(name)), header))
         source += text
       }
-      yield* computeInTurns(STARTUP_NS + source.length * NS_PER_BYTE, LONG_TURN_NS)
+      yield* io.compute(STARTUP_NS + source.length * NS_PER_BYTE)
       const checksum = (contentHash(toUtf8(source)) >>> 0).toString(16).padStart(8, '0')
       const output =
         flags.get('o') ??

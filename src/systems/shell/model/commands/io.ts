@@ -1,6 +1,12 @@
 /** What a command can use: its arguments, its three standard streams, and the files. */
 
 import type { Pid, Step } from '../../../../kernel/api.ts'
+import {
+  computeInTurns,
+  LONG_TURN_NS,
+  PAGE_BYTES,
+  Store as StoreWord,
+} from '../../../../kernel/api.ts'
 import { resolvePath } from '../../../../trace/terminal.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
 import { FileError, readWhole, writeWhole } from '../../../files/model/file-client.ts'
@@ -40,6 +46,8 @@ export type Command = {
 )
 
 const OUTPUT_BYTES_MAX = 32_768
+/** Half of a program's memory; our choice. */
+const WORKING_SET_PAGES = 32
 
 export class Io {
   /** The error messages so far. */
@@ -59,8 +67,10 @@ export class Io {
   private readonly outputs = new Map<string, boolean>()
   private piped: string | null = null
   private isInputRead = false
+  private readonly dirtyKBps: number
 
-  constructor(self: Pid, rpc: Rpc, task: Task) {
+  constructor(self: Pid, rpc: Rpc, task: Task, dirtyKBps: number) {
+    this.dirtyKBps = dirtyKBps
     this.self = self
     this.rpc = rpc
     this.task = task
@@ -77,6 +87,16 @@ export class Io {
 
   get isTerminal(): boolean {
     return this.out === STDERR && !this.task.parent
+  }
+
+  /** Computes, and writes to one page of its working set after another. The buffer holds no message meanwhile. */
+  *compute(ns: number): Step {
+    if (this.dirtyKBps === 0) return yield* computeInTurns(ns, LONG_TURN_NS)
+    const pageNs = Math.ceil(1e9 / this.dirtyKBps)
+    for (let n = 0; n * pageNs < ns; n++) {
+      yield* computeInTurns(Math.min(pageNs, ns - n * pageNs), LONG_TURN_NS)
+      yield* StoreWord(this.rpc.buffer.start + (n % WORKING_SET_PAGES) * PAGE_BYTES, n)
+    }
   }
 
   /** Forgets an attempt whose transaction is repeated. */

@@ -3,11 +3,9 @@
 import type { Message, Pid, Step } from '../../../../kernel/api.ts'
 import {
   Because,
-  computeInTurns,
   Delay,
   GetPid,
   GetTime,
-  LONG_TURN_NS,
   logicalHostOf,
   message,
   NO_PROCESS,
@@ -225,7 +223,7 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
         count++
         for (let multiple = n * n; multiple <= limit; multiple += n) composite[multiple] = 1
       }
-      yield* computeInTurns(limit * 100_000, LONG_TURN_NS)
+      yield* io.compute(limit * 100_000)
       io.print(`${count} primes up to ${limit}`)
     },
   },

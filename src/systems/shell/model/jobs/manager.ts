@@ -41,6 +41,7 @@ interface ManagerOptions {
   readonly group: Pid
   readonly runServer: Pid
   readonly isPool: boolean
+  readonly dirtyKBps: number
   readonly startNs: number
 }
 
@@ -161,7 +162,7 @@ class Manager {
     const { task, onlyIfIdle } = request.body as { task: Task; onlyIfIdle: boolean }
     if (this.load >= (onlyIfIdle ? 1 : LOAD_MAX)) return yield* replyError(request, 'full')
     yield* Compute(CREATE_NS)
-    const pid = yield* MakeEnvironment(taskProcesses(task))
+    const pid = yield* MakeEnvironment(taskProcesses(task, this.options.dirtyKBps))
     if (pid === NO_PROCESS) return yield* replyError(request, 'full')
     yield* this.set({ pid, job: task.session.job, text: task.words.join(' ') }, 'created')
     yield* this.rpc.reply(request, { pid, host: this.host, manager: this.options.self })
@@ -211,6 +212,7 @@ export const managerProgram = defineProgram({
     group: arg.process('the group of program managers'),
     runServers: arg.processes('the run server that it reports its load to, or none'),
     pool: arg.flag('whether it takes programs started with @ *', 'yes'),
+    dirtyKBps: arg.number('how fast a program that computes changes its memory, KB/s', 0),
   },
   *create(args, self) {
     yield* taskManager({
@@ -218,6 +220,7 @@ export const managerProgram = defineProgram({
       group: args.group,
       runServer: args.runServers[0] ?? NO_PROCESS,
       isPool: args.pool,
+      dirtyKBps: args.dirtyKBps,
       startNs: yield* GetTime(),
     })
   },

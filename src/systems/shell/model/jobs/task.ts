@@ -45,7 +45,7 @@ function* execute(io: Io): Step<number> {
   return exitStatus()
 }
 
-function* main(self: Pid, task: Task): Program {
+function* main(self: Pid, task: Task, dirtyKBps: number): Program {
   const { session, words } = task
   const rpc = yield* Rpc.open()
   yield* joinJob(session)
@@ -57,7 +57,7 @@ function* main(self: Pid, task: Task): Program {
   })
   let status: number
   try {
-    status = yield* execute(new Io(self, rpc, task))
+    status = yield* execute(new Io(self, rpc, task, dirtyKBps))
   } catch (error) {
     status = exitStatusOf(error)
     // After a reboot, the terminal server no longer knows that it was lost.
@@ -69,12 +69,12 @@ function* main(self: Pid, task: Task): Program {
   yield* rpc.reply(parent, { status, volumes: session.volumes })
 }
 
-export function taskProcesses(task: Task): GuestProcess[] {
+export function taskProcesses(task: Task, dirtyKBps: number): GuestProcess[] {
   const [name = '', ...args] = task.words
   // Migration replays a program from its start, so each start needs an unchanged copy.
   const image = marshal(task)
   const first = guestProcess(COMMANDS.has(name) ? name : 'program', (self) =>
-    main(self, JSON.parse(image)),
+    main(self, JSON.parse(image), dirtyKBps),
   )
   return [first, ...(name === 'make' ? makeWorkers(args) : [])]
 }

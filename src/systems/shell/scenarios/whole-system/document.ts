@@ -22,6 +22,7 @@ const SECOND_SITE: readonly Condition[] = [above('remoteServers', 0)]
 const REPLICATED: readonly Condition[] = [ON_TOUR, atLeast('fileServers', 3)]
 const runServers = { processes: 'placement' }
 const managers = { processes: 'host' }
+const dirtyKBps = parameter('dirtyKBps')
 const capacityKB = parameter('diskKB')
 
 export const wholeSystem = scenarioDocument({
@@ -107,8 +108,9 @@ export const wholeSystem = scenarioDocument({
       },
       {},
       { fanOut: parameter('fanOut') },
+      { dirtyKBps },
     ),
-    service('P', 'host', 'task-manager', { group: { process: 'managers' }, runServers }),
+    service('P', 'host', 'task-manager', { group: { process: 'managers' }, runServers, dirtyKBps }),
     service('RS', 'placement', 'run-server', { managers }),
     service('RS', 'poller', 'run-poller', {
       managers,
@@ -156,7 +158,8 @@ export const wholeSystem = scenarioDocument({
     metric('recipesRetried', 'Recipes retried'),
     metric('scriptMs', 'Time spent in commands', 'ms'),
   ],
-  sessionParameters: { fanOut: 'parallel' },
+  sessionParameters: { fanOut: 'parallel', dirtyKBps: 80 },
+  formerSessionParameters: [{ fanOut: 'parallel' }],
   sessionCommands: [
     // Without -B, a second press would find nothing to compile.
     { label: 'Run the build', text: 'make -B' },

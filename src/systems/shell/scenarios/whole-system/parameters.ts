@@ -35,4 +35,10 @@ export const parameters: readonly Parameter[] = [
     values: { sequential: 'one after another', parallel: 'in parallel' },
     added: ['fanOut'],
   }),
+  numberParameter('dirtyKBps', 'Dirty rate', [0, 0, 100], {
+    description:
+      'How fast cc and primes change their memory. A migration must copy the changed pages again.',
+    unit: 'KB/s',
+    added: ['dirtyKBps'],
+  }),
 ]

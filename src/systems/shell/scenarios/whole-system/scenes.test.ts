@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sceneInputs } from '../../../../document/scenes.ts'
+import { sceneInputs, sceneOfRun } from '../../../../document/scenes.ts'
 import { explain } from '../../../../experiment/explain.ts'
 import { sessionBaseline } from '../../../../experiment/session-baseline.ts'
 import { explainedRun } from '../../../../testing/experiments.ts'
@@ -148,7 +148,7 @@ test('a migration’s last packets are named as kernel state, and it is frozen u
   const scene = SCENES.find((each) => each.label === 'Migration')
   const { unfolded } = await loadLessonModel(trial(wholeSystem, sceneInputs(wholeSystem, scene)))
   const labelled = (name) => unfolded.all.filter(({ label }) => label === name)
-  expect([labelled('PAGE').length, labelled('KERNEL STATE').length]).toEqual([64, 2])
+  expect([labelled('PAGE').length, labelled('KERNEL STATE').length]).toEqual([64 + 8 + 1, 2])
   expect(labelled('frozen')[0].end).toBe(labelled('MOVE primes')[0].arrivals[0].at)
 })
 
@@ -245,4 +245,11 @@ test('the number of a command comes before the message that it causes', async ()
   const [{ at }] = placeCauses(panels, causes, model)
   expect(at[0]).toBeLessThanOrEqual(x + write.start[0] * scale)
   expect(at[1]).toBeCloseTo(y + sketch.lanes.find(({ machine }) => machine === 'W2').y * scale)
+})
+
+test('a released link to a scene, whose programs dirty no pages, is still that scene', () => {
+  const sceneWith = (parameters) =>
+    sceneOfRun(wholeSystem, { ...sceneInputs(wholeSystem, SCENES[0]), parameters })
+  expect(sceneWith({ fanOut: 'parallel' })).toEqual(SCENES[0])
+  expect(sceneWith({})).toBeUndefined()
 })
