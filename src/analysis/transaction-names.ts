@@ -108,3 +108,10 @@ export function withoutName(trace: Trace, label: string): string {
   if (ids.size === 0) return label
   return label.replace(/(?: on)? (\S+)$/, (ending, word) => (ids.has(word) ? '' : ending))
 }
+
+/** `T1`, `T1 retry`, `T1 retry 2`. The spaces do not break, so a label that is cut to its first word keeps the whole name. */
+export const withRetry = (name: string, retries: number): string =>
+  [name, 'retry', retries].slice(0, retries + 1).join('\u00a0')
+
+/** Stored steps know a retry by the name of its first attempt. */
+export const withoutRetry = (label: string): string => label.replace(/\u00a0retry(\u00a0\d+)?/, '')

@@ -62,6 +62,12 @@ export interface Level extends TimeRange {
   pace(): TimeMap
 }
 
+export interface MovedData {
+  /** It names the whole message, where the data matters more than the request or the reply. */
+  readonly label?: string
+  readonly about: string
+}
+
 /** The levels of a system's own, such as the shell's commands and transactions. */
 export interface SystemLevels {
   named(model: LessonModel, kind: LevelKind, entity: string): Level | undefined
@@ -69,6 +75,8 @@ export interface SystemLevels {
   ofTopic(topic: string): string | undefined
   /** The name of the innermost of these levels that a packet belongs to. */
   ofPacket(packet: EntityId): string | undefined
+  /** What a move copies, given one of its frames. */
+  dataOf(frame: EntityId): MovedData | undefined
   /** The name of the level that the column offers after `prefix` records, while none is open. */
   offered(prefix: number): string | undefined
 }

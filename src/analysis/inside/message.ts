@@ -177,7 +177,8 @@ export function messageLevel(model: LessonModel, entity: string): Level | undefi
   const from = machineName(model, hostOf(trace, message.sender))
   const receiver = hostOf(trace, message.deliveries.at(-1)?.process ?? message.addressee)
   const to = isToGroup ? 'a group' : receiver === NONE ? 'a server' : machineName(model, receiver)
-  const name = message.original ? `${label} again` : label
+  const data = model.levels?.dataOf(message.moves[0]?.frames[0] ?? NONE)
+  const name = message.original ? `${label} again` : (data?.label ?? label)
   const omitted = omittedPlaces(journey).length
   let chart: LessonModel | undefined
   let traffic: Item[] | undefined
@@ -193,7 +194,9 @@ export function messageLevel(model: LessonModel, entity: string): Level | undefi
           : `${name} to ${to}`,
     title: from === to ? `${name}, within ${to}` : `${name}, from ${from} to ${to}`,
     about:
-      aboutOf(journey) + (omitted > 0 ? ` The chart leaves out ${count(omitted, 'machine')}.` : ''),
+      aboutOf(journey) +
+      (data ? ` ${data.about}` : '') +
+      (omitted > 0 ? ` The chart leaves out ${count(omitted, 'machine')}.` : ''),
     lesson: lessonOf(journey),
     ...rangeOf(trace, journey),
     waits: longWaits(trace, journey),

@@ -4,7 +4,7 @@ import { countWhile } from '../../trace/search.ts'
 import { withoutIsolates } from '../../trace/text-direction.ts'
 import { cached } from '../cached.ts'
 import { identityMatcher } from '../matching.ts'
-import { mentionsId, withIds, withoutName } from '../transaction-names.ts'
+import { mentionsId, withIds, withoutName, withoutRetry } from '../transaction-names.ts'
 import type { Item, LessonModel } from './model.ts'
 
 const ITEMS_SEARCHED = 1000
@@ -76,7 +76,8 @@ export class Highlights {
     if (label === '' || this.ofLabels.length === 0) return []
     const forms = [
       label,
-      statusAliases(this.cards).get(label) ?? withoutName(this.trace, label),
+      statusAliases(this.cards).get(label) || withoutName(this.trace, label),
+      withoutRetry(label),
       label.replace(/^([\w-]+)\(.*\)/s, '$1'),
       label.replace(/ \/ .*/s, ''),
       label.replace(/[\w-]+(?:\.[\w-]+)?/g, (word) => this.numbers.get(word) ?? word),

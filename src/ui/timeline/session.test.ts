@@ -169,7 +169,7 @@ test.each([LAPTOP, PHONE])(
         .map(({ label }) => label)
     const attemptsAt = (ms) => labelsOf('Transaction', ms).filter((label) => label.startsWith('T1'))
     expect(attemptsAt(2100).join()).toMatch(/abort/)
-    expect(attemptsAt(4000).join()).toMatch(/abort.*commit/)
+    expect(attemptsAt(4000).join()).toMatch(/abort.*T1\sretry.*commit/)
     expect(labelsOf('F1', 4000)[0]).toMatch(/in doubt|abort/)
   },
 )

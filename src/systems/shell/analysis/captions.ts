@@ -7,6 +7,7 @@ import { FAULT, FILE_BYTES_MAX, INTERRUPTED, Rule } from '../records.ts'
 import { poolUseSentence } from './pool-use.ts'
 import { ofTransaction } from './transaction-captions.ts'
 import {
+  attemptNameAt,
   inDoubt,
   remedyAt,
   type Transaction,
@@ -128,7 +129,8 @@ function ofRead(
   const holder = transactionsOf(trace).find(
     (each) => each.paths.includes(path) && inDoubt(each, prefix).length > 0,
   )
-  if (holder) return `${host} keeps trying to read ${file}, which ${holder.name} has locked.`
+  if (holder)
+    return `${host} keeps trying to read ${file}, which ${attemptNameAt(trace, holder, prefix)} has locked.`
   // A build makes dozens of reads, whose sentences would only flicker.
   if (isBuild(trace, commandOf(trace, entity, index))) return null
   return isDirectory
@@ -353,14 +355,17 @@ function warningAt(run: LessonRun, prefix: number, sentence: string): string {
   const warnings = partition && partition !== sentence ? [partition] : []
   if (blocked)
     warnings.unshift(
-      `${blocked.name} is in doubt at ${machines(inDoubt(blocked, prefix))}, and its coordinator ${blocked.coordinator} is down.`,
+      `${attemptNameAt(trace, blocked, prefix)} is in doubt at ${machines(inDoubt(blocked, prefix))}, and its coordinator ${blocked.coordinator} is down.`,
     )
   else if (down.length > 0 && sentence !== `${down[0]} has crashed.`)
     warnings.push(`${machines(down)} ${down.length > 1 ? 'are' : 'is'} down.`)
   const remedyFor = (transaction: Transaction): string =>
     remedyAt(run, transaction, prefix, (machine) => down.includes(machine))
   const left = !blocked && transactionsOf(trace).find(remedyFor)
-  if (left) warnings.push(`${left.name} is still in doubt at ${machines(inDoubt(left, prefix))}.`)
+  if (left)
+    warnings.push(
+      `${attemptNameAt(trace, left, prefix)} is still in doubt at ${machines(inDoubt(left, prefix))}.`,
+    )
   // During a partition, the question might not arrive.
   if (left && !partition) warnings.push(remedyFor(left))
   return warnings.join(' ')

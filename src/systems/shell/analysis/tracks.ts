@@ -4,6 +4,7 @@ import type { Lesson, LessonRecord, RecordIndex, Stage, Tone } from '../../../an
 import { NONE } from '../../../analysis/api.ts'
 import { overWholeBar, withReason } from '../../../analysis/lesson/whole-bar.ts'
 import {
+  attemptName,
   heardAt,
   startOf,
   type Transaction,
@@ -118,7 +119,7 @@ function stagesOf(lesson: Lesson, transaction: Transaction, voting: RecordIndex)
     })
 }
 
-/** A vote that ends in abort also ends its bar. The next attempt has another, under the same name. */
+/** A vote that ends in abort also ends its bar. The next attempt has another. */
 function attemptsOf(
   lesson: Lesson,
   transaction: Transaction,
@@ -133,6 +134,7 @@ function attemptsOf(
   if (!abort || !retry) return [transaction]
   const only = (own: string[]): Transaction => ({
     ...transaction,
+    name: attemptName(lesson.trace, own[0] ?? ''),
     ids: own,
     votes: votes.filter(({ name }) => own.includes(name)),
   })

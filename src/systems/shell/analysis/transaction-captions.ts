@@ -1,6 +1,12 @@
 /** The column's sentence on a transaction: its proposal, its votes and its decision. */
 import type { LessonRecord, Trace } from '../../../analysis/api.ts'
-import { changesOf, type Transaction, transactionsOf, transactionWithId } from './transactions.ts'
+import {
+  attemptName,
+  changesOf,
+  type Transaction,
+  transactionsOf,
+  transactionWithId,
+} from './transactions.ts'
 import { receivedSentence } from './votes.ts'
 import { baseName, isBuild, listed } from './work.ts'
 
@@ -19,12 +25,11 @@ export function ofTransaction(
   prefix: number,
 ): string | null {
   const { type, host } = record
-  const transaction = transactionWithId(
-    trace,
-    type === 'changeProposed' ? `T${record.transaction}` : record.name,
-  )
+  const id = type === 'changeProposed' ? `T${record.transaction}` : record.name
+  const transaction = transactionWithId(trace, id)
   if (!transaction || isRoutine(trace, transaction)) return null
-  const { name, coordinator, votes, stale } = transaction
+  const name = attemptName(trace, id)
+  const { coordinator, votes, stale } = transaction
   const changes = changesOf(transaction, 'write')
   if (type === 'changeProposed')
     return `${host} asks the file servers to ${changes}, as transaction ${name}.`
@@ -45,7 +50,7 @@ export function ofTransaction(
   if (record.decision === 'commit')
     return `${host} commits ${name}, so ${voters} must ${changesOf(transaction, 'keep')}.`
   if (record.name !== transaction.ids.at(-1))
-    return `${host} aborts this attempt at ${name}, ${transaction.host === host ? 'and' : `so ${transaction.host}`} has to try again.`
+    return `${host} aborts this attempt at ${transaction.name}, ${transaction.host === host ? 'and' : `so ${transaction.host}`} has to try again.`
   return stale && stale.index < record.index
     ? `${host} aborts ${name}, because ${baseName(stale.path)} has changed since ${name} read it.`
     : `${host} aborts ${name}, so no file changes.`

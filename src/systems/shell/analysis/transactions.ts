@@ -8,6 +8,7 @@ import type {
   Trace,
 } from '../../../analysis/api.ts'
 import { cached, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
+import { withRetry } from '../../../analysis/transaction-names.ts'
 import { isDeletion } from './deletions.ts'
 import { baseName, commandOf, commandTopic, listed } from './work.ts'
 
@@ -203,6 +204,30 @@ export const transactionsOf = (trace: Trace): readonly Transaction[] => read(tra
 
 export const transactionWithId = (trace: Trace, id: string): Transaction | undefined =>
   read(trace).byId.get(id)
+
+const idsPutToVote = cached(
+  (trace: Trace) => new Set(recordsOf(trace, ['commitBegun']).map(({ name }) => name)),
+)
+
+/** The outcome of a vote is final, so the attempt that follows one has a name of its own. */
+export function attemptName(trace: Trace, id: string): string {
+  const { name = id, ids = [] } = transactionWithId(trace, id) ?? {}
+  const earlier = ids.slice(0, ids.indexOf(id))
+  return withRetry(name, earlier.filter((each) => idsPutToVote(trace).has(each)).length)
+}
+
+/** The name of the last attempt that has been proposed within `prefix` records. */
+export function attemptNameAt(
+  trace: Trace,
+  { name, ids, proposed }: Transaction,
+  prefix: number,
+): string {
+  if (ids.length < 2) return name
+  const id = recordsOf(trace, ['changeProposed'], proposed, prefix - 1)
+    .map(({ transaction }) => `T${transaction}`)
+    .findLast((each) => ids.includes(each))
+  return id ? attemptName(trace, id) : name
+}
 
 /** The servers that have voted YES and do not know the decision, after `prefix` records. */
 export const inDoubt = ({ votes, decisions }: Transaction, prefix: number): string[] =>

@@ -11,7 +11,13 @@ import { SILENCE_NS } from '../../../../analysis/sandbox/labelled-rounds.ts'
 import { lastEventNs, sessionPaceOf } from '../../../../analysis/sandbox/session-pace.ts'
 import { INTERRUPTED } from '../../records.ts'
 import { cut } from '../tracks.ts'
-import { changesOf, startOf, type Transaction, transactionsOf } from '../transactions.ts'
+import {
+  attemptNameAt,
+  changesOf,
+  startOf,
+  type Transaction,
+  transactionsOf,
+} from '../transactions.ts'
 import { commandTopic, errorOf, isBuild, jobsOf, shortLabel } from '../work.ts'
 import {
   absentServers,
@@ -80,7 +86,8 @@ function clausesOf({ trace }: LessonModel, begun: Command, extent: Extent): Clau
     .map((each): Clause => {
       const verb = each.outcome === 'committed' ? 'commits' : 'aborts'
       const change = changesOf(each, 'write')
-      const subject = change ? `${each.name}, which is to ${change},` : each.name
+      const name = attemptNameAt(trace, each, each.to)
+      const subject = change ? `${name}, which is to ${change},` : name
       return { at: each.to, host: '', say: () => `${subject} ${verb}.` }
     })
   const say = (who: string): string => `The shell on ${who} runs “${line}”.`
@@ -178,7 +185,11 @@ export function commandLevel(
     const kill = requests.find(({ packet, at }) => packet.type === 'DESTROY' && at < prefix)
     if (kill) return messageOf(model, kill.entity)
     const first =
-      requests.find(({ packet }) => packet.request === 'run') ?? requests[0] ?? messages[0]
+      messages.find(({ packet, at }) => packet.type === 'DATA' && at < prefix) ??
+      requests.find(({ packet }) => packet.request === 'run') ??
+      omitted.find(({ packet, at }) => packet.type === 'DATA' && at < prefix) ??
+      requests[0] ??
+      messages[0]
     return firstTransactionOf(trace, command, prefix) ?? (first && messageOf(model, first.entity))
   }
   return {

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { chipText, recordsOf } from '../../../../analysis/api.ts'
+import { levelNamed } from '../../../../analysis/inside/levels.ts'
+import { Highlights } from '../../../../analysis/lesson/highlights.ts'
 import { latest } from '../../../../analysis/lesson/sorted.ts'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
 import { checkLevel, drawnLevel } from '../../../../testing/library/frame-levels.ts'
@@ -22,6 +24,7 @@ async function inside(name, ...actions) {
     model,
     level,
     items,
+    offered: () => levelNamed(model, level.inner(model.trace.length)),
     told: level.events.map(({ text }) => text),
     on: (row) => items.filter(({ node }) => node.name === row),
     barsOn: (row) =>
@@ -47,6 +50,16 @@ test('the coordinator has only the votes that have reached it', async () => {
     ...['F1', 'F2', 'F3'].map((server) => `${server} | T1 PREPARED | note locked by T1`),
   ])
   expect(tableAt(800)[1]).toBe('F1 | T1 ABORT | no locks')
+})
+
+test('the attempt after an aborted vote is named as a retry, and a stored step still finds it', async () => {
+  const faults = [at(0.111262, 'cut', 'cable', { amount: 350 }), at(2.2344, 'heal', 'cable')]
+  const { model, level, barsOn, tableAt } = await inside(SAVING, SAVE, ...faults)
+  const marks = model.unfolded.all.filter(({ label }) => /^(abort|commit) T/.test(label))
+  expect(marks.map(({ label }) => label)).toEqual(['abort T1', 'commit T1\u00a0retry'])
+  expect(new Highlights(['commit T1'], model).ofLabel(marks[1])).toEqual(['commit T1'])
+  expect(barsOn('T1').at(-1)).toBe('retry committed')
+  expect(tableAt(level.to / 1e6 + 1)[1]).toBe('F1 | T1\u00a0retry COMMIT | no locks')
 })
 
 test('a crash empties a machine’s memory and leaves its log', async () => {
@@ -86,7 +99,7 @@ test('a refused write names its rival, and draws its locks and its commit', asyn
   expect(told).toContain('W1 commits T1, which changes note.')
   expect(level.hosts).toContain(model.trace.find('W1'))
   expect(['W1', 'F1'].map(barsOn)).toEqual([['commit T1'], ['note locked by T1']])
-  expect(barsOn('T2').slice(1, 4)).toEqual(['writing', 'aborted', 'writing'])
+  expect(barsOn('T2').slice(1, 4)).toEqual(['writing', 'aborted', 'retry writing'])
   const refusals = items.filter(({ label }) => ['LOCKED', 'CONFLICT'].includes(label))
   expect(new Set(refusals.map(({ tone }) => tone))).toEqual(new Set(['loss']))
   expect(tableAt(120)[1]).toBe('F1 | T1 PREPARED | note locked by T1')
@@ -128,6 +141,22 @@ test('every frame of a large write is drawn', async () => {
   expect(told).toContain('W1 sends its change of big to F1, F2 and F3, in 8 frames each.')
 })
 
+test.each([
+  ['transaction:W1.seq', /^WRITE big to F/, /first 1,024 bytes.*newline/],
+  ['command:W2.shell', /from F\d$/, /last 1,024 bytes.*newline/],
+])(
+  '%s offers the message with the large file, which explains its size',
+  async (name, label, about) => {
+    const { offered } = await inside(
+      name,
+      typed(0.039, 'seq 1 1500 > big'),
+      typed(2, 'wc big', 'W2'),
+    )
+    expect(offered().label).toMatch(label)
+    expect(offered().about).toMatch(about)
+  },
+)
+
 test('a lost PREPARE has its timeout and its resend', async () => {
   const { told } = await inside(SAVING, SAVE, at(0, 'lose', 'W1.coordinator-call1/send1/SEND.1'))
   expect(told.join(' ')).toMatch(
@@ -146,23 +175,24 @@ test.each([SAVING, 'command:W1.shell'])(
 
 const MIGRATION = [typed(0.039, 'primes 100000 @ * &'), typed(2.8, 'migrate %1 P5')]
 
-test.each(['command:W1.shell', 'command:W1.shell:2'])(
-  '%s shows a migration’s round, freeze and resumption',
-  async (name) => {
-    const { model, barsOn, told } = await inside(name, ...MIGRATION)
-    expect(['P1', 'P5'].map(barsOn)).toEqual([
-      ['primes', 'frozen'],
-      ['round 1: 64 pages', 'primes'],
-    ])
-    const [frozen, thawed] = recordsOf(model.trace, ['guestFrozen', 'guestThawed'])
-    const ms = ((thawed.time - frozen.time) / 1e6).toFixed(1)
-    expect(told.join(' ')).toMatch(
-      new RegExp(`copies 64 pages to P5.*P1 freezes.*P5 resumes .* frozen for ${ms} ms`),
-    )
-    const events = model.work().decisions.filter(({ isRoutine }) => !isRoutine)
-    expect(events.map(({ act }) => act)).toEqual(['freezes the program', 'resumes the program'])
-  },
-)
+test.each([
+  ['command:W1.shell', 'RUN primes to P1'],
+  ['command:W1.shell:2', 'PAGE from P1'],
+])('%s shows a migration’s rounds, freeze and resumption, and offers %s', async (name, label) => {
+  const { model, barsOn, told, offered } = await inside(name, ...MIGRATION)
+  expect(offered().label).toBe(label)
+  expect(['P1', 'P5'].map(barsOn)).toEqual([
+    ['primes', 'frozen'],
+    ['round 1: 64 pages', 'round 2: 9 pages', 'the rest: 1 page', 'primes'],
+  ])
+  const [frozen, thawed] = recordsOf(model.trace, ['guestFrozen', 'guestThawed'])
+  const ms = ((thawed.time - frozen.time) / 1e6).toFixed(1)
+  expect(told.join(' ')).toMatch(
+    new RegExp(`copies 64 pages to P5.*P1 freezes.*P5 resumes .* frozen for ${ms} ms`),
+  )
+  const events = model.work().decisions.filter(({ isRoutine }) => !isRoutine)
+  expect(events.map(({ act }) => act)).toEqual(['freezes the program', 'resumes the program'])
+})
 
 test('a reply that a restarted workstation drops is no event', async () => {
   const { model } = await inside(SAVING, SAVE, at(0.105, 'crash', 'W1'), at(0.106, 'reboot', 'W1'))

@@ -7,7 +7,12 @@ import type { Item } from '../../../../analysis/lesson/model.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { lockName } from '../../records.ts'
 import { isRefusal } from '../message-names.ts'
-import { type Transaction, transactionFinder, transactionWithId } from '../transactions.ts'
+import {
+  attemptName,
+  type Transaction,
+  transactionFinder,
+  transactionWithId,
+} from '../transactions.ts'
 import { baseName, listed } from '../work.ts'
 import type { Message } from './messages.ts'
 import type { Extent } from './shared.ts'
@@ -16,8 +21,9 @@ import type { Extent } from './shared.ts'
 export interface Lock {
   readonly host: string
   readonly holder: Transaction
-  /** The attempt's name, one of the holder's `ids`. */
+  /** The attempt, as one of the holder's `ids` and as the page calls it. */
   readonly id: string
+  readonly name: string
   /** The files that it writes. It has also locked those that it has read, against writers. */
   readonly paths: string[]
   readonly at: RecordIndex
@@ -44,7 +50,15 @@ export const locksOf = cached((trace: Trace): readonly Lock[] => {
     const holder = transactionWithId(trace, id)
     if (!holder) continue
     const known = [...held.values()].find((each) => each.host === host && each.id === id)
-    const lock = known ?? { host, holder, id, paths: [], at: index, end: NONE }
+    const lock = known ?? {
+      host,
+      holder,
+      id,
+      name: attemptName(trace, id),
+      paths: [],
+      at: index,
+      end: NONE,
+    }
     const path = paths.get(record.name)
     if (path) lock.paths.push(path)
     if (!known) all.push(lock)
@@ -56,8 +70,8 @@ export const locksOf = cached((trace: Trace): readonly Lock[] => {
 export const locksAt = (trace: Trace, server: string, prefix: number): Lock[] =>
   locksOf(trace).filter(({ host, at, end }) => host === server && at < prefix && prefix <= end)
 
-export const lockWords = ({ paths, holder }: Lock): string =>
-  `${listed(paths.map(baseName), 'files') || 'reads'} locked by ${holder.name}`
+export const lockWords = ({ paths, name }: Lock): string =>
+  `${listed(paths.map(baseName), 'files') || 'reads'} locked by ${name}`
 
 /** A server's LOCKED or CONFLICT. */
 export interface Refusal {
@@ -99,7 +113,7 @@ function causeOf({ message, refused, lock, path }: Refusal): string {
   if (message.packet.text === 'conflict') return `it has a newer version of ${file}`
   if (!lock) return 'another transaction holds a lock'
   const { holder } = lock
-  const who = holder === refused ? 'an earlier attempt' : `${holder.coordinator}’s ${holder.name}`
+  const who = holder === refused ? 'an earlier attempt' : `${holder.coordinator}’s ${lock.name}`
   return `${who} has locked ${file}`
 }
 
@@ -150,7 +164,7 @@ export function rivalsOf(
       .filter(({ host, name }) => host === holder.coordinator && ids.includes(name))
       .slice(0, 1)
       .filter(({ index }) => first <= index && index <= last)
-      .map((each) => ({ ...each, holder })),
+      .map((each) => ({ ...each, holder, name: attemptName(trace, each.name) })),
   )
   const on = (host: string) => cards.filter(({ id }) => id === host)
   const bars = locks
@@ -158,19 +172,19 @@ export function rivalsOf(
     .flatMap((lock) =>
       on(lock.host).map((node) => ({
         ...barOn(model, node, [Math.max(first, lock.at), lock.end], lockWords(lock), 'pending'),
-        forms: [lockWords(lock), `locked by ${lock.holder.name}`, lock.holder.name],
+        forms: [lockWords(lock), `locked by ${lock.name}`, lock.name],
       })),
     )
-  const marks = decisions.flatMap(({ index, host, decision, holder }) =>
+  const marks = decisions.flatMap(({ index, host, decision, name }) =>
     on(host).map((node): Item => {
       const tone = decision === 'commit' ? 'strong' : 'loss'
-      const bar = barOn(model, node, [index, index], `${decision} ${holder.name}`, tone)
+      const bar = barOn(model, node, [index, index], `${decision} ${name}`, tone)
       return { ...bar, type: 'mark' }
     }),
   )
-  const clauses = decisions.map(({ index: at, host, decision, holder }) => {
+  const clauses = decisions.map(({ index: at, host, decision, holder, name }) => {
     const effect = decision === 'commit' ? `, which changes ${listed(holder.writes, 'files')}` : ''
-    return { at, host, say: () => `${host} ${decision}s ${holder.name}${effect}.` }
+    return { at, host, say: () => `${host} ${decision}s ${name}${effect}.` }
   })
   const hosts = [
     ...holders.map(({ coordinator }) => trace.find(coordinator)),

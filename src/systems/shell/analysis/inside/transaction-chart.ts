@@ -102,14 +102,18 @@ function phases(
   const stages = [...ofSession, ...refusedAttempts(model, transaction, ofSession)]
     .filter(({ at }) => extent[0] <= at && at <= extent[1])
     .sort(byRecord)
+  const firstAbort = stages.find(({ phase }) => phase?.word === 'aborted')?.at ?? NONE
   return untilNext(stages).flatMap(({ at, end, phase, tone }) => {
     if (!phase || at === end) return []
     const { word, reason } = phase
-    const label = withReason(word, reason)
+    const alias = withReason(word, reason)
+    const retry = at > firstAbort ? 'retry ' : ''
+    const label = retry + alias
     const isEarly = tone === 'timer' && word !== 'voting'
     const bar = barOn(model, lane, [at, Math.min(end, extent[1])], label, isEarly ? 'muted' : tone)
     // With forms, an outcome that is too short for its word has it written beside it.
-    return end === NONE ? { ...bar, forms: [label, word, ...(tone === 'reply' ? ['✓'] : [])] } : bar
+    const forms = [label, retry + word, ...(tone === 'reply' ? [`${retry}✓`] : [])]
+    return { ...bar, alias, ...(end === NONE && { forms }) }
   })
 }
 

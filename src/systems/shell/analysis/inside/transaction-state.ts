@@ -5,7 +5,7 @@ import type { LevelTable } from '../../../../analysis/inside/level.ts'
 import type { LessonNode } from '../../../../analysis/lesson/model.ts'
 import { kindOf } from '../../../../analysis/timeline/session-tracks.ts'
 import { ascending } from '../../../../trace/arithmetic.ts'
-import { type Transaction, transactionWithId } from '../transactions.ts'
+import { attemptName, type Transaction } from '../transactions.ts'
 import { voteReceivedAt } from '../votes.ts'
 import { byNumber, listed } from '../work.ts'
 import { locksAt, locksOf, lockWords } from './rivals.ts'
@@ -38,7 +38,7 @@ function loggedOf(trace: Trace, ids: readonly string[], last: number): Logged[] 
       if (type === 'diskLost') return [{ at, host, chip: { text: 'disk lost', tone: 'loss' } }]
       if (type === 'diskReplaced') return [{ at, host, chip: muted('nothing') }]
       const [word, tone] = RECORDS[type === 'recordOf' ? record.recordType : record.state] ?? []
-      const text = `${transactionWithId(trace, name)?.name} ${word}`
+      const text = `${attemptName(trace, name)} ${word}`
       return tone && ids.includes(name) ? [{ at, host, chip: { text, tone } }] : []
     },
   )

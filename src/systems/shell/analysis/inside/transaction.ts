@@ -132,7 +132,8 @@ export function transactionLevel(
     ...clauses.map(({ at }) => timeOf(at)),
   ]
   const sent = (code: Packet['code']) => messages.find(({ packet }) => packet.code === code)
-  const offered = sent('prepare') ?? sent('stage') ?? messages.find(isWorkRequest)
+  const large = data.find(({ packet }) => packet.request === 'stage')
+  const offered = large ?? sent('prepare') ?? sent('stage') ?? messages.find(isWorkRequest)
   const files = writes.length > 2 ? `${writes.length} files` : listed(writes, 'files')
   return {
     topic,
