@@ -196,7 +196,7 @@ export function describeLesson(lesson: Lesson): void {
   lesson.group(poolLabel(policy), pool, grouping)
   for (const worker of workers) lesson.status(0, worker, 'idle')
   lesson.nameMessages(({ program, type, request }) => {
-    if (request === 'job result') return type === 'SEND' ? 'RESULT' : null
+    if (request === 'job result') return type === 'SEND' ? 'RESULT' : 'ACK'
     if (program === 'job-worker') return null
     if (request !== 'start a program') return undefined
     return type === 'SEND' ? 'RUN JOB' : 'ACCEPTED'

@@ -33,7 +33,7 @@ function endingOf(last: JobStep, loss: LessonRecord | undefined, goal: JobStep['
       at: last,
       state: 'failed',
       result: 'result lost',
-      decision: ['gives up on returning the result of', 'the workstation does not answer'],
+      decision: ['discards the result of', 'the workstation does not answer'],
     }
   if (last.type === 'jobRefused')
     return {

@@ -20,7 +20,7 @@ export const byHand: ByHand = {
     'loses its queue',
     'loses its job',
     'gives up on its',
-    'gives up on returning',
+    'discards the result',
   ],
   questions: [
     {
