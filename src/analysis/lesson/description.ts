@@ -111,6 +111,8 @@ export interface Phase {
   /** Such as `voting` or `aborted`. */
   readonly word: string
   readonly reason?: string | undefined
+  /** An earlier attempt has aborted. */
+  readonly isRetry?: boolean
 }
 
 /** From its record on, a stage replaces the label and the tone of a span or a summary. */

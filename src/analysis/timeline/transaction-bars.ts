@@ -29,7 +29,7 @@ const SIGNS: Partial<Record<Tone, string>> = { reply: ' ✓', loss: ' ✗' }
 
 function transactionStage(
   at: RecordIndex,
-  { transaction: name, subject, files, word, reason }: Phase,
+  { transaction: name, subject, files, word, reason, isRetry }: Phase,
   tone: Tone,
   isFirst: boolean,
   isMark = false,
@@ -45,6 +45,7 @@ function transactionStage(
         `${name} · ${words}`,
         words,
         ...(SIGNS[tone] ? [brief, `${name}${SIGNS[tone]}`] : []),
+        ...(SIGNS[tone] && isRetry ? [`retry${SIGNS[tone]}`] : []),
       ],
     }
   }

@@ -174,6 +174,13 @@ test.each([LAPTOP, PHONE])(
   },
 )
 
+test('a retry that commits at the chart’s edge keeps its outcome', async () => {
+  const faults = [{ ...fault(111.25, 'cut', 'cable'), amount: 350 }, fault(2234, 'heal', 'cable')]
+  const { text } = drawn(await modelOf([type(39, 'echo draft 1 > note'), ...faults]), 2368)
+  expect(text).toContain('T1 · aborted')
+  expect(text).toMatch(/retry.* ✓/)
+})
+
 test('a server that crashes in doubt is not marked as having committed', async () => {
   const { record, bar } = drawn(build, 3500).barsOf('F2')[0]
   const ms = Math.round((build.trace.time(record) + build.trace.time(bar.end)) / 2e6)

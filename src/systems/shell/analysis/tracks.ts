@@ -85,7 +85,12 @@ function verbsOf({ writes, deletes }: Transaction): readonly [string, string] {
 }
 
 /** The bar's label as the transaction goes through its phases. */
-function stagesOf(lesson: Lesson, transaction: Transaction, voting: RecordIndex): Stage[] {
+function stagesOf(
+  lesson: Lesson,
+  transaction: Transaction,
+  voting: RecordIndex,
+  isRetry: boolean,
+): Stage[] {
   const { name, host, coordinator, writes, from, proposed, to, outcome, stale } = transaction
   const what = writes.length > 2 ? `${writes.length} files` : writes.join(', ')
   const crash = lesson
@@ -113,7 +118,7 @@ function stagesOf(lesson: Lesson, transaction: Transaction, voting: RecordIndex)
         at,
         tone,
         text,
-        phase: { transaction: name, subject, files, word, reason },
+        phase: { transaction: name, subject, files, word, reason, isRetry },
         ...former,
       }
     })
@@ -171,6 +176,7 @@ function describeTransactions(lesson: Lesson): void {
       lesson,
       transaction,
       Math.min(NONE, ...ids.flatMap((id) => prepares.get(id) ?? [])),
+      name !== whole.name,
     )
     const labelWith = (verb: string): string =>
       writes.length > 0 ? `${name}: ${verb} ${cut(writes.join(', '))}` : name

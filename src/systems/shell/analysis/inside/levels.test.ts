@@ -58,7 +58,7 @@ test('the attempt after an aborted vote is named as a retry, and a stored step s
   const marks = model.unfolded.all.filter(({ label }) => /^(abort|commit) T/.test(label))
   expect(marks.map(({ label }) => label)).toEqual(['abort T1', 'commit T1\u00a0retry'])
   expect(new Highlights(['commit T1'], model).ofLabel(marks[1])).toEqual(['commit T1'])
-  expect(barsOn('T1').at(-1)).toBe('retry committed')
+  expect(barsOn('T1').slice(-4)).toEqual(['aborted', 'retry', 'voting', 'committed'])
   expect(tableAt(level.to / 1e6 + 1)[1]).toBe('F1 | T1\u00a0retry COMMIT | no locks')
 })
 
@@ -99,7 +99,7 @@ test('a refused write names its rival, and draws its locks and its commit', asyn
   expect(told).toContain('W1 commits T1, which changes note.')
   expect(level.hosts).toContain(model.trace.find('W1'))
   expect(['W1', 'F1'].map(barsOn)).toEqual([['commit T1'], ['note locked by T1']])
-  expect(barsOn('T2').slice(1, 4)).toEqual(['writing', 'aborted', 'retry writing'])
+  expect(barsOn('T2').slice(1, 4)).toEqual(['writing', 'aborted', 'retry'])
   const refusals = items.filter(({ label }) => ['LOCKED', 'CONFLICT'].includes(label))
   expect(new Set(refusals.map(({ tone }) => tone))).toEqual(new Set(['loss']))
   expect(tableAt(120)[1]).toBe('F1 | T1 PREPARED | note locked by T1')

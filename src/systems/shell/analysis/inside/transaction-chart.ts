@@ -107,12 +107,12 @@ function phases(
     if (!phase || at === end) return []
     const { word, reason } = phase
     const alias = withReason(word, reason)
-    const retry = at > firstAbort ? 'retry ' : ''
-    const label = retry + alias
+    const isRetry = at > firstAbort && model.trace.read(at).type === 'changeProposed'
+    const label = isRetry ? 'retry' : alias
     const isEarly = tone === 'timer' && word !== 'voting'
     const bar = barOn(model, lane, [at, Math.min(end, extent[1])], label, isEarly ? 'muted' : tone)
     // With forms, an outcome that is too short for its word has it written beside it.
-    const forms = [label, retry + word, ...(tone === 'reply' ? [`${retry}✓`] : [])]
+    const forms = [label, word, ...(tone === 'reply' ? ['✓'] : [])]
     return { ...bar, alias, ...(end === NONE && { forms }) }
   })
 }
