@@ -28,6 +28,8 @@ const PITCH = { least: 54, most: 240 }
 /** With room for a label above the first lane. */
 const TOP = 40
 const BOTTOM = BAND_OFFSET + BAND_HEIGHT + 8
+/** The line below the lanes, which says that time is not to scale. */
+export const REMARK_HEIGHT = 14
 /** Half the height of the sign of a failure. */
 const SIGN = 10
 /** Of more lanes than this, only those with something in view are drawn. */
@@ -62,7 +64,8 @@ export function bandedGrid(
   )
   const rooms = nodes.map((node) => (last.get(node.host) === node ? BAND_ROOM : 0))
   const gaps = rooms.slice(0, -1)
-  const free = size.height - TOP - BOTTOM - gaps.reduce<number>((sum, room) => sum + room, 0)
+  const free =
+    size.height - TOP - BOTTOM - REMARK_HEIGHT - gaps.reduce<number>((sum, room) => sum + room, 0)
   const pitch = clamp(free / Math.max(1, gaps.length), PITCH.least, PITCH.most)
   const spare = Math.max(0, free - pitch * gaps.length)
   const ys = [TOP + spare / 2]

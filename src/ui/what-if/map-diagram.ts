@@ -8,7 +8,7 @@ import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { countWhile } from '../../trace/search.ts'
 import { type Moment, momentOf } from '../picture/moment.ts'
 import type { Size } from '../picture/scene.ts'
-import { drawLanes } from '../picture/sequence/diagram.ts'
+import { drawLanes, NOT_TO_SCALE } from '../picture/sequence/diagram.ts'
 import type { Density } from '../picture/sequence/fit.ts'
 import { layOut } from '../picture/sequence/history.ts'
 import { drawItems } from '../picture/sequence/items.ts'
@@ -16,7 +16,7 @@ import { MARGIN } from '../picture/sequence/layout.ts'
 import { MOST_IN_VIEW } from '../picture/sequence/page-items.ts'
 import { drawPartitions } from '../picture/sequence/partitions.ts'
 import { Sketch } from '../picture/sketch.ts'
-import { type BandedGrid, bandedGrid, NUMBER_ROOM } from './banded-grid.ts'
+import { type BandedGrid, bandedGrid, NUMBER_ROOM, REMARK_HEIGHT } from './banded-grid.ts'
 import { type EdgeOf, laneEdges } from './lane-edges.ts'
 
 /** A page begins at the item `start`, and goes no further than `end`. Without a start, it ends there. */
@@ -135,11 +135,16 @@ export function mapDiagram(moment: Moment, size: Size, place: PagePlace): MapDia
     const [from, to] = [trace.time(before.at), trace.time(after.at)]
     return before.x + ((after.x - before.x) * (ns - from)) / (to - from)
   }
-  const sketch = new Sketch(size.width, grid.bottom)
+  const sketch = new Sketch(size.width, grid.bottom + REMARK_HEIGHT)
   drawLanes(sketch, moment, { ...grid, left: grid.laneLeft })
   const nameSides = drawPartitions(sketch, moment, layout, (at) => xOf(at, trace.time(at)))
   drawItems(sketch, moment, layout, right)
   nameSides()
+  sketch.text([right, grid.bottom + REMARK_HEIGHT / 2], NOT_TO_SCALE, {
+    size: 13,
+    ink: 'ink-3',
+    anchor: 'end',
+  })
   const timeOf = (index: number): number =>
     items[index] ? trace.time(items[index].at) : Number.POSITIVE_INFINITY
   // A quarter of the page stays in view, so that the eye finds its place again.

@@ -23,12 +23,13 @@ test('a round of a long run has the page to itself', async () => {
   expect([scroll.earlier, scroll.end]).toEqual([place.start, place.end])
 })
 
-test('in Present, a map of eight machines shows all of their lanes', async () => {
+test('in Present, a map of eight machines shows all of their lanes, and that it is not to scale', async () => {
   const document = libraryDocument('reverse-path')
   const inputs = inputsOfRound(document, document.whatIf.rounds[0])
   const moment = momentOfMap((await faultMapOf(document, inputs, 'crash')).baseline.model, 'crash')
   const [{ grid, sketch }, scale] = fitted(moment, { width: 928, height: 590 }, { start: 0 }, true)
   expect(grid.bands.size).toBe(8)
+  expect(sketch.shapes.map(({ text }) => text)).toContain('Time is not to scale')
   expect(sketch.height * scale).toBeLessThanOrEqual(591)
   expect(16 * scale).toBeGreaterThanOrEqual(13)
 })

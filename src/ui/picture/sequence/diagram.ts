@@ -114,7 +114,7 @@ function countEarlier({ model, show }: Moment, { slots, window, axis }: Layout):
 }
 
 const IN_ORDER = 'Events are in order, not to scale'
-const NOT_TO_SCALE = 'Time is not to scale'
+export const NOT_TO_SCALE = 'Time is not to scale'
 
 /** The notes at the right end of the footer. Returns the x at which they begin. */
 function drawRemarks(sketch: Sketch, moment: Moment, frame: Frame, y: number): number {
