@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react'
 import { useApp, useAppStore } from '../store/context.ts'
+import { returnLabel } from '../story/return-label.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 import './top-bar.css'
 
@@ -25,10 +26,10 @@ export function Home(): ReactElement {
           className="btn line"
           href={origin.link}
           title={origin.title}
-          aria-label="Back to the lesson"
+          aria-label={returnLabel(origin)}
         >
           <Glyph name="i-back" size={14} />
-          <span className="wide-only">Back to the lesson</span>
+          <span className="wide-only">{returnLabel(origin)}</span>
         </a>
       ) : null}
     </>

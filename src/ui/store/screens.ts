@@ -64,7 +64,7 @@ function leave(store: StoreApi<Store>, to: Pick<AppState, 'screen'> & Partial<Ap
   rememberPresenting(false)
   const state = store.getState()
   const left = state.screen === 'scenario' && state.document
-  const origin = left ? { title: left.title, link: linkOf(state) } : state.origin
+  const origin = left ? { title: left.title, link: linkOf(state), mode: state.mode } : state.origin
   store.setState({
     ...to,
     origin: to.screen === 'gallery' ? null : origin,
