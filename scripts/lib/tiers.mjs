@@ -48,6 +48,7 @@ export const SLOW = [
   'testing/fixtures/lessons/',
   'testing/library/bounds.',
   'testing/library/challenge-explanations.',
+  'testing/library/indistinguishable-runs.',
   'testing/library/measured-statements.',
   'testing/library/run-claims.',
   'testing/library/stage-state.',

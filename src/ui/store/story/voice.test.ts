@@ -41,7 +41,7 @@ test('each tie lights up what it names in its turn, and nothing moves for that',
   const lit = framesOfNext(await after(1)).map((frame) =>
     pictureRuns(frame)[0].step.highlight.join(),
   )
-  expect([...new Set(lit)]).toEqual(['', 'REPLY*', 'lost,waiting'])
+  expect([...new Set(lit)]).toEqual(['', 'REPLY*', 'lost'])
   expect(await playbackProblems(lesson)).toEqual([])
 })
 

@@ -20,6 +20,7 @@ const OVERLAP = {
 }
 const onStage = (...messages: string[]) => ({ figures: ['topology'], show: { messages } })
 const MAJORITIES = onStage('PREPARE', 'PROMISE', 'Accepted *', 'Promised *')
+const REPORTED = { from: { ms: 19.1 }, at: { ms: 23.3 } }
 const DUEL = { cards: false, machines: ['P1', 'A2', 'P2'] }
 const ALL_AGREE = [metricIs('values_chosen', '=', 1), metricIs('undecided', '=', 0)]
 
@@ -32,6 +33,11 @@ export const lesson: Lesson = {
     }),
     run('clean', 'No message is lost', { seed: IN_TURN, interventions: EVEN }),
     run('overlap', 'Paxos: P2 adopts the reported value', { ...OVERLAP }),
+    run('chosen', 'Run 1: X has been chosen', OVERLAP),
+    run('not-chosen', 'Run 2: X has not been chosen', {
+      seed: IN_TURN,
+      interventions: [...OVERLAP.interventions, lose('P1/accept.1@A1')],
+    }),
     run('own', 'Not Paxos: P2 keeps its own value', {
       ...OVERLAP,
       overrides: { adopt: 'off' },
@@ -99,16 +105,17 @@ export const lesson: Lesson = {
       keywords: { ACCEPT: 'ACCEPT', ACCEPTED: 'ACCEPTED(*' },
     }),
     step.withoutButtons('report', 'A later proposer adopts the value', {
-      run: 'overlap',
-      from: { ms: 18.5 },
-      at: { ms: 23.3 },
-      ...onStage('PREPARE', 'PROMISE', 'Accepted *'),
-      highlight: ['PREPARE', 'PROMISE'],
+      run: 'chosen',
+      ...REPORTED,
+      figures: ['reports'],
+      show: { cards: false },
+      compare: { run: 'not-chosen', ...REPORTED, place: 'below' },
       assumes: [is('quorum', '2'), isNot('adopt', 'off')],
-      text: 'Suppose that only A1 and A2 accepted X. P2, which wants Y, begins ballot 12. Its PREPARE to A1 is lost, but the PROMISE of A2 reports X. So P2 **adopts** X, and proposes it in place of Y.',
+      text: 'In run 1, A1 and A2 have accepted X. In run 2, only A2 has. P2, which wants Y, begins ballot 12. Its PREPARE to A1 is lost, but the PROMISE of A2 reports X.\n\nP2 receives the same promises in both runs, and cannot tell whether X was chosen. So P2 **adopts** X, and proposes it in place of Y.',
+      note: 'Everything depends on A1, which is silent. P2 cannot wait for it, because A1 may have crashed. Proposing Y would be harmless in run 2, but would get a second value chosen in run 1. Proposing X is safe in both.',
       ties: [
         { sentence: 'Its PREPARE', at: handled('P2', 'promise') },
-        { sentence: 'So P2', at: handled('P2', 'promise', 2), highlight: ['P2'] },
+        { sentence: 'So P2', at: handled('P2', 'promise', 2) },
       ],
       keywords: { PREPARE: 'PREPARE', lost: 'lost', PROMISE: 'PROMISE' },
     }),
@@ -118,7 +125,7 @@ export const lesson: Lesson = {
       from: { ms: 23.3 },
       at: { ms: 23.3 },
       ...MAJORITIES,
-      text: 'P2 did not find X by luck. One majority accepted X, and P2 needs promises from a majority too.\n\nAny two majorities share an acceptor, here A2. So at least one promise reports the chosen value.',
+      text: 'In the run in which X was chosen, P2 did not find it by luck. One majority accepted X, and P2 needs promises from a majority too.\n\nAny two majorities share an acceptor, here A2. So at least one promise reports the chosen value.',
       note: 'Each majority has more than half of the N acceptors. If two of them had no member in common, they would together have more than N, which is impossible. Here, 2 + 2 is more than 3.\n\nThe order of events matters too. A2 must have accepted ballot 11 before it promised 12, because afterwards it would have refused. So its promise cannot have left too early to report X.',
       highlight: ['A2: accepted', 'A2: PROMISE'],
       keywords: { 'accepted X': 'ACCEPT', promises: 'A2: promised' },
@@ -132,7 +139,7 @@ export const lesson: Lesson = {
       ...onStage('ACCEPT*', 'Accepted *'),
       highlight: ['ACCEPT'],
       text: 'Suppose that P2 ignored the report, and sent its own Y. Acceptors check only the ballot of an ACCEPT, so Y is chosen too, even though the copy for A1 is lost. Majorities alone do not protect X. In Paxos, ballot 12 would only have chosen X again.',
-      note: 'P2 cannot tell whether X was chosen. It hears of X from A2, and of no value from A3, so everything depends on A1, which is silent. Proposing X is safe in either case.\n\nWhy do acceptors not simply refuse a second value? If A1 held X, A2 held Y, and A3 had crashed, then neither value could ever gain a majority. Acceptors must be able to change their value, so it is the proposers that have to protect a chosen one.',
+      note: 'Why do acceptors not simply refuse a second value? If A1 held X, A2 held Y, and A3 had crashed, then neither value could ever gain a majority. Acceptors must be able to change their value, so it is the proposers that have to protect a chosen one.',
       ties: [
         { sentence: 'Acceptors', at: handled('A3', 'accept') },
         { sentence: 'Majorities', at: { ...DECIDES, nth: 2 } },

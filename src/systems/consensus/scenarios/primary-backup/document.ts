@@ -13,7 +13,7 @@ export const document = protocolDocument({
   title: 'Primary-backup replication',
   subtitle: 'Views, split brain and fencing',
   section: 'Consensus',
-  minutes: 8,
+  minutes: 9,
   asks: 'What stops a replaced primary from answering clients?',
   from: 'The view service of the labs of MIT 6.824 and DSLabs.',
   protocol,

@@ -18,6 +18,7 @@ const entersView2 = (machine: string) => ({
   where: { after: '(2*' },
 })
 const ACKNOWLEDGED = { kind: 'change:text', entity: 'V/acked', where: { after: '2' } }
+const UNTIL_VIEW_2 = { from: { ms: 24.2 }, at: { ms: 60.5 } }
 
 export const lesson: Lesson = {
   runs: [
@@ -41,6 +42,8 @@ export const lesson: Lesson = {
     }),
     run('rules', 'One write, rule by rule', { seed }),
     run('rules-after-failure', 'A view change, rule by rule', { seed, interventions: [CRASH] }),
+    run('crashed', 'Run 1: S1 crashes', { seed, interventions: [CRASH] }),
+    run('cut-off', 'Run 2: S1 is only cut off', { seed, interventions: [SPLIT] }),
   ],
   story: [
     step('write', 'The primary forwards every operation', {
@@ -97,13 +100,27 @@ export const lesson: Lesson = {
       suggestions: [],
       ask: 'blocked',
     }),
+    step.withoutButtons('silence', 'V cannot tell a crash from a partition', {
+      run: 'crashed',
+      ...UNTIL_VIEW_2,
+      show: {
+        cards: false,
+        machines: ['S1', 'V', 'S2'],
+        messages: ['PING', 'view *:*', 'primary*'],
+      },
+      highlight: ['view 2:*'],
+      compare: { run: 'cut-off', ...UNTIL_VIEW_2, highlight: ['view 2:*'], place: 'below' },
+      text: 'Why did S1 fall silent? In run 1, it has crashed. In run 2, a partition stops its PING.\n\nV receives exactly the same messages in both, so it starts view 2 in both. In run 2, it replaces a primary that is still running.',
+      note: 'V can act only on what it has received, so no rule can replace S1 in run 1 and keep it in run 2. A longer timeout does not help, because a partition may last longer still. If V never replaced a silent primary, one crash would stop the service. The protocol must therefore stay correct when V’s suspicion is wrong.',
+      keywords: { PING: 'PING' },
+    }),
     step.withoutButtons('split', 'Two servers claim to be the primary', {
       run: 'split',
       from: { ms: 59 },
       at: { ms: 85 },
       ...onStage(...WRITE, 'STATE'),
       highlight: WRITE,
-      text: 'This time S1 is only cut off, together with C2. V cannot tell that from a crash. S2 takes over in view 2, and completes a WRITE of x = 2. S1 is still the primary of view 1, and C2 trusts it. If both served clients, that would be **split brain**.',
+      text: 'We follow the run in which S1 is only cut off, together with C2. S2 takes over in view 2, and completes a WRITE of x = 2. S1 is still the primary of view 1, and C2 trusts it. If both served clients, that would be **split brain**.',
       ties: [
         { sentence: 'S2 takes', at: handled('S2', 'ack') },
         { sentence: 'S1 is still', at: ACKNOWLEDGED, highlight: ['S1: primary', 'S2: primary'] },

@@ -32,6 +32,7 @@ export const entry: LibraryEntry = {
     'message loss',
     'packet loss',
     'lost request',
+    'two generals problem',
     'omission failure',
     'server crash',
     'reboot',

@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { atMost, is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { atMost, fault, is, isNot, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { whatIf } from './cases.ts'
 import { challenges } from './challenges.ts'
 import { notes } from './notes.ts'
@@ -25,6 +25,11 @@ const ARRIVED_AGAIN = { kind: 'packetIn', entity: 'A.client/send1/SEND.2' }
 export const lesson: Lesson = {
   runs: [
     run('unfiltered', 'Without a filter: at least once', { overrides: { duplicateTable: 'off' } }),
+    run('reply-lost', 'Run 1: the reply is lost', { overrides: { duplicateTable: 'off' } }),
+    run('request-lost', 'Run 2: the request is lost', {
+      overrides: { duplicateTable: 'off' },
+      interventions: [fault(0, 'lose', SENT.entity)],
+    }),
     run('filtered', 'With a duplicate filter: at most once'),
     run('rebooted', 'The filter is in memory', {
       overrides: { duplicateTable: 'volatile' },
@@ -62,20 +67,28 @@ export const lesson: Lesson = {
       aliases: ['frames'],
       from: CALLED,
       at: { kind: 'lost', entity: 'A.client/send1/REPLY.1', where: { reason: 'intervention' } },
-      text: 'S sends its REPLY. It never reaches A, which stays blocked.\n\nTo A, a lost reply looks the same as a lost request or a crashed server. It cannot tell whether S executed the request.',
-      note: 'Could S not acknowledge the request separately? That acknowledgement could be lost too, and A would again hear nothing. A has only two choices after a silence. If it gives up, the request may never have been executed. If it sends the request again, S may receive it a second time. Giving up at once would turn every lost frame into a failed call.',
+      text: 'S sends its REPLY. It never reaches A, which stays blocked.\n\nIn run 2, the request is lost instead, and S executes nothing. To A, the two runs look the same: it has sent a request and heard nothing. It cannot tell whether S executed the request.',
+      note: 'A must act alike in both runs, and also if S has crashed. If it gives up, the request of run 2 is never executed. If it sends the request again, S receives it twice in run 1.\n\nCould acknowledgements make both sides certain? This is the **two generals problem**. Any message between two generals may be lost. Neither may attack alone, and both must attack if nothing is lost. The second general learns of the plan only from a message.\n\nSuppose that a protocol solves this. Of its runs in which both attack, take one with the fewest delivered messages. Now let the last of these be lost, and let nothing arrive later. Its sender sees no difference, and still attacks, so the other general must attack too. But that run has one delivered message fewer, which is a contradiction. So no number of acknowledgements is enough.',
+      show: { cards: false },
+      compare: {
+        run: 'request-lost',
+        from: CALLED,
+        at: { ms: 4.47 },
+        highlight: ['lost'],
+        place: 'below',
+      },
       ties: [
         { sentence: 'S sends', at: REPLIED, highlight: ['REPLY*'] },
-        { sentence: 'It never', at: LOST, highlight: ['lost', 'waiting'] },
+        { sentence: 'It never', at: LOST, highlight: ['lost'] },
       ],
       keywords: { REPLY: 'REPLY*', 'never reaches': 'lost' },
-      run: 'unfiltered',
+      run: 'reply-lost',
     }),
     step('again', 'The client times out and retransmits', {
       historyFrom: CALLED,
       from: LOST,
       at: ARRIVED_AGAIN,
-      text: 'After {switch:retransmitMs} without a reply, the **timeout** expires, and A sends request #1 again. S keeps no record of earlier requests.',
+      text: 'We follow the run with the lost reply. After {switch:retransmitMs}, the **timeout** expires, and A sends request #1 again. S keeps no record of earlier requests.',
       note: 'An operation is idempotent if executing it twice has the same effect as executing it once. Reading a block is idempotent, and so is writing given data to a given block. Appending to a file and adding to a balance are not.\n\nAt-least-once is a promise only about calls that return. If A finally gives up, its request may have been executed several times, once, or never.',
       keywords: { timeout: 'timeout', 'request #1': 'ADD*' },
       highlight: ['timeout'],

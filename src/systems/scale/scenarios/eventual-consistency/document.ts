@@ -12,7 +12,7 @@ export const document = protocolDocument({
   title: 'Eventual consistency',
   subtitle: 'Anti-entropy, version vectors and a CRDT',
   section: 'Scale',
-  minutes: 7,
+  minutes: 9,
   asks: 'If every replica accepts writes, what do they agree on afterwards?',
   from: 'Demers et al. 1987: Epidemic Algorithms. DeCandia et al. 2007: Dynamo. Shapiro et al. 2011: Conflict-free Replicated Data Types.',
   protocol,

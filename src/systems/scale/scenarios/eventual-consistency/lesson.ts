@@ -1,5 +1,5 @@
 import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { call, fault, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 import { figuresWithoutCards } from '../shared.ts'
 import { whatIf } from './cases.ts'
@@ -12,13 +12,30 @@ const MERGED = { ms: 66 }
 const STATES = figuresWithoutCards('versions')
 const STAGE = { figures: ['topology'] }
 const LWW = { merge: 'lww', removal: 'off' }
+/** With this seed A sends its cart to B, and then B sends its own to A. */
+const PLAIN_SETS = { seed: 4, overrides: { tombstones: 'off', removal: 'off' } }
+const UNTIL_EMPTY_CART = { from: { ms: 0 }, at: handled('A', 'push'), highlight: ['CART(empty)'] }
 
 export const lesson: Lesson = {
   runs: [
     run('lww', 'Last writer wins', { overrides: LWW }),
     run('vectors', 'Version vectors', { overrides: { merge: 'vectors', removal: 'off' } }),
     run('removal', 'Version vectors', { overrides: { merge: 'vectors' } }),
+    run('removed', 'Run 1: B has removed the milk', {
+      ...PLAIN_SETS,
+      interventions: [call(15, 'B', 'remove milk')],
+    }),
+    run('never-added', 'Run 2: B has never had the milk', {
+      ...PLAIN_SETS,
+      interventions: [fault(0, 'lose', 'A/push.1')],
+    }),
     run('crdt', 'A CRDT'),
+    run('added-again', 'A CRDT, where C adds milk again', {
+      // With this seed the milk reaches B and C before they write, and then they exchange carts.
+      seed: 2,
+      overrides: { removal: 'off' },
+      interventions: [call(26, 'C', 'add milk'), call(27, 'B', 'remove milk')],
+    }),
     run('partition', 'A CRDT, with C cut off', {
       seed: 1,
       interventions: [
@@ -69,22 +86,41 @@ export const lesson: Lesson = {
       at: WRITTEN,
       ...STATES,
       text: 'A adds tea, B removes the milk, and C adds eggs. None of them has seen the others’ writes.',
-      note: 'A cart without milk could mean that the milk was removed, or that it was never added. The siblings hold only the resulting carts, so the merge cannot tell which. Taking the intersection instead would keep the milk out, but lose both the tea and the eggs. The state must record the removal itself.',
+      note: 'The siblings hold only the resulting carts, and not the operations that made them. Taking the intersection instead would keep the milk out, but lose both the tea and the eggs. The state must record the removal itself.',
       highlight: ['B: −milk'],
       suggestions: [],
       ask: 'removal',
+    }),
+    step.withoutButtons('absent', 'Removed, or never added?', {
+      run: 'removed',
+      ...UNTIL_EMPTY_CART,
+      show: { cards: false, machines: ['A', 'B'], messages: ['CART', 'B: *'] },
+      compare: { run: 'never-added', ...UNTIL_EMPTY_CART, place: 'below' },
+      text: 'Could a better rule merge carts by their items alone? A has milk. In run 1, B gets the milk and removes it. In run 2, B never gets it.\n\nA receives the same empty CART in both runs, so it must act alike. Here it keeps the milk and sends it back, which is wrong in run 1. Dropping the milk would be wrong in run 2.',
+      note: 'A union is wrong in run 1, an intersection is wrong in run 2, and any other rule fails in one of them too. B has to send more than its items.\n\nThese carts have no version vectors. A vector would settle this small case, because B’s cart in run 1 is newer than A’s. But if A has also added tea, the two carts are siblings, and the application must again merge their items.',
+      keywords: { CART: 'CART' },
+      invariants: [],
     }),
     step('crdt', 'A CRDT remembers the removal', {
       run: 'crdt',
       from: WRITTEN,
       at: MERGED,
       ...STATES,
-      text: 'Now the cart is an observed-remove set, one kind of conflict-free replicated data type (**CRDT**). Each addition gets a unique tag: A2 is the second one at A. Removing an item leaves a **tombstone** for the tags seen so far. Merging keeps all tags and tombstones, so the milk stays removed.',
-      note: 'The merge is a union of sets, whose result depends on neither order, grouping nor repetition. Replicas that have received the same updates therefore have the same state.\n\nThe tags allow an item to be added again, because the new addition gets a tag that no tombstone covers. For the same reason, an addition wins over a concurrent removal of the same item.',
+      text: 'We repeat the three writes with an observed-remove set, one kind of conflict-free replicated data type (**CRDT**). Each addition gets a unique tag: A2 is the second one at A. Removing an item leaves a **tombstone** for the tags seen so far. Merging keeps all tags and tombstones, so the milk stays removed.',
+      note: 'The merge is a union of sets, whose result depends on neither order, grouping nor repetition. Replicas that have received the same updates therefore have the same state.',
       ties: [{ sentence: 'Merging', at: handled('A', 'push', 2) }],
       keywords: { Merging: 'tea, eggs' },
       suggestions: [{ label: 'Delete without a tombstone', set: { tombstones: 'off' } }],
       invariants: ['removals_stay'],
+    }),
+    step.withoutButtons('added-again', 'A new tag lets an item be added again', {
+      run: 'added-again',
+      from: { ms: 25 },
+      at: BEFORE_WRITES,
+      ...STATES,
+      text: 'Why are the tags needed? In a new run, C adds milk again, with the tag C1, while B removes the milk. B’s tombstone covers only A1, the addition that B has seen.\n\nWhen B and C merge their carts, C1 has no tombstone, so the milk stays. An addition wins over a concurrent removal.',
+      note: 'If a tombstone named only the item, it would cancel every addition of milk, and the customer could never buy milk again. With tags, a removal cancels exactly the additions that its replica has observed, which gives the set its name.',
+      ties: [{ sentence: 'When B and C', at: handled('C', 'reply') }],
     }),
     step('diverged', 'During a partition, the carts diverge', {
       run: 'partition',
@@ -92,7 +128,7 @@ export const lesson: Lesson = {
       at: { ms: 55 },
       ...STAGE,
       highlight: ['A: CART', 'B: CART'],
-      text: 'The same three writes happen while C is cut off. Each is accepted at once: A adds tea, B removes the milk, and C adds eggs. A and B merge their carts, but nothing reaches C, so the two sides differ.',
+      text: 'Now the three earlier writes happen while C is cut off. Each is accepted at once: A adds tea, B removes the milk, and C adds eggs. A and B merge their carts, but nothing reaches C, so the two sides differ.',
       ties: [
         { sentence: 'Each is', at: handled('C', 'write') },
         { sentence: 'A and B', at: handled('B', 'reply') },
@@ -214,7 +250,7 @@ export const lesson: Lesson = {
       ...figuresWithoutCards('result'),
       compare: { run: 'crdt', at: MERGED, place: 'below' },
     },
-    text: 'Anti-entropy makes replicas converge, and the merge rule decides the result. **Last writer wins** keeps only one concurrent write. **Version vectors** keep them all as siblings, but a union undoes the removal. This **CRDT** keeps all three writes, but an addition wins over a concurrent removal of the same item.',
+    text: 'Anti-entropy makes replicas converge, and the merge rule decides the result. **Last writer wins** keeps only one concurrent write. **Version vectors** keep them all as siblings, but a union undoes the removal. This **CRDT** keeps all three writes. Had C added milk again, it would stay: an addition wins over a concurrent removal.',
     today: 'Riak offers all three of these merge rules.',
     omits:
       'Whole states are sent, where real stores compare Merkle trees first. Tombstones are never collected. Clocks are exact; with skew, even a later write can lose. Clients are not simulated.',

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { namedInputs } from '../../../../document/pictures.ts'
 import { figureOf } from '../../../../testing/lesson-run.ts'
 import { trial } from '../../../../testing/trial.ts'
 import { document } from './document.ts'
@@ -44,8 +45,15 @@ test('each replica starts one exchange in 30 ms, and a reply is sent only if it 
   expect(messagesSent - exchanges).toBe(3)
 })
 
-test('an addition wins over a concurrent removal, and violates nothing', () => {
-  const protocol = document.protocol.replace('"add", "eggs"', '"add", "milk"')
-  expect(protocol).not.toBe(document.protocol)
-  expect(trial({ ...document, protocol }).summary.violations).toEqual([])
+test('an addition wins over a concurrent removal, and violates nothing', async () => {
+  const run = trial(document, namedInputs(document, 'added-again'))
+  const { at } = document.story.find(({ id }) => id === 'added-again')
+  const versions = await figureOf(run, 'versions')
+  expect(versions(run.trace.prefix({ time: at.ms * 1e6, ordinal: -1 })).nodes).toMatchObject([
+    { label: 'milk' },
+    { label: 'milk', note: 'milk A1, milk C1' },
+    { label: 'empty', note: 'milk A1, tombstone A1' },
+    { label: 'milk', note: 'milk A1, milk C1, tombstone A1', who: ['now at B, C'] },
+  ])
+  expect(run.summary.violations).toEqual([])
 })
