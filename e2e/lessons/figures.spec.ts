@@ -57,3 +57,21 @@ test('a figure’s machines and messages open their menus, by mouse and by keybo
   await expect(menuIn(page)).toHaveAccessibleName(/G3/)
   await expect(menuIn(page).getByRole('button', { name: 'Crash it' })).toBeVisible()
 })
+
+test('a letter does not move ahead of its circle on the compositor’s thread', async ({
+  app,
+  page,
+  browser,
+}) => {
+  await app.openLesson('lamport-clocks')
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await browser.startTracing(page, { categories: ['blink.animations'] })
+  await page
+    .locator('text.moving')
+    .first()
+    .evaluate(async (letter) => {
+      letter.setAttribute('transform', 'translate(200 50)')
+      await letter.getAnimations()[0].finished
+    })
+  expect(String(await browser.stopTracing())).toMatch(/"compositeFailed":[1-9]/)
+})
