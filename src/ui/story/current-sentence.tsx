@@ -1,9 +1,9 @@
 /** If a high picture pushes the text out of view, its current sentence stands above the foot while it plays, and its heading afterwards. */
-import { type ReactElement, useEffect, useRef } from 'react'
+import { type ReactElement, type TouchEvent, useEffect, useRef } from 'react'
 import { isTyped } from '../../trace/run-inputs.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
-import { heightBelowFoot, isBelowFoot, readOn, watchPlace } from './page-scrolling.ts'
+import { heightBelowFoot, isBelowFoot, readOn, scrollersOf, watchPlace } from './page-scrolling.ts'
 
 const sentenceIn = (panel: Element): Element | null =>
   panel.querySelector(
@@ -68,11 +68,21 @@ export function CurrentSentence(): ReactElement {
       stop()
     }
   }, [playing, isAfterFault])
+  const fingerY = useRef(0)
+  // A browser gives a swipe on a fixed element to the window, which has nothing to scroll.
+  const followFinger = ({ type, touches, currentTarget }: TouchEvent): void => {
+    const y = touches[0]?.clientY ?? fingerY.current
+    if (type === 'touchmove')
+      for (const box of scrollersOf(currentTarget)) box?.scrollBy(0, fingerY.current - y)
+    fingerY.current = y
+  }
   return (
     <div
       ref={ref}
       className="current-sentence causes"
       aria-hidden="true"
+      onTouchStart={followFinger}
+      onTouchMove={followFinger}
       onClick={({ currentTarget: { parentElement: panel } }) => panel && readOn(panel)}
     />
   )

@@ -80,10 +80,14 @@ function unseenPicture(element: Element): Element | null {
     : null
 }
 
-/** The screen scrolls on an upright phone, and both halves on a turned one. */
+/** The screen scrolls on an upright phone, and the text's half on a turned one. */
+export const scrollersOf = (text: Element): (Element | null)[] => [
+  screenOf(text),
+  text.closest('.story-panel'),
+]
+
 export function readOn(text: Element): void {
-  for (const box of [screenOf(text), text.closest('.story-panel')])
-    scrollDown(box, Math.max(0, heightBelowFoot(text) + SLACK))
+  for (const box of scrollersOf(text)) scrollDown(box, Math.max(0, heightBelowFoot(text) + SLACK))
   scrollDown(unseenPicture(text), innerHeight)
 }
 
