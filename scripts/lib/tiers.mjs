@@ -50,6 +50,7 @@ export const SLOW = [
   'testing/library/challenge-explanations.',
   'testing/library/indistinguishable-runs.',
   'testing/library/measured-statements.',
+  'testing/library/phone-pictures.',
   'testing/library/run-claims.',
   'testing/library/stage-state.',
   'testing/reference/reference.',

@@ -134,10 +134,14 @@ export async function slidesOf(document: ScenarioDocument): Promise<Slide[]> {
 /** The least size of the picture on the narrowest phone, of 360×640. */
 const PHONE = { width: 360, height: 302 }
 
+export function phonePanels({ runs }: Pick<Slide, 'runs'>, least = PHONE): readonly Panel[] {
+  const size = legibleSize(atStepEnd(runs), least)
+  return sceneOf(runs, undefined, unzoomed(size, scaleFor(size)))
+}
+
 /** A phone's picture lacks nothing either. Only a projector sets a least scale for a figure that is drawn whole. */
 export function phoneProblems({ runs }: Pick<Slide, 'runs'>): string[] {
-  const size = legibleSize(atStepEnd(runs), PHONE)
-  return slideProblems({ runs }, sceneOf(runs, undefined, unzoomed(size, scaleFor(size))))
+  return slideProblems({ runs }, phonePanels({ runs }))
     .filter((problem) => !problem.startsWith('figure too large'))
     .map((problem) => `${problem} on a phone`)
 }

@@ -22,7 +22,9 @@ const LOST = {
 export const poolLabel = (policy: unknown): string =>
   policy === 'private' ? 'Private processors' : 'Processor pool'
 
-const widthOf = (row: readonly string[]): number => (row.length > 6 ? 76 : 112)
+/** Ten machines stay in one row on a phone, so that no message passes through another machine. */
+const widthOf = (row: readonly string[], isNarrow: boolean): number =>
+  row.length <= 6 ? 112 : isNarrow ? 60 : 76
 
 /** More users and processors than this are too small in one row. */
 const MOST_IN_A_ROW = 8
@@ -73,13 +75,19 @@ function sandboxPlan(
   }
 }
 
-function planOf(lesson: Lesson, users: string[], workers: string[], policy: string): StagePlan {
+function planOf(
+  lesson: Lesson,
+  users: string[],
+  workers: string[],
+  policy: string,
+  isNarrow = false,
+): StagePlan {
   const server = runServerSet(lesson, workers.length, 1)
   const desks: MachineSet = {
     names: users,
     shape: 'workstation',
     label: 'Users’ workstations',
-    width: widthOf(users),
+    width: widthOf(users, isNarrow),
   }
   const plan = { layout: 'tiers', share: 0.62 } as const
   if (workers.some((host) => users.includes(host)))
@@ -95,7 +103,7 @@ function planOf(lesson: Lesson, users: string[], workers: string[], policy: stri
   const isShared = policy === 'one-queue'
   // Jobs pass through a shared queue. A run server only names a processor, so it stands out of their way.
   const tiers =
-    policy === 'pooled' ? { server: 0, users: 3, workers: 7 } : { users: 0, server: 1, workers: 2 }
+    policy === 'pooled' ? { server: 0, users: 1, workers: 2 } : { users: 0, server: 1, workers: 2 }
   const sources = isShared ? workers.map(() => server.names[0] ?? '') : users
   const hasLinks = policy !== 'pooled' && sources.length === workers.length
   return {
@@ -116,7 +124,7 @@ function planOf(lesson: Lesson, users: string[], workers: string[], policy: stri
         label: poolLabel(policy),
         tier: tiers.workers,
         colour: 'Job',
-        width: widthOf(workers),
+        width: widthOf(workers, isNarrow),
         inside: [JOB],
         outside: isShared ? [] : [QUEUE],
       },
@@ -155,5 +163,7 @@ export function describePoolStage(
         ON_STAGE,
       )
     }
-  lesson.stage(planOf(lesson, users, workers, policy))
+  const plan = planOf(lesson, users, workers, policy)
+  const narrow = planOf(lesson, users, workers, policy, true).machines
+  lesson.stage(isRunByHand(lesson) ? plan : { ...plan, narrow })
 }

@@ -3,8 +3,9 @@
 import type { Tone } from '../../../analysis/lesson/figure.ts'
 import { clamp } from '../../../trace/arithmetic.ts'
 import { drawOpenBar } from '../open-bar.ts'
+import { wrapped } from '../sequence/grid.ts'
 import { type Box, boxAround, centreOf, grown, overlap, RING, type Sketch } from '../sketch.ts'
-import { fits, textWidth } from '../text.ts'
+import { fits, textWidth, widest } from '../text.ts'
 import { TONES } from '../tones.ts'
 import type { Canvas } from './parts.ts'
 
@@ -20,6 +21,8 @@ export interface PlacedBar {
 const TYPE = 14
 /** A label that would have to shrink below this size goes outside its bar, if there is room. */
 const LEGIBLE = 12
+/** This is 9 px on a phone. */
+const SMALL_TYPE = 10
 const OUTSIDE_TYPE = 13
 const OUTSIDE_HEIGHT = OUTSIDE_TYPE + 5
 /** A label is at least this far from every other bar, or it would seem to be that bar's. */
@@ -58,6 +61,24 @@ function writeInside(sketch: Sketch, { place, label, tone }: PlacedBar): boolean
   return true
 }
 
+/** On a phone, small type on one or two lines is better than no label. */
+function writeSmall(
+  sketch: Sketch,
+  { place, label, tone }: PlacedBar,
+  size: number,
+  bars: readonly PlacedBar[],
+): void {
+  const room = place.width - 2
+  const lines = textWidth(label, size) <= room ? [label] : wrapped(label)
+  const [x, y] = centreOf(place)
+  const box = boxAround([x, y], widest(lines, size), lines.length * size)
+  if (box.width > room || box.height > place.height || sketch.coversText(box)) return
+  // A label that lay partly on a later bar would seem to be that bar's.
+  if (bars.findLast((each) => overlap(each.place, box))?.place !== place) return
+  const style = { size, bold: true, anchor: 'middle', ink: TONES[tone].ink } as const
+  for (const [i, line] of lines.entries()) sketch.text([x, box.y + (i + 0.5) * size], line, style)
+}
+
 /** On a neighbour, a label's background would look like a bar. So the label has none, and points to its own bar. */
 function writeOnNeighbour(sketch: Sketch, bar: PlacedBar, bars: readonly PlacedBar[]): boolean {
   const own = withRing(bar)
@@ -79,7 +100,7 @@ function writeOnNeighbour(sketch: Sketch, bar: PlacedBar, bars: readonly PlacedB
 
 /** `chart` is the area between the rows' names and the right edge. */
 export function drawGanttBars(
-  { sketch, scale }: Pick<Canvas, 'sketch' | 'scale'>,
+  { sketch, scale, grows }: Pick<Canvas, 'sketch' | 'scale' | 'grows'>,
   bars: readonly PlacedBar[],
   pitch: number,
   chart: Box,
@@ -114,8 +135,12 @@ export function drawGanttBars(
     textWidth(label, LEGIBLE / Math.max(1, scale)) <= place.width - 3
   const inside = (bar: PlacedBar): boolean => pitch >= 16 && writeInside(sketch, bar)
   const labelled = bars.filter(({ label }) => label !== '').reverse()
+  const unnamed: PlacedBar[] = []
   for (const bar of labelled.filter((each) => !(isWide(each) && inside(each)))) {
-    if (writeOutside(bar, false) || inside(bar) || bar.matches.length === 0) continue
-    if (!writeOnNeighbour(sketch, bar, bars)) writeOutside(bar, true)
+    if (writeOutside(bar, false) || inside(bar)) continue
+    const isHighlighted = bar.matches.length > 0
+    if (isHighlighted && (writeOnNeighbour(sketch, bar, bars) || writeOutside(bar, true))) continue
+    unnamed.push(bar)
   }
+  for (const bar of grows ? unnamed : []) writeSmall(sketch, bar, SMALL_TYPE / scale, bars)
 }

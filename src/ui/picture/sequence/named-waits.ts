@@ -35,7 +35,7 @@ function inBracket(item: Item): Item {
 export function withNamedWaits(
   model: LessonModel,
   items: readonly Item[],
-  { waits = [], first, prefix }: Range,
+  { waits = [], first, prefix, continuesBelow }: Range,
 ): readonly Item[] {
   let drawn = items
   for (const { lane, from, to } of waits) {
@@ -46,7 +46,9 @@ export function withNamedWaits(
     const retries = foldRepeats(drawn.filter(isDuring), { barriers: model.phases, fewest: 3 }).map(
       inBracket,
     )
-    const bar = barOf(model, node, start, end)
+    const whole = barOf(model, node, start, end)
+    // Only the part in which a wait ends states its duration, or it would read as two waits.
+    const bar = continuesBelow && end >= prefix ? { ...whole, stages: [] } : whole
     drawn = [...drawn.filter((item) => !isDuring(item)), bar, ...retries].sort(byRecord)
   }
   return drawn

@@ -201,6 +201,17 @@ function restingOf(
 const isWritten = (labels: ReadonlyMap<Flight, { text: string }>, text: string): boolean =>
   [...labels.values()].some((each) => each.text === text)
 
+/** Whether a label that only its number makes necessary lies on another arrow. */
+function isCrowdedByNumbers(labels: ReturnType<typeof restingOf>): boolean {
+  return [...labels].some(([{ item }, { text, box }]) => {
+    const others = [...labels].flatMap(([flight, label]) => (label.text === text ? [] : flight))
+    return (
+      others.some((other) => other.item.label === item.label) &&
+      others.some(({ route }) => stretchesIn(route, grown(box, -4)).length > 0)
+    )
+  })
+}
+
 /** The copies of a multicast share one label, which goes on the longest way without oncoming traffic. */
 function tokensOf(
   sketch: Sketch,
@@ -224,7 +235,8 @@ function tokensOf(
   let texts = arrowTexts(moment, arrows)
   let resting = rest(texts)
   // The numbers are not worth a label's place.
-  if ([...texts].some(([each, text]) => each.hasArrived && !isWritten(resting, text))) {
+  const lacksLabel = [...texts].some(([each, text]) => each.hasArrived && !isWritten(resting, text))
+  if (lacksLabel || (moment.grows && isCrowdedByNumbers(resting))) {
     texts = new Map(arrows.map((each) => [each, each.item.label]))
     resting = rest(texts)
   }

@@ -1,6 +1,6 @@
 /** The ways between the machines of a stage. */
 import { clamp, sum } from '../../../trace/arithmetic.ts'
-import { along, type Box, centreOf, type Point } from '../sketch.ts'
+import { along, type Box, centreOf, grown, type Point } from '../sketch.ts'
 import { cornerOf } from './bodies.ts'
 import { dropOf } from './cables.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
@@ -81,6 +81,40 @@ function throughQueues(from: Slot, to: Slot): Point[] | undefined {
   return [[x, clamp(tail[1], from.body.y, from.body.y + from.body.height)], [x, tail[1]], tail]
 }
 
+const isClear = (
+  { slots }: StageLayout,
+  route: readonly Point[],
+  ends: readonly Slot[],
+  margin = 0,
+): boolean =>
+  slots.every(
+    (slot) => ends.includes(slot) || stretchesIn(route, grown(slot.body, margin)).length === 0,
+  )
+
+/** The point of a shape's upper or lower edge that faces another row. `lane` keeps opposite directions apart. */
+function portTowards({ body }: Slot, [x, y]: Point, lane: number): Point {
+  const [middle] = centreOf(body)
+  const lean = clamp((x - middle) / 8, -body.width / 4, body.width / 4)
+  return [middle + lean + lane, y < body.y ? body.y : body.y + body.height]
+}
+
+/** A flat arrow that aimed at a machine's centre would pass through its neighbours, so it stays between the two rows. */
+function betweenRows(direct: readonly Point[], from: Slot, to: Slot): Point[] | undefined {
+  const [a, b] = [centreOf(from.body), centreOf(to.body)]
+  if (2 * Math.abs(a[1] - b[1]) <= from.body.height + to.body.height) return undefined
+  const lane = (Math.sign(a[1] - b[1]) * LANE) / 2
+  // An end that is already on that edge stays where it is.
+  return [portTowards(from, b, lane), portTowards(to, a, lane)].map(
+    (port) => direct.find(([, y]) => Math.abs(y - port[1]) < 0.5) ?? port,
+  )
+}
+
+function avoidingOthers(layout: StageLayout, route: Point[], from: Slot, to: Slot): Point[] {
+  if (layout.plan.layout !== 'tiers' || isClear(layout, route, [from, to], LANE)) return route
+  const other = betweenRows(route, from, to)
+  return other && isClear(layout, other, [from, to]) ? other : route
+}
+
 export function routeOf(layout: StageLayout, from: PlacedMachine, to: PlacedMachine): Point[] {
   if (layout.bus) return [...dropOf(from), ...dropOf(to).reverse()]
   if (from.slot === to.slot) return [centreOf(from.box), centreOf(to.box)]
@@ -89,7 +123,8 @@ export function routeOf(layout: StageLayout, from: PlacedMachine, to: PlacedMach
   const [a, b] = [centreOf(from.slot.body), centreOf(to.slot.body)]
   const shift = LANE / (distance(a, b) || 1)
   const inLane = ([x, y]: Point): Point => [x + (a[1] - b[1]) * shift, y + (b[0] - a[0]) * shift]
-  return [edgeTowards(from, inLane(a), inLane(b)), edgeTowards(to, inLane(b), inLane(a))]
+  const direct = [edgeTowards(from, inLane(a), inLane(b)), edgeTowards(to, inLane(b), inLane(a))]
+  return avoidingOthers(layout, direct, from.slot, to.slot)
 }
 
 /** A multicast is one arrow that forks, so all its routes begin where the sender faces the middle of its receivers. */
@@ -106,5 +141,5 @@ export function forkOf(
     receivers.reduce((sum, { slot }) => sum + centreOf(slot.body)[axis], 0) / receivers.length
   const middle: Point = [mean(0), mean(1)]
   const origin = distance(centre, middle) < 1 ? centre : edgeTowards(from, centre, middle)
-  return [origin, route.at(-1) as Point]
+  return avoidingOthers(layout, [origin, route.at(-1) as Point], from.slot, to.slot)
 }

@@ -1,0 +1,36 @@
+// A narrow picture must not say something else than a wide one.
+import { expect, test } from 'vitest'
+import { slideOf } from './lesson-pages.ts'
+import { phonePanels } from './slides.ts'
+
+const shapesOf = async (lesson, step) =>
+  phonePanels(await slideOf(lesson, step), { width: 390, height: 328 }).flatMap(
+    ({ sketch }) => sketch.shapes,
+  )
+const textsOf = async (lesson, step) =>
+  (await shapesOf(lesson, step)).flatMap(({ text }) => text ?? [])
+
+test.each([
+  ['host-selection', 'taken'],
+  ['host-selection', 'five-multicast'],
+  ['processor-pool', 'shared'],
+])('in %s, %s, no arrow is drawn across another machine', async (lesson, step) => {
+  const shapes = await shapesOf(lesson, step)
+  // Only such a stretch of an arrow is faint.
+  expect(shapes.filter(({ type, opacity }) => type === 'path' && opacity < 1)).toEqual([])
+})
+
+test('equal messages lose their numbers before a label lies on another arrow', async () => {
+  expect(await textsOf('host-selection', 'five-multicast')).toEqual(
+    expect.arrayContaining(['REFUSED', 'STARTED']),
+  )
+})
+
+test('a wait that continues below states its duration once', async () => {
+  const waits = (await textsOf('sweep-after-crash', 'sweep')).filter((text) => /^wait/.test(text))
+  expect(waits).toEqual(['waited 1.75 s', 'waiting', 'waited 802 ms'])
+})
+
+test('a narrow bar between two others keeps its label', async () => {
+  expect(await textsOf('job-as-a-group', 'resume')).toContain('suspended')
+})
