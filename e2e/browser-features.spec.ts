@@ -20,8 +20,7 @@ test('a translated page keeps working and updating', async ({ app, page }) => {
   await expect(page.getByRole('region', { name: 'Transport' })).toContainText('Speed 2×')
   while ((await app.story.getAttribute('data-last')) !== 'true') {
     await page.evaluate(translate)
-    await page.keyboard.press('PageDown')
-    await app.settled()
+    await app.press('PageDown')
   }
   await expect(app.story.locator('h2')).toHaveText(
     libraryDocument('two-phase-commit').takeaway.title,

@@ -89,6 +89,9 @@ test('a key that is held down stops where something is asked', async ({ app }) =
   for (let i = 0; i < 5; i++) await page.keyboard.down('PageDown')
   await expect(app.question).toBeVisible()
   await page.keyboard.up('PageDown')
+  // After a pause, a press is no longer hurried.
+  await app.settled()
+  await page.waitForTimeout(700)
   await page.keyboard.press('PageDown')
   await expect(app.question).toBeHidden()
 })

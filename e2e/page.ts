@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { AxeBuilder } from '@axe-core/playwright'
 import { expect, type Locator, type Page, type Request } from '@playwright/test'
 import { fixturePath } from '../src/testing/fixtures/scenarios.ts'
+import { pressNext } from './lessons/walk.ts'
 import { test as base } from './tab.ts'
 
 const AXE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8')
@@ -140,7 +141,7 @@ export class AppPage {
   /** Presses keys, and waits for the lesson after each. */
   async press(...keys: string[]): Promise<void> {
     for (const key of keys) {
-      await this.page.keyboard.press(key)
+      await (key === 'PageDown' ? pressNext(this.page) : this.page.keyboard.press(key))
       await this.settled()
     }
   }

@@ -86,7 +86,7 @@ test('the handout has the steps, and answers and rules only on request', async (
   await click(page, 'Close')
   await expect(handout).toHaveCount(0)
   await expect(app.story.locator('h2')).toHaveText(steps[3].title)
-  for (let i = 3; !steps[i - 1].ask; i++) await page.keyboard.press('PageDown')
+  for (let i = 3; !steps[i - 1].ask; i++) await app.press('PageDown')
   await expect(page.locator('.choice.right')).toContainText(answer.slice('1. '.length))
 })
 

@@ -3,7 +3,7 @@ import { expect, test } from './page.ts'
 test('a scenario has no finding in any theme, and nor have the dialogs', async ({ app, page }) => {
   await app.open()
   await app.fixture('lost-reply')
-  for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown')
+  for (let i = 0; i < 3; i++) await app.press('PageDown')
   await app.inEachTheme(async () => expect(await app.findings()).toEqual([]))
 
   for (const key of ['?', 's', 'x']) {

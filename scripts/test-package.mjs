@@ -107,7 +107,8 @@ async function play(browser, url, { id, revision, title }, json) {
   await page.keyboard.press('Escape')
   for (let presses = 0; (await panel.getAttribute('data-last')) !== 'true'; presses++) {
     assert(presses < 200, `${id} never reaches its last step`)
-    await page.keyboard.press('PageDown')
+    // A hurried PageDown passes only a question that has been answered.
+    for (const key of ['1', 'PageDown']) await page.keyboard.press(key)
   }
   assert.deepEqual(errors, [], id)
   await page.close()

@@ -40,7 +40,7 @@ const FLOW = {
     for (const faster of ']]]') await browser.press(faster)
     for (const { title, ask } of activeSteps(lesson)) {
       await find(browser, '[data-settled=true] h2', title)
-      await browser.press(Key.pageDown)
+      await browser.press(ask ? 'r' : Key.pageDown)
       if (!ask) continue
       await find(browser, '[data-settled=true] .choice.right')
       await browser.press(Key.pageDown)

@@ -46,7 +46,7 @@ test('an answer waits for the picture', async ({ app, page }) => {
       true
     )
   })
-  await page.keyboard.press('PageDown')
+  await page.keyboard.press('r')
   expect(await wasEarly).toBe(false)
   await expect(app.story.getByRole('button', { name: /correct$/ })).toBeVisible()
 })

@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test'
-import { openLesson, settled } from './walk.ts'
+import { openLesson, pressNext, settled } from './walk.ts'
 
 const FRAMES = 6
 /** Playback advances by no more than this in one frame. */
@@ -95,7 +95,7 @@ export async function shoot(
   let stop = !asks && (await pageHere()) === first ? 1 : 2
   await save(stop)
   while ((await story.getAttribute('data-last')) !== 'true') {
-    await page.keyboard.press('PageDown')
+    await pressNext(page)
     await save(++stop)
   }
   await Promise.all([page.close(), sheet.close()])

@@ -86,13 +86,20 @@ export async function openLesson(page: Page, idOrLink: string, presenting = fals
   if (presenting) await page.keyboard.press('p')
 }
 
-/** Presses PageDown through every step, question and reveal. Needs reduced motion, which skips playback. */
+/** Outside Present, PageDown reveals no answer at the speed of a test, so this presses R at a question. */
+export async function pressNext(page: Page): Promise<void> {
+  const panel = page.locator('.lesson-screen:not([data-mode="presentation"]) .story-panel')
+  const isAsking = await panel.locator('.predict > h3 > small').isVisible()
+  await page.keyboard.press(isAsking ? 'r' : 'PageDown')
+}
+
+/** Goes through every step, question and reveal. Needs reduced motion, which skips playback. */
 export async function* walkLesson(page: Page) {
   for (let stop = 1; stop <= MOST_STOPS; stop++) {
     const { title, isLast, problems } = await settled(page)
     yield { stop, title, problems }
     if (isLast) return
-    await page.keyboard.press('PageDown')
+    await pressNext(page)
   }
-  throw new Error(`The lesson has not ended after ${MOST_STOPS} presses of PageDown.`)
+  throw new Error(`The lesson has not ended after ${MOST_STOPS} presses of Next.`)
 }

@@ -102,14 +102,14 @@ export const reportSolvedExercise = (state: Store): void => post('solved', solut
 
 export function connectToHost(store: StoreApi<Store>): void {
   const { storyStep } = store.getState()
-  const move = (direction: 1 | -1, isDirect = false): void => {
+  const move = (direction: 1 | -1, isDirect = false, isHurried = false): void => {
     whenReady(store, () => {
       if (!isAtEdge(store.getState(), direction, isDirect)) return
       // Gives the remote back even to a deck that listens to no messages.
       if (document.hasFocus()) parent.focus()
       post(direction > 0 ? 'ended' : 'rewound')
     })
-    storyStep(direction, isDirect)
+    storyStep(direction, isDirect, isHurried)
   }
   store.setState({ storyStep: move })
   const reportAgain = report(store)

@@ -10,7 +10,9 @@ import { offersToLeave } from '../store/modes/edge.ts'
 import { isAtTakeaway } from '../store/modes/mode.ts'
 import { RATES } from '../store/playback/lesson-playback.ts'
 import { hasWire, runOf } from '../store/runs/on-screen.ts'
+import { awaitsChoice, isAtOpenQuestion } from '../store/story/questions.ts'
 import { pressToEnlarge, toggleEnlargement } from './enlarging-keys.ts'
+import { noteEndOfMotion, notePress } from './hurried-keys.ts'
 import { characterOf, digitUnderSign, isBrowserShortcut } from './key-character.ts'
 import { pressInMap } from './map-keys.ts'
 import { bypassesField, passToMenu, pressInShare, REMOTE_ARROWS, releaseFocus } from './remote.ts'
@@ -23,7 +25,7 @@ interface Key {
   /** Works even when single-key shortcuts are disabled. */
   readonly always?: boolean
   /** False: not now, the browser may have the key. */
-  readonly act: (state: Store, key: string) => unknown
+  readonly act: (state: Store, key: string, isHurried?: boolean) => unknown
 }
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'projector']
@@ -73,7 +75,14 @@ function closeOne(state: Store): void {
 }
 
 export const KEYS: readonly Key[] = [
-  { keys: [' '], shown: ['Space'], does: 'Play or pause.', always: true, act: (s) => s.play() },
+  {
+    keys: [' '],
+    shown: ['Space'],
+    does: 'Play or pause.',
+    always: true,
+    act: (s, _, isHurried) =>
+      (isHurried && !s.playing && isAtOpenQuestion(s) && awaitsChoice(s)) || s.play(),
+  },
   {
     keys: ['ArrowLeft', 'ArrowRight'],
     shown: ['←', '→'],
@@ -86,7 +95,7 @@ export const KEYS: readonly Key[] = [
     shown: ['PageUp', 'PageDown'],
     does: 'Go to the previous or the next step. In Present, the arrow keys do this too.',
     always: true,
-    act: (s, key) => s.storyStep(key === 'PageUp' ? -1 : 1),
+    act: (s, key, isHurried) => s.storyStep(key === 'PageUp' ? -1 : 1, false, isHurried),
   },
   {
     keys: ['Shift+ArrowLeft', 'Shift+ArrowRight', ',', '.'],
@@ -317,7 +326,7 @@ export function press(store: StoreApi<Store>, event: KeyboardEvent): void {
   // Nor does it leave an experiment or the Sandbox.
   if (event.repeat && meant.startsWith('Page') && offersToLeave(state, meant === 'PageUp' ? -1 : 1))
     return event.preventDefault()
-  if (entry.act(state, meant) === false) return
+  if (entry.act(state, meant, notePress(state, meant, event)) === false) return
   event.preventDefault()
   // Like a press beside it, a key of the page dismisses the menu. A blank screen only hides it.
   const { menu, blank } = store.getState()
@@ -381,5 +390,6 @@ export function listenToKeys(store: StoreApi<Store>): void {
   store.subscribe(({ presenting }) => {
     hasPresented ||= presenting
   })
+  store.subscribe(noteEndOfMotion)
   listenToWindow(store, window)
 }

@@ -36,7 +36,7 @@ export interface AppActions {
   seek(cursor: Cursor): void
   step(direction: 1 | -1): void
   /** A direct move is not spent on finishing an animation, or on returning to an answer or a page that was left. */
-  storyStep(direction: 1 | -1, isDirect?: boolean): void
+  storyStep(direction: 1 | -1, isDirect?: boolean, isHurried?: boolean): void
   /** Moves to the previous or next event on the selection's machine. */
   stepLane(direction: 1 | -1): void
   /** Leaves the level that the user is looking inside. */

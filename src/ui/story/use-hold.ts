@@ -2,7 +2,7 @@
 import { useLayoutEffect, useState } from 'react'
 
 /** Longer than a double tap, and than the time that a finger needs to notice a change. */
-const HOLD_MS = 600
+export const HOLD_MS = 600
 
 /** Whether `meaning` is too new to act on; null never is. The function restarts the wait, so that a run of presses stops here. */
 export function useHold(meaning: string | null): readonly [isHeld: boolean, extend: () => void] {

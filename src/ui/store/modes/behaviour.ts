@@ -10,6 +10,8 @@ export interface Turn {
   readonly isDirect: boolean
   /** When it was pressed, the screen said that this turn returns to the lesson. */
   readonly isConfirmed?: boolean
+  /** It came before the user could have seen the page, so it reveals no answer. */
+  readonly isHurried?: boolean
 }
 
 /** A fault or an operation that the user has just added. */

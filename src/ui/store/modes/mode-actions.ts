@@ -40,8 +40,13 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
       move()
     })
   return {
-    storyStep: (direction, isDirect = false) =>
-      turnPage(store, { direction, isDirect, isConfirmed: offersToLeave(get(), direction) }),
+    storyStep: (direction, isDirect = false, isHurried = false) =>
+      turnPage(store, {
+        direction,
+        isDirect,
+        isHurried,
+        isConfirmed: offersToLeave(get(), direction),
+      }),
     play: (on = !isRunning(get())) => (on ? behaviourOf(get()).play(store) : pause(store)),
     undo: () => announcingUndo(store, () => behaviourOf(get()).undo(store)),
     resume: () => resume(store),

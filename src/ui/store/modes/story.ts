@@ -10,7 +10,7 @@ import { playRun } from '../playback/run-playback.ts'
 import { playStory } from '../playback/story-playback.ts'
 import { afterThisMove } from '../runs/when-ready.ts'
 import { isRound } from '../scenario.ts'
-import { isAnswerShown, questionHere } from '../story/questions.ts'
+import { awaitsChoice, isAnswerShown, questionHere } from '../story/questions.ts'
 import {
   answersForSecondTry,
   isReviewing,
@@ -58,13 +58,13 @@ function showNextStep(store: StoreApi<Store>, find = stepAhead): void {
   else showTakeaway(store)
 }
 
-function next(store: StoreApi<Store>): void {
+function next(store: StoreApi<Store>, { isHurried }: Turn): void {
   const { approach } = store.getState()
   finishApproach(store)
   const state = store.getState()
   if (!questionHere(state) || sideOfStep(state) === 'before') return showNextStep(store)
   // A press that skips the animation must not also give the answer away.
-  if (!approach) showAnswer(store)
+  if (!approach && !(isHurried && awaitsChoice(state))) showAnswer(store)
 }
 
 /** Next passed through the answer of a step's question, so Back does too. */
@@ -102,7 +102,7 @@ export const STEPS: Behaviour = {
   ...PAGE,
   turn(store, turn) {
     showText(store)
-    if (turn.direction > 0) next(store)
+    if (turn.direction > 0) next(store, turn)
     else back(store, turn)
   },
   isAtEdge: (state, { direction }) =>

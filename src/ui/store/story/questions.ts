@@ -40,6 +40,13 @@ export function isAtOpenQuestion(state: AppState): boolean {
 
 const isOpen = (answer: Answer | undefined): boolean => !answer?.revealed
 
+/** Whether the user has neither answered the current step's question nor seen its answer. */
+export function awaitsChoice(state: AppState): boolean {
+  const question = questionHere(state)
+  const answer = state.answers[question?.id ?? '']
+  return question !== null && isOpen(answer) && (answer?.choice ?? answer?.guess) === undefined
+}
+
 /** Opens the current step's unanswered question, and hides the run from there or from the next question. */
 export function syncQuestion(store: StoreApi<Store>): void {
   const state = store.getState()
