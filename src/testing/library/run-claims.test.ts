@@ -112,13 +112,12 @@ describe('hosted-or-bare', () => {
     expect((await screenOf(id, 'inside')).text).toContain('We assume 0.25 ms for a switch')
   })
 
-  test('the two switches of the network messages have a bar in both compared runs', async () => {
+  test('the bars of both compared runs add up to their totals', async () => {
     const [, micro] = await screensOf(id, 'bare')
-    for (const { figure } of [await screenOf(id, 'saved'), micro])
-      expect(figure('cost-summary').rows[3]).toMatchObject({
-        label: 'of which switches',
-        parts: [{ value: expect.closeTo(0.5) }],
-      })
+    for (const { figure } of [await screenOf(id, 'saved'), micro]) {
+      const values = figure('cost-summary').rows.map(({ parts }) => parts[0].value)
+      expect(values.slice(0, -1).reduce((sum, value) => sum + value)).toBeCloseTo(values.at(-1))
+    }
   })
 
   test('the opening has the seven messages of the request, and each message takes one switch', async () => {
@@ -155,6 +154,20 @@ describe('computer-room', () => {
 })
 
 describe('parallel-make', () => {
+  test('the answer measures the queue at F, and the question marks no time', async () => {
+    const [question, answer] = await screensOf('parallel-make', 'ask-more')
+    const [many, few] = [answer, await screenOf('parallel-make', 'biggest-last')].map(
+      ({ figure }) => {
+        const bars = figure('schedule').rows.flatMap((row) => row.bars)
+        const { from, to } = bars[bars.findIndex(({ label }) => label === 'big.o') - 1]
+        return Number(((to - from) / 1e9).toFixed(1))
+      },
+    )
+    expect(answer.text).toContain(`${many} s reading, against ${few} s`)
+    expect(answer.drawn).toContain('critical path')
+    expect(question.drawn).not.toContain('critical path')
+  })
+
   test('three workers are idle while the straggler runs', async () => {
     const { run, now } = await screenOf('parallel-make', 'biggest-last')
     const running = recordsOf(run.trace, ['jobOpen']).filter(

@@ -66,6 +66,8 @@ export function describeLesson(lesson: Lesson): void {
 function markEvents(lesson: Lesson): void {
   for (const record of lesson.records('ejectActivated'))
     lesson.mark(record, record.host, 'activate', 'strong')
+  for (const record of lesson.records('ejectChanged'))
+    lesson.mark(record, record.host, `${messagesIn(record.contents).at(-1)} in memory`, 'request')
   const storing = new Map<string, number>()
   for (const record of lesson.records('ejectStoring', 'ejectStored')) {
     const from = storing.get(record.host)

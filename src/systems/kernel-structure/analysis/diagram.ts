@@ -2,14 +2,11 @@ import { brief, type Lesson, type Now, type Tone } from '../../../analysis/api.t
 import { describeWork } from './read-work.ts'
 import { describeStructure } from './structure.ts'
 
-const SWITCHES = 'of which switches'
-
 /** Every other cost is that of Unix. */
 const COST_TONES: Readonly<Record<string, Tone>> = {
   total: 'strong',
   'file service': 'request',
   'network messages': 'request',
-  [SWITCHES]: 'request',
   'local messages': 'timer',
   'slow daemon': 'timer',
 }
@@ -21,7 +18,7 @@ const COST_LABELS: Readonly<Record<string, string>> = {
 }
 
 const UNIX = 'work in Unix'
-const SUMMARY = [UNIX, 'local messages', 'network messages', SWITCHES, 'file service', 'total']
+const SUMMARY = [UNIX, 'local messages', 'network messages', 'file service', 'total']
 
 export function describeLesson(lesson: Lesson): void {
   lesson.omit('states', 'repeats', 'duplicates')
@@ -78,7 +75,6 @@ function describeCosts(lesson: Lesson, hasDaemons: boolean): void {
       })),
     }) as const
   lesson.figure('costs', (now) => barsOf([...microsAt(now)]))
-  const switches = remoteSwitchMicros(lesson)
   // Every kind of kernel has the same rows, so that two runs can be compared.
   lesson.figure('cost-summary', (now) => {
     const sums = new Map(SUMMARY.map((label) => [label, 0]))
@@ -86,36 +82,17 @@ function describeCosts(lesson: Lesson, hasDaemons: boolean): void {
       const label = activity in COST_TONES ? activity : UNIX
       sums.set(label, (sums.get(label) ?? 0) + micros)
     }
-    if (now.past(first).length > 0) sums.set(SWITCHES, switches)
     return barsOf([...sums])
   })
 }
 
-/** The times in µs at which the first request between the machines is sent, received, answered and ended. */
-function remoteTimes(lesson: Lesson): number[] {
+/** The first exchange between the machines, without the time for which its receiver works on it. */
+function remoteMicros(lesson: Lesson): number {
   const remote = lesson.packets.find(({ entity, exchange }) => entity !== exchange)?.exchange
-  return lesson
+  const times = lesson
     .records('sendOpen', 'received', 'replied', 'sendClose')
     .filter(({ entity }) => entity === remote)
     .map(({ time }) => time / 1000)
-}
-
-/** The context switches that wake the receivers of that request and of its reply. */
-function remoteSwitchMicros(lesson: Lesson): number {
-  const { trace } = lesson
-  const [sent = 0, received = 0, replied = 0, returned = 0] = remoteTimes(lesson)
-  const isUnderWay = (at: number): boolean =>
-    (at > sent && at <= received) || (at > replied && at <= returned)
-  return lesson
-    .records('burstOpen')
-    .filter(({ stage, time }) => stage === 'switch' && isUnderWay(time / 1000))
-    .filter(({ index }) => trace.closeOf(index) < trace.length)
-    .reduce((sum, { index, time }) => sum + (trace.time(trace.closeOf(index)) - time) / 1000, 0)
-}
-
-/** That exchange, without the time for which its receiver works on it. */
-function remoteMicros(lesson: Lesson): number {
-  const times = remoteTimes(lesson)
   const [sent = 0, received = 0, replied = 0, returned = 0] = times
   return times.length === 4 ? received - sent + returned - replied : (times.at(-1) ?? 0) - sent
 }

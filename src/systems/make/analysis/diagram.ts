@@ -102,9 +102,11 @@ function describeSchedule(lesson: Lesson, schedule: Schedule, workers: readonly 
   lesson.figure('schedule-excerpt', (now) => {
     const chart = whole(now)
     if (chart.type !== 'gantt') return chart
+    // Until there is a build time to compare it with, the bound would look like a forecast.
+    const bound = now.past(ends, 1).length > 0 ? bounds.slice(0, 1) : []
     return {
       ...chart,
-      markers: [...bounds.slice(0, 1), ...(chart.markers ?? [])],
+      markers: [...bound, ...(chart.markers ?? [])],
       title,
       rows: rows.flatMap(({ label }) => chart.rows.filter((row) => row.label === label)),
     }

@@ -77,10 +77,11 @@ export const lesson: Lesson = {
       historyFrom: { ...INVOKED, nth: 2 },
       from: { ...INVOKED, nth: 3 },
       at: BEFORE_CRASH,
-      show: DELIVERY,
+      // K’s disk would answer the question.
+      show: { ...DELIVERY, cards: false },
       text: 'A delivers a third message, m3, and gets OK.',
       keywords: { OK: 'OK' },
-      highlight: ['DELIVER m3', 'H1: m3'],
+      highlight: ['DELIVER m3'],
       suggestions: [
         { label: 'Move the mailbox before the crash', set: { moveAfter: 3 } },
         { label: 'Never checkpoint', set: { checkpoint: 'never' } },
@@ -128,7 +129,7 @@ export const lesson: Lesson = {
         historyFrom: { ...INVOKED, nth: 3 },
         from: BEFORE_CRASH,
         to: READ,
-        show: { ...DELIVERY, messages: ['DELIVER *', ...REACTIVATION] },
+        show: { ...DELIVERY, messages: ['DELIVER *', '* in memory', ...REACTIVATION] },
         highlight: ['COUNT *'],
         ties: [{ sentence: 'The mailbox', at: REACTIVATED, highlight: ['H2: Memory'] }],
       },

@@ -98,7 +98,7 @@ export const lesson: Lesson = {
       from: WAITING,
       at: SECOND_LINE,
       show: { machines: MACHINES, messages: ['WAIT', 'PRINT', 'WRITE', 'gives up'] },
-      text: 'The environment is complete again. U’s shell sends WAIT, to learn when the program exits. The program prints two of its four results, and writes them to F.',
+      text: 'The environment is complete again. U’s shell sends WAIT, to get the program’s exit status. The program prints two of its four results, and writes them to F.',
       note: 'A local program and its user’s shell go down together when the machine crashes. Here one part fails while the others go on. U learns that G2 is silent, but not what the program did after its last PRINT. Running it again is safe only if its effects can be repeated, or if a transaction undoes the unfinished ones.',
       highlight: ['WAIT'],
       keywords: { WAIT: 'WAIT' },
@@ -153,18 +153,18 @@ export const lesson: Lesson = {
       },
       metric: 'outcomeState',
       choices: [
-        answer('An error, and half of the output', '=', 'no answer, 2 lines'),
+        answer('A timeout; two results stay', '=', 'no answer, 2 lines'),
         answer(
-          'An error; the writes are undone',
+          'A timeout; the writes are undone',
           '=',
           'no answer, 0 lines',
           'The writes were not part of a transaction, so F keeps each one that it has received.',
         ),
         answer(
-          'A shell that waits for ever',
+          'An exit status; two results stay',
           '=',
-          'waiting, 2 lines',
-          'G2 cannot report its own crash, but U’s kernel repeats WAIT, and notices when G2’s kernel stops answering.',
+          'lost touch, 2 lines',
+          'The exit status would have to come from G2, and a machine that has crashed sends nothing.',
         ),
       ],
       because:

@@ -44,7 +44,7 @@ export const lesson: Lesson = {
       run: 'filtered',
       from: { kind: 'siteCallBegan' },
       at: FIRST_CALL,
-      text: 'A broadcasts LOCATE to find service 1. G1 is a **proxy** for it, and answers HERE. It passes A’s REQUEST over the slow line to G2, in a message of its own, CALL.\n\nG2 calls service 1 on its server S, as a local client would. The line is the only way in, so every call from outside passes through G2.',
+      text: 'A broadcasts LOCATE to find service 1. G1 is a **proxy** for it, and answers HERE. It passes A’s REQUEST on to G2, in a message of its own, CALL.\n\nG2 calls service 1 on its server S, as a local client would.',
       note: 'A uses the same protocol as for a local server, and need not know that the service is far away. Only the gateways know about the line. Because they handle whole calls, and not just packets, they can see which service is called. The first CALL waits while G1 opens a connection to G2.\n\nA’s retransmissions and probes end at G1, which answers them as a local server would. The gateways use their own timers on the line, so its delay does not make A give up.',
       show: { cards: false, machines: ['A', 'G1', 'G2', 'S'], messages: ['A: LOCATE', ...CALL] },
       ties: [
@@ -58,7 +58,7 @@ export const lesson: Lesson = {
       run: 'storm',
       from: INTRUDES,
       at: PROBE,
-      text: 'Now G2 has an **inbound filter**: it checks each call from outside against its rules. Service 2 is not published. X’s call is therefore denied, and never reaches the server.',
+      text: 'The line is the only way into site 2, and it ends at G2. Now G2 has an **inbound filter**: it checks each call from outside against its rules. Service 2 is not published. X’s call is therefore denied, and never reaches the server.',
       note: 'The check belongs at G2, because site 2 does not control G1 and cannot trust it.\n\nThe rules list what is allowed, and deny the rest. This is called default deny. If the administrator forgets a service, it stays closed, and its users soon complain. With a list of what is forbidden, a forgotten service would be open, and nobody might notice.',
       ...RULES,
       invariants: ['published-only'],

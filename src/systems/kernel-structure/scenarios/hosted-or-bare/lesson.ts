@@ -62,7 +62,7 @@ export const lesson: Lesson = {
       figure: 'cost-summary',
       show,
       compare: { run: 'micro', at: DONE, place: 'below' },
-      text: 'The whole saving comes from the work in Unix and from the daemons’ twelve local messages. How large it is depends on our invented costs.\n\nThe file service and the two network messages remain, and each of those messages includes a context switch.',
+      text: 'The whole saving comes from the work in Unix and from the daemons’ twelve local messages. How large it is depends on our invented costs.\n\nThe file service and the two network messages remain. The time for those messages includes two context switches, of 0.25 ms each.',
     }),
     step.withoutButtons('inside', 'A monolithic kernel', {
       ...STRUCTURE,

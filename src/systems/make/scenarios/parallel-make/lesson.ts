@@ -113,7 +113,7 @@ export const lesson: Lesson = {
       at: { ms: 5000 },
       ...SCHEDULE,
       figures: ['schedule-excerpt'],
-      text: 'Now 24 workers share the {metric:workSeconds} of work, in the makefile’s order again. Every ready job can start at once.',
+      text: 'Now 24 workers share the {metric:workSeconds} of work, in the makefile’s order again. All ready jobs start at once, and read from F.',
       ask: 'unlimited',
       suggestions: [{ label: 'Make big.o as short as the others', set: { biggestFactor: 1 } }],
     }),
@@ -139,10 +139,7 @@ export const lesson: Lesson = {
         from: { ms: 5000 },
         to: BUILT,
         highlight: ['big.o'],
-        ties: [
-          { sentence: 'The short', at: jobsLeft(2) },
-          { sentence: 'File I/O', at: BUILT },
-        ],
+        ties: [{ sentence: 'In all', at: BUILT }],
       },
       metric: 'makespanSeconds',
       choices: [
@@ -161,7 +158,7 @@ export const lesson: Lesson = {
         answer('More than 16 s', '>', 16),
       ],
       because:
-        'The short jobs are soon done, but more workers cannot shorten the critical path. It limits the speedup, as a program’s serial part does in **Amdahl’s law**. File I/O brings the time from {metric:criticalPathSeconds} to {metric:makespanSeconds}.',
+        'The workers queue at F, so big.o spends 4 s reading, against 0.3 s with four workers. In all, file I/O stretches the critical path from {metric:criticalPathSeconds} to {metric:makespanSeconds}.',
     },
     {
       id: 'crash',
@@ -258,7 +255,7 @@ export const lesson: Lesson = {
     },
     sources:
       'Parallel make on a processor pool follows Baalbergen’s work on Amoeba (1986). All job times are invented, so the speedups are illustrations. Times are counted from the first job, after make has read the makefile.',
-    text: 'Speedup is limited by the number of processors, the critical path and any shared server. Idempotent jobs make recovery simple: run them again.',
+    text: 'Speedup is limited by the number of processors, any shared server, and the critical path, which acts like the serial part in **Amdahl’s law**. Idempotent jobs make recovery simple: run them again.',
     today:
       'Bazel also runs a build’s independent jobs in parallel, and can send them to a pool of machines.',
     omits:

@@ -110,8 +110,8 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: WORKED,
       show: WORK,
-      text: 'Two flights share a limit on seats: **p0 + p1 ≤ 1**. So each clerk reads both pages, but writes only one of them. C1 commits first.',
-      note: 'The clerks book the last seat on different flights. A booking is private until its commit, so C1 may write before it has checked the other page. Both find the limit kept, and ask to commit. Each transaction is correct alone, and they write different pages, yet together they break the limit. In either serial order, the second clerk would have seen the first sale. This is why reads must be validated.',
+      text: 'Now each clerk reads both p0 and p1, but writes only one of them. C1 commits first.',
+      note: 'If the clerks ran one after the other, the second would read the first one’s sale. That matters whenever a transaction decides by what it has read. Our clerks book regardless, but suppose that two doctors each go off duty after checking that the other is on duty. They write different records, and each is right alone, yet nobody is left. This is why reads must be validated.',
       keywords: { reads: 'Read set', writes: 'Write set' },
       suggestions: [{ label: 'Validate only the writes', set: { validation: 'writes' } }],
       ask: 'lost',
@@ -176,7 +176,7 @@ export const lesson: Lesson = {
         answer('Only C2 is aborted', '=', 1),
       ],
       because:
-        'C1 wrote p0, which C2 read, so C2 acted on an outdated value. Comparing only the writes would let both commit, so that p0 + p1 = 2. This anomaly is called **write skew**.',
+        'C1 wrote p0, which C2 read. If F compared only the writes, both would commit, and neither would have seen the other’s sale. No serial order allows this anomaly, called **write skew**.',
     },
     {
       id: 'odds',

@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       at: { kind: 'reboot' },
       ...WRITES,
       formerlyAt: [FINISHED],
-      text: 'F restarts with an empty memory. Recovery goes only by the flag and the list, which do not record how far F had got.',
+      text: 'F restarts with an empty memory. It decides what to do from the flag and the list alone.',
       note: 'F could record its progress after each entry, but that would be a separate write. A crash between an update and its progress record would still make F repeat that update.\n\nThe flag is cleared last because it is the only sign that work remains. It must be clear before the next transaction reuses the list, or recovery could apply entries that were never committed.',
       ask: 'twice',
     }),
@@ -210,7 +210,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'The flag is set, so F **redoes** the list from the first entry. The second entry restores the total. Only then does F clear the flag.',
+        'The flag is set, but nothing records how far F had got, so it **redoes** the list from the first entry. The second entry restores the total. Only then does F clear the flag.',
     },
     {
       id: 'relative',

@@ -168,9 +168,9 @@ export const lesson: Lesson = {
     }),
     step.withoutButtons('restart', 'A server crashes after its child commits', {
       from: { ms: 50 },
-      at: { ms: 101 },
+      at: { ms: 99 },
       ...TREE,
-      text: 'In a new trip, A crashes after T1.1 has committed. It will restart, unnoticed by W. W goes on to book the hotel and the car, and then tries to commit T1.',
+      text: 'In a new trip, T1.1 has committed. Suppose that A now crashes and restarts, unnoticed by W. W goes on to book the hotel and the car, and then tries to commit T1.',
       note: 'A subtransaction is atomic, and isolated from its siblings, but it is not **durable**. Only the top level is. A system could force each child’s updates to the log when the child commits. They would then survive a restart, but every child would pay for a disk write, even in the many runs in which nothing fails.',
       ask: 'top-abort',
     }),
@@ -182,8 +182,13 @@ export const lesson: Lesson = {
       run: 'restart',
       reveal: {
         to: { ms: 260 },
-        highlight: ['T1 trip'],
-        ties: [{ sentence: 'So A', at: REFUSAL }],
+        figures: ['topology', 'sequence'],
+        show: { lanes: ['W', 'A', 'B', 'D'], messages: ['BOOK', 'PREPARE', 'ABORT'] },
+        highlight: ['NO'],
+        ties: [
+          { sentence: 'The crash', at: { kind: 'crash' }, highlight: ['A: Booked'] },
+          { sentence: 'So A', at: REFUSAL },
+        ],
       },
       metric: 'actionsRedone',
       choices: [
@@ -202,7 +207,7 @@ export const lesson: Lesson = {
         answer('All three of them', '=', 3),
       ],
       because:
-        'The crash has erased the seat, which belonged to T1. So A votes NO after its restart, all of T1 aborts, and W must start again.',
+        'The crash erases the seat, which now belongs to T1. So A votes NO, all of T1 aborts, and W must start again.',
     },
   ],
   invariants: ['no-child-survives-top-abort', 'locks-inherited', 'transactions-serializable'],
