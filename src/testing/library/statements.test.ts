@@ -195,7 +195,7 @@ test.each([
   ['stream-from-disk', 'bulk', /286\|266/],
   ['eden-ejects', 'unsaved', /m1\|m2\|m3/],
   ['parallel-make', 'answer to unlimited', /\|critical path\|/],
-  ['eventual-consistency', 'partition', /4\. CART/],
+  ['eventual-consistency', 'partition', /(CART.*){4}/],
   ['reverse-path', 'takeaway', /10 discarded/],
   ['nested-transactions', 'restart', /crashed/],
   ['mutual-exclusion', 'idle-ring', /^(?!.*(inside|waiting)).*TOKEN/],

@@ -162,7 +162,7 @@ export const lesson: Lesson = {
       ...RIVAL_BALLOTS,
       at: { ...DECIDES, nth: 2 },
       highlight: ['PROMISE(12*', 'ACCEPTED(11)'],
-      text: 'In a new run, A2 has promised ballot 12 and reported no value, so P2 may propose Y. Suppose that A2 still accepts X in the lower ballot 11. A1 and A3 (not drawn) do the same, so P1 decides X, and P2 decides Y.\n\nOnly by refusing lower ballots does an acceptor keep its report true.',
+      text: 'In a new run, all three acceptors promise ballot 12 and report no value, so P2 may propose Y. Suppose that A2 still accepts X in the lower ballot 11. A1 and A3 (not drawn) do the same, so P1 decides X, and P2 decides Y.\n\nThis is why an acceptor must refuse lower ballots once it has promised.',
       ties: [
         { sentence: 'Suppose that', at: handled('A2', 'accept') },
         { sentence: 'A1 and A3', at: { ...DECIDES, nth: 2 } },

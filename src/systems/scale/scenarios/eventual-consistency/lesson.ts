@@ -139,10 +139,10 @@ export const lesson: Lesson = {
     }),
     step('partition', 'A partition only delays convergence', {
       run: 'partition',
-      from: { ms: 56 },
+      from: { ms: 57 },
       at: { ms: 76 },
-      ...STAGE,
-      highlight: ['CART'],
+      show: { cards: false },
+      highlight: ['tea, eggs'],
       text: 'The partition heals. C sends its CART to B, which takes the eggs. The tombstone keeps the milk from coming back. B answers C, and later A, with the result, so all three carts converge.',
       ties: [
         { sentence: 'C sends', at: handled('B', 'push', 2) },
