@@ -138,8 +138,11 @@ export function testLesson(document) {
 
   test('each suggested fault takes effect', () => {
     const story = activeSteps(document)
-    const middle = { ...story[story.length >> 1], suggestions: document.suggestions }
-    const offered = [middle, ...story].flatMap((step) =>
+    const middle = story[story.length >> 1]
+    // A question does not offer the document's suggestions, so they are tried at a step that does.
+    const offering =
+      (middle.ask && story.findLast((step) => !step.suggestions && !step.ask)) || middle
+    const offered = [{ ...offering, suggestions: document.suggestions }, ...story].flatMap((step) =>
       (step.suggestions ?? []).map((each) => ({
         at: step.at,
         ...each,

@@ -27,7 +27,15 @@ test('equal messages lose their numbers before a label lies on another arrow', a
 })
 
 test('a wait that continues below states its duration once', async () => {
-  const waits = (await textsOf('sweep-after-crash', 'sweep')).filter((text) => /^wait/.test(text))
+  const slide = await slideOf('sweep-after-crash', 'sweep')
+  const [run] = slide.runs
+  const [probing] = run.step.waits
+  // A second wait makes the diagram too long for one row.
+  const idle = { lane: 'B', from: { kind: 'crash' }, to: probing.from }
+  const runs = [{ ...run, step: { ...run.step, waits: [idle, probing] } }]
+  const waits = phonePanels({ ...slide, runs }, { width: 390, height: 328 })
+    .flatMap(({ sketch }) => sketch.shapes.map(({ text }) => text))
+    .filter((text) => /^wait/.test(text))
   expect(waits).toEqual(['waited 1.75 s', 'waiting', 'waited 802 ms'])
 })
 

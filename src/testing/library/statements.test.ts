@@ -165,7 +165,7 @@ test('a multicast is drawn as lost at a replica that has crashed', async () => {
 test.each([
   ['eden-ejects', 'reactivated', 'A', 6, /READ to H1 six times.*Only the first READ to H1/],
   ['eden-ejects', 'reactivated', 'H2', 6, /unanswered six times.*the first PROBE are drawn/],
-  ['sweep-after-crash', 'detect', 'A', 4, /A tries four times/],
+  ['sweep-after-crash', 'detect', 'A', 4, /no answer in four tries/],
   ['coordinator-in-doubt', 'back', 'P2', 30, /keeps asking.*only its last request is drawn/],
 ])(
   '%s %s says how often %s tries, and whether its picture omits the retries',

@@ -60,4 +60,6 @@ export const RECOVERY_METRICS = defineMetrics({
   messagesPerLink: linkMessages(Math.max),
   /** The fewest commit messages on a link that carried any. */
   fewestLinkMessages: linkMessages(Math.min),
+  /** The commit messages on all links together. */
+  treeMessages: linkMessages((...counts) => sum(counts)),
 })

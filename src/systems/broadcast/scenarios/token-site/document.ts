@@ -33,7 +33,7 @@ export const tokenSite = scenarioDocument({
   title: 'Reliable broadcast: Chang–Maxemchuk',
   subtitle: 'One acknowledgement for all',
   section: 'Process groups',
-  minutes: 5,
+  minutes: 8,
   asks: 'Can n sites acknowledge, order and pass on responsibility with one message?',
   from: 'S1 references: reliable broadcast protocols (Chang and Maxemchuk 1984).',
   switches: parameters,

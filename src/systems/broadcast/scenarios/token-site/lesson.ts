@@ -16,9 +16,9 @@ const missesB1 = (site: string) =>
     (type) => ({ time: 0, action: 'lose', target: `R2.site/letter1/${type}.1@${site}` }) as const,
   )
 const GAP_SEEN = { ms: 31.9 }
-const ANNOUNCED = { ms: 574.2 }
+const NEW_TOKEN = { ...takesToken('R1'), after: { kind: 'suspected' } }
 const RECOVERED = { ms: 603 }
-const ALL_DELIVERED = { kind: 'logged', nth: -1 }
+const ALL_DELIVERED = { kind: 'logged', nth: 4 }
 
 export const lesson: Lesson = {
   runs: [
@@ -42,7 +42,7 @@ export const lesson: Lesson = {
       overrides: { ...SMALL, happens: 'token-site-crashes', resilience: 0 },
     }),
     run('two-copies', 'R2 delivers a message and crashes', {
-      overrides: { ...SMALL, letters: 2 },
+      overrides: { ...SMALL, letters: 2, broadcastsPerSecond: 1 },
       interventions: [
         ...missesB1('R3'),
         ...missesB1('R4'),
@@ -56,7 +56,7 @@ export const lesson: Lesson = {
       run: 'clean',
       from: sent('R2'),
       at: { ms: 21 },
-      text: 'R2 broadcasts the message B1. An ACK from every receiver would cost more as the group grows.\n\nIn the **Chang–Maxemchuk** protocol the sites form a logical ring, and only the one with the token acknowledges: the **token site**.',
+      text: 'R2 broadcasts the message B1: the three arrows are one frame. An ACK from every receiver would cost more as the group grows.\n\nIn the **Chang–Maxemchuk** protocol the sites form a logical ring, and only the one with the token acknowledges: the **token site**.',
       show: only('DATA *'),
       ties: [{ sentence: 'In the', at: { ms: 20.9 }, highlight: ['R1: token'] }],
       keywords: { B1: 'DATA B1', 'the token': 'token' },
@@ -66,7 +66,7 @@ export const lesson: Lesson = {
       historyFrom: sent('R2'),
       from: { ms: 21 },
       at: { ms: 25 },
-      text: 'R1 broadcasts one ACK. It acknowledges B1, and gives it the **sequence number** #1. So every site puts B1 in the first cell of its **history**. The same ACK passes the token to the next site, R2.',
+      text: 'R1 broadcasts one ACK. It acknowledges B1, and gives it the **sequence number** #1. So every site puts B1 in the first cell of its **history**. The same ACK passes the token to the next site, R2.\n\nA cell is dashed until the site **delivers** the message to its application.',
       note: 'The ACK tells the sender that it may stop retransmitting. It tells every other site where B1 belongs in the order, and that B1 exists at all.\n\nOnly the site with the token may assign a number, so two messages cannot get the same one. Unlike the token of a token ring, it is not a permission to send: any site may broadcast at any time.',
       show: only('DATA *', 'ACK *'),
       ties: [
@@ -80,7 +80,7 @@ export const lesson: Lesson = {
       run: 'token-waits',
       from: sent('R2'),
       at: GAP_SEEN,
-      text: 'This time R3 misses B1 and its ACK. The next ACK numbers C1 as #2, which shows R3 a **gap** in its history.\n\nThat ACK also passes the token to R3. But a site may take the token only if it has every numbered message, so the token waits.',
+      text: 'This time R3 misses B1 and its ACK. The next ACK numbers C1 as #2, which shows R3 a **gap** in its history.\n\nThat ACK also offers the token to R3. But a site may take the token only if it has every numbered message, so for now nobody holds it.',
       show: only('DATA *', 'ACK *', 'gap *'),
       ties: [{ sentence: 'The next', at: { kind: 'gapSeen' }, highlight: ['R3: ?'] }],
       keywords: { misses: 'lost', ACK: 'ACK *' },
@@ -91,7 +91,7 @@ export const lesson: Lesson = {
       historyFrom: { ms: 31.2 },
       from: GAP_SEEN,
       at: { ms: 36 },
-      text: 'R3 sends a **negative acknowledgement** (NACK), and R2 resends its history from #1 on. Only when it has B1 does R3 take the token.\n\nSo each time the token moves, one more site is known to have the whole history.',
+      text: 'R3 sends a **negative acknowledgement** (NACK), and R2 resends its history from #1 on. Only when it has B1 does R3 take the token.\n\nSo a site that takes the token is known to have every message numbered so far.',
       show: only('DATA #*', 'ACK *', 'NACK *', 'gap *'),
       ties: [{ sentence: 'Only when', at: takesToken('R3'), highlight: ['R3: token'] }],
       keywords: { NACK: 'NACK *', token: 'token' },
@@ -99,15 +99,11 @@ export const lesson: Lesson = {
     step('delivered', 'Delivery waits for a second copy', {
       aliases: ['delivered-at-once'],
       run: 'idle',
-      historyFrom: sent('R2'),
       from: { ms: 21.3 },
       at: { kind: 'logged', nth: 4 },
-      text: 'To outlast L crashes, a message needs L + 1 copies. A site **delivers** it once it knows that L + 1 token sites have it. Its cell then turns solid.\n\nHere L = 1, and B1 is sent on a quiet network. R2 takes the token from R1, and delivers. Its next ACK would tell the others, but no message comes, so it sends CONFIRM.',
-      note: 'To deliver a message is to hand it to the application, which cannot be undone. The protocol counts only the sites that have held the token since the message was numbered. Others may have it too, but they have not said so. After L passes of the token, L + 1 different sites have the message.',
-      show: only('DATA *', 'ACK *', 'CONFIRM'),
-      waits: [
-        { lane: 'R2', from: takesToken('R2'), to: { kind: 'packetOut', entity: '*/CONFIRM.*' } },
-      ],
+      text: 'To outlast L crashes, a message needs L + 1 copies. A site delivers it once it knows that L + 1 token sites have it.\n\nHere L = 1, and R1 has numbered B1. R2 takes the token, and delivers. Its next ACK would tell the others, but no message comes within 20 ms, so it sends CONFIRM.',
+      note: 'To deliver a message is to hand it to the application, which cannot be undone. The protocol counts only the sites that have held the token since the message was numbered. Others may have it too, but they have not said so. Even its sender does not count until it takes the token, because it may have missed the number. After L passes of the token, L + 1 different sites have the message.',
+      show: only('ACK *', 'CONFIRM', '*deliver B1'),
       ties: [
         { sentence: 'R2 takes', at: { kind: 'logged' }, highlight: ['R2: B1'] },
         { sentence: 'Its next', at: { kind: 'logged', nth: 4 }, highlight: ['B1'] },
@@ -134,7 +130,7 @@ export const lesson: Lesson = {
       keywords: { lost: 'lost' },
       ask: 'survives',
     }),
-    step('new-list', 'The logs agree only if delivery waits', {
+    step('new-list', 'Delivering at once is not safe', {
       aliases: ['others-go-on', 'two-lists', 'back', 'end', 'majority'],
       run: 'crash',
       from: sent('R1'),
@@ -148,7 +144,8 @@ export const lesson: Lesson = {
     }),
     step.withoutButtons('two-copies', 'A site delivers, and then crashes', {
       run: 'two-copies',
-      from: sent('R2'),
+      historyFrom: sent('R2'),
+      from: takesToken('R2'),
       at: { ms: 26 },
       text: 'In a new run with L = 1, R3 and R4 miss B1 and its ACK. R2 takes the token, delivers B1 and crashes.\n\nNow the survivors must deliver B1 too, and only R1 has a copy.',
       show: only('DATA *', 'ACK *', '*deliver B1'),
@@ -162,22 +159,22 @@ export const lesson: Lesson = {
       aliases: ['suspected'],
       run: 'two-copies',
       from: { kind: 'suspected' },
-      at: ANNOUNCED,
-      text: 'R1 gives up on R2, and invites the others to a **reformation**. Each JOIN tells it how long that site’s history is. Three sites of four are a majority, so R1 announces a ring without R2. The longest history is R1’s, so the ring continues from it, and R1 numbers a waiting message, C1.',
+      at: NEW_TOKEN,
+      text: 'The token is lost with R2. After resending its ACK ten times, R1 suspects R2 and starts a **reformation**. Each JOIN tells it how long that site’s history is. Three sites of four are a majority, so they may form a new ring. R1 has the longest history, so it takes a new token, and offers it to R3.',
       note: 'The new ring must continue from the longest history among its members. A shorter one might lack a message that some site has already delivered, and its number would then be given to another message.\n\nThe ring needs every site to take its turn, so the crash of any site forces a reformation, even if it did not hold the token.',
-      show: only('REFORM', 'JOIN', 'NEW-LIST'),
+      show: only('timeout*', 'REFORM', 'JOIN', 'takes the token'),
       ties: [
-        { sentence: 'Each JOIN', at: { ms: 572.4 } },
+        { sentence: 'Each JOIN', at: { ms: 574.8 } },
         { sentence: 'Three sites', at: { kind: 'installed' } },
-        { sentence: 'The longest', at: { ms: 573.8 } },
+        { sentence: 'R1 has', at: NEW_TOKEN },
       ],
       keywords: { JOIN: 'JOIN' },
     }),
     step.withoutButtons('survivors', 'The delivered message survives', {
       run: 'two-copies',
-      from: ANNOUNCED,
+      from: NEW_TOKEN,
       at: { ms: 603 },
-      text: 'R3 and R4 see their gaps, and fetch B1 from R1. All three survivors deliver it as #1, just as R2 did before its crash.\n\nWhatever a site delivers has L + 1 copies, so at least one outlasts L crashes.',
+      text: 'R1 announces the new ring, and R3 and R4 fetch B1 from it. All three survivors deliver it as #1, just as R2 did before its crash.\n\nWhatever a site delivers has L + 1 copies, so at least one outlasts L crashes.',
       figures: ['delivery-logs'],
       show: only('NACK *', 'DATA #1 *', 'CONFIRM'),
       ties: [{ sentence: 'All three', at: ALL_DELIVERED }],
@@ -206,7 +203,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'Each ACK passes the token on, and the next ACK confirms that the token arrived. That makes two frames, DATA and ACK, for any number of sites: each fan of arrows is one broadcast frame. Only an idle token site needs a third frame to confirm.',
+        'Each ACK passes the token on, and the next ACK confirms that the token arrived. That makes two frames, DATA and ACK, for any number of sites. Only an idle token site needs a third frame to confirm.',
       reveal: {
         historyFrom: sent('R4'),
         from: { ms: 41 },
@@ -292,7 +289,7 @@ export const lesson: Lesson = {
   notes,
   takeaway: {
     title: 'The sequencer’s role rotates',
-    text: 'As the token goes round the ring, one ACK acknowledges a message, gives it its place in the total order and proves that one more site holds the history. A larger L delays delivery, but adds no frames under load.',
+    text: 'As the token goes round the ring, one ACK acknowledges a message, gives it its place in the total order and proves that the token site has all the earlier ones. A larger L delays delivery, but adds no frames under load.',
     picture: {
       run: 'clean',
       from: sent('R2'),

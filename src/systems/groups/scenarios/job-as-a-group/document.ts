@@ -17,6 +17,11 @@ const worker = {
 }
 const after = (off: number) => parameter('byHand', { off, on: 0 })
 const calm = { lossPercent: 0 }
+const BY_SHARING = {
+  x: { switch: 'share', values: ['never', 'on-improvement'] },
+  seeds: 1,
+  set: { workers: 3, suspendAtMs: 0 },
+}
 
 export const jobAsAGroup = scenarioDocument({
   id: 'job-as-a-group',
@@ -24,7 +29,7 @@ export const jobAsAGroup = scenarioDocument({
   title: 'Job control with process groups',
   subtitle: 'Suspend, resume and destroy by multicast',
   section: 'Process groups',
-  minutes: 5,
+  minutes: 6,
   asks: 'How can one operation suspend or terminate a job that runs on many machines?',
   from: 'S1: a group that executes a job, a group that executes a distributed parallel computation, process management.',
   switches: parameters,
@@ -120,6 +125,20 @@ export const jobAsAGroup = scenarioDocument({
       source: 'Bounds are not shared',
       when: { ...calm, share: 'never' },
     }),
+  ],
+  sweeps: [
+    {
+      ...BY_SHARING,
+      id: 'steps',
+      title: 'Sharing bounds: steps of the search',
+      metrics: ['nodesExpanded'],
+    },
+    {
+      ...BY_SHARING,
+      id: 'time',
+      title: 'Sharing bounds: search time',
+      metrics: ['searchMs'],
+    },
   ],
   view: { stage },
   ...lesson,

@@ -6,7 +6,15 @@ import { notes } from './notes.ts'
 const SMALL = { workers: 3, destroyAtMs: 250 }
 const SEARCH = { workers: 3, suspendAtMs: 0 }
 const LOST_AT_W1 = [{ time: 0, action: 'lose', target: 'O.operator/end*/DESTROY.1@W1' }] as const
-const BOUND_LOST = { time: 0, action: 'lose', target: 'W3.worker/bound3/BOUND.1@W1' } as const
+const BOUND_LOST = { time: 0, action: 'lose', target: 'W2.worker/bound6/BOUND.1@W3' } as const
+/** Lets O's process run between the first ACK of DESTROY and the second. */
+const ACK_DELAYED = {
+  time: 0,
+  action: 'delay',
+  target: 'O.operator/end*/REPLY.1',
+  amount: 1000,
+} as const
+const BEST_FOUND = { ms: 285.3 }
 const SEARCHED = { kind: 'searchEnded' }
 const DESTROY = { kind: 'controlAsked', entity: 'O.operator/end*' }
 const LANES = ['O', 'W*']
@@ -50,9 +58,9 @@ export const lesson: Lesson = {
       overrides: { ...SMALL, destroy: 'all-reliable' },
       interventions: LOST_AT_W1,
     }),
-    run('two-losses', 'A BOUND and DESTROY are lost at W1', {
+    run('two-losses', 'W3 misses a BOUND, and W1 misses DESTROY', {
       overrides: SEARCH,
-      interventions: [BOUND_LOST, ...LOST_AT_W1],
+      interventions: [BOUND_LOST, ...LOST_AT_W1, ACK_DELAYED],
     }),
     run('sharing', 'The workers share their bounds', { overrides: SEARCH }),
     run('not-sharing', 'No bound is multicast', { overrides: { ...SEARCH, share: 'never' } }),
@@ -84,41 +92,10 @@ export const lesson: Lesson = {
       from: { ms: 0 },
       at: SEARCHED,
       assumes: [is('share', 'on-improvement')],
-      text: 'A worker skips every route that cannot beat the shortest tour that it knows of. With the others’ bounds it can skip more, so the search takes {metric:searchMs@sharing} instead of {metric:searchMs@not-sharing}.',
-      note: 'This method is called branch and bound. A worker builds a route city by city, and abandons it as soon as it cannot beat the bound. The search takes {metric:nodesExpanded@sharing} steps with the multicasts, and {metric:nodesExpanded@not-sharing} without them.',
-      figures: ['job-states'],
+      text: 'A worker skips every route that cannot beat the shortest tour that it knows of. With the others’ bounds it can skip more, so the search takes {metric:nodesExpanded@sharing} steps instead of {metric:nodesExpanded@not-sharing}. It ends after {metric:searchMs@sharing} instead of {metric:searchMs@not-sharing}.',
+      note: 'This method is called branch and bound. A worker builds a route city by city, and abandons it as soon as it cannot beat the bound.',
+      figures: ['plot:steps', 'plot:time'],
       show: { cards: false },
-      compare: { run: 'not-sharing', from: { ms: 0 }, at: SEARCHED, place: 'below' },
-    }),
-    step('suspend', 'One multicast suspends the job', {
-      aliases: ['suspended'],
-      run: 'small',
-      from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
-      at: { ms: 110 },
-      text: 'The job runs again, and this time O interrupts it with one multicast of SUSPEND. Each **kernel** stops its own members of the group, which need no code for this. It then answers with an ACK.',
-      note: 'The kernels carry out the operation because the processes themselves may not cooperate. A worker that is busy computing, or is stuck in a loop, would never read a message that asked it to stop.\n\nThere are three ACKs for four processes because W1 runs both the master and a worker, and its kernel answers for both. For SUSPEND and RESUME, O checks that no ACK is missing, in the way that the last step explains.',
-      show: { messages: ['SUSPEND', 'ACK'] },
-      ties: [
-        { sentence: 'Each', at: SUSPENDED },
-        { sentence: 'It then', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
-      ],
-      keywords: { SUSPEND: 'SUSPEND', ACK: 'ACK' },
-    }),
-    step('resume', 'The job behaves like one process', {
-      run: 'small',
-      historyFrom: { ms: 0 },
-      from: { ms: 110 },
-      at: { ms: 240 },
-      text: 'None of the job’s processes runs while it is suspended. RESUME lets each continue from where it stopped. Either operation is one multicast, however many machines the job uses.',
-      figures: ['job-states'],
-      show: { messages: CONTROL },
-      ties: [{ sentence: 'RESUME', at: { ...SUSPENDED, where: { operation: 'resume' } } }],
-      keywords: { RESUME: 'RESUME', suspended: 'suspended' },
-      suggestions: [
-        CRASH_W2,
-        CRASH_O,
-        { label: 'Run the job on six machines', set: { workers: 6 } },
-      ],
     }),
     step.withoutButtons('destroy', 'O does not wait for every ACK', {
       aliases: ['found', 'too-early'],
@@ -126,21 +103,22 @@ export const lesson: Lesson = {
       historyFrom: DESTROY,
       from: DESTROYING,
       at: END,
-      text: 'To end the job, O multicasts DESTROY. Each kernel terminates its members and acknowledges. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
+      text: 'To end a running job, O multicasts DESTROY. Each **kernel** terminates its own members of the group, and sends an ACK. No kernel knows the size of the group, so the **first** ACK completes the call. O declares the job ended, and ignores the late ACKs.',
+      note: 'The kernels carry out the operation because the processes themselves may not cooperate. A worker that is busy computing, or is stuck in a loop, would never read a message that asked it to stop.',
       show: ENDING,
       invariants: ['job-gone'],
       ties: [
-        { sentence: 'Each kernel', at: { ...DESTROYED, nth: -1 } },
+        { sentence: 'Each', at: { ...DESTROYED, nth: -1 } },
         { sentence: 'No kernel', at: ENDED, highlight: ['O: Answers'] },
       ],
       keywords: { DESTROY: 'DESTROY', ACK: 'ACK' },
     }),
     step.withoutButtons('two-losses', 'What if a multicast is lost?', {
-      from: { ms: 128 },
-      at: { ms: 136 },
-      text: 'In a new run, W1 misses this BOUND. O will destroy the job once the search has finished, and W1 will miss that DESTROY too. The other machines miss nothing.',
+      from: BEST_FOUND,
+      at: { ms: 288 },
+      text: 'In a new run, W3 misses this BOUND. W1 will miss the first DESTROY that O sends. Nothing else is lost.',
       note: 'An orphan is a process that keeps running, or keeps its memory, although nobody wants its result any more.\n\nOne ACK is enough when any member will do, as in a search for a server. DESTROY makes a claim about every member, and the ACK of one kernel says nothing about another. Repeating the multicast would make orphans less likely, but O still could not know that none was left.',
-      show: { lanes: LANES, messages: ['BOUND 74'] },
+      show: { lanes: LANES, messages: ['BOUND 66'] },
       keywords: { BOUND: 'BOUND*', misses: 'lost' },
       ask: 'missed',
     }),
@@ -174,35 +152,65 @@ export const lesson: Lesson = {
       keywords: { lost: 'lost', timeout: 'timeout', ACKs: 'ACK' },
       suggestions: [{ label: 'Wait for one ACK only', set: { destroy: '1-reliable' } }],
     }),
+    step('suspend', 'One multicast suspends the job', {
+      aliases: ['suspended'],
+      run: 'small',
+      from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
+      at: { ms: 110 },
+      text: 'In a new run, O only pauses the job, with one multicast of SUSPEND. Each kernel stops its own members of the group. It then answers with an ACK, which O again checks against its list.',
+      note: 'There are three ACKs for four processes because W1 runs both the master and a worker, and its kernel answers for both.',
+      show: { messages: ['SUSPEND', 'ACK'] },
+      ties: [
+        { sentence: 'Each', at: SUSPENDED },
+        { sentence: 'It then', at: { kind: 'gotReply', nth: 2 }, highlight: ['O: Answers'] },
+      ],
+      keywords: { SUSPEND: 'SUSPEND', ACK: 'ACK' },
+    }),
+    step('resume', 'The job behaves like one process', {
+      run: 'small',
+      historyFrom: { ms: 0 },
+      from: { ms: 110 },
+      at: { ms: 240 },
+      text: 'None of the job’s processes runs while it is suspended. RESUME lets each continue from where it stopped. If nothing is lost, either operation is one multicast, however many machines the job uses.',
+      figures: ['job-states'],
+      show: { messages: CONTROL },
+      ties: [{ sentence: 'RESUME', at: { ...SUSPENDED, where: { operation: 'resume' } } }],
+      keywords: { RESUME: 'RESUME', suspended: 'suspended' },
+      suggestions: [
+        CRASH_W2,
+        CRASH_O,
+        { label: 'Run the job on six machines', set: { workers: 6 } },
+      ],
+    }),
   ],
   predictions: [
     {
       id: 'missed',
       run: 'two-losses',
-      question: 'Which of the two losses does lasting harm?',
+      question: 'What becomes of the job?',
       metric: 'jobState',
       choices: [
         answer(
-          'Neither: whatever matters is sent again',
+          'It ends, after a retransmission',
           '=',
           'ended',
           'O’s kernel resends DESTROY only until the first ACK, which W2 or W3 supplies.',
         ),
         answer(
-          'The BOUND: the search cannot finish',
+          'It waits for ever for a message',
           '=',
           'running',
-          'No worker waits for a BOUND: each goes on with the shortest tour that it knows of.',
+          'No worker waits for a BOUND, and O does not wait for W1 once another kernel has answered.',
         ),
-        answer('The DESTROY: part of the job lives on', '=', 'orphaned'),
+        answer('Only part of it ends', '=', 'orphaned'),
       ],
       because:
-        'Without the BOUND, W1 only skips fewer routes, and the RESULT is still the shortest tour. But another kernel’s ACK completes DESTROY, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
+        'The lost BOUND costs only time: the search still finds the shortest tour. But W3’s ACK completes DESTROY, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
       reveal: {
-        historyFrom: { ms: 128 },
+        historyFrom: BEST_FOUND,
         from: SEARCHED,
-        to: { ms: 398 },
-        show: { lanes: LANES, messages: ['BOUND 74', 'RESULT *', ...ENDING.messages] },
+        to: { ms: 422 },
+        show: { lanes: LANES, messages: ['BOUND 66', ...ENDING.messages] },
         ties: [{ sentence: 'The two', at: ENDED, highlight: ['* orphan'] }],
         keywords: { ACK: 'ACK', orphans: 'orphaned' },
       },

@@ -48,10 +48,11 @@ describe('the search', () => {
     expect(found(deaf)).toBe(found(run()))
     expect(deaf.summary.metrics.nodesExpanded).not.toBe(metrics().nodesExpanded)
   })
-  test('the bound that the lesson loses costs work and not the answer', () => {
+  test('the bound that the lesson loses costs work and time, and not the answer', () => {
     const [whole, lossy] = ['sharing', 'two-losses'].map((id) => runOf(jobAsAGroup.id, id))
     expect(found(lossy)).toBe(found(whole))
     expect(lossy.summary.metrics.nodesExpanded).toBeGreaterThan(whole.summary.metrics.nodesExpanded)
+    expect(lossy.summary.metrics.searchMs).toBeGreaterThan(whole.summary.metrics.searchMs)
   })
   test('is faster with six workers than with one, but not six times', () => {
     const ratio = Number(metrics({ workers: 1 }).searchMs) / Number(metrics().searchMs)

@@ -2,7 +2,7 @@ import { lowers, outage, type TestSettings } from '../../../../testing/library/s
 
 export const settings: TestSettings = {
   otherAnswers: [
-    { prediction: 'missed', parameters: { destroy: 'all-reliable' }, answer: /^Neither/ },
+    { prediction: 'missed', parameters: { destroy: 'all-reliable' }, answer: /retransmission/ },
   ],
   outage: [
     outage(['60ms:crash:W1'], {

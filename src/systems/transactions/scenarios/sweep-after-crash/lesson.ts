@@ -15,10 +15,8 @@ const PROBES = { messages: ['PROBE', 'ABORT', 'abort'] }
 const A_PROBES = { kind: 'sendOpen', entity: 'A.*', after: CRASH }
 const A_WAITS = { lane: 'A', from: A_PROBES, to: { ...A_PROBES, kind: 'sendClose' } }
 const B_PROBES = { ...A_PROBES, entity: 'B.*' }
-const B_WAITS = [
-  { lane: 'B', from: CRASH, to: B_PROBES },
-  { lane: 'B', from: B_PROBES, to: { ...B_PROBES, kind: 'sendClose' } },
-]
+const B_WAITS = { lane: 'B', from: B_PROBES, to: { ...B_PROBES, kind: 'sendClose' } }
+const ASKED = { ms: 501.6 }
 const VOTED = { ms: 538.3 }
 
 export const lesson: Lesson = {
@@ -75,12 +73,12 @@ export const lesson: Lesson = {
       show: { lanes: ['W', 'A'], messages: ['PROBE', 'abort'] },
       waits: [A_WAITS],
       assumes: [isNot('failure', 'commit')],
-      text: 'Now W crashes. Each manager checks on its parent with a PROBE every {switch:detectionSeconds}. A tries four times, but gets no answer. It has promised W nothing, so it may **abort** T1, and free the window and the lock.',
+      text: 'Now W crashes. Each manager checks on its parent with a PROBE every {switch:detectionSeconds}. A’s next PROBE gets no answer in four tries, 200 ms apart. A has not agreed to commit T1, so it may **abort**, and free the window and the lock.',
       note: 'A probe asks whether the transaction still exists, not whether the program is busy. A user can leave a window untouched for hours, and W’s manager will keep answering for it. A timeout on idle resources could not tell that user from a crashed one, and each server would need its own. Here one probe covers all the servers of a machine.\n\nR1 probes B, which answers that T1 is still undecided, so R1 keeps its update.',
       ties: [
         { sentence: 'Each manager', at: { ms: 2059 } },
         {
-          sentence: 'A tries',
+          sentence: 'A’s next',
           at: { kind: 'resourceReleased', nth: 2 },
           highlight: ['A: Resources'],
         },
@@ -99,8 +97,8 @@ export const lesson: Lesson = {
       from: A_IS_FREE,
       at: { ms: 2858 },
       show: { lanes: ['W', 'B', 'R*'], messages: ['B: PROBE', 'ABORT', 'abort'] },
-      waits: B_WAITS,
-      text: 'B waits until its next PROBE is due, then waits in vain for an answer, and aborts too. Its ABORT travels down the tree to R1, which never talked to W. All five resources are free {metric:cleanupMs@crash} after the crash, and no server needed a timer of its own.',
+      waits: [B_WAITS],
+      text: 'B has been probing at the same time as A, and aborts too. Its ABORT travels down the tree to R1, which never talked to W. All five resources are free {metric:cleanupMs@crash} after the crash. Most of that time passed before the PROBE was due.',
       ties: [
         { sentence: 'Its ABORT', at: { ms: 2855 } },
         { sentence: 'All five', at: RELEASED, highlight: ['Resources'] },
@@ -115,7 +113,7 @@ export const lesson: Lesson = {
       at: VOTED,
       show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
       assumes: [is('cleanup', 'on')],
-      text: 'If the program ends without a crash, the managers run **two-phase commit**. W asks its children in turn, B first. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. B also frees the open file.',
+      text: 'If the program ends without a crash, the managers run **two-phase commit**. W asks its children in turn, B first. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. The open file need not survive, so B simply frees it.',
       note: 'In this model, B frees the open file as soon as it is asked to prepare. The program has ended, so the file is not needed, whichever way T1 is decided. The servers at A are told only at the end. QuickSilver let each server choose when it wanted to be told.',
       ties: [
         { sentence: 'PREPARE travels', at: { ms: 504.3 } },
@@ -131,17 +129,16 @@ export const lesson: Lesson = {
       figures: ['node'],
       show: { cards: false },
       assumes: [is('cleanup', 'on')],
-      text: 'W then turns to A, whose window and lock are **volatile**: they need not survive a crash. A’s manager votes for both servers, and W announces the outcome with END.\n\nThe servers get no PREPARE, and are only told that T1 has ended. For them it is a **one-phase commit**.',
+      text: 'W then turns to A, whose window and lock are **volatile**: they need not survive a crash. A’s manager votes VOLATILE, a yes that needs no log. Once W has logged COMMIT, it announces the outcome with END.\n\nThe servers get no PREPARE, and are only told that T1 has ended. For them it is a **one-phase commit**.',
       note: 'A window need not survive a crash, and is removed whether T1 commits or aborts. Its server needs only to hear that T1 has ended. Between machines, the managers still run both phases. The vote tells W that A has nothing to log, and END tells A that T1 is over.',
       highlight: ['END'],
     }),
     step.withoutButtons('links', 'What does a normal commit cost?', {
       aliases: ['protocols', 'commit'],
-      historyFrom: START,
-      from: { ms: 200 },
-      at: { kind: 'ownerCommits' },
-      text: 'We return to the start of that commit. B has a volatile server for the file, and a server that logs the update. R1 holds a replica of the update.',
-      highlight: ['B: Resources', 'R1: Resources'],
+      from: { kind: 'ownerCommits' },
+      at: ASKED,
+      show: { lanes: ['*'], messages: ['PREPARE'] },
+      text: 'We return to the first message of that commit. Five servers take part, one for each resource.',
       ask: 'links',
     }),
     step.withoutButtons('in-commit', 'W crashes during the commit', {
@@ -156,39 +153,39 @@ export const lesson: Lesson = {
   predictions: [
     {
       id: 'links',
-      question: 'How many messages pass between W and B in the whole commit?',
+      question: 'How many messages cross the network in the whole commit?',
       run: 'commit',
       reveal: {
-        from: { kind: 'ownerCommits' },
+        historyFrom: { kind: 'ownerCommits' },
+        from: ASKED,
         to: ENDED,
-        show: { lanes: ['W', 'B', 'R*'], messages: ['PREPARE', 'END'] },
-        highlight: ['END', 'ACK'],
-        keywords: { PREPARE: 'PREPARE', YES: 'YES', END: 'W: END', ACK: 'ACK' },
+        show: { lanes: ['*'], messages: ['PREPARE', 'END', 'W: log COMMIT'] },
+        keywords: { PREPARE: 'PREPARE', END: 'W: END', ACK: 'ACK' },
       },
-      metric: 'messagesPerLink',
+      metric: 'treeMessages',
       choices: [
-        answer('Four, the same as for A', '=', 4),
         answer(
-          'Six: four for the update, two for the file',
-          '=',
-          6,
-          'W talks only to B’s manager, which deals with its local servers without using the network.',
-        ),
-        answer(
-          'Eight: four for B, four for R1',
+          'Eight',
           '=',
           8,
-          'W knows nothing of R1. B asks R1 itself, and gives one vote for both.',
+          'W exchanges eight messages with its children, but B must also run both phases with R1.',
         ),
         answer(
-          'Two, since B has logged its vote',
+          'Ten',
           '=',
-          2,
-          'A vote is only a promise, so B must still learn the outcome, and acknowledge it.',
+          10,
+          'Only A’s servers skip a phase: its manager still gets PREPARE, and votes.',
+        ),
+        answer('Twelve', '=', 12),
+        answer(
+          'Twenty',
+          '=',
+          20,
+          'Only the managers use the network, and each of them speaks for all its local servers.',
         ),
       ],
       because:
-        'They are PREPARE, YES, END and ACK. B’s manager speaks for its own servers and for R1. Each link of the tree carries four messages, however many servers lie behind it.',
+        'Each of the tree’s three links carries PREPARE, a vote, END and ACK, however many servers lie behind it. W sends END only after it has both votes and has logged COMMIT.',
     },
     {
       id: 'in-commit',

@@ -3,7 +3,7 @@ export const settings: TestSettings = {
   scale: { sessions: 10 },
   otherAnswers: [
     { prediction: 'in-commit', parameters: { failure: 'crash' }, answer: /^All/ },
-    { prediction: 'links', parameters: { failure: 'crash' }, answer: /^Two/ },
+    { prediction: 'links', parameters: { nodes: 2 }, answer: /^Eight/ },
   ],
   outage: [
     outage(['310ms:destroy:A.manager'], {
@@ -11,6 +11,7 @@ export const settings: TestSettings = {
       cleanupMs: null,
       messagesPerLink: { notHealth: 'It measures work done.' },
       fewestLinkMessages: { notHealth: 'It measures work done.' },
+      treeMessages: { notHealth: 'It measures work done.' },
       forcedWrites: { notHealth: 'It measures work done.' },
     }),
   ],
