@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { defaultInputs, runScenario } from '../src/runner/run.ts'
-import { exchange } from '../src/testing/trial.ts'
+import { exchange } from '../src/testing/runs/trial.ts'
 import { Field } from '../src/trace/fields.ts'
 import type { Chunk } from '../src/trace/record.ts'
 import { Trace } from '../src/trace/trace.ts'

@@ -1,7 +1,7 @@
 /** A loaded Ethernet, not recorded: simulated time per real time, and per CPU time, which other load affects less. */
 import type { TrafficSpec } from '../src/document/document.ts'
 import { defaultInputs, runScenario } from '../src/runner/run.ts'
-import { room } from '../src/testing/trial.ts'
+import { room } from '../src/testing/runs/trial.ts'
 import { detail, median, row } from './statistics.ts'
 
 const ROUNDS = 5

@@ -4,7 +4,7 @@ import { buildLessonModel } from '../src/analysis/lesson/build.ts'
 import type { LessonDescription } from '../src/analysis/lesson/description.ts'
 import { defaultInputs } from '../src/document/default-inputs.ts'
 import { explain } from '../src/experiment/explain.ts'
-import { exchange, trial } from '../src/testing/trial.ts'
+import { exchange, trial } from '../src/testing/runs/trial.ts'
 import { limitedRatio, median, row, time } from './statistics.ts'
 
 /** Sorting adds a logarithm, and a larger trace misses the processor's caches more often. */

@@ -1,9 +1,9 @@
 /** From a click on a card to the lesson's picture: the costliest lessons against the lightest. Needs dist/. */
 import type { Browser, Page } from '@playwright/test'
-import { activeSteps } from '../src/document/active-steps.ts'
-import { namedInputs, runOfStep } from '../src/document/pictures.ts'
+import { activeSteps } from '../src/document/story/active-steps.ts'
+import { namedInputs, runOfStep } from '../src/document/story/pictures.ts'
 import { library } from '../src/registry/catalogue.ts'
-import { trial } from '../src/testing/trial.ts'
+import { trial } from '../src/testing/runs/trial.ts'
 import { readyAt, withBrowser } from './browser.ts'
 import { cpuClock } from './clicks.ts'
 import { cpuTime, median, ratioRow, row } from './statistics.ts'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect } from '@playwright/test'
 import { FIRST_LOAD_LIMIT, firstLoadBytes } from '../bench/first-load.ts'
-import { sampleOfSample, sweepCases } from '../src/testing/sweep-size.ts'
+import { sampleOfSample, sweepCases } from '../src/testing/harness/sweep-size.ts'
 import {
   entryScript,
   expectPresenterWindow,

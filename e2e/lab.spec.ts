@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { onlyInFull } from '../src/testing/sweep-size.ts'
+import { onlyInFull } from '../src/testing/harness/sweep-size.ts'
 import { PHONE } from './lessons/phone.ts'
 import { type AppPage, expect, test } from './page.ts'
 import {

@@ -1,6 +1,6 @@
 // The Lesson view around its picture. The wording is read from the document.
 
-import { onlyInFull } from '../src/testing/sweep-size.ts'
+import { onlyInFull } from '../src/testing/harness/sweep-size.ts'
 import { linkToLesson, linkToPage } from './lesson-links.ts'
 import { hiddenParts, SMALL_PHONE } from './lessons/phone.ts'
 import { choose } from './menu.ts'

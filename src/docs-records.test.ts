@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { read } from '../scripts/lib/pages.mjs'
 import { findRecord } from './analysis/matching.ts'
-import { HOST_LIMITS, loadDocument } from './document/load.ts'
-import { exchange, trial } from './testing/trial.ts'
+import { HOST_LIMITS, loadDocument } from './document/loading/load.ts'
+import { exchange, trial } from './testing/runs/trial.ts'
 import type { RecordPredicate } from './trace/predicate.ts'
 import { NONE } from './trace/record.ts'
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { Films } from '../scripts/vite/films.ts'
-import { TAKEAWAY } from './document/pictures.ts'
+import { TAKEAWAY } from './document/story/pictures.ts'
 import { entries } from './registry/catalogue.ts'
 
 const IDS = ['lost-reply', 'page-read', 'rpc-stubs', 'first-reply']

@@ -4,7 +4,7 @@ import { SourceMap } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { libraryDocument } from './registry/catalogue.ts'
-import { trial } from './testing/trial.ts'
+import { trial } from './testing/runs/trial.ts'
 
 /** The text of the source line behind a frame of a stack trace. */
 function sourceLineOf(frame) {

@@ -4,8 +4,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { DEPENDENCIES, IMPURE, NOT_IN_PAGE, PAGE, RULES } from './testing/import-rules.ts'
-import { factsOf, type Import } from './testing/source-facts.ts'
+import { DEPENDENCIES, IMPURE, NOT_IN_PAGE, PAGE, RULES } from './testing/source/allowed-imports.ts'
+import { factsOf, type Import } from './testing/source/source-facts.ts'
 
 const src = dirname(fileURLToPath(import.meta.url))
 
@@ -32,7 +32,7 @@ function importErrors(file: string, text: string): string[] {
   const found = ruleOf(file)
   const isAudit = found?.[0] === 'testing/audit' && !file.endsWith('.test.ts')
   if (isTest(file) && !isAudit) return []
-  if (!found) return [`${file}: no rule for this folder in src/testing/import-rules.ts`]
+  if (!found) return [`${file}: no rule for this folder in src/testing/source/allowed-imports.ts`]
   const [own, rule] = found
   const isAllowed = ({ name, typeOnly }: Import) => {
     if (!name.startsWith('.')) {
@@ -44,8 +44,8 @@ function importErrors(file: string, text: string): string[] {
     if (isTest(target)) return isAudit && isIn(own, target)
     if (typeOnly && rule.types?.some((allowed) => isIn(allowed, target))) return true
     const records = rule.imports.includes('trace') && !isIn('systems/*/records', own)
-    return [own, ...rule.imports, ...(records ? ['systems/*/records'] : [])].some((allowed) =>
-      isIn(allowed, withoutExtension(target)),
+    return [own, 'base', ...rule.imports, ...(records ? ['systems/*/records'] : [])].some(
+      (allowed) => isIn(allowed, withoutExtension(target)),
     )
   }
   return factsOf(file, text)
@@ -127,6 +127,7 @@ test('systems depend on existing systems, without cycles', () => {
 // Each rule must be able to fail, or a renamed folder or a new parser would switch it off unseen.
 describe('the rules', () => {
   test.each([
+    ['base/a.ts', "import type { B } from '../trace/b.ts'"],
     ['trace/a.ts', "import { b } from '../engine/b.ts'"],
     ['engine/a.ts', "import type { B } from '../kernel/b.ts'"],
     ['engine/a.ts', "export * from '../hardware/b.ts'"],
@@ -161,7 +162,7 @@ describe('the rules', () => {
     ['ui/a.ts', "import 'node:fs'"],
     ['elsewhere/a.ts', ''],
     ['testing/audit/x.ts', "import { explain } from '../../experiment/explain.ts'"],
-    ['testing/audit/x.ts', "import { told } from '../told.ts'"],
+    ['testing/audit/x.ts', "import { trial } from '../runs/trial.ts'"],
   ])('refuse %s: %s', (file, text) => expect(importErrors(file, text)).toHaveLength(1))
 
   test.each([

@@ -1,6 +1,6 @@
 // Every step and question of a lesson with the browser's own fonts. These are sweeps, because
 // src/testing/library/lesson-tests.ts checks the labels and highlights of every lesson's slides.
-import { sampleOfLessons, sampleOfSample } from '../../src/testing/sweep-size.ts'
+import { sampleOfLessons, sampleOfSample } from '../../src/testing/harness/sweep-size.ts'
 import { linkToLesson } from '../lesson-links.ts'
 import { expect, test } from '../page.ts'
 import { activeSteps, library, libraryDocument } from '../product.ts'

@@ -13,9 +13,9 @@ import type { Vitest } from 'vitest/node'
 import { cache, rawImports, root } from '../lib/project.mjs'
 
 const inRoot = (file: string): string => normalizePath(join(root, file))
-const PENDING_IMPORTS = inRoot('src/testing/pending-imports.ts')
+const PENDING_IMPORTS = inRoot('src/testing/harness/pending-imports.ts')
 /** The set-up file, which Vitest loads itself, must share these modules with the tests. */
-const SHARED = [PENDING_IMPORTS, inRoot('src/testing/file-cleanups.ts')]
+const SHARED = [PENDING_IMPORTS, inRoot('src/testing/harness/file-cleanups.ts')]
 
 /** A module keeps its own `import.meta.url`, and reports its dynamic imports. No line moves. */
 const likeModules: BundlerPlugin = {

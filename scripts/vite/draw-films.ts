@@ -1,12 +1,18 @@
 /** The process that draws the gallery's pictures for films.ts. Each is a real run, drawn by the lessons' renderer. */
+
+import { BEGIN } from '../../src/analysis/cursors.ts'
 import type { LessonModel } from '../../src/analysis/lesson/model.ts'
 import { withSubject } from '../../src/analysis/lesson/subject.ts'
-import { BEGIN } from '../../src/analysis/steps.ts'
-import { stepCursors } from '../../src/analysis/story-steps.ts'
-import { activeSteps, stepIndex } from '../../src/document/active-steps.ts'
+import { stepCursors } from '../../src/analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../src/document/document.ts'
 import type { KeyMoment } from '../../src/document/library-entry.ts'
-import { namedInputs, stepPicture, TAKEAWAY, takeawayPicture } from '../../src/document/pictures.ts'
+import { activeSteps, stepIndex } from '../../src/document/story/active-steps.ts'
+import {
+  namedInputs,
+  stepPicture,
+  TAKEAWAY,
+  takeawayPicture,
+} from '../../src/document/story/pictures.ts'
 import { defaultInputs, runScenario } from '../../src/runner/run.ts'
 import type { RunInputs } from '../../src/trace/run-inputs.ts'
 import type { RunSetup } from '../../src/trace/setup.ts'

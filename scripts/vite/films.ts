@@ -13,7 +13,8 @@ import type { Library } from './print-library.ts'
 
 const SCRIPT = 'scripts/vite/draw-films.ts'
 /** The code that decides how a run is drawn. A change of the run itself raises its scenario's revision. */
-const RENDERER = /^(ui\/picture|analysis|protocol|systems\/[^/]+\/analysis)\/.*(?<!\.test)\.ts$/
+const RENDERER =
+  /^(ui\/picture|base|analysis|protocol|systems\/[^/]+\/analysis)\/.*(?<!\.test)\.ts$/
 
 interface Options {
   /** A change of the renderer affects all pictures, so they are drawn again for it only if this is set. */

@@ -19,7 +19,7 @@ const entryName = (list: keyof Systems, system: string): string => `${system}-${
 
 /** The layers that every system builds on. They form one chunk, because many small ones would list each other's names. */
 const SHARED =
-  /\/src\/(trace|engine|document|hardware|kernel|checks|metrics)\/|\/generated\/extension\.ts$/
+  /\/src\/(base|trace|engine|document|hardware|kernel|checks|metrics)\/|\/generated\/extension\.ts$/
 
 /** Stands in for a list of src/registry/generated. */
 function listDefinition(list: string, entries: readonly (readonly [string, string])[]): string {

@@ -1,5 +1,5 @@
 /** Prints each lesson's pool of practice questions as JSON. */
-import type { Pool } from '../../src/document/practice.ts'
+import type { Pool } from '../../src/document/story/practice.ts'
 import { poolOf } from '../../src/practice/pool.ts'
 import { entries } from '../../src/registry/catalogue.ts'
 

@@ -43,7 +43,7 @@ function projects(modules: PageModules): TestProjectConfiguration[] {
   const exclude = all.filter((file) => !bundled.includes(file) || alone.includes(file))
   const plugins = [bundledTests(bundled, modules)]
   const shared: ProjectConfig = {
-    setupFiles: ['src/testing/after-each-file.ts'],
+    setupFiles: ['src/testing/harness/after-each-file.ts'],
     chaiConfig: { truncateThreshold: 300 },
     execArgv: engineFlags(),
     // Nothing is timed: a busy machine is no failure.

@@ -1,8 +1,8 @@
 // Numbers, predictions and published figures as the chrome tells them.
 import { expect, test } from 'vitest'
 import { countWords, figureRows, measurementSources, metricRows } from './metrics-view.ts'
-import { figure, labelOf, length, moment, unitOf, valueWords } from './numbers.ts'
-import { answerOf, guessIsClose, passes, wantsNumber } from './predictions.ts'
+import { answerOf, guessIsClose, passes, wantsNumber } from './story/predictions.ts'
+import { figure, labelOf, length, moment, unitOf, valueWords } from './wording/numbers.ts'
 
 test('lengths and moments keep to the unit that suits them', () => {
   expect(length(9000)).toBe('9 µs')

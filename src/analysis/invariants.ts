@@ -1,12 +1,12 @@
 /** The status of a run's invariants at the cursor. */
 
+import { countBelow } from '../base/search.ts'
 import { Kind } from '../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
-import { countBelow } from '../trace/search.ts'
 import type { CheckSetup, RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
 import { indexesOf } from './lesson/records.ts'
-import { numbered } from './transaction-names.ts'
+import { numbered } from './wording/transaction-names.ts'
 
 /** Every check is a property of the whole run, so it "holds" only once the run has ended. */
 export type InvariantState =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { machinesInDetails } from '../testing/details-picture.ts'
-import { exchange, records, trial } from '../testing/trial.ts'
+import { machinesInDetails } from '../testing/pictures/details-picture.ts'
+import { exchange, records, trial } from '../testing/runs/trial.ts'
 import { DamageReason, Kind } from '../trace/kinds.ts'
 import { tapEventsOf } from './wire/tap-events.ts'
 

@@ -1,13 +1,14 @@
 /** Builds table rows that show a run's metrics beside published figures. */
-import { count, figure, labelOf, rangeWords, unitOf, valueWords } from './numbers.ts'
-import type { Metrics } from './predictions.ts'
+
+import type { Metrics } from './story/predictions.ts'
+import { count, figure, labelOf, rangeWords, unitOf, valueWords } from './wording/numbers.ts'
 import {
   CATEGORIES,
   type Category,
   categoryOf,
   type Provenance,
   provenanceLabel,
-} from './provenance.ts'
+} from './wording/provenance.ts'
 
 export interface NamedMetric {
   readonly name: string

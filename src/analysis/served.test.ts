@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { nameLookup } from '../systems/naming/scenarios/name-lookup/document.ts'
-import { trial } from '../testing/trial.ts'
+import { trial } from '../testing/runs/trial.ts'
 import { NONE } from '../trace/record.ts'
 import { servedBy } from './served.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { programLoad } from '../systems/ipc/scenarios/program-load/document.ts'
-import { records, trial } from '../testing/trial.ts'
+import { records, trial } from '../testing/runs/trial.ts'
 import { Kind } from '../trace/kinds.ts'
 import { NONE } from '../trace/record.ts'
 import { machineTracks } from './timeline/machine-tracks.ts'

@@ -1,12 +1,12 @@
 // Runs as a teacher may write them and the library has none: what is said of them must be true, too.
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../document/document.ts'
-import { exchange, records, type Trial, trial } from '../testing/trial.ts'
+import { exchange, records, type Trial, trial } from '../testing/runs/trial.ts'
 import { Kind } from '../trace/kinds.ts'
 import { NONE } from '../trace/record.ts'
-import { inspect } from './inspect.ts'
+import { inspect } from './inspector/inspect.ts'
+import { askableRecord } from './inspector/why.ts'
 import { machineTracks } from './timeline/machine-tracks.ts'
-import { askableRecord } from './why.ts'
 
 type Steps = NonNullable<ScenarioDocument['processes'][number]['args']>[string]
 

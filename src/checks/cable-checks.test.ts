@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lostIsUnheard } from '../systems/groups/checks/lost-is-unheard.ts'
 import { message32Bytes } from '../systems/ipc/checks/message-32-bytes.ts'
-import { FakeRun } from '../testing/fake-run.ts'
+import { FakeRun } from '../testing/runs/fake-run.ts'
 import { Action, EndReason, Kind } from '../trace/kinds.ts'
 import { busyWithinElapsed } from './busy-within-elapsed.ts'
 import { conservation } from './conservation.ts'

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { LIMITS } from '../document/limits.ts'
-import { command } from '../testing/command.ts'
+import { command } from '../testing/runs/command.ts'
 
 const PAXOS = 'src/testing/fixtures/paxos-bugs.py'
 const SCRIPT = 'src/testing/fixtures/paxos-script.scenario.json'

@@ -1,6 +1,6 @@
 /** `sim cuts`: the crash-point enumerator without the page. */
 
-import { crashPointInputs } from '../document/crash-points.ts'
+import { crashPointInputs } from '../document/binding/crash-points.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
 import { enumerate, tryCrashPoints } from '../search/crash-points.ts'

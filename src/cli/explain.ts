@@ -1,8 +1,10 @@
 /** The `explanation` that `sim run --explain` and `sim check` print. */
 
-import { literal, withoutMarks } from '../analysis/marks.ts'
-import { roundOf } from '../document/case-rounds.ts'
+import { literal, withoutMarks } from '../analysis/wording/marks.ts'
+import { groupBy } from '../base/group-by.ts'
+import { NS_PER_MS } from '../base/time-units.ts'
 import type { ScenarioDocument } from '../document/document.ts'
+import { roundOf } from '../document/story/case-rounds.ts'
 import { askedPairs } from '../experiment/context.ts'
 import { explain } from '../experiment/explain.ts'
 import type {
@@ -13,9 +15,7 @@ import type {
 } from '../experiment/explanation.ts'
 import { faultsOf } from '../experiment/faults.ts'
 import { operationsOf, type TimedOperation } from '../experiment/operations.ts'
-import { groupBy } from '../trace/group-by.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
-import { NS_PER_MS } from '../trace/time-units.ts'
 import { recorded, withOmissions } from '../what-if/recorded-run.ts'
 
 export interface PrintedExplanation extends Pick<Explanation, 'title' | 'verdict' | 'subject'> {

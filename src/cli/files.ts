@@ -17,8 +17,13 @@ import {
   isProtocol,
   makefileAmong,
   protocolFile,
-} from '../document/input-file.ts'
-import { DOCUMENT_BYTES_MAX, HOST_LIMITS, type Load, loadDocument } from '../document/load.ts'
+} from '../document/loading/input-file.ts'
+import {
+  DOCUMENT_BYTES_MAX,
+  HOST_LIMITS,
+  type Load,
+  loadDocument,
+} from '../document/loading/load.ts'
 import { BadInput } from '../engine/assert.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { known } from '../runner/known.ts'

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { checksum } from '../share/encoding.ts'
 import { decodeLink } from '../share/link.ts'
-import { command } from '../testing/command.ts'
+import { command } from '../testing/runs/command.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'one-machine-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -1,9 +1,10 @@
 /** What a thread of the pool can do. Inputs and results are plain data. */
+
+import { LruCache } from '../base/lru-cache.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { judgeAttempt } from '../search/attempt.ts'
 import { Check } from '../search/check.ts'
 import type { Counterexample } from '../search/results/check.ts'
-import { LruCache } from '../trace/lru-cache.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 
 export interface Search {

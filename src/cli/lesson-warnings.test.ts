@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
-import { loadDocument } from '../document/load.ts'
-import { command } from '../testing/command.ts'
-import { trial } from '../testing/trial.ts'
+import { loadDocument } from '../document/loading/load.ts'
+import { command } from '../testing/runs/command.ts'
+import { trial } from '../testing/runs/trial.ts'
 import { nameWarnings } from '../ui/editor/warnings.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'warnings-'))

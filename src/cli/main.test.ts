@@ -1,6 +1,6 @@
 // Bad input gets one line on standard error and exit code 2.
 import { expect, test } from 'vitest'
-import { command } from '../testing/command.ts'
+import { command } from '../testing/runs/command.ts'
 
 test.each([
   ['list', 'foo'],

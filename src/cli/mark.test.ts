@@ -11,8 +11,8 @@ import { Check } from '../search/check.ts'
 import { parseIntervention } from '../share/interventions.ts'
 import { encodeLink } from '../share/link.ts'
 import { USUAL_VIEW } from '../share/state.ts'
-import { command } from '../testing/command.ts'
 import { documentFrom } from '../testing/protocols/planted.ts'
+import { command } from '../testing/runs/command.ts'
 import { workersFor } from './pool.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'mark-'))

@@ -1,6 +1,6 @@
 /** `sim mark`: a class's links, judged against the teacher's. */
 
-import { count } from '../analysis/numbers.ts'
+import { count } from '../analysis/wording/numbers.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { either, orRefused } from '../document/refusal.ts'
 import { BadInput } from '../engine/assert.ts'

@@ -1,7 +1,7 @@
 /** `sim practice`: a lesson's practice questions with their answers, and a link to those that are named. */
-import { withoutMarks } from '../analysis/marks.ts'
-import type { Pool, PoolQuestion } from '../document/practice.ts'
-import { findQuestion } from '../document/practice-round.ts'
+import { withoutMarks } from '../analysis/wording/marks.ts'
+import type { Pool, PoolQuestion } from '../document/story/practice.ts'
+import { findQuestion } from '../document/story/practice-round.ts'
 import { BadInput } from '../engine/assert.ts'
 import { poolOf } from '../practice/pool.ts'
 import { libraryDocument, practices } from '../registry/catalogue.ts'

@@ -1,10 +1,13 @@
 /** The options that select a run: a scenario, file or link, with its seed, parameters and faults. */
 
 import { existsSync } from 'node:fs'
-import { annotated } from '../document/annotation.ts'
-import { bindDocument } from '../document/bind.ts'
+import { nearest } from '../base/nearest.ts'
+import { annotated } from '../document/annotation/annotation.ts'
+import { bindDocument } from '../document/binding/bind.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
+import { inputsOf } from '../document/rules/rule-runs.ts'
+import type { Challenge } from '../document/schema/challenge-schema.ts'
 import {
   answeredOn,
   answeringInputs,
@@ -12,9 +15,7 @@ import {
   lessonInputs,
   pageIndex,
   runOfPage,
-} from '../document/pages.ts'
-import { inputsOf } from '../document/rule-runs.ts'
-import type { Challenge } from '../document/schema/challenge-schema.ts'
+} from '../document/story/pages.ts'
 import { BadInput } from '../engine/assert.ts'
 import { questionId } from '../practice/pool.ts'
 import { continued } from '../practice/state.ts'
@@ -29,7 +30,6 @@ import {
 } from '../share/interventions.ts'
 import { decodeLink } from '../share/link.ts'
 import { resolveRevision } from '../share/revision.ts'
-import { nearest } from '../trace/nearest.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../trace/run-inputs.ts'
 import { isFromTerminal, withFault } from '../trace/run-inputs.ts'
 import { typedFault } from '../trace/typed-faults.ts'

@@ -1,11 +1,11 @@
 /** `sim what-if`: the map of one kind of fault, without the page. */
-import { count } from '../analysis/numbers.ts'
+import { count } from '../analysis/wording/numbers.ts'
+import { NS_PER_MS } from '../base/time-units.ts'
 import { either } from '../document/refusal.ts'
 import { FAULT_KINDS } from '../document/schema/case-schema.ts'
 import { BadInput } from '../engine/assert.ts'
 import { wrongIn } from '../experiment/ending.ts'
 import { formatIntervention, parseTime } from '../share/interventions.ts'
-import { NS_PER_MS } from '../trace/time-units.ts'
 import { faultMapOf, tryPoint } from '../what-if/fault-map.ts'
 import { type FaultOutcome, nextPoints, windowsOf } from '../what-if/results/windows.ts'
 import { parseArguments } from './arguments.ts'

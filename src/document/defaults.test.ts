@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { TEMPLATES } from '../registry/templates.ts'
-import { trial } from '../testing/trial.ts'
-import { bindDocument } from './bind.ts'
+import { trial } from '../testing/runs/trial.ts'
+import { bindDocument } from './binding/bind.ts'
 import type { ScenarioDocument } from './document.ts'
-import { loadDocument } from './load.ts'
+import { loadDocument } from './loading/load.ts'
 
 function loaded(input: unknown): ScenarioDocument {
   const load = loadDocument(input, { hosts: 64 })

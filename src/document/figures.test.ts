@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { sample } from '../testing/sample.ts'
-import { HOST_LIMITS, loadDocument } from './load.ts'
+import { sample } from '../testing/samples/sample.ts'
+import { HOST_LIMITS, loadDocument } from './loading/load.ts'
 
 test('a range of published figures begins below its end', () => {
   const figure = { metric: 'exchangeMs', value: 6, unit: 'ms', source: 'a paper', tag: 'F' }

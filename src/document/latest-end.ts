@@ -1,7 +1,7 @@
 /** When a run ends that ends when nothing is left to happen, although something is. */
 import { isCall } from '../trace/calls.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
-import type { BoundScenario } from './bound.ts'
+import type { BoundScenario } from './binding/bound.ts'
 
 /**
  * ns. A script may keep a run going for ever: a client whose Send is never answered is told again and again that its

@@ -1,6 +1,6 @@
 import type { Intervention, ParameterValue } from '../trace/run-inputs.ts'
 import type { ScenarioDocument } from './document.ts'
-import type { Practice } from './practice.ts'
+import type { Practice } from './story/practice.ts'
 
 /** A built-in scenario, with what the gallery, the docs and the fault sweep need besides its document. */
 export interface LibraryEntry {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { sample } from '../testing/sample.ts'
+import { sample } from '../testing/samples/sample.ts'
 import type { ScenarioDocument, StoryStep } from './document.ts'
-import { loadDocument } from './load.ts'
+import { loadDocument } from './loading/load.ts'
 
 test.each<[readonly string[], string]>([
   [['C', 'F'], 'it loads'],

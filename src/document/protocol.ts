@@ -1,14 +1,14 @@
 /** A document with a Python protocol takes its machines, parameters, checks and metrics from that protocol. */
 
+import { NS_PER_MS } from '../base/time-units.ts'
 import { describeError, loadProtocol } from '../protocol/load.ts'
 import type { Locks, Protocol, ProtocolParameter } from '../protocol/model.ts'
 import { PythonError } from '../python/errors.ts'
-import { NS_PER_MS } from '../trace/time-units.ts'
+import { byHandParameter } from './authoring/shorthand.ts'
 import type { Exercise, HostSpec, MetricSpec, Parameter, ScenarioDocument } from './document.ts'
 import { type Values, withDefaults } from './parameters.ts'
 import { Refusal, shown } from './refusal.ts'
 import { stageOfProtocol } from './schema/stage-schema.ts'
-import { byHandParameter } from './shorthand.ts'
 
 type Derived = Pick<
   ScenarioDocument,

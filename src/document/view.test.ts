@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { sample } from '../testing/sample.ts'
-import { HOST_LIMITS, loadDocument } from './load.ts'
+import { sample } from '../testing/samples/sample.ts'
+import { HOST_LIMITS, loadDocument } from './loading/load.ts'
 
 test('the first lanes are those of machines that there are', () => {
   const load = (lanesFirst: readonly string[]) =>

@@ -1,11 +1,11 @@
 /** Turns a shell session into a scenario of its own, for work that is too long for a link. */
 
 import { type RunInputs, scriptEnd } from '../trace/run-inputs.ts'
+import { ownInterventions } from './binding/placed-faults.ts'
 import type { ScenarioDocument } from './document.ts'
 import { horizonOf } from './horizon.ts'
 import { withDefaults } from './parameters.ts'
-import { ownInterventions } from './placed-faults.ts'
-import { withoutRuns } from './rule-runs.ts'
+import { withoutRuns } from './rules/rule-runs.ts'
 
 const SAVED_STEP = 'saved-session'
 

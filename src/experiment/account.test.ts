@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../document/pictures.ts'
+import { namedInputs } from '../document/story/pictures.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { parseFault } from '../search/mutants.ts'
 import { decodeLink } from '../share/link.ts'
 import { audit, RULES } from '../testing/audit/audit.ts'
 import { examine } from '../testing/experiment-sweep/examine.ts'
 import { linkedPlan } from '../testing/experiment-sweep/plans.ts'
-import { explainedRun } from '../testing/experiments.ts'
-import { stage } from '../testing/staged.ts'
-import { told } from '../testing/told.ts'
+import { told } from '../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../testing/experiments/experiments.ts'
+import { stage } from '../testing/experiments/staged.ts'
 import { explain } from './explain.ts'
 
 const tell = (id, change, parameters = {}) => told(libraryDocument(id), change, { parameters })

@@ -1,7 +1,7 @@
 /** The three routes for code that states its operations: a fault, a new value, and operations by hand. */
 
 import { decisionSentence, decisionsAt } from '../analysis/lesson/work.ts'
-import { literal } from '../analysis/marks.ts'
+import { literal } from '../analysis/wording/marks.ts'
 import { isCall } from '../trace/calls.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Decision, Operation } from '../trace/work.ts'

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { command } from '../testing/command.ts'
-import { stage } from '../testing/staged.ts'
-import { told } from '../testing/told.ts'
+import { told } from '../testing/experiments/experiment-text.ts'
+import { stage } from '../testing/experiments/staged.ts'
+import { command } from '../testing/runs/command.ts'
 
 const BLUE = [
   '0ns:call:P1:propose blue',

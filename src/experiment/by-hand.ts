@@ -1,10 +1,10 @@
 /** A run by hand is no variation of the lesson's run. It has no baseline, and the story's outcomes are not about it. */
 
-import { BEGIN } from '../analysis/steps.ts'
+import { BEGIN } from '../analysis/cursors.ts'
+import { NS_PER_US } from '../base/time-units.ts'
 import { valuesOf } from '../document/parameters.ts'
 import { HELD_US, isByHand, isCall } from '../trace/calls.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
-import { NS_PER_US } from '../trace/time-units.ts'
 import { type Context, cursorAfter } from './context.ts'
 import type { PictureEvent } from './events.ts'
 import { type Experiment, type Explanation, fromSteps } from './explanation.ts'

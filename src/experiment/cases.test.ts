@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { explained } from '../cli/explain.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { parseIntervention } from '../share/interventions.ts'
 import { ownCopy } from '../share/own-copy.ts'

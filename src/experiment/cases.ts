@@ -2,13 +2,13 @@
  * Finds the written case of a run with one added fault. The fault must lie in the case's domain, which is located in the
  * baseline, and the case's conditions must hold in the run.
  */
-import { isTrue } from '../analysis/facts.ts'
+
 import { Highlights } from '../analysis/lesson/highlights.ts'
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import { decisionSentence, machineName } from '../analysis/lesson/work.ts'
-import { withoutMarks } from '../analysis/marks.ts'
 import { findRecord, identityMatcher } from '../analysis/matching.ts'
-import { roundOf } from '../document/case-rounds.ts'
+import { isTrue } from '../analysis/story/facts.ts'
+import { withoutMarks } from '../analysis/wording/marks.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
 import type {
@@ -17,6 +17,7 @@ import type {
   LaneEventName,
   WrittenCase,
 } from '../document/schema/case-schema.ts'
+import { roundOf } from '../document/story/case-rounds.ts'
 import { EntityType } from '../trace/entities.ts'
 import { withNames } from '../trace/placeholder.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'

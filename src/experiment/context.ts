@@ -1,6 +1,6 @@
 /** What the parts of an explanation all need to know about an experiment. */
 import { readyNs } from '../document/by-hand.ts'
-import { runKey } from '../document/pictures.ts'
+import { runKey } from '../document/story/pictures.ts'
 import { isCall } from '../trace/calls.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import type { RecordIndex } from '../trace/record.ts'

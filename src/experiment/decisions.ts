@@ -1,6 +1,6 @@
 /** Finds the decisions that a run makes and its baseline does not. */
 import type { LessonModel } from '../analysis/lesson/model.ts'
-import { groupBy } from '../trace/group-by.ts'
+import { groupBy } from '../base/group-by.ts'
 import { Kind } from '../trace/kinds.ts'
 import type { Decision } from '../trace/work.ts'
 

@@ -13,14 +13,14 @@ import {
   whenLowered,
   whenRaised,
   whenSet,
-} from '../document/effect-parts.ts'
-import { loadDocument } from '../document/load.ts'
-import { is, metricIs } from '../document/shorthand.ts'
+} from '../document/authoring/effect-parts.ts'
+import { is, metricIs } from '../document/authoring/shorthand.ts'
+import { loadDocument } from '../document/loading/load.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { ownCopy } from '../share/own-copy.ts'
-import { explainedRun } from '../testing/experiments.ts'
-import { faultsIn, told } from '../testing/told.ts'
-import { trial } from '../testing/trial.ts'
+import { faultsIn, told } from '../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../testing/experiments/experiments.ts'
+import { trial } from '../testing/runs/trial.ts'
 import { explain } from './explain.ts'
 
 const REASON = 'The author’s reason.'

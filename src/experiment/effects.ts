@@ -1,6 +1,6 @@
 /** Chooses the sentence that a lesson's author wrote on why a new value moves the result, if it is true of the two runs. */
-import { isTrue } from '../analysis/facts.ts'
-import { filled } from '../analysis/placeholders.ts'
+import { isTrue } from '../analysis/story/facts.ts'
+import { filled } from '../analysis/story/placeholders.ts'
 import type { Comparison, Effect, Fact, Movement, ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
 import { type RunInputs, written } from '../trace/run-inputs.ts'

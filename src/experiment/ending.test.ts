@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../document/pictures.ts'
+import { namedInputs } from '../document/story/pictures.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { explainedOnce } from '../testing/experiments.ts'
+import { explainedOnce } from '../testing/experiments/experiments.ts'
 import { endingOf } from './ending.ts'
 import { pairsOf } from './operations.ts'
 

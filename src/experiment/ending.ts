@@ -1,7 +1,7 @@
 /** How a run of the “What if?” map ends. It does not matter whether the run without the fault ends in the same way. */
 import { invariantsAt } from '../analysis/invariants.ts'
 import { inPictureWords } from '../analysis/lesson/picture-words.ts'
-import { capital } from '../analysis/names.ts'
+import { capital } from '../analysis/wording/names.ts'
 import type { WrittenCase } from '../document/schema/case-schema.ts'
 import { NONE } from '../trace/record.ts'
 import type { ExplainedRun } from './explanation.ts'

@@ -1,17 +1,17 @@
 /** A run as the list of events that its picture shows, and what sets each of them off. */
 
-import { cached } from '../analysis/cached.ts'
+import { isWakeUp } from '../analysis/inspector/why.ts'
 import { chipText } from '../analysis/lesson/figure.ts'
 import { isOutage } from '../analysis/lesson/is-outage.ts'
 import type { Item, LessonModel, LessonNode } from '../analysis/lesson/model.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
 import { workBehind } from '../analysis/lesson/slice.ts'
-import { isWakeUp } from '../analysis/why.ts'
+import { cached } from '../base/cached.ts'
+import { countWhile } from '../base/search.ts'
 import { isCallHandler } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
 import { Kind } from '../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
-import { countWhile } from '../trace/search.ts'
 import type { Trace } from '../trace/trace.ts'
 
 /** In the order in which events that share a record take place. */

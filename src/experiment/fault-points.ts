@@ -3,21 +3,21 @@
  * stands for the whole stretch between two of them. A loss is tried for each arrow.
  */
 
-import { cached } from '../analysis/cached.ts'
-import { faultMenuOf } from '../analysis/fault-menu.ts'
+import { faultMenuOf } from '../analysis/faults/fault-menu.ts'
 import { type LaneEvent, laneEventsOf } from '../analysis/lesson/lane-events.ts'
 import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
 import { summarised } from '../analysis/lesson/subject.ts'
 import { machineName } from '../analysis/lesson/work.ts'
-import { rangeStart } from '../analysis/story-steps.ts'
+import { rangeStart } from '../analysis/story/story-steps.ts'
+import { cached } from '../base/cached.ts'
+import { groupBy } from '../base/group-by.ts'
+import { countWhile } from '../base/search.ts'
 import type { CaseRound, FaultKind } from '../document/schema/case-schema.ts'
 import { EntityType } from '../trace/entities.ts'
-import { groupBy } from '../trace/group-by.ts'
 import { Kind } from '../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
-import { countWhile } from '../trace/search.ts'
 
 export interface FaultPoint {
   readonly fault: Intervention

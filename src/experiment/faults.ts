@@ -1,5 +1,9 @@
 /** A run's injected faults as events of its picture. */
 
+import { fateOf, passesSignals } from '../analysis/lesson/cable.ts'
+import { withDiagramNames } from '../analysis/lesson/diagram-names.ts'
+import type { Item, LessonModel } from '../analysis/lesson/model.ts'
+import { indexesOf, injectedIn } from '../analysis/lesson/records.ts'
 import {
   actWords,
   driftWords,
@@ -9,18 +13,14 @@ import {
   targetEntity,
   targetName,
   timerWords,
-} from '../analysis/describe-intervention.ts'
-import { fateOf, passesSignals } from '../analysis/lesson/cable.ts'
-import { withDiagramNames } from '../analysis/lesson/diagram-names.ts'
-import type { Item, LessonModel } from '../analysis/lesson/model.ts'
-import { indexesOf, injectedIn } from '../analysis/lesson/records.ts'
-import { literal } from '../analysis/marks.ts'
-import { capital } from '../analysis/names.ts'
-import { length } from '../analysis/numbers.ts'
+} from '../analysis/wording/describe-intervention.ts'
+import { literal } from '../analysis/wording/marks.ts'
+import { capital } from '../analysis/wording/names.ts'
+import { length } from '../analysis/wording/numbers.ts'
+import { NS_PER_US } from '../base/time-units.ts'
 import { EntityType } from '../trace/entities.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import { type Intervention, isTyped, written } from '../trace/run-inputs.ts'
-import { NS_PER_US } from '../trace/time-units.ts'
 import type { PictureEvent } from './events.ts'
 import type { ExplainedRun } from './explanation.ts'
 import { messageName, messageSubject, namesOf } from './sentences.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../document/pictures.ts'
+import { namedInputs } from '../document/story/pictures.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { explainedRun } from '../testing/experiments.ts'
-import { faultsIn } from '../testing/told.ts'
+import { faultsIn } from '../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../testing/experiments/experiments.ts'
 import { explain } from './explain.ts'
 
 async function explained(id, name, faults) {

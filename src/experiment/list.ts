@@ -4,7 +4,7 @@
  */
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import { decisionSentence } from '../analysis/lesson/work.ts'
-import { groupBy } from '../trace/group-by.ts'
+import { groupBy } from '../base/group-by.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Decision } from '../trace/work.ts'
 import type { Context } from './context.ts'

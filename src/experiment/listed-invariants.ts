@@ -2,7 +2,7 @@
 
 import { type ComparedInvariant, hasFailed, isNotJudged } from '../analysis/invariants.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { isComposed, type Picture } from '../document/pictures.ts'
+import { isComposed, type Picture } from '../document/story/pictures.ts'
 
 export interface Occasion {
   readonly document: ScenarioDocument

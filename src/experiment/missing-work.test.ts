@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { explainedRun } from '../testing/experiments.ts'
-import { faultsIn } from '../testing/told.ts'
+import { faultsIn } from '../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../testing/experiments/experiments.ts'
 import { explain } from './explain.ts'
 
 test.each([

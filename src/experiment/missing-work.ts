@@ -1,6 +1,6 @@
 /** Words for the operations that only the baseline has, since the run has no sentence for them. */
 import type { LessonModel } from '../analysis/lesson/model.ts'
-import { capital } from '../analysis/names.ts'
+import { capital } from '../analysis/wording/names.ts'
 import { NONE } from '../trace/record.ts'
 import type { Context } from './context.ts'
 import { differs, eitherOf, operationName, type Pair, type TimedOperation } from './operations.ts'

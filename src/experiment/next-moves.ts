@@ -1,11 +1,11 @@
 /** What a user would try after a result: repairing the fault, repeating it, or moving it. */
 import { sliceOf } from '../analysis/lesson/slice.ts'
+import { NS_PER_US } from '../base/time-units.ts'
 import { ACTION_TABLE, repairOf, repairs } from '../trace/actions.ts'
 import { HELD_US } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
 import { NONE } from '../trace/record.ts'
 import { type Intervention, written } from '../trace/run-inputs.ts'
-import { NS_PER_US } from '../trace/time-units.ts'
 import { isMadeByHand } from './by-hand.ts'
 import type { Context } from './context.ts'
 import type { NextMove } from './explanation.ts'

@@ -1,11 +1,12 @@
 /** Chooses the outcome that a lesson's author wrote for a run, if one is true of it. */
-import { isTrue } from '../analysis/facts.ts'
+
 import { findRecord } from '../analysis/matching.ts'
-import { type Figures, filled } from '../analysis/placeholders.ts'
+import { isTrue } from '../analysis/story/facts.ts'
+import { type Figures, filled } from '../analysis/story/placeholders.ts'
+import type { Outcome } from '../document/authoring/shorthand.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
-import { sceneOfRun } from '../document/scenes.ts'
-import type { Outcome } from '../document/shorthand.ts'
+import { sceneOfRun } from '../document/story/scenes.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Context } from './context.ts'
 import type { Experiment, ExplainedRun } from './explanation.ts'

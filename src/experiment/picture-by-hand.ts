@@ -3,7 +3,7 @@ import { nowAt } from '../analysis/lesson/figure.ts'
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import type { Subject } from '../analysis/lesson/subject.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { figuresOf, takeawayPicture } from '../document/pictures.ts'
+import { figuresOf, takeawayPicture } from '../document/story/pictures.ts'
 
 const MOST_LANES = 7
 

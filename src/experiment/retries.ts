@@ -1,5 +1,5 @@
 /** Folds the retries of a list, so that the protocol's own decisions stand out. */
-import { groupBy } from '../trace/group-by.ts'
+import { groupBy } from '../base/group-by.ts'
 import type { Cause } from './explanation.ts'
 
 /** If several machines' kernels or transports do the same thing for the same reason, the first line takes the others as its repeats. */

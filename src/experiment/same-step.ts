@@ -1,9 +1,14 @@
 /** A parameter that changes only times and amounts is best seen in the step's own picture, drawn again. */
 
+import { compareCursors } from '../analysis/cursors.ts'
 import { withDecidedMessages } from '../analysis/lesson/subject.ts'
-import { compareCursors } from '../analysis/steps.ts'
-import { rangeStart, stepCursors } from '../analysis/story-steps.ts'
-import { answerPicture, type Picture, stepPicture, takeawayPicture } from '../document/pictures.ts'
+import { rangeStart, stepCursors } from '../analysis/story/story-steps.ts'
+import {
+  answerPicture,
+  type Picture,
+  stepPicture,
+  takeawayPicture,
+} from '../document/story/pictures.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import { type Context, cursorAfter } from './context.ts'
 import { type PictureEvent, pictureEventsOf } from './events.ts'

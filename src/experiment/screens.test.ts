@@ -7,8 +7,8 @@ import { drawingOf } from '../testing/experiment-sweep/drawing.ts'
 import { examine } from '../testing/experiment-sweep/examine.ts'
 import { linkedPlan, withFaults } from '../testing/experiment-sweep/plans.ts'
 import { problemsOf } from '../testing/experiment-sweep/problems.ts'
-import { explainedRun } from '../testing/experiments.ts'
-import { faultsIn } from '../testing/told.ts'
+import { faultsIn } from '../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../testing/experiments/experiments.ts'
 import { withRetriesFolded } from './retries.ts'
 
 async function screenOf(document, plan) {

@@ -1,7 +1,8 @@
 /** Puts events into sentences, in the words of the picture. */
-import { listed } from '../analysis/describe-intervention.ts'
+
 import type { Item, LessonNode } from '../analysis/lesson/model.ts'
-import { literal, withoutMarks } from '../analysis/marks.ts'
+import { listed } from '../analysis/wording/describe-intervention.ts'
+import { literal, withoutMarks } from '../analysis/wording/marks.ts'
 import { type PictureEvent, reasonOf } from './events.ts'
 
 export interface Words {

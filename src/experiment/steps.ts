@@ -1,5 +1,5 @@
 /** The stops on the way to a result: each of the user's entries, and the point that follows it. */
-import { BEGIN } from '../analysis/steps.ts'
+import { BEGIN } from '../analysis/cursors.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import type { RecordIndex } from '../trace/record.ts'
 import { type Context, cursorAfter } from './context.ts'

@@ -1,6 +1,6 @@
 /** The figures under a headline: the metrics that a value moves, a delay, or the results of the user's calls. */
 import { metricRows } from '../analysis/metrics-view.ts'
-import { brief, length, moment } from '../analysis/numbers.ts'
+import { brief, length, moment } from '../analysis/wording/numbers.ts'
 import type { RunSummary } from '../trace/setup.ts'
 import type { ComparisonRow, Experiment } from './explanation.ts'
 import {

@@ -1,9 +1,9 @@
 /** A run's frames as pcapng: one packet for each transmission that its sender completed. */
 
 import { strToU8 } from 'fflate'
-import { readStrip } from '../analysis/byte-strip.ts'
+import { readStrip } from '../analysis/inspector/byte-strip.ts'
+import { concatenate } from '../base/concatenate.ts'
 import { columnWord } from '../trace/columns.ts'
-import { concatenate } from '../trace/concatenate.ts'
 import { Kind } from '../trace/kinds.ts'
 import { networkOfFrame, networksOf } from '../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'

@@ -1,4 +1,7 @@
 /** Everything that a program needs from the machine it runs on. Only kernel extensions import more. */
+
+export { fromMs, NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
+export { count, listed } from '../base/words.ts'
 export { BadInput } from '../engine/assert.ts'
 export { contentHash } from '../engine/content-hash.ts'
 export { exponential } from '../engine/logarithm.ts'
@@ -7,8 +10,6 @@ export { hashText } from '../engine/random.ts'
 export type { DiskAnswer } from '../hardware/disk/disk.ts'
 export { DISK_PRESETS, type DiskPreset } from '../hardware/disk/disk-presets.ts'
 export { type Call, type Offer, offer, optional } from '../trace/calls.ts'
-export { fromMs, NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
-export { count, listed } from '../trace/words.ts'
 export { done, type Fate, failed, type Operation } from '../trace/work.ts'
 export { SEGMENT_BYTES_MAX } from './costs/costs.ts'
 export {

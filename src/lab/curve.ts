@@ -1,5 +1,5 @@
 /** A plot of simulated points with reference lines. */
-import type { Category } from '../analysis/provenance.ts'
+import type { Category } from '../analysis/wording/provenance.ts'
 import { type Measure, measured, requestsOf, runsOf } from './measure.ts'
 import type { RunConfig, RunRequest, RunResults } from './run-request.ts'
 import { type Spread, spreadOf } from './spread.ts'

@@ -1,6 +1,6 @@
 /** Turns the figures of scenario documents into lab rows. */
-import { categoryOf, isCalibrated } from '../analysis/provenance.ts'
-import { bindDocument } from '../document/bind.ts'
+import { categoryOf, isCalibrated } from '../analysis/wording/provenance.ts'
+import { bindDocument } from '../document/binding/bind.ts'
 import type { Figure, ScenarioDocument } from '../document/document.ts'
 import type { Values } from '../document/parameters.ts'
 import type { Expected } from './expected.ts'

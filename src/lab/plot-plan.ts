@@ -1,5 +1,5 @@
 /** A sweep defined by a scenario: metrics against one parameter, with a line per combination of others. */
-import { unitOf } from '../analysis/numbers.ts'
+import { unitOf } from '../analysis/wording/numbers.ts'
 import type {
   MetricSpec,
   Parameter,

@@ -1,5 +1,5 @@
 /** A reference value, the runs that reproduce it, and their result. */
-import type { Category } from '../analysis/provenance.ts'
+import type { Category } from '../analysis/wording/provenance.ts'
 import { type Expected, type Judgement, judge } from './expected.ts'
 import { isExact, type Measure, measured, requestsOf } from './measure.ts'
 import type { RunRequest, RunResults } from './run-request.ts'
@@ -16,7 +16,7 @@ export interface LabRow {
   readonly expected: Expected
   readonly unit: string
   readonly source: string
-  /** Provenance code; see analysis/provenance.ts. */
+  /** Provenance code; see analysis/wording/provenance.ts. */
   readonly tag: string
   readonly category: Category
   /** Used to set the model's parameters: agreement proves nothing. */

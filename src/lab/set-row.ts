@@ -1,5 +1,5 @@
 /** Rows that a scenario's figure cannot express, such as a ratio of two runs. */
-import { type Category, categoryOf } from '../analysis/provenance.ts'
+import { type Category, categoryOf } from '../analysis/wording/provenance.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import type { Values } from '../document/parameters.ts'
 import type { Expected } from './expected.ts'

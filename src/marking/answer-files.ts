@@ -1,9 +1,10 @@
 /** Reads a file that was handed in as the link that would hold the same work. */
+
+import { ownInterventions } from '../document/binding/placed-faults.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { protocolFile } from '../document/input-file.ts'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
-import { ownInterventions } from '../document/placed-faults.ts'
+import { protocolFile } from '../document/loading/input-file.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import type { LinkState } from '../share/state.ts'
 import type { OpenedLink } from './assignment.ts'

@@ -1,6 +1,6 @@
 // Whose each file is, and which attempt came last. What cannot be known is flagged.
 import { describe, expect, test } from 'vitest'
-import { brief, csv, marked, RIGHT, read, WRONG, zip } from '../testing/class-lists.ts'
+import { brief, csv, marked, RIGHT, read, WRONG, zip } from '../testing/samples/class-lists.ts'
 
 const people = ({ submissions }) => submissions.map(({ name, id }) => `${name} #${id}`)
 const withAnswers = (...paths) =>

@@ -1,9 +1,10 @@
 /** A repair exercise as an assignment. The student's work is the code; the locks are the teacher's. */
 
-import { grouped } from '../analysis/numbers.ts'
+import { grouped } from '../analysis/wording/numbers.ts'
+import { LruCache } from '../base/lru-cache.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { Exercise, ScenarioDocument } from '../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import {
   isStarter,
   lockProblem,
@@ -24,7 +25,6 @@ import {
 import { formatIntervention } from '../share/interventions.ts'
 import { keptDefaults } from '../share/own-copy.ts'
 import { USUAL_VIEW } from '../share/state.ts'
-import { LruCache } from '../trace/lru-cache.ts'
 import type { AssignmentKind, Judgement } from './assignment.ts'
 import { currentExercise, taskOf } from './current-exercise.ts'
 

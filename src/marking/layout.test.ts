@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { brief, csv, marked, RIGHT, read, WRONG, zip } from '../testing/class-lists.ts'
+import { brief, csv, marked, RIGHT, read, WRONG, zip } from '../testing/samples/class-lists.ts'
 
 const archive = (...paths) => ({
   'all.zip': zip(

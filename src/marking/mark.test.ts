@@ -12,7 +12,7 @@ import {
   TASK,
   WRONG,
   zip,
-} from '../testing/class-lists.ts'
+} from '../testing/samples/class-lists.ts'
 import { readOwnAnswers } from './class-list.ts'
 import { markClass } from './mark.ts'
 import { gradescopeResults, summaryOf } from './reports.ts'

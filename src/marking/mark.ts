@@ -1,5 +1,5 @@
 /** Marks a class's links against the teacher's. The page and `sim mark` share it. */
-import { annotated } from '../document/annotation.ts'
+import { annotated } from '../document/annotation/annotation.ts'
 import { Refusal } from '../document/refusal.ts'
 import { withLesson } from '../share/edited-lesson.ts'
 import { decodeLink, offerLink } from '../share/link.ts'

@@ -1,9 +1,9 @@
 /** Metrics of every run: time, processors, and what passed on the cable. */
 
+import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
 import type { Measure } from '../trace/fold.ts'
 import { frameNetworks } from '../trace/networks.ts'
 import type { EntityId } from '../trace/record.ts'
-import { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
 import { Bursts } from './busy.ts'
 import { countOf } from './reducers.ts'
 

@@ -1,8 +1,8 @@
 /** Tables of metrics, and measures that reduce the records of one kind. */
-import { sum } from '../trace/arithmetic.ts'
+import { sum } from '../base/arithmetic.ts'
+import { NS_PER_MS } from '../base/time-units.ts'
 import type { FoldContext, Measure, Metric } from '../trace/fold.ts'
 import type { RecordName, RecordOf } from '../trace/named-record.ts'
-import { NS_PER_MS } from '../trace/time-units.ts'
 
 type Table = Readonly<Record<string, Measure>>
 

@@ -1,8 +1,8 @@
 /** “How does it end?”: the run pauses before a fault, and is explained as the “What if?” map explains it. */
 import { sentAt } from '../analysis/lesson/highlights.ts'
-import { roundOf } from '../document/case-rounds.ts'
-import type { EndingQuestion } from '../document/practice.ts'
 import { FAULT_KINDS, type FaultKind } from '../document/schema/case-schema.ts'
+import { roundOf } from '../document/story/case-rounds.ts'
+import type { EndingQuestion } from '../document/story/practice.ts'
 import { holds } from '../experiment/cases.ts'
 import { contextOf } from '../experiment/context.ts'
 import { explain } from '../experiment/explain.ts'

@@ -1,5 +1,5 @@
 /** What a run supplies to a practice question. */
-import type { Choice, PracticePicture } from '../document/practice.ts'
+import type { Choice, PracticePicture } from '../document/story/practice.ts'
 import type { CaseNames } from '../trace/placeholder.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import type { RunRule } from '../trace/run-rules.ts'

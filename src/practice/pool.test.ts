@@ -1,6 +1,6 @@
 /** The mistakes that an author can make in a lesson's practice are found. */
 import { expect, test } from 'vitest'
-import { fault } from '../document/shorthand.ts'
+import { fault } from '../document/authoring/shorthand.ts'
 import { entries } from '../registry/catalogue.ts'
 import {
   choiceProblems,

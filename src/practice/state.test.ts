@@ -1,7 +1,7 @@
 /** The answers about a state are worked out again as a student would, from what the question shows. */
 import { expect, test } from 'vitest'
 import { chipText } from '../analysis/api.ts'
-import { inputsOf } from '../document/rule-runs.ts'
+import { inputsOf } from '../document/rules/rule-runs.ts'
 import { entries } from '../registry/catalogue.ts'
 import { recorded } from '../what-if/recorded-run.ts'
 import { stateInstance } from './state.ts'

@@ -1,13 +1,14 @@
 /** “What holds now, and what can still happen?”: the run pauses, and each of the question's continuations is tried from there. */
-import { isTrue } from '../analysis/facts.ts'
+
 import { matchesOf } from '../analysis/rules/followings.ts'
+import { isTrue } from '../analysis/story/facts.ts'
+import { NS_PER_MS } from '../base/time-units.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
-import type { Possibility, StateQuestion, StateSituation } from '../document/practice.ts'
-import { inputsOf } from '../document/rule-runs.ts'
+import { inputsOf } from '../document/rules/rule-runs.ts'
+import type { Possibility, StateQuestion, StateSituation } from '../document/story/practice.ts'
 import type { ExplainedRun } from '../experiment/explanation.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
-import { NS_PER_MS } from '../trace/time-units.ts'
 import { recorded } from '../what-if/recorded-run.ts'
 import { type Instance, rightChoice } from './instance.ts'
 

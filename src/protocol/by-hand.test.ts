@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { known } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
-import { trial } from '../testing/trial.ts'
+import { trial } from '../testing/runs/trial.ts'
 import { usualCall } from '../trace/calls.ts'
 import { pendingTimers } from '../trace/timers.ts'
 

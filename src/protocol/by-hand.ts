@@ -1,4 +1,6 @@
 /** The actions with which a user steers a protocol: `call` asks for an operation, and `fire` ends a timer early. */
+
+import { NS_PER_US } from '../base/time-units.ts'
 import {
   downSentence,
   either,
@@ -8,7 +10,6 @@ import {
   type RefusedCall,
 } from '../trace/calls.ts'
 import { type Intervention, type RunInputs, written } from '../trace/run-inputs.ts'
-import { NS_PER_US } from '../trace/time-units.ts'
 import type { Cluster, Machine } from './cluster.ts'
 import { nanos } from './declarations.ts'
 import { runLengthNs } from './long-outage.ts'

@@ -1,9 +1,9 @@
 /** Picks, from any list of faults, those that the adversary could have injected itself. */
 
+import { NS_PER_US } from '../base/time-units.ts'
 import { episodesOf, repairOf } from '../trace/actions.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import { type Episode, type Intervention, linkOf } from '../trace/run-inputs.ts'
-import { NS_PER_US } from '../trace/time-units.ts'
 import type { NodeId, Protocol } from './model.ts'
 import type { MachineFault, Powers } from './powers.ts'
 import { messageOf } from './rebinder.ts'

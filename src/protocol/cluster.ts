@@ -3,6 +3,7 @@
  * protocol's meaning is here, for both.
  */
 
+import { NS_PER_MS } from '../base/time-units.ts'
 import { AssertionFailure } from '../engine/assert.ts'
 import { RandomStream } from '../engine/random.ts'
 import type { Simulation } from '../engine/simulation.ts'
@@ -13,7 +14,6 @@ import { Watchers } from '../python/watch.ts'
 import type { Call } from '../trace/calls.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { ProtocolError } from '../trace/setup.ts'
-import { NS_PER_MS } from '../trace/time-units.ts'
 import { ANY_STEP, EVERYTHING, historyBit, Invariants } from './invariants.ts'
 import type { NonLinearizable } from './linearizability/judge.ts'
 import type { Listener } from './listener.ts'

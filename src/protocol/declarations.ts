@@ -1,10 +1,11 @@
 /** The functions with which a file declares its parameters, invariants, faults and network. */
+
+import { NS_PER_MS } from '../base/time-units.ts'
 import { PythonError } from '../python/errors.ts'
 import { iterate, repr, str, truthy } from '../python/operations.ts'
 import { type Builtin, Dict, List, PyClass, PyFunction, type Value } from '../python/values.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
 import type { CheckKind } from '../trace/setup.ts'
-import { NS_PER_MS } from '../trace/time-units.ts'
 import type { Classes } from './classes.ts'
 import {
   type Binding,

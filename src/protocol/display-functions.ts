@@ -1,5 +1,6 @@
 /** The functions with which a file says what is drawn and measured. */
 
+import { listed } from '../base/words.ts'
 import { PythonError } from '../python/errors.ts'
 import type { Interpreter } from '../python/interpreter.ts'
 import { toPlain } from '../python/operations.ts'
@@ -11,7 +12,6 @@ import {
   PyFunction,
   type Value,
 } from '../python/values.ts'
-import { listed } from '../trace/words.ts'
 import type { Classes } from './classes.ts'
 import { functionOf, labelOf, nanos } from './declarations.ts'
 import type { Binding, Display, NodeClass, ProtocolFile, Reader } from './model.ts'

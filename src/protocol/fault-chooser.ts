@@ -1,8 +1,8 @@
 /** What the ways to choose the faults of one of Check's runs have in common. */
 
+import { NS_PER_US } from '../base/time-units.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import type { Episode } from '../trace/run-inputs.ts'
-import { NS_PER_US } from '../trace/time-units.ts'
 import type { Cluster } from './cluster.ts'
 import type { Faults } from './faults.ts'
 import { type Delivery, deliveryId, strike } from './network.ts'

@@ -1,12 +1,12 @@
 /** Injects faults into a protocol's run. They wait outside the event queue, as all interventions do. */
 
+import { matcher } from '../base/name-pattern.ts'
+import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
 import { BadInput } from '../engine/assert.ts'
 import type { Standstill } from '../trace/deliveries.ts'
 import type { ActionName } from '../trace/kinds.ts'
-import { matcher } from '../trace/name-pattern.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import { type Intervention, linkOf, machinesIn, PPM } from '../trace/run-inputs.ts'
-import { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
 import { ByHand } from './by-hand.ts'
 import type { Cluster, Machine } from './cluster.ts'
 import type { NodeId } from './model.ts'

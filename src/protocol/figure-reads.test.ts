@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { known } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
-import { trial } from '../testing/trial.ts'
+import { trial } from '../testing/runs/trial.ts'
 import { FigureReads } from './figure-reads.ts'
 
 const PROTOCOL = `

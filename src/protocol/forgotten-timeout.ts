@@ -2,8 +2,9 @@
  * A fourth way to choose a run's faults. A node hears nothing until it times out, because its messages are late or
  * a node of another class is down. Then it reboots, and what it waited for arrives. It must still know what it did at the timeout.
  */
+
+import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
-import { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
 import type { Listener, Machine } from './cluster.ts'
 import { FaultChooser } from './fault-chooser.ts'
 import type { Delivery, Message } from './network.ts'

@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { bindDocument } from '../document/bind.ts'
+import { bindDocument } from '../document/binding/bind.ts'
 import { ProtocolTrials } from '../search/protocol-trials.ts'
+import { sweepSize } from '../testing/harness/sweep-size.ts'
 import { knownBugs } from '../testing/protocols/counterexamples.ts'
 import { documentFrom } from '../testing/protocols/planted.ts'
-import { sweepSize } from '../testing/sweep-size.ts'
 import { EVERYTHING, Invariants } from './invariants.ts'
 
 const { checkSafety } = Invariants.prototype

@@ -1,6 +1,7 @@
 /** Chooses the faults of links and clocks for one run of the search. */
+
+import { NS_PER_US } from '../base/time-units.ts'
 import type { Episode } from '../trace/run-inputs.ts'
-import { NS_PER_US } from '../trace/time-units.ts'
 import type { Cluster, Machine } from './cluster.ts'
 import type { NodeId } from './model.ts'
 import type { Plan } from './plan.ts'

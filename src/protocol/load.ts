@@ -1,12 +1,12 @@
 /** Loads a protocol file: runs its top level once, with the given parameters. */
 
+import { LruCache } from '../base/lru-cache.ts'
 import { PythonError } from '../python/errors.ts'
 import { compile, Interpreter, problems } from '../python/interpreter.ts'
 import { parse } from '../python/parse.ts'
 import type { Probe } from '../python/probe.ts'
 import { type Module, type Node, walk } from '../python/syntax.ts'
 import { Builtin, PyClass, type Value } from '../python/values.ts'
-import { LruCache } from '../trace/lru-cache.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
 import { Classes } from './classes.ts'
 import { Declarations, labelOf, nanos } from './declarations.ts'

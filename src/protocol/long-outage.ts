@@ -3,11 +3,11 @@
  * one far longer outage. Such a run's length follows from its faults, and its link is therefore an ordinary one.
  */
 
+import { groupBy } from '../base/group-by.ts'
+import { NS_PER_MS, NS_PER_US } from '../base/time-units.ts'
 import { isRepair, repairOf } from '../trace/actions.ts'
-import { groupBy } from '../trace/group-by.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import type { Episode, Intervention } from '../trace/run-inputs.ts'
-import { NS_PER_MS, NS_PER_US } from '../trace/time-units.ts'
 import type { NodeId, Protocol } from './model.ts'
 import { type Delivery, deliveryId } from './network.ts'
 import { Plan } from './plan.ts'

@@ -1,5 +1,6 @@
 /** A node during a run, with its timers. */
 
+import { nearest } from '../base/nearest.ts'
 import type { RandomStream } from '../engine/random.ts'
 import type { EventHandle } from '../engine/simulation.ts'
 import { canonical } from '../python/canonical.ts'
@@ -7,7 +8,6 @@ import { PythonError } from '../python/errors.ts'
 import { deepCopy } from '../python/operations.ts'
 import type { Instance, Keywords, PyFunction, Value } from '../python/values.ts'
 import type { Watchers } from '../python/watch.ts'
-import { nearest } from '../trace/nearest.ts'
 import type { Clock, NodeClass, NodeId } from './model.ts'
 
 export interface Machine {

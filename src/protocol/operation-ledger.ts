@@ -2,10 +2,11 @@
  * The open operations of a protocol's run. Code may begin, describe and end them. A call about which it says nothing is
  * done when its method returns. If it has returned None and started a timer, the explanation goes on to follow that timer.
  */
+
+import { listed } from '../base/words.ts'
 import { PythonError } from '../python/errors.ts'
 import type { Call } from '../trace/calls.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
-import { listed } from '../trace/words.ts'
 import type { Fate, Operation } from '../trace/work.ts'
 import type { Machine } from './machine.ts'
 import type { Delivery, Message } from './network.ts'

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { known } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
 import { errorSentence } from '../search/results/check.ts'
-import { trial } from '../testing/trial.ts'
+import { trial } from '../testing/runs/trial.ts'
 import { lockProblem } from './exercise.ts'
 import { loadProtocol } from './load.ts'
 

@@ -1,8 +1,9 @@
 /** The faults that an adversary may inject: those that a protocol claims to tolerate, or a challenge allows. */
+
+import { NS_PER_US } from '../base/time-units.ts'
 import { isCall } from '../trace/calls.ts'
 import type { ActionName } from '../trace/kinds.ts'
 import { type Intervention, PPM } from '../trace/run-inputs.ts'
-import { NS_PER_US } from '../trace/time-units.ts'
 import type { NodeClass, NodeId, Protocol } from './model.ts'
 
 /** An outage is a crash and a later reboot; after `crash`, a machine stays down. */

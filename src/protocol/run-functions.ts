@@ -1,5 +1,7 @@
 /** What handlers and invariants call during a run: the methods of Node, and the functions that read the run. */
 
+import { NS_PER_MS } from '../base/time-units.ts'
+import { listed } from '../base/words.ts'
 import { LimitError, PythonError } from '../python/errors.ts'
 import { state as execution } from '../python/limits.ts'
 import type { LazyMethod } from '../python/objects.ts'
@@ -17,9 +19,7 @@ import {
   Tuple,
   type Value,
 } from '../python/values.ts'
-import { NS_PER_MS } from '../trace/time-units.ts'
 import { TONES } from '../trace/tones.ts'
-import { listed } from '../trace/words.ts'
 import type { Classes } from './classes.ts'
 import type { Cluster } from './cluster.ts'
 import { judge } from './linearizability/judge.ts'

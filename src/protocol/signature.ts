@@ -1,9 +1,9 @@
 /** Builds the functions that a protocol file can call, and checks their arguments. */
 
+import { nearest } from '../base/nearest.ts'
 import { PythonError } from '../python/errors.ts'
 import { repr, toNumber } from '../python/operations.ts'
 import { Builtin, type Keywords, type Value } from '../python/values.ts'
-import { nearest } from '../trace/nearest.ts'
 
 type Argument = Value | undefined
 

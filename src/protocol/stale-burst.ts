@@ -3,8 +3,9 @@
  * returns, still ignorant of what it has missed, they all arrive right behind a new message, as if they answered it.
  * Independent delays would hardly ever line up like this.
  */
+
+import { NS_PER_US } from '../base/time-units.ts'
 import type { Episode } from '../trace/run-inputs.ts'
-import { NS_PER_US } from '../trace/time-units.ts'
 import type { Listener } from './cluster.ts'
 import { FaultChooser } from './fault-chooser.ts'
 import { LinkAndClockFaults } from './link-and-clock-faults.ts'

@@ -1,9 +1,9 @@
 // Valid protocols in styles that the library's own do not use.
 import { expect, test } from 'vitest'
 import { setParameter } from '../cli/selection.ts'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { parseFault } from '../search/mutants.ts'
-import { trial } from '../testing/trial.ts'
+import { trial } from '../testing/runs/trial.ts'
 
 const load = (protocol) => loadDocument({ protocol }, { hosts: HOST_LIMITS.file })
 

@@ -4,15 +4,15 @@
  * (vite.config.ts), so that the first load stays the same however long the library grows.
  */
 
-import { labelOf, rangeWords } from '../analysis/numbers.ts'
-import { categoryOf, isCalibrated, isRecalled } from '../analysis/provenance.ts'
+import { labelOf, rangeWords } from '../analysis/wording/numbers.ts'
+import { categoryOf, isCalibrated, isRecalled } from '../analysis/wording/provenance.ts'
 import { hasSandbox } from '../document/by-hand.ts'
 import type { Figure, ScenarioDocument } from '../document/document.ts'
-import { proseBesideCaptions } from '../document/lesson-prose.ts'
 import type { GlossaryEntry, LibraryEntry } from '../document/library-entry.ts'
 import { otherProgram } from '../document/other-program.ts'
-import type { Practice } from '../document/practice.ts'
 import type { Challenge } from '../document/schema/challenge-schema.ts'
+import { proseBesideCaptions } from '../document/story/lesson-prose.ts'
+import type { Practice } from '../document/story/practice.ts'
 import { rejectDuplicates } from './duplicates.ts'
 import { caseStudies as studies } from './generated/caseStudies.ts'
 import { glossary as glossaries } from './generated/glossary.ts'

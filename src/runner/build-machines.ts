@@ -1,6 +1,6 @@
 /** Builds the hosts, groups and processes of a bound scenario. */
 
-import type { BoundHost, BoundProcess, BoundScenario } from '../document/bound.ts'
+import type { BoundHost, BoundProcess, BoundScenario } from '../document/binding/bound.ts'
 import { BadInput } from '../engine/assert.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { Disk } from '../hardware/disk/disk.ts'

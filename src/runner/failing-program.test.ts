@@ -4,7 +4,7 @@ import type { ProgramDefinition } from '../kernel/process/program-definition.ts'
 import { Delay } from '../kernel/process/system-calls.ts'
 import { PROGRAMS } from '../registry/programs.ts'
 import { runSeed } from '../search/swarm.ts'
-import { room } from '../testing/trial.ts'
+import { room } from '../testing/runs/trial.ts'
 import { defaultInputs } from './run.ts'
 
 const careless: ProgramDefinition = {

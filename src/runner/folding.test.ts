@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { invariantsAt } from '../analysis/invariants.ts'
 import { WHOLE } from '../registry/simulation.ts'
-import { exchange, trial } from '../testing/trial.ts'
+import { exchange, trial } from '../testing/runs/trial.ts'
 import { Kind } from '../trace/kinds.ts'
 import { Trace } from '../trace/trace.ts'
 import { defaultInputs } from './run.ts'

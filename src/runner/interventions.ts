@@ -1,5 +1,6 @@
 /** Injected faults. They are scheduled outside the event queue, so they do not reorder other events. */
 
+import { matcher } from '../base/name-pattern.ts'
 import { BadInput } from '../engine/assert.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { FrameTrap } from '../hardware/ethernet/frame.ts'
@@ -13,7 +14,6 @@ import { actsOn } from '../trace/actions.ts'
 import { downSentence, isCall, parseCall, type RefusedCall } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
 import { Action, DestroyReason, Kind } from '../trace/kinds.ts'
-import { matcher } from '../trace/name-pattern.ts'
 import { MAIN_NETWORK } from '../trace/networks.ts'
 import type { EntityId, RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'

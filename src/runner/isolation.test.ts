@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { actWords } from '../analysis/describe-intervention.ts'
-import { faultMenu } from '../analysis/fault-menu.ts'
-import { loadDocument } from '../document/load.ts'
+import { faultMenu } from '../analysis/faults/fault-menu.ts'
+import { actWords } from '../analysis/wording/describe-intervention.ts'
+import { loadDocument } from '../document/loading/load.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { budgetProblems, faultsUsed } from '../search/results/challenge.ts'
 import { formatIntervention, parseIntervention } from '../share/interventions.ts'
-import { trial } from '../testing/trial.ts'
+import { trial } from '../testing/runs/trial.ts'
 import { EntityType } from '../trace/entities.ts'
 
 const faults = (...texts) => texts.map((text) => parseIntervention(text).intervention)

@@ -1,6 +1,6 @@
 /** How a scenario's kernels behave: V's own defaults where the document does not say otherwise. */
 
-import type { BoundOptions } from '../document/bound.ts'
+import type { BoundOptions } from '../document/binding/bound.ts'
 import { BadInput } from '../engine/assert.ts'
 import { DEFAULT_OPTIONS, type KernelOptions } from '../kernel/options.ts'
 import { numberOr, wordOr } from './options.ts'

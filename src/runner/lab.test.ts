@@ -1,9 +1,14 @@
 /** Every enforced row is within its tolerance and depends on the presets. */
 import { beforeAll, describe, expect, test } from 'vitest'
 import { cell, tableOf, updated } from '../../scripts/lib/pages.mjs'
-import { brief, figure } from '../analysis/numbers.ts'
-import { CATEGORIES, CATEGORY_IDS, isRecalled, provenanceLabel } from '../analysis/provenance.ts'
-import { bindDocument } from '../document/bind.ts'
+import { brief, figure } from '../analysis/wording/numbers.ts'
+import {
+  CATEGORIES,
+  CATEGORY_IDS,
+  isRecalled,
+  provenanceLabel,
+} from '../analysis/wording/provenance.ts'
+import { bindDocument } from '../document/binding/bind.ts'
 import { NETWORK_PRESETS } from '../hardware/ethernet/network-presets.ts'
 import { SUN_PRESETS } from '../kernel/costs/costs.ts'
 import { figureRows, knownMiss } from '../lab/figure-rows.ts'

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { entries } from '../registry/catalogue.ts'
 import { parseFault } from '../search/mutants.ts'
 import { permits } from '../search/results/challenge.ts'
-import { told } from '../testing/told.ts'
-import { trial } from '../testing/trial.ts'
+import { told } from '../testing/experiments/experiment-text.ts'
+import { trial } from '../testing/runs/trial.ts'
 
 const lessons = entries.map(({ document }) => document)
 const lesson = (id) => lessons.find((each) => each.id === id)

@@ -2,7 +2,7 @@
 
 import { assertionChecker } from '../checks/assertions.ts'
 import { scriptsRun } from '../checks/scripts-run.ts'
-import type { BoundScenario } from '../document/bound.ts'
+import type { BoundScenario } from '../document/binding/bound.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { scriptDisplay } from '../document/script/script-shapes.ts'
 import { BadInput } from '../engine/assert.ts'

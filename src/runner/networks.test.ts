@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { Faults } from '../checks/faults.ts'
-import { loadDocument } from '../document/load.ts'
+import { loadDocument } from '../document/loading/load.ts'
 import {
   Interfaces,
   Listen,
@@ -9,8 +9,8 @@ import {
   SendFrame,
 } from '../kernel/network/frame-calls.ts'
 import { Delay, Note } from '../kernel/process/system-calls.ts'
-import { runPrograms } from '../testing/programs.ts'
-import { exchange, records, room, type Trial, trial } from '../testing/trial.ts'
+import { runPrograms } from '../testing/runs/programs.ts'
+import { exchange, records, room, type Trial, trial } from '../testing/runs/trial.ts'
 import { Kind, SendResult } from '../trace/kinds.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 

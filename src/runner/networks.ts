@@ -1,5 +1,5 @@
 /** Builds the networks of a bound scenario. */
-import type { BoundHost, BoundNetwork, BoundScenario } from '../document/bound.ts'
+import type { BoundHost, BoundNetwork, BoundScenario } from '../document/binding/bound.ts'
 import { BadInput } from '../engine/assert.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { Cable } from '../hardware/ethernet/cable.ts'

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { invariantsAt } from '../analysis/invariants.ts'
-import { observedValue } from '../analysis/observed.ts'
+import { observedValue } from '../analysis/story/observed.ts'
 import { run } from '../cli/run.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { parseFault } from '../search/mutants.ts'
-import { trial } from '../testing/trial.ts'
+import { trial } from '../testing/runs/trial.ts'
 
 const POST = 'call:P1:multicast X'
 const PROPOSE = 'call:P1:propose X'

@@ -1,6 +1,6 @@
 /** Reads options, which a document may leave out; what cannot be is refused with its place. */
 
-import type { BoundOptions } from '../document/bound.ts'
+import type { BoundOptions } from '../document/binding/bound.ts'
 import { BadInput } from '../engine/assert.ts'
 
 /** The options that a document gives, and where they stand in it. */

@@ -1,6 +1,6 @@
 /** Builds the ordinary, recorded run of a scenario whose machines are a Python protocol. */
 
-import type { BoundScenario } from '../document/bound.ts'
+import type { BoundScenario } from '../document/binding/bound.ts'
 import { stageOfProtocol } from '../document/schema/stage-schema.ts'
 import { AssertionFailure, BadInput } from '../engine/assert.ts'
 import type { Simulation } from '../engine/simulation.ts'

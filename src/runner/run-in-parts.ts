@@ -3,20 +3,20 @@
  * (run.ts), or the small one that a link begins with. What it finds out leaves through the sink as it goes.
  */
 
-import { bindDocument } from '../document/bind.ts'
-import type { BoundScenario } from '../document/bound.ts'
+import { LruCache } from '../base/lru-cache.ts'
+import { bindDocument } from '../document/binding/bind.ts'
+import type { BoundScenario } from '../document/binding/bound.ts'
 import { earliestEndNs } from '../document/by-hand.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { horizonProblem } from '../document/horizon.ts'
 import { latestEnd } from '../document/latest-end.ts'
 import { valuesOf } from '../document/parameters.ts'
-import { rulesOfRun } from '../document/rule-wording.ts'
+import { rulesOfRun } from '../document/rules/rule-wording.ts'
 import { BadInput } from '../engine/assert.ts'
 import { DEFAULT_LIMITS, type Limits, Simulation } from '../engine/simulation.ts'
 import { EntityType } from '../trace/entities.ts'
 import type { FoldContext } from '../trace/fold.ts'
 import { EndReason, Kind } from '../trace/kinds.ts'
-import { LruCache } from '../trace/lru-cache.ts'
 import { type Chunk, type EntityId, NONE, type RecordingLevel } from '../trace/record.ts'
 import {
   type Intervention,

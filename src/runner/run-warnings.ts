@@ -1,6 +1,6 @@
 /** What a run of scripts shows to be a likely mistake: posts lost without a fault, and expressions without a value. */
 
-import { sum } from '../trace/arithmetic.ts'
+import { sum } from '../base/arithmetic.ts'
 import { EntityType } from '../trace/entities.ts'
 import type { FoldContext } from '../trace/fold.ts'
 import { type EntityId, NONE } from '../trace/record.ts'

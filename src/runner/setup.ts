@@ -1,6 +1,6 @@
 /** What stands still during a run, for the views: read off the machines as they were built. */
 
-import type { BoundHost, BoundProcess, BoundScenario } from '../document/bound.ts'
+import type { BoundHost, BoundProcess, BoundScenario } from '../document/binding/bound.ts'
 import { hashText } from '../engine/random.ts'
 import type { Disk } from '../hardware/disk/disk.ts'
 import { Cable } from '../hardware/ethernet/cable.ts'

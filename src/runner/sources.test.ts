@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../document/document.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { trial } from '../testing/trial.ts'
+import { trial } from '../testing/runs/trial.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
 
 const setupOf = (id: string, parameters: Readonly<Record<string, ParameterValue>> = {}) =>

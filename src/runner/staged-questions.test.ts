@@ -4,7 +4,7 @@ import { nowAt } from '../analysis/lesson/figure.ts'
 import { readyNs } from '../document/by-hand.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { parseFault } from '../search/mutants.ts'
-import { explainedOnce } from '../testing/experiments.ts'
+import { explainedOnce } from '../testing/experiments/experiments.ts'
 
 const inputsOf = (entries: string, values = {}) => ({
   parameters: { byHand: 'on', ...values },

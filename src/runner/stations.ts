@@ -1,6 +1,7 @@
 /** Builds load generators: stations without a kernel. */
 
-import type { BoundHost, BoundTraffic } from '../document/bound.ts'
+import { NS_PER_US } from '../base/time-units.ts'
+import type { BoundHost, BoundTraffic } from '../document/binding/bound.ts'
 import { BadInput } from '../engine/assert.ts'
 import { exponential } from '../engine/logarithm.ts'
 import { Cable } from '../hardware/ethernet/cable.ts'
@@ -13,7 +14,6 @@ import { type Load, Station } from '../hardware/ethernet/station.ts'
 import { travelNs } from '../hardware/ethernet/wave.ts'
 import type { Channel } from '../hardware/network/channel.ts'
 import { isByHand } from '../trace/calls.ts'
-import { NS_PER_US } from '../trace/time-units.ts'
 import type { Building, Machine } from './build-machines.ts'
 import { tapsOf } from './networks.ts'
 

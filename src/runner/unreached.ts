@@ -1,8 +1,9 @@
 /** Reports the user's operations and faults that lie beyond the end of a run. */
+
+import { NS_PER_MS } from '../base/time-units.ts'
 import { isCall } from '../trace/calls.ts'
 import { type Intervention, written } from '../trace/run-inputs.ts'
 import type { RunSummary } from '../trace/setup.ts'
-import { NS_PER_MS } from '../trace/time-units.ts'
 
 const inMs = (ns: number): string => `${Math.round(ns / 1000) / (NS_PER_MS / 1000)} ms`
 

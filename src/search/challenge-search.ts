@@ -3,7 +3,7 @@
  * Then it alternates between a few
  * random faults within the budget, and Check's way: many faults, shrunk until they fit the budget.
  */
-import { bindDocument } from '../document/bind.ts'
+import { bindDocument } from '../document/binding/bind.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import type { Challenge } from '../document/schema/challenge-schema.ts'
 import { BadInput } from '../engine/assert.ts'

@@ -1,5 +1,5 @@
 /** Check: runs a scenario many times under the faults that it tolerates, and shrinks a run that fails. */
-import { bindDocument } from '../document/bind.ts'
+import { bindDocument } from '../document/binding/bind.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
 import { claimedEpisodes } from '../protocol/claimed-faults.ts'

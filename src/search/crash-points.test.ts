@@ -1,8 +1,12 @@
 // The enumerator against runs made by hand: no instant at which a crash point matters is left out.
 import { describe, expect, test } from 'vitest'
-import { crashPointInputs, crashPointPlan, withoutCrashPoint } from '../document/crash-points.ts'
+import {
+  crashPointInputs,
+  crashPointPlan,
+  withoutCrashPoint,
+} from '../document/binding/crash-points.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { loadDocument } from '../document/load.ts'
+import { loadDocument } from '../document/loading/load.ts'
 import { known } from '../runner/known.ts'
 import { defaultInputs, runScenario } from '../runner/run.ts'
 import { lostReply } from '../systems/ipc/scenarios/lost-reply/document.ts'

@@ -6,7 +6,7 @@ import {
   crashPointPlan,
   type Instant,
   withoutCrashPoint,
-} from '../document/crash-points.ts'
+} from '../document/binding/crash-points.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { BadInput } from '../engine/assert.ts'
 import { resultOfRun } from '../lab/run-request.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { bindDocument } from '../document/bind.ts'
-import { exchange } from '../testing/trial.ts'
+import { bindDocument } from '../document/binding/bind.ts'
+import { exchange } from '../testing/runs/trial.ts'
 import { mutated, seedsToCatch } from './mutants.ts'
 
 const check = 'executed-at-most-once'

@@ -1,5 +1,5 @@
 /** Runs a scenario with part of its mechanism removed, to show that a check can fail. */
-import type { BoundScenario } from '../document/bound.ts'
+import type { BoundScenario } from '../document/binding/bound.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import type { Mutation } from '../document/library-entry.ts'
 import { BadInput } from '../engine/assert.ts'

@@ -2,9 +2,10 @@
  * Searches near a failing run of a protocol. Removing faults alone soon stops, because a useless fault still shifts
  * timers and message numbers (Scott and others, “Minimizing Faulty Executions of Distributed Systems”, NSDI 2016).
  */
+
+import { NS_PER_MS } from '../base/time-units.ts'
 import { armed } from '../protocol/rebinder.ts'
 import type { Episode } from '../trace/run-inputs.ts'
-import { NS_PER_MS } from '../trace/time-units.ts'
 import type { Found } from './check.ts'
 import type { ProtocolTrials } from './protocol-trials.ts'
 import { Variations } from './variations.ts'

@@ -1,6 +1,6 @@
 /** Runs one seed of a sweep and classifies its violations. */
 
-import { cached } from '../analysis/cached.ts'
+import { cached } from '../base/cached.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { defaultInputs, type RunOptions, runScenario } from '../runner/run.ts'
 import type { FoldContext } from '../trace/fold.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { library, libraryDocument } from '../registry/catalogue.ts'
 import { formatIntervention } from '../share/interventions.ts'
-import { exchange, trial } from '../testing/trial.ts'
+import { exchange, trial } from '../testing/runs/trial.ts'
 import { ACTION_TABLE } from '../trace/actions.ts'
 import { Action } from '../trace/kinds.ts'
 import { parseFault } from './mutants.ts'

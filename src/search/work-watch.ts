@@ -1,5 +1,5 @@
 /** Tells whether a run of a protocol has done any work. Invariants hold in an idle run, whatever the code says. */
-import type { BoundScenario } from '../document/bound.ts'
+import type { BoundScenario } from '../document/binding/bound.ts'
 import { DEFAULT_LIMITS, Simulation } from '../engine/simulation.ts'
 import { Cluster } from '../protocol/cluster.ts'
 import { Coverage } from '../protocol/coverage.ts'

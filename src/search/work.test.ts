@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { check } from '../cli/check.ts'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { failureOf } from '../marking/exercise.ts'
 import { library, libraryDocument } from '../registry/catalogue.ts'
 import { known } from '../runner/known.ts'

@@ -3,7 +3,7 @@
  * that supplies the rest. An edition is a lesson with one text of its code and display code.
  */
 import type { ScenarioDocument } from '../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { NEWER_VERSION } from '../document/refusal.ts'
 import { loadProtocol } from '../protocol/load.ts'
 import { RULES_FIGURE } from '../trace/run-rules.ts'

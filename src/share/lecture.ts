@@ -1,6 +1,6 @@
 /** A teacher's own lecture: links to lessons, in order. A link to one of its lessons carries the whole list. */
 import type { InferOutput } from 'valibot'
-import { TEXT_MAX } from '../document/plain.ts'
+import { TEXT_MAX } from '../document/loading/plain.ts'
 import { list, objectOf, text, wholeNumber } from '../document/schema/base-schemas.ts'
 
 export const LESSONS_MAX = 24

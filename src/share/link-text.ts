@@ -2,7 +2,7 @@
  * The link format: `#s=<version><codec>.<payload>.<checksum>`. Links are untrusted input. Damage by a mail program is
  * repaired only if the checksum confirms the repair.
  */
-import { type Plain, toPlain } from '../document/plain.ts'
+import { type Plain, toPlain } from '../document/loading/plain.ts'
 import {
   MAY_BE_NEWER,
   NEWER_VERSION,

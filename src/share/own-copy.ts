@@ -1,6 +1,6 @@
 /** Turns edited code into a document: the user's own copy of the one that was on screen. */
 import type { ScenarioDocument } from '../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { loadProtocol } from '../protocol/load.ts'
 import { PythonError } from '../python/errors.ts'
 

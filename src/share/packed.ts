@@ -1,6 +1,6 @@
 /** Codec `d`: JSON, deflated, in base64url; for a link that carries a whole document. */
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
-import { parseJson } from '../document/json.ts'
+import { parseJson } from '../document/loading/json.ts'
 import { Refusal } from '../document/refusal.ts'
 import { fromBase64Url, toBase64Url } from './encoding.ts'
 

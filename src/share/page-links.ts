@@ -1,5 +1,5 @@
 /** Links that name a page of a library lesson, in place of a run and an instant. */
-import type { LessonPage } from '../document/pages.ts'
+import type { LessonPage } from '../document/story/pages.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
 
 /** False if the link holds work of the user's, or points at something in its run. */

@@ -3,10 +3,10 @@
  * page loads this on demand.
  */
 import * as v from 'valibot'
-import { annotated } from '../document/annotation.ts'
+import { annotated } from '../document/annotation/annotation.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../document/load.ts'
-import type { Plain } from '../document/plain.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
+import type { Plain } from '../document/loading/plain.ts'
 import { Refusal } from '../document/refusal.ts'
 import { type Annotation, annotation } from '../document/schema/annotation-schema.ts'
 import { objectOf, text } from '../document/schema/base-schemas.ts'

@@ -5,7 +5,7 @@
 
 import * as v from 'valibot'
 import { LIMITS } from '../document/limits.ts'
-import { type Plain, toPlain } from '../document/plain.ts'
+import { type Plain, toPlain } from '../document/loading/plain.ts'
 import { Refusal } from '../document/refusal.ts'
 import {
   identity,

@@ -2,7 +2,7 @@
  * Finds the page that a link of a release up to 1.3.0 was made on. Those links hold a run and an instant, which the page
  * may have left since. The table is frozen, because later links name their page. Only such a link loads this module.
  */
-import type { LessonPage } from '../document/pages.ts'
+import type { LessonPage } from '../document/story/pages.ts'
 import { formatPreset } from './preset.ts'
 import { toRaw } from './raw.ts'
 import TABLE from './released-pages.json'

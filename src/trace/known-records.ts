@@ -2,8 +2,9 @@
  * The records about each entity. Most of a long run's have few, or nobody ever asks about them: of those only the last
  * record is kept, and for each record the one before it about the same entity.
  */
+
+import { Growing } from '../base/growing.ts'
 import { CHANGE } from './fields.ts'
-import { Growing } from './growing.ts'
 import { type EntityId, NONE, type RecordIndex } from './record.ts'
 
 /** The records about one entity, and of them the changes of each field: a few fields, so no map is worth its rehashing. */

@@ -1,6 +1,7 @@
 /** Writes the values of scripts for a reader. Records hold a process as its number; here it gets its name. */
+
+import { isolated } from '../base/text-direction.ts'
 import { readValue, type Value } from './expression/syntax.ts'
-import { isolated } from './text-direction.ts'
 
 /** Which numbers in a value are processes. */
 export interface Shape {

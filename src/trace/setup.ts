@@ -159,7 +159,7 @@ export interface CostRow {
   readonly onPath: boolean
   readonly preset: string
   readonly source: string
-  /** Provenance code (see analysis/provenance.ts); a dagger marks calibration. */
+  /** Provenance code (see analysis/wording/provenance.ts); a dagger marks calibration. */
   readonly tag: string
 }
 

@@ -1,11 +1,13 @@
 /**
  * The trace as its readers see it: grows by whole chunks, answers by binary search, is never changed by a view.
  */
+
+import { Growing } from '../base/growing.ts'
+import { bisect } from '../base/search.ts'
 import type { Cursor } from './cursor.ts'
 import type { NamedField } from './declaration.ts'
 import type { EntityType } from './entities.ts'
 import { CHANGE } from './fields.ts'
-import { Growing } from './growing.ts'
 import { fieldNamed, kindInfo } from './kinds.ts'
 import { KnownRecords } from './known-records.ts'
 import { NamedEntities } from './named-entities.ts'
@@ -30,7 +32,6 @@ import {
   type TraceRecord,
 } from './record.ts'
 import { rowsWith } from './rows.ts'
-import { bisect } from './search.ts'
 
 export class Trace {
   length = 0

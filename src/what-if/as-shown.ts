@@ -2,7 +2,7 @@
  * Tries a map's faults in the words of the page's experiment. That compares a run with one that lacks all of the user's
  * changes, while the map tells its windows apart by what the one added fault changes.
  */
-import { runKey } from '../document/pictures.ts'
+import { runKey } from '../document/story/pictures.ts'
 import { explain } from '../experiment/explain.ts'
 import type { ExplainedRun } from '../experiment/explanation.ts'
 import type { FaultPoint } from '../experiment/fault-points.ts'

@@ -1,8 +1,8 @@
 // The result of each window, which gives its band a colour.
 import { expect, test } from 'vitest'
-import { inputsOfRound } from '../document/case-rounds.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
-import { namedInputs, runOfStep } from '../document/pictures.ts'
+import { inputsOfRound } from '../document/story/case-rounds.ts'
+import { namedInputs, runOfStep } from '../document/story/pictures.ts'
 import { wrongIn } from '../experiment/ending.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { sweepResults } from '../testing/case-sweep/results.ts'

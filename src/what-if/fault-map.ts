@@ -1,8 +1,8 @@
 /** Tries the faults of a “What if?” map. Each is a whole run, which is explained as the user's own experiment would be. */
 
-import { roundOf } from '../document/case-rounds.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import type { FaultKind } from '../document/schema/case-schema.ts'
+import { roundOf } from '../document/story/case-rounds.ts'
 import { BadInput } from '../engine/assert.ts'
 import { endingOf } from '../experiment/ending.ts'
 import { explain } from '../experiment/explain.ts'

@@ -1,9 +1,10 @@
 /** A line's heading, for the outcomes that an experiment's headline would not describe well in the map's list. */
+
+import { fewOrCounted } from '../base/words.ts'
 import type { Ending } from '../experiment/ending.ts'
 import type { ExplainedRun } from '../experiment/explanation.ts'
 import { crashBefore } from '../experiment/missing-work.ts'
 import { differs, fateSentence, type Pair } from '../experiment/operations.ts'
-import { fewOrCounted } from '../trace/words.ts'
 import type { FaultOutcome } from './results/windows.ts'
 
 type Told = Pick<FaultOutcome, 'verdict' | 'title'>

@@ -1,7 +1,7 @@
 /** Simulates the runs that the explainer takes. */
 import { buildLessonModel } from '../analysis/lesson/build.ts'
+import { ownInterventions } from '../document/binding/placed-faults.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { ownInterventions } from '../document/placed-faults.ts'
 import type { Experiment, ExplainedRun } from '../experiment/explanation.ts'
 import { omissionsOf } from '../experiment/omissions.ts'
 import { lessonsFor } from '../registry/lessons.ts'

@@ -4,7 +4,7 @@ import type { ScenarioDocument } from '../document/document.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { runScenario } from '../runner/run.ts'
 import { TrailingRun } from '../runner/trailing-run.ts'
-import { exchange, trial } from '../testing/trial.ts'
+import { exchange, trial } from '../testing/runs/trial.ts'
 import { CHUNK_RECORDS } from '../trace/record.ts'
 import type { FromWorker, ToWorker } from './messages.ts'
 

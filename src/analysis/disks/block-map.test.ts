@@ -1,7 +1,7 @@
 // A whole disk, block by block: at any instant, asked in any order, what has been done to each.
 import { describe, expect, test } from 'vitest'
 import { halfDoneWork } from '../../systems/transactions/scenarios/half-done-work/document.ts'
-import { records, trial } from '../../testing/trial.ts'
+import { records, trial } from '../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
 import type { DiskSetup, HostSetup } from '../../trace/setup.ts'

@@ -3,7 +3,7 @@ import { DISK_STATES, Field } from '../../trace/fields.ts'
 import type { EntityId } from '../../trace/record.ts'
 import type { DiskSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { moment } from '../numbers.ts'
+import { moment } from '../wording/numbers.ts'
 import { BLOCK_MARKS, type BlockMark } from './block-history.ts'
 import { diskIndexOf, labelAt } from './disk-index.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { intentionsList } from '../../systems/transactions/scenarios/intentions-list/document.ts'
-import { trial } from '../../testing/trial.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { blockRows, type ComparedRun, promiseRows } from './differing.ts'
 

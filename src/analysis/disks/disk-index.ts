@@ -2,12 +2,13 @@
  * The disk views' index: the blocks that programs have named on each disk, and the labels of their contents. Each
  * record is read once, as the trace grows.
  */
+
+import { cached } from '../../base/cached.ts'
+import { countBelow, countWhile } from '../../base/search.ts'
 import { CHANGE, Field } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
-import { countBelow, countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
 import { BlockHistory } from './block-history.ts'
 
 interface Label {

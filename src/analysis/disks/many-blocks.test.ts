@@ -1,6 +1,6 @@
 // A disk of ten thousand named blocks: what a seek looks at does not grow with them.
 import { expect, test } from 'vitest'
-import { Fixture } from '../../testing/handwritten-trace.ts'
+import { Fixture } from '../../testing/runs/handwritten-trace.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { BLOCK_STATES, Field } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'

@@ -1,7 +1,7 @@
 import { EntityType } from '../../trace/entities.ts'
 import type { EntityId } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { blockName } from '../describe-disk.ts'
+import { blockName } from '../wording/describe-disk.ts'
 
 /** Returns the name of a page on the machine's first disk. */
 export function pageName(trace: Trace, inside: EntityId, page: number, before?: number): string {

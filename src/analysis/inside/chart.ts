@@ -1,5 +1,5 @@
 /** The parts from which a level builds its chart. */
-import { ascending } from '../../trace/arithmetic.ts'
+import { ascending } from '../../base/arithmetic.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Tone } from '../lesson/figure.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'

@@ -1,6 +1,7 @@
 /** Tells a level's events briefly: machines that do the same thing share a sentence. */
+
+import { listed } from '../../base/words.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { listed } from '../../trace/words.ts'
 import { byRecord } from '../lesson/sorted.ts'
 import type { LevelEvent } from './level.ts'
 

@@ -4,10 +4,10 @@ import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { CableSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { DAMAGED, LOST } from '../describe-record.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { machineName } from '../lesson/work.ts'
-import { count, roughLength } from '../numbers.ts'
+import { DAMAGED, LOST } from '../wording/describe-record.ts'
+import { count, roughLength } from '../wording/numbers.ts'
 import type { Clause } from './clauses.ts'
 
 /** The machine whose signal a sender has detected, or NONE. */

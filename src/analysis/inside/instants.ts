@@ -1,5 +1,5 @@
 /** The instants of a level at which the arrow keys stop. */
-import { ascending } from '../../trace/arithmetic.ts'
+import { ascending } from '../../base/arithmetic.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { Item } from '../lesson/model.ts'
 import type { Level } from './level.ts'

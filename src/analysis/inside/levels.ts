@@ -1,6 +1,6 @@
 /** Finds a run's levels by their names. Nothing here simulates. */
 
-import { cached } from '../cached.ts'
+import { cached } from '../../base/cached.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { frameLevel } from './frame.ts'
 import type { Level, LevelKind } from './level.ts'

@@ -1,13 +1,13 @@
 /** The work that processors and networks do for a message. The kernel's bursts have no owner, so their causes tell. */
-import { ascending } from '../../trace/arithmetic.ts'
+import { ascending } from '../../base/arithmetic.ts'
 import { budgetPartOf, type KernelPart } from '../../trace/budget.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { causeAmong, hostOf, ofKind } from '../lesson/packets.ts'
 import { recordsOf } from '../lesson/records.ts'
-import { stageName } from '../names.ts'
 import type { Span } from '../timeline/track.ts'
+import { stageName } from '../wording/names.ts'
 
 export type Part =
   | KernelPart

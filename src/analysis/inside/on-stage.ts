@@ -1,6 +1,6 @@
 /** Reduces the stage to the machines and messages of a level. */
 
-import { cached } from '../cached.ts'
+import { cached } from '../../base/cached.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { Intervals } from '../lesson/sorted.ts'
 import type { Level } from './level.ts'

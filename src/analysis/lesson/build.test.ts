@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { exchange, trial } from '../../testing/trial.ts'
+import { exchange, trial } from '../../testing/runs/trial.ts'
 import { NONE } from '../../trace/record.ts'
 import { buildLessonModel } from './build.ts'
 import { describeItem } from './events.ts'

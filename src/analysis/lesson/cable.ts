@@ -1,13 +1,14 @@
 /** What a shared network carries at one instant, and where the other messages wait. */
+
+import { countBelow } from '../../base/search.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { NetworkSetup } from '../../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { countBelow } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { heldNs, lineOf } from '../signal.ts'
-import { stretchAt, stripsOf } from '../strips.ts'
+import { heldNs, lineOf } from '../wire/signal.ts'
 import { isOnCable, onNetwork, transmissionsSince } from '../wire/signals.ts'
+import { stretchAt, stripsOf } from '../wire/strips.ts'
 import type { Arrival } from './description.ts'
 import type { Item, LessonModel, LessonNode, Partition } from './model.ts'
 import { indexesOf } from './records.ts'

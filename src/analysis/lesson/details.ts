@@ -1,11 +1,12 @@
 /** The machines in detail: one card for each host in cable order, with all its processes and their groups. */
+
+import { cached } from '../../base/cached.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { CPU_OWNERS, Field, NIC_STATES } from '../../trace/fields.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import type { HostSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
-import { count } from '../numbers.ts'
+import { count } from '../wording/numbers.ts'
 import { ChipDraft, fillChips, isProcessStatus } from './chips.ts'
 import type { Tone } from './figure.ts'
 import type { Item, LessonModel, LessonNode, Row } from './model.ts'

@@ -1,8 +1,8 @@
 /** Generated sentences name packets ("REPLY 2 to C’s coordinator"); the diagram names messages ("YES"). */
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
-import { drawnNetworkName, exchangeName, frameName, networkName } from '../names.ts'
-import { numbered } from '../transaction-names.ts'
+import { drawnNetworkName, exchangeName, frameName, networkName } from '../wording/names.ts'
+import { numbered } from '../wording/transaction-names.ts'
 import type { Item, LessonModel } from './model.ts'
 
 function messageName({ label, node, arrivals }: Item): string {

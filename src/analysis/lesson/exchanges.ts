@@ -1,9 +1,10 @@
 /** Relates messages to each other and to their receivers: which reply answers which request, and what waits. */
+
+import { cached } from '../../base/cached.ts'
+import { countWhile } from '../../base/search.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
 import type { Item, LessonNode, Outage } from './model.ts'
 import { recordsOf } from './records.ts'
 import { byRecord, type Intervals, pushTo } from './sorted.ts'

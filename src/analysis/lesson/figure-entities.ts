@@ -2,8 +2,9 @@
  * Makes figures live. A figure's shapes are tied to the machines and messages that they stand for, and are changed so
  * that nothing crashed looks as if it ran and nothing lost as if it arrived.
  */
+
+import { NS_PER_MS } from '../../base/time-units.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
 import type {
   Edge,
   Events,

@@ -1,6 +1,7 @@
 /** The built-in Gantt chart: the lanes' spans, to scale. */
+
+import { countWhile } from '../../base/search.ts'
 import { NONE } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { FigureSource } from './figure.ts'
 import type { Item, LessonNode } from './model.ts'

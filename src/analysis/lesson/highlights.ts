@@ -1,10 +1,10 @@
 /** A story step names what it highlights by the labels on screen: `PREPARE`, `P*: in doubt`. */
 
-import { countWhile } from '../../trace/search.ts'
-import { withoutIsolates } from '../../trace/text-direction.ts'
-import { cached } from '../cached.ts'
+import { cached } from '../../base/cached.ts'
+import { countWhile } from '../../base/search.ts'
+import { withoutIsolates } from '../../base/text-direction.ts'
 import { identityMatcher } from '../matching.ts'
-import { mentionsId, withIds, withoutName, withoutRetry } from '../transaction-names.ts'
+import { mentionsId, withIds, withoutName, withoutRetry } from '../wording/transaction-names.ts'
 import type { Item, LessonModel } from './model.ts'
 
 const ITEMS_SEARCHED = 1000

@@ -1,10 +1,11 @@
 /** A step's `look` names entities, whereas the picture highlights labels. */
+
+import { countWhile } from '../../base/search.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { findRecord } from '../matching.ts'
-import type { StepPlace } from '../story-steps.ts'
+import type { StepPlace } from '../story/story-steps.ts'
 import type { LessonModel } from './model.ts'
 
 const ITEMS_SEARCHED = 1000

@@ -1,8 +1,8 @@
 /** The schedule of a step's motion: where the cursor is at each second. All durations are design choices. */
 
-import { ascending, sum } from '../../trace/arithmetic.ts'
+import { ascending, sum } from '../../base/arithmetic.ts'
+import { countBelow } from '../../base/search.ts'
 import type { Cursor } from '../../trace/cursor.ts'
-import { countBelow } from '../../trace/search.ts'
 import { levelNamed } from '../inside/levels.ts'
 import { labelledRounds, ROUND_SECONDS, stretchesOf } from '../sandbox/labelled-rounds.ts'
 import { type TimeMap, timeMapOf } from '../sandbox/time-map.ts'

@@ -1,6 +1,6 @@
 /** The instant for which a figure is drawn. */
 
-import { countWhile } from '../../trace/search.ts'
+import { countWhile } from '../../base/search.ts'
 
 export interface Now {
   /** Records with a lower index have happened. */

@@ -1,14 +1,14 @@
 /** Finds every message of a run, with its sender, its destination and its outcome. */
 
+import { countWhile } from '../../base/search.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind, PACKET_NAMES } from '../../trace/kinds.ts'
 import type { RecordOf } from '../../trace/named-record.ts'
 import { networkOfFrame } from '../../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { isAnswer } from '../names.ts'
 import { sentTo } from '../sent-to.ts'
+import { isAnswer } from '../wording/names.ts'
 import type { Arrival, LessonRun, Packet } from './description.ts'
 import { PacketFields } from './packet-fields.ts'
 import { indexesOf, indexesSince, programsOf } from './records.ts'

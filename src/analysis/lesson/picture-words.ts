@@ -2,8 +2,8 @@
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { entityTitle } from '../names.ts'
-import { numbered } from '../transaction-names.ts'
+import { entityTitle } from '../wording/names.ts'
+import { numbered } from '../wording/transaction-names.ts'
 import type { LessonModel } from './model.ts'
 import { recordsOf } from './records.ts'
 

@@ -1,11 +1,12 @@
 /** A finished trace, indexed by kind. */
+
+import { cached } from '../../base/cached.ts'
+import { countBelow, countWhile } from '../../base/search.ts'
 import { kindNumber, type RecordName } from '../../trace/named-record.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import { type Intervention, interventionIndex } from '../../trace/run-inputs.ts'
-import { countBelow, countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
-import { hostName } from '../names.ts'
+import { hostName } from '../wording/names.ts'
 import type { LessonRecord, LessonRun } from './description.ts'
 
 const byKind = cached((trace: Trace) => {

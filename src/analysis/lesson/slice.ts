@@ -8,14 +8,14 @@
  * decision names the other votes. The client's previous transaction is not among them.
  */
 
+import { cached } from '../../base/cached.ts'
 import { CHANGE } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { type Decision, turnOf } from '../../trace/work.ts'
-import { cached } from '../cached.ts'
+import { causeOf, isWakeUp } from '../inspector/why.ts'
 import { writesReadAt } from '../protocol/dependencies.ts'
-import { causeOf, isWakeUp } from '../why.ts'
 import type { LessonModel } from './model.ts'
 import { decisionsAt } from './work.ts'
 

@@ -1,8 +1,7 @@
 /** The built-in space-time diagram: the last few transmissions as they spread along the cable. */
 
-import { countWhile } from '../../trace/search.ts'
-import { count } from '../numbers.ts'
-import { acrossNs } from '../signal.ts'
+import { countWhile } from '../../base/search.ts'
+import { acrossNs } from '../wire/signal.ts'
 import {
   cableOf,
   overlapsOf,
@@ -10,6 +9,7 @@ import {
   transmissionsSince,
   type WireSignal,
 } from '../wire/signals.ts'
+import { count } from '../wording/numbers.ts'
 import { isRunByHand } from './by-hand.ts'
 import type { LessonRun } from './description.ts'
 import type { FigureSource, Now, Tone } from './figure.ts'

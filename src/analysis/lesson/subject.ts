@@ -1,9 +1,9 @@
 /** Reduces a run's model to the machines and messages that a step is about. */
 
+import { cached } from '../../base/cached.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { RulePart } from '../../trace/run-rules.ts'
 import type { MachineSet, StagePlan } from '../../trace/stage-plan.ts'
-import { cached } from '../cached.ts'
 import { identityMatcher } from '../matching.ts'
 import { sandboxModel } from '../sandbox/drawn-model.ts'
 import { idleBackgroundOf } from '../sandbox/routine.ts'

@@ -1,10 +1,11 @@
 /** What "Why?" starts from in the Lesson view: the selection, else the failed invariant, else the step's event. */
+
+import { countWhile } from '../../base/search.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
+import { recordToExplain } from '../inspector/record-to-explain.ts'
 import { firstFailure } from '../invariants.ts'
-import { recordToExplain } from '../record-to-explain.ts'
 import type { Item, LessonModel } from './model.ts'
 
 const ITEMS_SEARCHED = 2000

@@ -1,11 +1,11 @@
 /** Collects a run's operations and decisions: those that its code stated, and those that its records tell. */
 
+import { groupBy } from '../../base/group-by.ts'
+import { countWhile } from '../../base/search.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
 import type { Decision, Operation, Work } from '../../trace/work.ts'
-import { literal } from '../marks.ts'
+import { literal } from '../wording/marks.ts'
 import type { When, Where } from './description.ts'
 import type { LessonModel } from './model.ts'
 import { byRecord } from './sorted.ts'

@@ -1,10 +1,11 @@
 /** Connects a protocol's trace with its code. */
+
+import { countBelow } from '../../base/search.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { countBelow } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { indexesOf } from '../lesson/records.ts'
-import { hostName } from '../names.ts'
+import { hostName } from '../wording/names.ts'
 import { type Handler, handlerAt } from './handlers.ts'
 
 export interface SentMessage {

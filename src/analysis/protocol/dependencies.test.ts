@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { known } from '../../runner/known.ts'
 import { parseFault } from '../../search/mutants.ts'
 import kafka from '../../testing/fixtures/kafka-high-watermark.py?raw'
-import { exchange, records, trial } from '../../testing/trial.ts'
+import { exchange, records, trial } from '../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { writesReadAt } from './dependencies.ts'
 

@@ -1,10 +1,11 @@
 /** A protocol's run as the handlers that ran, with what each received, changed and sent. */
+
+import { cached } from '../../base/cached.ts'
+import { countWhile } from '../../base/search.ts'
 import { isCallHandler } from '../../trace/calls.ts'
 import type { Write } from '../../trace/dependencies.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
 import { indexesOf } from '../lesson/records.ts'
 
 export interface Handler {

@@ -1,10 +1,17 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
-import { decision, executing, handling, inARow, rule, sending } from '../../document/rule-parts.ts'
-import { exampleOf } from '../../document/rule-runs.ts'
+import {
+  decision,
+  executing,
+  handling,
+  inARow,
+  rule,
+  sending,
+} from '../../document/authoring/rule-parts.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
+import { exampleOf } from '../../document/rules/rule-runs.ts'
 import { ruleTextWarnings } from '../../experiment/warnings/rule-texts.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { trial } from '../../testing/trial.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { followingsOf } from './followings.ts'
 

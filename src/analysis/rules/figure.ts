@@ -1,9 +1,10 @@
 /** The figure of the rules, with each machine's tag on the one that it last followed. */
-import { groupBy } from '../../trace/group-by.ts'
+
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { countWhile } from '../../base/search.ts'
 import type { EntityId } from '../../trace/record.ts'
 import type { RulePiece, RunRule } from '../../trace/run-rules.ts'
-import { countWhile } from '../../trace/search.ts'
-import { cached } from '../cached.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { machineName } from '../lesson/work.ts'
 import { type Following, followingsOf, hostsOfRole, litFollowingsOf } from './followings.ts'

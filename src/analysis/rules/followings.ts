@@ -1,4 +1,7 @@
 /** Finds who followed which rule when. */
+
+import { cached } from '../../base/cached.ts'
+import { countWhile } from '../../base/search.ts'
 import { fieldOrColumn } from '../../trace/columns.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { EntityType } from '../../trace/entities.ts'
@@ -12,15 +15,13 @@ import type {
   RunRecordEvidence,
   RunRole,
 } from '../../trace/run-rules.ts'
-import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
 import { Highlights } from '../lesson/highlights.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { identityMatcher, recordMatcher } from '../matching.ts'
 import { handlerAt } from '../protocol/handlers.ts'
-import { effectsOf } from '../story-steps.ts'
+import { effectsOf } from '../story/story-steps.ts'
 
 export interface Following {
   readonly record: RecordIndex

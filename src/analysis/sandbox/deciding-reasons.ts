@@ -7,7 +7,7 @@ import { type Decision, type Operation, turnOf } from '../../trace/work.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { originOf } from '../lesson/slice.ts'
 import { decisionSentence } from '../lesson/work.ts'
-import { withoutMarks } from '../marks.ts'
+import { withoutMarks } from '../wording/marks.ts'
 import { containing } from './named-events.ts'
 import type { Asked } from './operation-rows.ts'
 

@@ -1,13 +1,13 @@
 /** Prepares a run's model for a sandbox, whose picture must not show at one instant what happens at a later one. */
 
+import { cached } from '../../base/cached.ts'
+import { countWhile } from '../../base/search.ts'
 import { isCall } from '../../trace/calls.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
-import { countWhile } from '../../trace/search.ts'
 import { QUEUED } from '../../trace/work.ts'
-import { cached } from '../cached.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { injectedIn } from '../lesson/records.ts'
 import { byRecord, Intervals } from '../lesson/sorted.ts'

@@ -1,18 +1,18 @@
 /** What has happened in a sandbox, as sentences: the user's faults, the machines' decisions and the operations' results. */
 
+import { groupBy } from '../../base/group-by.ts'
+import { countWhile } from '../../base/search.ts'
 import { isCall, offersOf } from '../../trace/calls.ts'
 import type { Cursor } from '../../trace/cursor.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { NONE } from '../../trace/record.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
-import { countWhile } from '../../trace/search.ts'
-import { actWords, targetEntity } from '../describe-intervention.ts'
 import { withDiagramNames } from '../lesson/diagram-names.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { injectedIn } from '../lesson/records.ts'
 import { decisionSentence, machineNamer } from '../lesson/work.ts'
-import { literal } from '../marks.ts'
-import { capital } from '../names.ts'
+import { actWords, targetEntity } from '../wording/describe-intervention.ts'
+import { literal } from '../wording/marks.ts'
+import { capital } from '../wording/names.ts'
 import { askedIn, knownAt } from './operation-rows.ts'
 
 export interface EventLine {

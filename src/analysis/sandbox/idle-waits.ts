@@ -3,7 +3,7 @@ import { NONE } from '../../trace/record.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { LONG_WAIT_NS } from '../lesson/waiting.ts'
 import { machineName } from '../lesson/work.ts'
-import { count, length } from '../numbers.ts'
+import { count, length } from '../wording/numbers.ts'
 import { eventsLike, withMachine } from './named-events.ts'
 
 export interface IdleTimer {

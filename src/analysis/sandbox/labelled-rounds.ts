@@ -1,7 +1,8 @@
 /** Finds the messages that carry a label while a session plays, and the time that each label needs to be read. */
+
+import { cached } from '../../base/cached.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
-import { cached } from '../cached.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { Intervals } from '../lesson/sorted.ts'

@@ -1,12 +1,13 @@
 /** The events of a run as plain sentences, by which the author of a sandbox names them. */
-import { matcher } from '../../trace/name-pattern.ts'
+
+import { cached } from '../../base/cached.ts'
+import { matcher } from '../../base/name-pattern.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { cached } from '../cached.ts'
 import { laneEventsOf } from '../lesson/lane-events.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { byRecord } from '../lesson/sorted.ts'
 import { decisionSentence, machineName } from '../lesson/work.ts'
-import { withoutMarks } from '../marks.ts'
+import { withoutMarks } from '../wording/marks.ts'
 import { knownAt } from './operation-rows.ts'
 
 export interface NamedEvent {

@@ -1,12 +1,13 @@
 /** Tells when so many requests wait in a sandbox that their retransmissions flood the network. */
+
+import { countBelow } from '../../base/search.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import { EntityType } from '../../trace/entities.ts'
 import type { RecordIndex } from '../../trace/record.ts'
-import { countBelow } from '../../trace/search.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
-import { listed } from '../describe-intervention.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { machineNamer } from '../lesson/work.ts'
+import { listed } from '../wording/describe-intervention.ts'
 
 /** A deadlock or a crash that a user stages holds up fewer operations. */
 const MANY = 10

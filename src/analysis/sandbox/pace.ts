@@ -1,13 +1,13 @@
 /** The pace of a sandbox of operations: how many seconds of watching each instant of its run is from the start. */
 
-import { ascending } from '../../trace/arithmetic.ts'
+import { ascending } from '../../base/arithmetic.ts'
+import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
 import { HELD_US } from '../../trace/calls.ts'
 import { NONE } from '../../trace/record.ts'
-import { NS_PER_MS, NS_PER_US } from '../../trace/time-units.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { LONG_WAIT_NS } from '../lesson/waiting.ts'
-import { acrossNs } from '../signal.ts'
+import { acrossNs } from '../wire/signal.ts'
 import { type IdleTimer, type IdleWait, idleWaitsOf } from './idle-waits.ts'
 import { partiesOf, withoutRepeats } from './repeats.ts'
 import { type TimeMap, timeMapOf } from './time-map.ts'

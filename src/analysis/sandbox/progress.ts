@@ -1,13 +1,13 @@
 /** How far a message has come at an instant, judged only from what has happened by then. */
 
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
 import type { DeliveryNote } from '../../trace/deliveries.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { networkOfFrame } from '../../trace/networks.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
 import { sideOf } from '../lesson/cable.ts'
 import type { Item, LessonModel, Partition } from '../lesson/model.ts'
 import { firstOf, recordsAt, transmissionsOf } from '../lesson/packets.ts'

@@ -1,5 +1,5 @@
 /** Decides what is a repeat. A repeat never slows a sandbox's clock. */
-import { countWhile } from '../../trace/search.ts'
+import { countWhile } from '../../base/search.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 
 /** Messages that differ only in their numbers, such as the pages of a file, are repeats after this many. */

@@ -2,12 +2,12 @@
  * Chooses the repeats that a sandbox's history folds or draws faintly. Each event is judged by what precedes it, so a later
  * action never changes the answer.
  */
-import { ascending } from '../../trace/arithmetic.ts'
-import { groupBy } from '../../trace/group-by.ts'
+import { ascending } from '../../base/arithmetic.ts'
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { countWhile } from '../../base/search.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
-import { cached } from '../cached.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { causeAmong } from '../lesson/packets.ts'
 import { indexesOf } from '../lesson/records.ts'

@@ -1,7 +1,7 @@
 /** Maps simulated time to seconds of watching, and back. Every pace is built with it. */
-import { ascending } from '../../trace/arithmetic.ts'
-import { groupBy } from '../../trace/group-by.ts'
-import { countWhile } from '../../trace/search.ts'
+import { ascending } from '../../base/arithmetic.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { countWhile } from '../../base/search.ts'
 
 export interface TimeMap {
   secondsAt(ns: number): number

@@ -1,9 +1,9 @@
 /** Leaves out of a session what is too short to read at the Timeline's scale. */
 
-import { groupBy } from '../../trace/group-by.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { Intervals, latest } from '../lesson/sorted.ts'
 import { isTrack } from './run-tracks.ts'

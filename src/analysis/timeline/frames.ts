@@ -1,10 +1,11 @@
 /** Divides a run without steps into the ranges that the Timeline shows, and keeps a range from cutting a round. */
-import { groupBy } from '../../trace/group-by.ts'
+
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { countBelow, countWhile } from '../../base/search.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
-import { countBelow, countWhile } from '../../trace/search.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
-import { cached } from '../cached.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { recordsOf } from '../lesson/records.ts'
 import { messagesOf } from './lane-tracks.ts'

@@ -1,12 +1,13 @@
 /** Who joins and leaves each group, and whom each multicast reaches. */
-import { groupBy } from '../../trace/group-by.ts'
+
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { recordsOf } from '../lesson/records.ts'
-import { groupName, hostName } from '../names.ts'
-import { count } from '../numbers.ts'
+import { groupName, hostName } from '../wording/names.ts'
+import { count } from '../wording/numbers.ts'
 import { type Look, type Span, type Stage, type Track, trackOf } from './track.ts'
 
 type Member = Span & { readonly host: string }

@@ -1,9 +1,10 @@
 /** The diagram's events, and the states on its cards, as tracks of their lanes. */
+
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
 import { happensAt } from '../happens-at.ts'
 import { chipText, chipTone } from '../lesson/figure.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'

@@ -1,17 +1,18 @@
 /** The tracks into which a machine unfolds: its processes, processors, disks, timers and buffers. */
+
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { countBelow } from '../../base/search.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { RecordName } from '../../trace/named-record.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { countBelow } from '../../trace/search.ts'
 import type { HostSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
-import { blockName } from '../describe-disk.ts'
 import { processStatus } from '../lesson/chips.ts'
 import { indexesOf } from '../lesson/records.ts'
-import { exchangeName, stageName } from '../names.ts'
+import { blockName } from '../wording/describe-disk.ts'
+import { exchangeName, stageName } from '../wording/names.ts'
 import { type Look, type Span, type Track, trackOf } from './track.ts'
 
 /** A move belongs to the client's exchange, but its timer runs at the server. */

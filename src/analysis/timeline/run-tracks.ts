@@ -1,16 +1,16 @@
 /** The tracks above the machines: phases, transactions, groups, the token, partitions and networks. */
 
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { networkOfFrame, networksOf } from '../../trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { cached } from '../cached.ts'
 import { levelName } from '../inside/level.ts'
 import { isCutOff, ONLY_FRAMES_BLOCKED, passesSignals } from '../lesson/cable.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { indexesOf, recordsOf } from '../lesson/records.ts'
-import { frameShort, isAnswer, packetType } from '../names.ts'
-import { numbered } from '../transaction-names.ts'
+import { frameShort, isAnswer, packetType } from '../wording/names.ts'
+import { numbered } from '../wording/transaction-names.ts'
 import { groupBars, listOf, ownGroupStages } from './group-tracks.ts'
 import { messagesOf } from './lane-tracks.ts'
 import {

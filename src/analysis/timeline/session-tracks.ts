@@ -1,10 +1,11 @@
 /** The tracks of a shell session: its jobs, the programs of each machine, and the collisions on its cables. */
+
+import { cached } from '../../base/cached.ts'
 import { NONE } from '../../trace/record.ts'
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
 import type { LessonModel, LessonNode } from '../lesson/model.ts'
-import { count } from '../numbers.ts'
+import { count } from '../wording/numbers.ts'
 import { membersOf } from './group-tracks.ts'
 import { laneTracks } from './lane-tracks.ts'
 import { isTrack } from './run-tracks.ts'

@@ -1,9 +1,9 @@
 /** A track is one series of bars on the timeline. Only the bars in view are ever labelled. */
 
+import { cached } from '../../base/cached.ts'
+import { countBelow, countWhile } from '../../base/search.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { countBelow, countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { cached } from '../cached.ts'
 import type { Tone } from '../lesson/figure.ts'
 import { Intervals } from '../lesson/sorted.ts'
 

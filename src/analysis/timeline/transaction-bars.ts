@@ -1,5 +1,5 @@
 /** One bar for each transaction, with a stage for each of its phases and for its outcome. */
-import { groupBy } from '../../trace/group-by.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Phase } from '../lesson/description.ts'

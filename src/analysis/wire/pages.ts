@@ -1,6 +1,7 @@
 /** Divides a run's transmissions into ranges in which each frame is wide enough to see. */
-import { countWhile } from '../../trace/search.ts'
-import { cached } from '../cached.ts'
+
+import { cached } from '../../base/cached.ts'
+import { countWhile } from '../../base/search.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
 import type { TimeRange } from '../timeline/track.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { stripsOf } from '../strips.ts'
 import { areaOf, between, intersection, polygonOf } from './polygons.ts'
+import { stripsOf } from './strips.ts'
 
 const line = { metres: 1000, nsPerMetre: 5, partitions: [] }
 const signal = { source: 300, from: 1000, to: 11_000, jamFrom: Number.POSITIVE_INFINITY }

@@ -1,5 +1,5 @@
 /** Represents strips of signals as polygons in time and position, which the wire view draws and intersects. */
-import type { Strip } from '../strips.ts'
+import type { Strip } from './strips.ts'
 
 /** The corners of a convex polygon as alternating time (ns) and metre. All polygons have the same winding. */
 export type Polygon = readonly number[]

@@ -1,18 +1,18 @@
 /** The signals on a single cable during a range of time, as polygons in time and position. */
 
+import { countBelow } from '../../base/search.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type NetworkSetup, networkOfFrame } from '../../trace/networks.ts'
 import { partitionMetre } from '../../trace/partition-place.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { countBelow } from '../../trace/search.ts'
 import type { CableSetup, HostSetup, RunSetup } from '../../trace/setup.ts'
 import type { LessonRun } from '../lesson/description.ts'
 import { indexesOf } from '../lesson/records.ts'
-import { meetsOf } from '../meets.ts'
-import { acrossNs, heldNs, type Line, lineOf } from '../signal.ts'
-import { isAt, type Strip, stripsOf } from '../strips.ts'
+import { meetsOf } from './meets.ts'
 import { intersection, type Polygon, polygonOf } from './polygons.ts'
+import { acrossNs, heldNs, type Line, lineOf } from './signal.ts'
+import { isAt, type Strip, stripsOf } from './strips.ts'
 
 export interface WireSignal {
   readonly open: RecordIndex

@@ -1,10 +1,11 @@
 /** What happens at the taps of a cable: the states of their interfaces, and what goes wrong with frames. */
+
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { CHANGE, Field } from '../../trace/fields.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { HostSetup } from '../../trace/setup.ts'
-import { cached } from '../cached.ts'
 import type { LessonRun } from '../lesson/description.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { recordsOf } from '../lesson/records.ts'

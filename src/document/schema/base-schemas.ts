@@ -6,7 +6,7 @@ import { Action, type ActionName } from '../../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
 import { LINE_LENGTH_MAX, lineProblem } from '../../trace/terminal.ts'
 import { LIMITS } from '../limits.ts'
-import { isReservedName } from '../plain.ts'
+import { isReservedName } from '../loading/plain.ts'
 import { shown } from '../refusal.ts'
 
 export type Schema<T> = v.GenericSchema<unknown, T>

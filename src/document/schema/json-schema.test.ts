@@ -3,7 +3,7 @@ import { Ajv } from 'ajv'
 import { expect, test } from 'vitest'
 import { library } from '../../registry/catalogue.ts'
 import { TEMPLATES } from '../../testing/fixtures/templates.ts'
-import { loadDocument } from '../load.ts'
+import { loadDocument } from '../loading/load.ts'
 
 const file = new URL('../../../public/scenario.schema.json', import.meta.url)
 const validate = new Ajv({ inlineRefs: false, code: { optimize: false } }).compile(

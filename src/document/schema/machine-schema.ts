@@ -1,7 +1,7 @@
 /** A document's network, machines and processes. */
 import * as v from 'valibot'
+import { PLACEMENTS } from '../binding/placement.ts'
 import { LIMITS } from '../limits.ts'
-import { PLACEMENTS } from '../placement.ts'
 import { scriptSchema } from '../script/script.ts'
 import {
   bound,

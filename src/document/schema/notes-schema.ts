@@ -1,6 +1,6 @@
 /** What a lecturer would add to a lesson, for the student who works alone. It is never projected. */
 import * as v from 'valibot'
-import { READING_ADDRESS } from '../reading-address.ts'
+import { READING_ADDRESS } from '../story/reading-address.ts'
 import { kebab, list, objectOf, optional, required, sentence, text } from './base-schemas.ts'
 import { fact, noteText, suggestion } from './story-schema.ts'
 

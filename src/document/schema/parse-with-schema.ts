@@ -1,7 +1,7 @@
 /** Parses with a schema, and reports an error as a sentence with its place. */
 
 import * as v from 'valibot'
-import { describePath } from '../plain.ts'
+import { describePath } from '../loading/plain.ts'
 import { Refusal, UNKNOWN_FIELD } from '../refusal.ts'
 import { type Path, repairHint } from '../validate/repair-hints.ts'
 import type { Schema } from './base-schemas.ts'

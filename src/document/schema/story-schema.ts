@@ -1,9 +1,9 @@
 /** The teaching parts of a scenario document; see docs/scenario-format.md. None of them affects a run. */
 import * as v from 'valibot'
+import { nearest } from '../../base/nearest.ts'
 import { Field } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { kindNumber } from '../../trace/named-record.ts'
-import { nearest } from '../../trace/nearest.ts'
 import type { RecordPredicate } from '../../trace/predicate.ts'
 import { LAYERS } from '../../trace/record.ts'
 import { RULE_PARTS } from '../../trace/run-rules.ts'

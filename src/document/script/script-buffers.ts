@@ -1,5 +1,5 @@
 /** Posted messages are not retransmitted, so a machine that takes them needs buffers for a burst. */
-import type { BoundHost, BoundProcess } from '../bound.ts'
+import type { BoundHost, BoundProcess } from '../binding/bound.ts'
 
 const TAKING_BUFFERS = 32
 

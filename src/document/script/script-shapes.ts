@@ -2,10 +2,10 @@
 import { parseExpression } from '../../trace/expression/parse.ts'
 import { valuePlaceholders, withValues } from '../../trace/placeholder.ts'
 import type { ScriptDisplay, Shape } from '../../trace/script-display.ts'
-import type { BoundProcess } from '../bound.ts'
+import type { BoundProcess } from '../binding/bound.ts'
 import type { ScenarioDocument } from '../document.ts'
-import { itemType, marked, mayBeNumber, type ValueType } from '../value-type.ts'
 import { operandExpression, ScriptTypes } from './script-types.ts'
+import { itemType, marked, mayBeNumber, type ValueType } from './value-type.ts'
 
 function shapeOf(type: ValueType): Shape {
   return {

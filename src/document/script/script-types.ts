@@ -2,6 +2,8 @@
 import { parseAssignments, parseExpression } from '../../trace/expression/parse.ts'
 import type { Clause, Expression } from '../../trace/expression/syntax.ts'
 import type { ScenarioDocument } from '../document.ts'
+import { variablesOf } from './script-contents.ts'
+import { type Context, type Operation, operationsOf, receives } from './script-operations.ts'
 import {
   constantType,
   itemType,
@@ -15,9 +17,7 @@ import {
   UNKNOWN,
   union,
   type ValueType,
-} from '../value-type.ts'
-import { variablesOf } from './script-contents.ts'
-import { type Context, type Operation, operationsOf, receives } from './script-operations.ts'
+} from './value-type.ts'
 
 /** `locals` are the names of the enclosing comprehensions. */
 export type TypeScope = Context & { readonly locals?: ReadonlyMap<string, ValueType> }

@@ -1,17 +1,18 @@
 /** Likely mistakes in the scripts of a valid document. They never keep it from loading. */
+
+import { nearest } from '../../base/nearest.ts'
 import { parseExpression } from '../../trace/expression/parse.ts'
 import type { Expression } from '../../trace/expression/syntax.ts'
-import { nearest } from '../../trace/nearest.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import type { Warning } from '../../trace/setup.ts'
 import type { ScenarioDocument } from '../document.ts'
-import { describePath } from '../plain.ts'
+import { describePath } from '../loading/plain.ts'
 import { either } from '../refusal.ts'
 import { expressionProblems } from '../validate/expression-warnings.ts'
-import { marked } from '../value-type.ts'
 import type { Site } from './script-expressions.ts'
 import { type Operation, ownSites, receives, takes } from './script-operations.ts'
 import { operandExpression, ScriptTypes } from './script-types.ts'
+import { marked } from './value-type.ts'
 
 type Finding = readonly [path: Site['path'], says: string]
 interface Subject {

@@ -5,8 +5,8 @@
  */
 
 import * as v from 'valibot'
+import { byteLength } from '../../base/byte-length.ts'
 import { GRANT_RIGHTS, MESSAGE_PARTS, SCOPES } from '../../trace/script.ts'
-import { byteLength } from '../byte-length.ts'
 import {
   bound,
   camel,

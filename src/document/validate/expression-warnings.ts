@@ -1,10 +1,11 @@
 /** Finds the parts of a valid expression that cannot mean what their author intended. */
+
+import { nearest } from '../../base/nearest.ts'
 import type { Expression } from '../../trace/expression/syntax.ts'
-import { nearest } from '../../trace/nearest.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { either } from '../refusal.ts'
 import type { ScriptTypes, TypeScope } from '../script/script-types.ts'
-import { itemType, marked, type ValueType } from '../value-type.ts'
+import { itemType, marked, type ValueType } from '../script/value-type.ts'
 
 type Binary = Extract<Expression, { type: 'binary' }>
 /** `isCondition`: only the truth of the value matters. */

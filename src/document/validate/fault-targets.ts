@@ -1,11 +1,11 @@
 /** Checks that a document has the machine, process or network that a fault names. */
 import { actsOn } from '../../trace/actions.ts'
 import { type Intervention, machinesIn } from '../../trace/run-inputs.ts'
+import { isNetworkName } from '../binding/topology.ts'
 import type { ScenarioDocument } from '../document.ts'
-import { identityProblem } from '../identities.ts'
 import { machinesOf } from '../machines.ts'
 import { shown } from '../refusal.ts'
-import { isNetworkName } from '../topology.ts'
+import { identityProblem } from './identities.ts'
 
 /** A partition that names a machine probably means to isolate it. */
 function cableProblem(document: ScenarioDocument, target: string): string | null {

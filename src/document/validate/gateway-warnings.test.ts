@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { library } from '../../registry/catalogue.ts'
-import { loadDocument } from '../load.ts'
+import { loadDocument } from '../loading/load.ts'
 import { gatewayWarnings } from './gateway-warnings.ts'
 
 const scenario = (...processes) =>

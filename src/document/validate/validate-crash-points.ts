@@ -2,7 +2,7 @@
 
 import { ACTION_TABLE } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
-import { machineOf, OVER_MAX, valuesToTry } from '../crash-points.ts'
+import { machineOf, OVER_MAX, valuesToTry } from '../binding/crash-points.ts'
 import type { Bound, ScenarioDocument } from '../document.ts'
 import { valuesOf } from '../parameters.ts'
 import { Refusal, shown } from '../refusal.ts'

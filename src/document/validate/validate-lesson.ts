@@ -1,11 +1,11 @@
 /** Checks the references in a lesson's suggestions, outcomes, premises and takeaway. */
 
-import { nearest } from '../../trace/nearest.ts'
+import { nearest } from '../../base/nearest.ts'
+import type { Outcome } from '../authoring/shorthand.ts'
 import type { Fact, ScenarioDocument, StoryStep, Suggestion } from '../document.ts'
-import { identityProblem } from '../identities.ts'
 import { valuesOf } from '../parameters.ts'
 import { Refusal, shown } from '../refusal.ts'
-import type { Outcome } from '../shorthand.ts'
+import { identityProblem } from './identities.ts'
 import { checkRecord } from './validate-record.ts'
 import {
   checkCondition,

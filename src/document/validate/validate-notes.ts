@@ -1,6 +1,6 @@
 /** Checks the references and placeholders in a lesson's notes. */
 
-import { nearest } from '../../trace/nearest.ts'
+import { nearest } from '../../base/nearest.ts'
 import { placeholderParts } from '../../trace/placeholder.ts'
 import type { ScenarioDocument, StudentQuestion } from '../document.ts'
 import { Refusal, shown } from '../refusal.ts'

@@ -1,9 +1,9 @@
 /** What a story names must be something that its runs can have. */
 import { expect, test } from 'vitest'
 import { PROGRAMS } from '../../registry/programs.ts'
-import { sample } from '../../testing/sample.ts'
-import { DYNAMIC_PROCESS_NAMES } from '../identities.ts'
-import { HOST_LIMITS, loadDocument } from '../load.ts'
+import { sample } from '../../testing/samples/sample.ts'
+import { HOST_LIMITS, loadDocument } from '../loading/load.ts'
+import { DYNAMIC_PROCESS_NAMES } from './identities.ts'
 
 function refusal(step: object): string {
   const [first] = sample.story

@@ -5,9 +5,9 @@ import { fieldsOf } from '../../trace/kinds.ts'
 import { kindNumber } from '../../trace/named-record.ts'
 import type { FieldCondition, RecordPredicate } from '../../trace/predicate.ts'
 import type { ScenarioDocument } from '../document.ts'
-import { identityProblem } from '../identities.ts'
-import { subjectProblem } from '../record-subject.ts'
 import { either, Refusal, shown } from '../refusal.ts'
+import { identityProblem } from './identities.ts'
+import { subjectProblem } from './record-subject.ts'
 
 /** Records that are about a check, a fault or the run, and so about no machine. */
 const OF_NO_MACHINE = ['violation', 'limit', 'exercised', 'intervention', 'runStart', 'runEnd']

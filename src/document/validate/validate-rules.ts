@@ -1,18 +1,18 @@
 /** Checks the references and the changed words in a protocol's rules. */
+
+import { boldParts } from '../../base/marked-text.ts'
+import { nearest } from '../../base/nearest.ts'
 import { fieldOrColumn } from '../../trace/columns.ts'
-import { boldParts } from '../../trace/marked-text.ts'
 import { kindNumber } from '../../trace/named-record.ts'
-import { nearest } from '../../trace/nearest.ts'
 import { placeholderParts } from '../../trace/placeholder.ts'
 import { type RecordPattern, rulesIn } from '../../trace/run-rules.ts'
-import { codeLines, linesWith } from '../code-evidence.ts'
 import type { Condition, ScenarioDocument } from '../document.ts'
-import { identityProblem } from '../identities.ts'
 import { holds, parameterOf, type Values, valuesOf } from '../parameters.ts'
 import { withMachinesOf } from '../protocol.ts'
 import { Refusal, shown } from '../refusal.ts'
-import { placedRules } from '../rule-places.ts'
-import { rulesOfRun } from '../rule-wording.ts'
+import { codeLines, linesWith } from '../rules/code-evidence.ts'
+import { placedRules } from '../rules/rule-places.ts'
+import { rulesOfRun } from '../rules/rule-wording.ts'
 import type {
   CodeEvidence,
   DeclaredEvidence,
@@ -22,6 +22,7 @@ import type {
   RuleRun,
 } from '../schema/rule-schema.ts'
 import { targetProblem } from './fault-targets.ts'
+import { identityProblem } from './identities.ts'
 import { checkRecord } from './validate-record.ts'
 import { checkCondition, checkPicture } from './validate-story.ts'
 

@@ -1,14 +1,14 @@
 /** Checks the references in a story: its questions, conditions, pictures and placeholders. */
 
-import { nearest } from '../../trace/nearest.ts'
+import { nearest } from '../../base/nearest.ts'
 import { placeholderParts } from '../../trace/placeholder.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import type { Condition, Prediction, ScenarioDocument } from '../document.ts'
-import { identityProblem } from '../identities.ts'
 import { machinesOf } from '../machines.ts'
-import { type Picture, runOfStep } from '../pictures.ts'
 import { either, Refusal, shown } from '../refusal.ts'
-import { keywordOffsets, passagesOf, type Voice } from '../ties.ts'
+import { type Picture, runOfStep } from '../story/pictures.ts'
+import { keywordOffsets, passagesOf, type Voice } from '../story/ties.ts'
+import { identityProblem } from './identities.ts'
 import { checkRecord } from './validate-record.ts'
 
 export function checkStorySteps(document: ScenarioDocument): void {

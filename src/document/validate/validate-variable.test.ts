@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { variableNames } from '../../analysis/observed.ts'
+import { variableNames } from '../../analysis/story/observed.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { lamportClocks } from '../../testing/fixtures/templates.ts'
-import { trial } from '../../testing/trial.ts'
-import { HOST_LIMITS, loadDocument } from '../load.ts'
+import { trial } from '../../testing/runs/trial.ts'
+import { HOST_LIMITS, loadDocument } from '../loading/load.ts'
 import { variableProblem } from './validate-variable.ts'
 
 const load = (plain) => loadDocument(plain, { hosts: HOST_LIMITS.file })

@@ -1,10 +1,10 @@
 /** Checks the variable that a question is about. A misspelt one would be read as `none` in every run. */
 
-import { nearest } from '../../trace/nearest.ts'
+import { nearest } from '../../base/nearest.ts'
 import type { ScenarioDocument } from '../document.ts'
-import { identityProblem } from '../identities.ts'
 import { shown } from '../refusal.ts'
 import { variablesOf } from '../script/script-contents.ts'
+import { identityProblem } from './identities.ts'
 
 /** Null for a built-in program, whose variables only its run reveals. */
 function namesIn({ protocol, processes }: ScenarioDocument, owner: string): string[] | null {

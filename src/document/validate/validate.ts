@@ -1,10 +1,10 @@
 /** Checks what the schema cannot: that referenced names exist and are unique, and that values are in range. */
 
-import { nearest } from '../../trace/nearest.ts'
+import { nearest } from '../../base/nearest.ts'
 import type { Parameter, ScenarioDocument, Term } from '../document.ts'
+import { describePath } from '../loading/plain.ts'
 import { machinesOf } from '../machines.ts'
 import { isBinding, outcomes, parameterOf, valuesOf } from '../parameters.ts'
-import { describePath } from '../plain.ts'
 import { either, Refusal, shown } from '../refusal.ts'
 import { targetProblem } from './fault-targets.ts'
 import { checkCases } from './validate-cases.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { explanationOf } from '../../cli/explain.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { known } from '../../runner/known.ts'
 import { defaultInputs } from '../../runner/run.ts'

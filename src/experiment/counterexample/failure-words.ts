@@ -1,7 +1,7 @@
 /** Names a failed invariant, and says why it has failed. */
 import type { InvariantStatus } from '../../analysis/invariants.ts'
 import { inPictureWords } from '../../analysis/lesson/picture-words.ts'
-import { capital } from '../../analysis/names.ts'
+import { capital } from '../../analysis/wording/names.ts'
 import type { Context } from '../context.ts'
 import type { Words } from '../sentences.ts'
 

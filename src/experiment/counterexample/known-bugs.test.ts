@@ -10,7 +10,7 @@ import { exercise as rpc } from '../../systems/ipc/scenarios/lost-reply/exercise
 import { exercise as commit } from '../../systems/transactions/scenarios/two-phase-commit/exercise.ts'
 import { answers } from '../../testing/fixtures/answers/commit-recovery.ts'
 import { edited } from '../../testing/fixtures/answers/edits.ts'
-import { memoized } from '../../testing/memoized.ts'
+import { memoized } from '../../testing/harness/memoized.ts'
 import { isFaultShown, knownBugs } from '../../testing/protocols/counterexamples.ts'
 import { recorded } from '../../what-if/recorded-run.ts'
 import { explain } from '../explain.ts'

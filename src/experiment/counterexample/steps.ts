@@ -1,7 +1,7 @@
 /** Explains a protocol's violation beside its code, as steps that stop at the handlers which caused it. */
 import type { InvariantStatus } from '../../analysis/invariants.ts'
-import { literal, withoutMarks } from '../../analysis/marks.ts'
-import { capital } from '../../analysis/names.ts'
+import { literal, withoutMarks } from '../../analysis/wording/marks.ts'
+import { capital } from '../../analysis/wording/names.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'

@@ -1,8 +1,8 @@
 /** Finds the handlers that explain a goal which is not met. A missing event has no slice, so the work is followed forwards. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { type Handler, handlersOf, lastChange } from '../../analysis/protocol/handlers.ts'
+import { groupBy } from '../../base/group-by.ts'
 import type { Evidence } from '../../trace/dependencies.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Context } from '../context.ts'
 import { type Effect, isWrite, pathOf, power, readsOf, unusualIn } from './slice.ts'

@@ -13,8 +13,8 @@ import {
   handlersOf,
   lastChange,
 } from '../../analysis/protocol/handlers.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { isCallHandler } from '../../trace/calls.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Context } from '../context.ts'

@@ -1,7 +1,7 @@
 /** The rounds that hold no fault, and the names in the domains of cases that match nothing in any round's run. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { machineName } from '../../analysis/lesson/work.ts'
-import { rangeStart } from '../../analysis/story-steps.ts'
+import { rangeStart } from '../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { shown } from '../../document/refusal.ts'
 import type { CaseRound, Domain, LaneEventName } from '../../document/schema/case-schema.ts'

@@ -1,11 +1,12 @@
 /** The likely mistakes in a scenario's rules that show without a run. The texts stay as they were typed. */
-import { numberedLines, resolvedPattern } from '../../document/code-evidence.ts'
+
+import { boldParts } from '../../base/marked-text.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { describePath } from '../../document/plain.ts'
+import { describePath } from '../../document/loading/plain.ts'
 import { shown } from '../../document/refusal.ts'
-import { placedRules, type RuleInFile } from '../../document/rule-places.ts'
-import { declaredRules } from '../../document/rule-runs.ts'
-import { boldParts } from '../../trace/marked-text.ts'
+import { numberedLines, resolvedPattern } from '../../document/rules/code-evidence.ts'
+import { placedRules, type RuleInFile } from '../../document/rules/rule-places.ts'
+import { declaredRules } from '../../document/rules/rule-runs.ts'
 import { citedRules } from '../../trace/rule-citations.ts'
 import type { Warning } from '../../trace/setup.ts'
 import { unmatched } from './unmatched.ts'

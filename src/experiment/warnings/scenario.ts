@@ -1,7 +1,7 @@
 /** Lists the runs that a scenario's parts refer to, and collects the warnings. The editor and the command line share it. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { runKey } from '../../document/pictures.ts'
+import { runKey } from '../../document/story/pictures.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { Warning } from '../../trace/setup.ts'
 import { inputsToInspect, lessonWarnings, type RunName, runsToInspect } from './lesson.ts'

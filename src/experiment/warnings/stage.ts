@@ -1,9 +1,9 @@
 /** The names in a declared stage that match nothing in any of the scenario's runs. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { identityMatcher } from '../../analysis/matching.ts'
+import { nearest } from '../../base/nearest.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { identityProblem } from '../../document/identities.ts'
-import { nearest } from '../../trace/nearest.ts'
+import { identityProblem } from '../../document/validate/identities.ts'
 import type { Warning } from '../../trace/setup.ts'
 import type { MachineSet } from '../../trace/stage-plan.ts'
 import { matchesAny, unmatched } from './unmatched.ts'

@@ -1,14 +1,20 @@
 /** The ties that do not work in their step's run, and their highlights that match nothing. */
+
+import { compareCursors } from '../../analysis/cursors.ts'
 import { nowAt } from '../../analysis/lesson/figure.ts'
 import { Highlights } from '../../analysis/lesson/highlights.ts'
 import { labelledThings, textsOfFigure } from '../../analysis/lesson/keyword-tone.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { compareCursors } from '../../analysis/steps.ts'
-import { stepCursors } from '../../analysis/story-steps.ts'
-import { activeSteps } from '../../document/active-steps.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { answerPicture, figuresOf, type Picture, stepPicture } from '../../document/pictures.ts'
 import { shown } from '../../document/refusal.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
+import {
+  answerPicture,
+  figuresOf,
+  type Picture,
+  stepPicture,
+} from '../../document/story/pictures.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { Warning } from '../../trace/setup.ts'
 import { unmatched } from './unmatched.ts'

@@ -1,7 +1,7 @@
 /** The wording that the warnings about stages, ties, cases and rules share. */
 import { identityMatcher } from '../../analysis/matching.ts'
+import { nearest } from '../../base/nearest.ts'
 import { either, shown } from '../../document/refusal.ts'
-import { nearest } from '../../trace/nearest.ts'
 import type { Warning } from '../../trace/setup.ts'
 
 const CHOICES_MAX = 6

@@ -15,7 +15,7 @@ export interface DiskPreset {
   /** A constant access time, or null to simulate the seek and the rotation. */
   readonly accessNs: number | null
   readonly source: string
-  /** Provenance code; see analysis/provenance.ts. */
+  /** Provenance code; see analysis/wording/provenance.ts. */
   readonly tag: string
 }
 

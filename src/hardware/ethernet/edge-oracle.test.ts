@@ -6,8 +6,8 @@
 import { expect, test } from 'vitest'
 import type { TrafficSpec } from '../../document/document.ts'
 import { EventQueue } from '../../engine/event-queue.ts'
-import { sweepSize } from '../../testing/sweep-size.ts'
-import { records, room, trial } from '../../testing/trial.ts'
+import { sweepSize } from '../../testing/harness/sweep-size.ts'
+import { records, room, trial } from '../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import type { Trace } from '../../trace/trace.ts'
 

@@ -8,7 +8,7 @@
  */
 import type { CostRow } from '../../trace/setup.ts'
 
-/** Where a cost comes from, and its provenance code (see analysis/provenance.ts). */
+/** Where a cost comes from, and its provenance code (see analysis/wording/provenance.ts). */
 export interface Origin {
   readonly source: string
   readonly tag: string

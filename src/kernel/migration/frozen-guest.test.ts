@@ -2,7 +2,7 @@
 // old copy, and no request is executed twice.
 import { describe, expect, test } from 'vitest'
 import { processMigration } from '../../systems/migration/scenarios/process-migration/document.ts'
-import { records, type Trial, trial } from '../../testing/trial.ts'
+import { records, type Trial, trial } from '../../testing/runs/trial.ts'
 import { DestroyReason, Kind, MoveResult } from '../../trace/kinds.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 

@@ -1,9 +1,10 @@
 /** System calls with which a program says why it acts. They take no time, write no record and change no run. */
+
+import { listed } from '../../base/words.ts'
 import { type Outcome, SystemCall } from '../../engine/program.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { DestroyReason } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { listed } from '../../trace/words.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Pid } from './pid.ts'
 import type { Process } from './process.ts'

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { pageRead } from '../../systems/ipc/scenarios/page-read/document.ts'
 import { programLoad } from '../../systems/ipc/scenarios/program-load/document.ts'
-import { records, room, type Trial, trial } from '../../testing/trial.ts'
+import { records, room, type Trial, trial } from '../../testing/runs/trial.ts'
 import { IgnoreReason, Kind, MoveResult } from '../../trace/kinds.ts'
 import { type ProcessorPreset, type Stage, SUN_PRESETS } from '../costs/costs.ts'
 

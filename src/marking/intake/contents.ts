@@ -1,5 +1,5 @@
 /** Opens files by their content, and archives down to the files in them. */
-import { looksLikePython, withoutFence } from '../../document/input-file.ts'
+import { looksLikePython, withoutFence } from '../../document/loading/input-file.ts'
 import { Refusal } from '../../document/refusal.ts'
 import { type Decoder, decodeText } from './encodings.ts'
 import { isHtml, readHtml } from './html.ts'

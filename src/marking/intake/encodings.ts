@@ -1,5 +1,5 @@
 /** Decodes text. What is not Unicode does not name its encoding, so that is guessed or chosen. */
-import { encodingOf } from '../../document/input-file.ts'
+import { encodingOf } from '../../document/loading/input-file.ts'
 
 export const ENCODINGS = {
   'windows-1252': 'Western European',

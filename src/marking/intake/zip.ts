@@ -3,8 +3,8 @@
  * declares or search the data for headers, which goes wrong when one archive holds another.
  */
 import { Inflate } from 'fflate'
+import { concatenate } from '../../base/concatenate.ts'
 import { Refusal } from '../../document/refusal.ts'
-import { concatenate } from '../../trace/concatenate.ts'
 import type { Decoder } from './encodings.ts'
 import type { Budget } from './limits.ts'
 

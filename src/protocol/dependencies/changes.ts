@@ -1,5 +1,6 @@
 /** Finds what a statement has changed, by comparing a node's variables with their shadows. */
 
+import { groupBy } from '../../base/group-by.ts'
 import {
   Dict,
   Instance,
@@ -10,7 +11,6 @@ import {
   typeName,
   type Value,
 } from '../../python/values.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { type Collection, isCollection, Shadow, tableOf, textOf, type Written } from './shadow.ts'
 
 /** Collections that lie deeper in a variable count as single values. */

@@ -1,9 +1,10 @@
 /** Says what a write did, in the words of the node's card and in those of its code. */
+
+import { listed } from '../../base/words.ts'
 import { Member } from '../../python/objects.ts'
 import { Float, List, PySet, type Value } from '../../python/values.ts'
 import type { Write } from '../../trace/dependencies.ts'
 import { fitted, withoutNames } from '../../trace/value-text.ts'
-import { listed } from '../../trace/words.ts'
 import { type Change, FieldName } from './changes.ts'
 import { isCollection, tableOf, textOf } from './shadow.ts'
 

@@ -1,9 +1,9 @@
 /** Builds the table of what each record of an ordinary run depends on. It only watches, and changes no run. */
 
+import { groupBy } from '../../base/group-by.ts'
 import { state as execution } from '../../python/limits.ts'
 import type { Instance, Value } from '../../python/values.ts'
 import type { Dependencies, Evidence } from '../../trace/dependencies.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Cluster, Machine } from '../cluster.ts'
 import type { Invariant } from '../model.ts'

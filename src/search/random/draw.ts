@@ -3,7 +3,7 @@
  * stored in the run's inputs, so a failing link keeps failing when this file changes.
  */
 
-import { machineOf } from '../../document/crash-points.ts'
+import { machineOf } from '../../document/binding/crash-points.ts'
 import type { Tolerance } from '../../document/document.ts'
 import { RandomStream } from '../../engine/random.ts'
 import type { ActionName } from '../../trace/kinds.ts'

@@ -1,6 +1,6 @@
 /** Draws parameter values for sweeps. */
 
-import { bindDocument } from '../../document/bind.ts'
+import { bindDocument } from '../../document/binding/bind.ts'
 import type { Parameter, ScenarioDocument } from '../../document/document.ts'
 import { RandomStream } from '../../engine/random.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'

@@ -1,8 +1,8 @@
 /** Judges an attempt at a challenge. The page, the command line and the search for a solution share it. */
 
-import { isTrue } from '../../analysis/facts.ts'
-import { count } from '../../analysis/numbers.ts'
-import { machineOf } from '../../document/crash-points.ts'
+import { isTrue } from '../../analysis/story/facts.ts'
+import { count } from '../../analysis/wording/numbers.ts'
+import { machineOf } from '../../document/binding/crash-points.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { valuesOf } from '../../document/parameters.ts'

@@ -1,6 +1,6 @@
 /** What Check reports. The page, the worker and the command line share it. */
 
-import { grouped } from '../../analysis/numbers.ts'
+import { grouped } from '../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { either, isCall } from '../../trace/calls.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { inputsOf } from '../../testing/library/slides.ts'
 import { textsOfSlide } from '../../testing/library/stage-texts.ts'
-import { trial } from '../../testing/trial.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { document } from './scenarios/byzantine-generals/document.ts'
 
 const RUNS = ['attack', 'split', 'retreat']

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { metricsOf, testExtremes } from '../../testing/scenario-tests.ts'
+import { metricsOf, testExtremes } from '../../testing/runs/scenario-tests.ts'
 import { document } from './scenarios/chorus-ports/document.ts'
 
 testExtremes(document)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { shown } from '../../testing/experiments/screen-text.ts'
 import { testStated } from '../../testing/protocols/stated.ts'
-import { shown } from '../../testing/shown.ts'
 
 const byHand = { parameters: { byHand: 'on' } }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { faultsIn, told } from '../../testing/experiments/experiment-text.ts'
 import { testStated } from '../../testing/protocols/stated.ts'
-import { faultsIn, told } from '../../testing/told.ts'
 
 const OVERTAKE = '0ns:delay:B1/marker.1@B2=4000'
 const UNORDERED = { seed: 268, parameters: { channels: 'unordered', transfers: '1' } }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { textsOfSlide } from '../../testing/library/stage-texts.ts'
-import { metricsOf, testExtremes } from '../../testing/scenario-tests.ts'
+import { metricsOf, testExtremes } from '../../testing/runs/scenario-tests.ts'
 import { document } from './scenarios/eden-ejects/document.ts'
 
 testExtremes(document)

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { explanationOf } from '../../cli/explain.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
-import { namedInputs } from '../../document/pictures.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
 import { Check } from '../../search/check.ts'
-import { explainedRun } from '../../testing/experiments.ts'
+import { explainedRun } from '../../testing/experiments/experiments.ts'
+import { sweepSize } from '../../testing/harness/sweep-size.ts'
 import { testBaseline } from '../../testing/release/baseline-tests.ts'
-import { sweepSize } from '../../testing/sweep-size.ts'
-import { trial } from '../../testing/trial.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { caseStudies } from './case-studies/index.ts'
 
 /** `told` is what the explanation must say, in order. `mutant` breaks the repaired code's other invariant. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../../document/pictures.ts'
-import { finalFigure } from '../../testing/lesson-labels.ts'
-import { metricsOf, testExtremes } from '../../testing/scenario-tests.ts'
-import { trial } from '../../testing/trial.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
+import { finalFigure } from '../../testing/pictures/lesson-labels.ts'
+import { metricsOf, testExtremes } from '../../testing/runs/scenario-tests.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { describeLesson } from './analysis/diagram.ts'
 import { document } from './scenarios/hosted-or-bare/document.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { failingExtremes } from '../../testing/extremes.ts'
-import { records, trial } from '../../testing/trial.ts'
+import { failingExtremes } from '../../testing/runs/extremes.ts'
+import { records, trial } from '../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { decodePup, encodePup } from './model/pup.ts'
 import { reversePath } from './scenarios/reverse-path/document.ts'

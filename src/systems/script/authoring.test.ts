@@ -4,12 +4,12 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { loadDocument } from '../../document/load.ts'
+import { loadDocument } from '../../document/loading/load.ts'
 import { scriptWarnings } from '../../document/script/script-warnings.ts'
 import { library } from '../../registry/catalogue.ts'
 import { ChallengeSearch } from '../../search/challenge-search.ts'
-import { command } from '../../testing/command.ts'
 import { TEMPLATES } from '../../testing/fixtures/templates.ts'
+import { command } from '../../testing/runs/command.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'one-machine-'))
 afterAll(() => rmSync(folder, { recursive: true }))

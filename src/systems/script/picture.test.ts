@@ -1,10 +1,10 @@
 // How the Lesson view writes and highlights the values of scripts.
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../analysis/lesson/build.ts'
-import { loadDocument } from '../../document/load.ts'
+import { directionOf, isolated } from '../../base/text-direction.ts'
+import { loadDocument } from '../../document/loading/load.ts'
 import { labelsOf } from '../../document/schema/annotation-schema.ts'
-import { trial } from '../../testing/trial.ts'
-import { directionOf, isolated } from '../../trace/text-direction.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { highlightProblem } from '../../ui/timeline/unmatched-highlights.ts'
 import { describeLesson } from './analysis/diagram.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { buildLessonModel } from '../../analysis/lesson/build.ts'
-import { loadDocument } from '../../document/load.ts'
+import { loadDocument } from '../../document/loading/load.ts'
 import { known } from '../../runner/known.ts'
-import { records, trial } from '../../testing/trial.ts'
+import { records, trial } from '../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { describeLesson } from './analysis/diagram.ts'
 

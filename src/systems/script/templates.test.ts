@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { activeSteps } from '../../document/active-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
 import { known } from '../../runner/known.ts'
 import { watchSteps } from '../../runner/missing-steps.ts'
 import { TEMPLATES } from '../../testing/fixtures/templates.ts'
-import { trial } from '../../testing/trial.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1)

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page.ts'
+import { testPage } from '../../testing/page/page.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
 import { linkOf, readLink } from '../../ui/store/links/link.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'

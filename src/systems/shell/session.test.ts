@@ -1,7 +1,7 @@
 // A typed session as the page plays it.
 import { expect, test } from 'vitest'
 import { sessionBaseline } from '../../experiment/session-baseline.ts'
-import { trial } from '../../testing/trial.ts'
+import { trial } from '../../testing/runs/trial.ts'
 import { typedFault } from '../../trace/typed-faults.ts'
 import { terminalRecords, terminalState } from './analysis/screen.ts'
 import { wholeSystem } from './scenarios/whole-system/document.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { spreadSeeds } from '../../testing/harness/sweep-size.ts'
 import { judge } from '../../testing/shell/oracle.ts'
 import { at, session, typed } from '../../testing/shell/session.ts'
-import { spreadSeeds } from '../../testing/sweep-size.ts'
 
 function outputs(interventions, parameters = {}) {
   const { commands, problems } = session(interventions, parameters)

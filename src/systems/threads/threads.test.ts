@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runVariant } from '../../testing/library/variant.ts'
-import { metricsOf, testExtremes } from '../../testing/scenario-tests.ts'
+import { metricsOf, testExtremes } from '../../testing/runs/scenario-tests.ts'
 import { document as notations } from './scenarios/four-notations/document.ts'
 import { document as server } from './scenarios/semaphores-and-threads/document.ts'
 

@@ -1,14 +1,14 @@
 /** Compares a run with its baseline: what the user changed, and how the operations pair. */
 
 import type { Item } from '../../analysis/lesson/model.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
 import { isByHand } from '../../trace/calls.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
 import { type Intervention, isFromTerminal, written } from '../../trace/run-inputs.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
 import type { Decision, Operation } from '../../trace/work.ts'
 
 export interface Runs {

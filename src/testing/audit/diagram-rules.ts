@@ -1,8 +1,8 @@
 /** The rules of the sequence diagram, and of the list's numbers in it. */
 
 import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { networkOfFrame } from '../../trace/networks.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { Item } from '../../analysis/lesson/model.ts'
-import { stage } from '../staged.ts'
+import { stage } from '../experiments/staged.ts'
 import { audit, RULES } from './audit.ts'
 import type { Evidence } from './evidence.ts'
 

@@ -1,6 +1,6 @@
 /** Finds a protocol's idle heartbeats, which are the only messages that a Sandbox's account may leave out. */
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
-import { groupBy } from '../../trace/group-by.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'

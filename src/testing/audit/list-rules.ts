@@ -1,6 +1,6 @@
 /** The rules of the list: it has every entry and every new decision, nothing else, and in the trace's order. */
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
-import { groupBy } from '../../trace/group-by.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { written } from '../../trace/run-inputs.ts'

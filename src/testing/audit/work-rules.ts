@@ -1,11 +1,11 @@
 /** The rules of the operations and reasons that a system states. They apply to the whole run, whatever the screen selects. */
 import type { Item } from '../../analysis/lesson/model.ts'
+import { countWhile } from '../../base/search.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
 import { servesCalls } from '../../trace/calls.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Decision } from '../../trace/work.ts'
 import { fateOf, hasSameFate, type Timed } from './comparison.ts'

@@ -1,9 +1,9 @@
 /** Tries the faults that a lesson's cases must cover, and says what is wrong with each. */
 
 import { decisionSentence } from '../../analysis/lesson/work.ts'
-import { withoutMarks } from '../../analysis/marks.ts'
 import { identityMatcher } from '../../analysis/matching.ts'
-import { inputsOfRound } from '../../document/case-rounds.ts'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { groupBy } from '../../base/group-by.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import {
   type CaseCondition,
@@ -11,6 +11,7 @@ import {
   FAULT_KINDS,
   type WrittenCase,
 } from '../../document/schema/case-schema.ts'
+import { inputsOfRound } from '../../document/story/case-rounds.ts'
 import { type Candidate, candidatesOf, isInRound } from '../../experiment/cases.ts'
 import { contextOf } from '../../experiment/context.ts'
 import { explain } from '../../experiment/explain.ts'
@@ -18,7 +19,6 @@ import type { ExplainedRun, Explanation, ExplanationStep } from '../../experimen
 import type { FaultPoint } from '../../experiment/fault-points.ts'
 import { operationsOf } from '../../experiment/operations.ts'
 import { formatIntervention } from '../../share/interventions.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { NONE } from '../../trace/record.ts'
 import { highlightProblem } from '../../ui/timeline/unmatched-highlights.ts'
 import { type FaultMap, faultMapOf, runWith } from '../../what-if/fault-map.ts'

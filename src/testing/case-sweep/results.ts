@@ -2,8 +2,8 @@
 
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { namedInputs, runKey, runOfStep } from '../../document/pictures.ts'
 import { FAULT_KINDS } from '../../document/schema/case-schema.ts'
+import { namedInputs, runKey, runOfStep } from '../../document/story/pictures.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
 import { formatIntervention } from '../../share/interventions.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'

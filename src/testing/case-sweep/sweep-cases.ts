@@ -1,12 +1,12 @@
 /** `npm run sweep:cases`: tries every fault that a lesson's cases must cover, or checks the map's results in every step's run. */
 
 import { parseArgs } from 'node:util'
+import { sum } from '../../base/arithmetic.ts'
+import { groupBy } from '../../base/group-by.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import type { CaseRound } from '../../document/schema/case-schema.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
-import { sum } from '../../trace/arithmetic.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { RUNS_MAX } from '../../what-if/results/windows.ts'
 import { caseText, faultsText, roundText } from './listing.ts'
 import {

@@ -1,9 +1,10 @@
 /** The experiments of a sweep. Each depends only on its lesson, the seed and its number. */
-import { activeSteps } from '../../document/active-steps.ts'
-import { bindDocument } from '../../document/bind.ts'
+
+import { bindDocument } from '../../document/binding/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { valuesOf } from '../../document/parameters.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
 import { RandomStream } from '../../engine/random.ts'
 import { candidates, drawableIn } from '../../search/random/parameters.ts'
 import { pick } from '../../search/random/sampling.ts'

@@ -2,9 +2,9 @@
 
 import { nowAt } from '../../analysis/lesson/figure.ts'
 import { summarised, withDecidedMessages, withSubject } from '../../analysis/lesson/subject.ts'
+import { groupBy } from '../../base/group-by.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { ExplainedRun, ExplanationStep } from '../../experiment/explanation.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { placeCauses } from '../../ui/picture/cause-places.ts'
 import { type Moment, momentOf, type PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'

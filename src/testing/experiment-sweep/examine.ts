@@ -1,5 +1,5 @@
 /** Runs and explains one experiment, and gathers what the audit judges. */
-import { BEGIN } from '../../analysis/steps.ts'
+import { BEGIN } from '../../analysis/cursors.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { explain } from '../../experiment/explain.ts'
 import type { Explanation } from '../../experiment/explanation.ts'
@@ -8,7 +8,7 @@ import type { RunInputs } from '../../trace/run-inputs.ts'
 import { audit, RULES } from '../audit/audit.ts'
 import type { Drawing, Evidence } from '../audit/evidence.ts'
 import { screenOf } from '../audit/screen.ts'
-import { explainedOnce, explainedRun } from '../experiments.ts'
+import { explainedOnce, explainedRun } from '../experiments/experiments.ts'
 import { drawingOf } from './drawing.ts'
 import { linkOf, type Plan } from './plans.ts'
 

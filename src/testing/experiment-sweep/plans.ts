@@ -1,9 +1,10 @@
 /** Experiments as a user begins them: at a step of a lesson, by a suggestion, or from a link. */
-import { isTrue } from '../../analysis/facts.ts'
-import { stepCursors } from '../../analysis/story-steps.ts'
-import { activeSteps } from '../../document/active-steps.ts'
+import { isTrue } from '../../analysis/story/facts.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import type { ScenarioDocument, StoryStep, Suggestion } from '../../document/document.ts'
 import { valuesOf } from '../../document/parameters.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
 import {
   namedInputs,
   runKey,
@@ -11,15 +12,14 @@ import {
   stepPicture,
   TAKEAWAY,
   takeawayPicture,
-} from '../../document/pictures.ts'
+} from '../../document/story/pictures.ts'
 import type { ExplainedRun, ExplanationPicture } from '../../experiment/explanation.ts'
 import { encodeLink } from '../../share/link.ts'
 import { type LinkState, USUAL_VIEW } from '../../share/state.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
 import { stepOfPicture } from '../../ui/picture/composition.ts'
-import { explainedRun } from '../experiments.ts'
+import { explainedRun } from '../experiments/experiments.ts'
 
 export interface Place {
   /** The id of the step. */

@@ -1,12 +1,12 @@
 /** The part of the sweep that the tests of every lesson run. */
 
 import { TURN } from '../../../scripts/lib/turn.mjs'
+import { compareCursors } from '../../analysis/cursors.ts'
 import { invariantsAt } from '../../analysis/invariants.ts'
-import { compareCursors } from '../../analysis/steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { BadInput } from '../../engine/assert.ts'
 import { audit } from '../audit/audit.ts'
-import { sweepCases, sweepSize, TURNS } from '../sweep-size.ts'
+import { sweepCases, sweepSize, TURNS } from '../harness/sweep-size.ts'
 import { seededPlan } from './changes.ts'
 import { type Examined, examine } from './examine.ts'
 import { suggestedPlans } from './plans.ts'

@@ -2,10 +2,10 @@
 
 import { parseArgs } from 'node:util'
 import { isMainThread, parentPort, Worker } from 'node:worker_threads'
+import { groupBy } from '../../base/group-by.ts'
 import { BadInput } from '../../engine/assert.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink } from '../../share/link.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { audit, type Finding, RULE_GROUPS, RULES } from '../audit/audit.ts'
 import { seededPlan } from './changes.ts'
 import { examine, screenText } from './examine.ts'

@@ -1,9 +1,9 @@
 // Any numbers in a document give a run that keeps the simulator's own invariants, or one clear sentence.
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { library } from '../../registry/catalogue.ts'
-import { sweepSize } from '../sweep-size.ts'
+import { sweepSize } from '../harness/sweep-size.ts'
 import { SENTENCE, tried } from './parameter-tests.ts'
 
 type Path = readonly (string | number)[]

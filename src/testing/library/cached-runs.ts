@@ -8,8 +8,8 @@ import type { RecordingLevel } from '../../trace/record.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { RunSummary } from '../../trace/setup.ts'
 import { sweepFigure } from '../../ui/picture/figures/sweep-figure.ts'
-import { fileCleanups } from '../file-cleanups.ts'
-import { type Recording, recordRun, type Trial, trial, trialOf } from '../trial.ts'
+import { fileCleanups } from '../harness/file-cleanups.ts'
+import { type Recording, recordRun, type Trial, trial, trialOf } from '../runs/trial.ts'
 
 let latest = { id: '', byDocument: new WeakMap<ScenarioDocument, Map<string, unknown>>() }
 

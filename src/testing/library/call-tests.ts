@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { RULE_GROUPS } from '../audit/audit.ts'
-import { sweepSize } from '../sweep-size.ts'
+import { sweepSize } from '../harness/sweep-size.ts'
 import { callProblems } from './random-calls.ts'
 
 const STATED = ['work', 'headline', 'list'].flatMap((group) => RULE_GROUPS[group])

@@ -12,7 +12,7 @@ import {
   type TriedMember,
   tryMember,
 } from '../case-sweep/members.ts'
-import { sampleOf } from '../sweep-size.ts'
+import { sampleOf } from '../harness/sweep-size.ts'
 
 const idsAround = ({ map: { document, baseline, round }, point }: Member): string[] =>
   casesAround(document, baseline.model, round, point).map(({ id }) => id)

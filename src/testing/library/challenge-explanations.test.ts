@@ -1,11 +1,11 @@
 /** What each closing explanation of the course asserts about a solution, as facts that its goal does not require. */
 import { expect, test } from 'vitest'
-import { isTrue } from '../../analysis/facts.ts'
-import { metricIs } from '../../document/shorthand.ts'
+import { isTrue } from '../../analysis/story/facts.ts'
+import { metricIs } from '../../document/authoring/shorthand.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { budgetProblems, judge, startOf } from '../../search/results/challenge.ts'
-import { sweepSize } from '../sweep-size.ts'
-import { trial } from '../trial.ts'
+import { sweepSize } from '../harness/sweep-size.ts'
+import { trial } from '../runs/trial.ts'
 import { offeredFaults } from './challenge-tests.ts'
 
 const occurs = (kind, entity, where = {}, more = {}) => ({

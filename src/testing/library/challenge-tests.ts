@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { cableMenu, faultMenu, faultMenuOf } from '../../analysis/fault-menu.ts'
-import { namedBlocks } from '../../analysis/fault-menu-disks.ts'
+import { cableMenu, faultMenu, faultMenuOf } from '../../analysis/faults/fault-menu.ts'
+import { namedBlocks } from '../../analysis/faults/fault-menu-disks.ts'
 import { ChallengeSearch } from '../../search/challenge-search.ts'
 import { budgetProblems, startOf } from '../../search/results/challenge.ts'
 import { encodeLink } from '../../share/link.ts'
 import { USUAL_VIEW } from '../../share/state.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import { command } from '../command.ts'
+import { command } from '../runs/command.ts'
 import { cachedTrial } from './cached-runs.ts'
 
 export const linkOf = (inputs, more) =>

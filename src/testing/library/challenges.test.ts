@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { gallery, lectures, libraryDocument } from '../../registry/catalogue.ts'
 import { ChallengeSearch } from '../../search/challenge-search.ts'
 import { budgetProblems, faultsUsed, judge, startOf } from '../../search/results/challenge.ts'
 import { parseIntervention } from '../../share/interventions.ts'
-import { command } from '../command.ts'
-import { trial } from '../trial.ts'
+import { command } from '../runs/command.ts'
+import { trial } from '../runs/trial.ts'
 import { linkOf, solve, verdictOf } from './challenge-tests.ts'
 
 const faults = (...written) => written.map((each) => parseIntervention(each).intervention)

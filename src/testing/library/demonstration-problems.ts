@@ -1,8 +1,8 @@
 /** A rule's demonstration sets its scene, and its two pictures are as whole and legible as a step's. */
-import { compareCursors } from '../../analysis/steps.ts'
-import { rangeStart } from '../../analysis/story-steps.ts'
+import { compareCursors } from '../../analysis/cursors.ts'
+import { rangeStart } from '../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { type Need, needsOf } from '../../document/rule-runs.ts'
+import { type Need, needsOf } from '../../document/rules/rule-runs.ts'
 import { unzoomed } from '../../ui/picture/legible-height.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { scaleFor, sceneOf } from '../../ui/picture/scene.ts'

@@ -1,5 +1,5 @@
 /** The rules by which a sequence diagram is true at its edges, and about the time that it folds away. */
-import { shortTime } from '../../analysis/numbers.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import { ribbonsOf } from '../../ui/picture/sequence/transfers.ts'
 import type { Diagram, Drawn } from './drawn-diagram.ts'
 

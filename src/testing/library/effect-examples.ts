@@ -2,7 +2,7 @@
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { Condition, Effect, ScenarioDocument } from '../../document/document.ts'
 import { holds, parameterOf, valuesOf } from '../../document/parameters.ts'
-import { namedInputs } from '../../document/pictures.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
 import { BadInput } from '../../engine/assert.ts'
 import { type ComparedRun, effectOf } from '../../experiment/effects.ts'
 import type { ParameterValue, RunInputs } from '../../trace/run-inputs.ts'

@@ -6,7 +6,7 @@ import { Check } from '../../search/check.ts'
 import { CHECK_RUNS } from '../../search/results/check.ts'
 import { edited } from '../fixtures/answers/edits.ts'
 import { ANSWERS } from '../fixtures/answers/index.ts'
-import { sampleOf } from '../sweep-size.ts'
+import { sampleOf } from '../harness/sweep-size.ts'
 
 const PASSING_RUNS = process.env.ONE_MACHINE_FULL ? CHECK_RUNS : 200
 /** Check continues each run of a slow answer for minutes of simulated time, so a whole Check of one can take half an hour. */

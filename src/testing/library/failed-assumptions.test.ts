@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
-import { trial } from '../trial.ts'
+import { trial } from '../runs/trial.ts'
 
 test.each([
   ['immutable-versions', {}, '5s:wreck:F1/disk', 'saved-survives', 'disk-data-lost'],

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { Kind, SendResult } from '../../trace/kinds.ts'
-import { exchange, records, trial } from '../trial.ts'
+import { exchange, records, trial } from '../runs/trial.ts'
 
 const of = (id: string) => libraryDocument(id) as ScenarioDocument
 const target = 'A.client/send1/SEND.1'

@@ -10,7 +10,7 @@ import { fitFigure } from '../../ui/picture/figures/figure.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { momentOf } from '../../ui/picture/moment.ts'
 import { grown, overlap } from '../../ui/picture/sketch.ts'
-import { appliedFaults } from '../applied-faults.ts'
+import { appliedFaults } from '../runs/applied-faults.ts'
 import { cachedBeginning } from './cached-runs.ts'
 import { EVENTS, FAULTY_RUNS, PICTURE_SIZE } from './sampled-runs.ts'
 

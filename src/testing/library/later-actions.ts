@@ -1,17 +1,17 @@
 /** Plays a sandbox with seeded actions, and finds what a later action changes in the picture of an earlier instant. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { RandomStream } from '../../engine/random.ts'
 import { pick } from '../../search/random/sampling.ts'
 import { formatIntervention } from '../../share/interventions.ts'
 import { HELD_US } from '../../trace/calls.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
 import { type SandboxRun, sandboxStep } from '../../ui/store/pictures/sandbox-focus.ts'
 import { sandboxScene } from '../../ui/timeline/sandbox/scene.ts'
-import { explainedOnce } from '../experiments.ts'
-import { trial } from '../trial.ts'
+import { explainedOnce } from '../experiments/experiments.ts'
+import { trial } from '../runs/trial.ts'
 import { drawCalls } from './random-calls.ts'
 
 const PICTURE = { width: 1000, height: 620 }

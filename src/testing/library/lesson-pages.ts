@@ -1,7 +1,7 @@
 /** The words, runs and pictures of one lesson of the library, for tests of what it states. */
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { type Panel, sceneOf } from '../../ui/picture/scene.ts'
-import { type Trial, trial } from '../trial.ts'
+import { type Trial, trial } from '../runs/trial.ts'
 import { inputsOf, SLIDE_SIZES, type Slide, slidesOf } from './slides.ts'
 
 export const textOf = (id: string, step: string): string | undefined =>

@@ -2,7 +2,7 @@
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Approach, Store } from '../../ui/store/app-state.ts'
 import { isAtTakeaway } from '../../ui/store/modes/mode.ts'
-import { testPage } from '../page.ts'
+import { testPage } from '../page/page.ts'
 import { cached } from './cached-runs.ts'
 
 const MOST_PRESSES = 40

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import { figureOf } from '../lesson-run.ts'
+import { figureOf } from '../pictures/lesson-run.ts'
 import { panelsOf, runOf, slideOf, slidesOfStep, textOf } from './lesson-pages.ts'
 import { slideProblems } from './slides.ts'
 

@@ -9,9 +9,9 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { RandomStream } from '../../engine/random.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import { appliedFaults } from '../applied-faults.ts'
-import { sweepSize } from '../sweep-size.ts'
-import type { Trial } from '../trial.ts'
+import { sweepSize } from '../harness/sweep-size.ts'
+import { appliedFaults } from '../runs/applied-faults.ts'
+import type { Trial } from '../runs/trial.ts'
 import { cachedBeginning, cachedTrial } from './cached-runs.ts'
 
 const FAULTY_RUNS = sweepSize({ tiers: 1, full: 8 })

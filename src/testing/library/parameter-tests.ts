@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import type { Parameter, ScenarioDocument } from '../../document/document.ts'
 import { BadInput } from '../../engine/assert.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
-import { sweepSize } from '../sweep-size.ts'
-import { trial } from '../trial.ts'
+import { sweepSize } from '../harness/sweep-size.ts'
+import { trial } from '../runs/trial.ts'
 
 /** Promises of the machine room, whatever is turned; the others are the switches' to break. */
 const ALWAYS = ['conservation', 'no-intact-overlap', 'attempts-within-limit', 'cause-first']

@@ -1,8 +1,8 @@
 /** Plays a lesson in the page's store, and lists what the frames between its steps do wrong. */
 
+import { compareCursors } from '../../analysis/cursors.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
-import { compareCursors } from '../../analysis/steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { atStepEnd, legibleSize, unzoomed } from '../../ui/picture/legible-height.ts'
 import { forLayout, momentOf, type PictureRun } from '../../ui/picture/moment.ts'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
-import { drawRound, ROUND_LENGTH } from '../../document/practice-round.ts'
+import { drawRound, ROUND_LENGTH } from '../../document/story/practice-round.ts'
 import {
   cachedPool,
   choiceProblems,

@@ -13,7 +13,7 @@ import type { Intervention } from '../../trace/run-inputs.ts'
 import { RULES } from '../audit/audit.ts'
 import type { Rule } from '../audit/evidence.ts'
 import { auditedByHand } from '../experiment-sweep/examine.ts'
-import { trial } from '../trial.ts'
+import { trial } from '../runs/trial.ts'
 
 const MOST_CALLS = 8
 /** From calls at one instant to calls that do not overlap. */

@@ -1,7 +1,7 @@
 // Each comparison of rules and runs finds a mistake that is planted in a lesson's rules.
 import { expect, test } from 'vitest'
+import { fault, isNot } from '../../document/authoring/shorthand.ts'
 import { mutant } from '../../document/library-entry.ts'
-import { fault, isNot } from '../../document/shorthand.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { demonstrationProblems } from './demonstration-problems.ts'
 import {

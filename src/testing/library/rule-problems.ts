@@ -2,19 +2,19 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { followingsOf, sendingsOf } from '../../analysis/rules/followings.ts'
-import { stepCursors } from '../../analysis/story-steps.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Mutation } from '../../document/library-entry.ts'
 import { valuesOf } from '../../document/parameters.ts'
-import { namedInputs } from '../../document/pictures.ts'
 import {
   declaredRules,
   exampleOf,
   type Need,
   type NeedRun,
   needsOf,
-} from '../../document/rule-runs.ts'
-import { rulesOfRun } from '../../document/rule-wording.ts'
+} from '../../document/rules/rule-runs.ts'
+import { rulesOfRun } from '../../document/rules/rule-wording.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
 import { RandomStream } from '../../engine/random.ts'
 import { formatIntervention } from '../../share/interventions.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
-import { declaredRules, needsOf } from '../../document/rule-runs.ts'
-import { sentencesIn } from '../../document/ties.ts'
+import { declaredRules, needsOf } from '../../document/rules/rule-runs.ts'
+import { sentencesIn } from '../../document/story/ties.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
-import { sweepSize } from '../sweep-size.ts'
+import { sweepSize } from '../harness/sweep-size.ts'
 import { demonstrationProblems } from './demonstration-problems.ts'
 import {
   labelProblems,

@@ -9,8 +9,8 @@ import type { Intervention } from '../../trace/run-inputs.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import type { PictureStep } from '../../ui/picture/moment.ts'
 import { type Panel, sceneOf } from '../../ui/picture/scene.ts'
-import { sweepSize } from '../sweep-size.ts'
-import type { Trial } from '../trial.ts'
+import { sweepSize } from '../harness/sweep-size.ts'
+import type { Trial } from '../runs/trial.ts'
 import { cachedBeginning } from './cached-runs.ts'
 
 export interface SampledPicture {

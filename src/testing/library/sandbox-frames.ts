@@ -11,7 +11,7 @@ import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { clockOf } from '../../ui/store/playback/sandbox-clock.ts'
 import { sandboxScene } from '../../ui/timeline/sandbox/scene.ts'
 import { timelineScale } from '../../ui/timeline/scene.ts'
-import { pageAfter } from '../sandbox-column.ts'
+import { pageAfter } from '../sandbox/sandbox-column.ts'
 import { pausedSandbox } from './sandbox-tests.ts'
 
 const BOX = { width: 920, height: 590 }

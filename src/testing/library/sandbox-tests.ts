@@ -13,9 +13,9 @@ import { linkOf, readLink } from '../../ui/store/links/link.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { clockOf, skipToResult } from '../../ui/store/playback/sandbox-clock.ts'
 import { sandboxScene } from '../../ui/timeline/sandbox/scene.ts'
-import { fullSandbox } from '../full-sandbox.ts'
-import { testPage } from '../page.ts'
-import { columnOf, misplacedReasons, pageAfter } from '../sandbox-column.ts'
+import { testPage } from '../page/page.ts'
+import { fullSandbox } from '../sandbox/full-sandbox.ts'
+import { columnOf, misplacedReasons, pageAfter } from '../sandbox/sandbox-column.ts'
 
 export async function sandbox(id) {
   const page = testPage()

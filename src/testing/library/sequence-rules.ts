@@ -1,7 +1,6 @@
 /** The rules of the sequence diagram. Each lists what a picture does wrong, judged by its shapes and the trace. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { cached } from '../../analysis/cached.ts'
 import { fateOf } from '../../analysis/lesson/cable.ts'
 import { isReply, withExchanges } from '../../analysis/lesson/exchanges.ts'
 import { writeEndOf } from '../../analysis/lesson/lane-events.ts'
@@ -9,6 +8,7 @@ import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.
 import { cursorAt, positionAt } from '../../analysis/lesson/position.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { pushTo } from '../../analysis/lesson/sorted.ts'
+import { cached } from '../../base/cached.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'

@@ -1,10 +1,10 @@
-import { resultsFor } from '../../analysis/observed.ts'
-import { filled } from '../../analysis/placeholders.ts'
-import { answerOf } from '../../analysis/predictions.ts'
-import { BEGIN, compareCursors } from '../../analysis/steps.ts'
-import { stepCursors } from '../../analysis/story-steps.ts'
-import { activeSteps } from '../../document/active-steps.ts'
+import { BEGIN, compareCursors } from '../../analysis/cursors.ts'
+import { resultsFor } from '../../analysis/story/observed.ts'
+import { filled } from '../../analysis/story/placeholders.ts'
+import { answerOf } from '../../analysis/story/predictions.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
 import type { Prediction, ScenarioDocument } from '../../document/document.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
 import {
   answerPicture,
   comparedPicture,
@@ -13,7 +13,7 @@ import {
   placesIn,
   stepPicture,
   takeawayPicture,
-} from '../../document/pictures.ts'
+} from '../../document/story/pictures.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { stepOfPicture, withSecondRun } from '../../ui/picture/composition.ts'
 import { atStepEnd, legibleSize, unzoomed } from '../../ui/picture/legible-height.ts'
@@ -22,7 +22,7 @@ import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { withChart } from '../../ui/timeline/still-chart.ts'
 import { labelProblems } from '../audit/labels.ts'
-import type { Trial } from '../trial.ts'
+import type { Trial } from '../runs/trial.ts'
 import { cachedPlots, cachedTrial } from './cached-runs.ts'
 
 export interface Slide {

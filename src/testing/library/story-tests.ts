@@ -1,19 +1,19 @@
 /** A scenario's default run, story and questions. */
 import { expect, test } from 'vitest'
 import { findRecord } from '../../analysis/matching.ts'
-import { filled } from '../../analysis/placeholders.ts'
-import { sentencesOf } from '../../analysis/sentences.ts'
-import { activeSteps, breaksAssumption } from '../../document/active-steps.ts'
+import { filled } from '../../analysis/story/placeholders.ts'
+import { sentencesOf } from '../../base/sentences.ts'
 import type {
   Comparator,
   PredictionTest,
   ScenarioDocument,
   StoryStep,
 } from '../../document/document.ts'
-import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { valuesOf } from '../../document/parameters.ts'
-import { isComposed, runOfStep } from '../../document/pictures.ts'
-import { rulesOfRun } from '../../document/rule-wording.ts'
+import { rulesOfRun } from '../../document/rules/rule-wording.ts'
+import { activeSteps, breaksAssumption } from '../../document/story/active-steps.ts'
+import { isComposed, runOfStep } from '../../document/story/pictures.ts'
 import { known } from '../../runner/known.ts'
 import { defaultInputs } from '../../runner/run.ts'
 import { CHANGE } from '../../trace/fields.ts'
@@ -21,7 +21,7 @@ import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
 import type { ParameterValue, RunInputs } from '../../trace/run-inputs.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { type Trial, trial } from '../trial.ts'
+import { type Trial, trial } from '../runs/trial.ts'
 import { SETTINGS } from './all-settings.ts'
 import { cachedDerivedMetrics, cachedSummary, cachedTrial } from './cached-runs.ts'
 import { askedInputsOf, inputsOf } from './slides.ts'

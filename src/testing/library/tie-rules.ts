@@ -1,8 +1,8 @@
 /** Steps through a lesson in the page's store, and compares its ties and keywords with the runs. */
 
+import { compareCursors } from '../../analysis/cursors.ts'
 import { keywordTones } from '../../analysis/lesson/keyword-tone.ts'
-import { compareCursors } from '../../analysis/steps.ts'
-import { stepCursors } from '../../analysis/story-steps.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
@@ -11,7 +11,7 @@ import { answerHere } from '../../ui/store/modes/mode.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { stepHere } from '../../ui/store/story/steps.ts'
 import { tiedEventsHere, voiceHere } from '../../ui/store/story/voice.ts'
-import { testPage } from '../page.ts'
+import { testPage } from '../page/page.ts'
 import { cachedWalk } from './lesson-walk.ts'
 import { SLIDE_SIZES } from './slides.ts'
 

@@ -2,7 +2,7 @@
 import { isReply } from '../../analysis/lesson/exchanges.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
-import { shortTime } from '../../analysis/numbers.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { xAtTime } from '../../ui/picture/sequence/time-axis.ts'
 import type { Box, Sketch } from '../../ui/picture/sketch.ts'

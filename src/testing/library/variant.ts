@@ -2,7 +2,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { mutated, parseFault } from '../../search/mutants.ts'
 import type { RunSummary } from '../../trace/setup.ts'
-import { trial } from '../trial.ts'
+import { trial } from '../runs/trial.ts'
 import { cached, cachedSummary } from './cached-runs.ts'
 import type { RunVariant } from './settings.ts'
 

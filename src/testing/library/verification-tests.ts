@@ -6,7 +6,7 @@ import { Check } from '../../search/check.ts'
 import { seedsToCatch } from '../../search/mutants.ts'
 import { sweepSeeds } from '../../search/sweep-seeds.ts'
 import { sweepWide } from '../../search/wide-sweep.ts'
-import { sweepSize } from '../sweep-size.ts'
+import { sweepSize } from '../harness/sweep-size.ts'
 import { cachedTrial } from './cached-runs.ts'
 
 /** Two batches, of which the second changes parameters. The first run of each has no faults. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
-import { trial } from '../trial.ts'
+import { trial } from '../runs/trial.ts'
 
 /** The faults are one text, such as `5ms:crash:A 9ms:call:B:put 5`. */
 type Case = [faults: string, inputs: Partial<RunInputs>, fate: RegExp, reason?: RegExp]

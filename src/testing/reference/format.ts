@@ -1,7 +1,7 @@
 /** The manual's tables of fields, operations and faults, generated from the schema of a scenario document. */
 
 import { cell, tableOf } from '../../../scripts/lib/pages.mjs'
-import { type Certainty, CODES } from '../../analysis/provenance.ts'
+import { type Certainty, CODES } from '../../analysis/wording/provenance.ts'
 import * as words from '../../document/schema/base-schemas.ts'
 import * as cases from '../../document/schema/case-schema.ts'
 import { challenge, goalFact } from '../../document/schema/challenge-schema.ts'

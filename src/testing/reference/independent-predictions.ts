@@ -2,7 +2,7 @@
  * Groups the predictions of published measurements. The points of one curve, and measurements for which the model
  * computes the same number, are one piece of evidence. The grouping is a judgement, so docs/figures.md lists it.
  */
-import { isRecalled } from '../../analysis/provenance.ts'
+import { isRecalled } from '../../analysis/wording/provenance.ts'
 import type { LabRow } from '../../lab/row.ts'
 
 /** Each group's name, and the ids of its rows. */

@@ -1,15 +1,15 @@
 /** Links to each scenario's key moment. */
 import { expect } from 'vitest'
 import { tableOf } from '../../../scripts/lib/pages.mjs'
-import { stepCursors } from '../../analysis/story-steps.ts'
-import { activeSteps } from '../../document/active-steps.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
 import type { StoryStep } from '../../document/document.ts'
 import type { LibraryEntry } from '../../document/library-entry.ts'
-import { runKey, runOfStep } from '../../document/pictures.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
+import { runKey, runOfStep } from '../../document/story/pictures.ts'
 import { defaultInputs } from '../../runner/run.ts'
 import { encodeLink } from '../../share/link.ts'
 import { type LinkState, USUAL_VIEW } from '../../share/state.ts'
-import { trial } from '../trial.ts'
+import { trial } from '../runs/trial.ts'
 
 /** Where `npm start` serves the page. */
 const PAGE = 'http://localhost:5173/'

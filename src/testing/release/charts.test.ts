@@ -4,7 +4,7 @@ import { signed } from '../../share/signed.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { timelineScenes } from '../../ui/timeline/scene.ts'
 import { LessonBar } from '../../ui/transport/lesson-bar.tsx'
-import { pageUser } from '../page-user.ts'
+import { pageUser } from '../page/page-user.ts'
 
 const BUILD = 'p.whole-system@2~fanOut=parallel!do=0ns:type:W1:make'
 const FINISHED = `${BUILD}!t=3409821253!step=make`

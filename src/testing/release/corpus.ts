@@ -1,9 +1,9 @@
 /** Files that a release produced. They are never edited; a later release adds its own folder. */
 import { existsSync, readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { stepCursors } from '../../analysis/story-steps.ts'
-import { activeSteps } from '../../document/active-steps.ts'
-import { placesIn } from '../../document/pictures.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
+import { placesIn } from '../../document/story/pictures.ts'
 
 /** Relative to the repository, because the recorder runs from a bundle. */
 export const FOLDER = 'src/testing/release'

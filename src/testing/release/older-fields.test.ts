@@ -1,7 +1,7 @@
 // Fields that only older files and links have must still change the picture, or get a notice.
 import { expect, test } from 'vitest'
-import { stepCursors } from '../../analysis/story-steps.ts'
-import { activeSteps } from '../../document/active-steps.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
 import { ignoredFieldsNotice } from '../../document/validate/ignored-fields.ts'
 import { documents, libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
@@ -11,7 +11,7 @@ import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { timelineScenes } from '../../ui/timeline/scene.ts'
-import { trial } from '../trial.ts'
+import { trial } from '../runs/trial.ts'
 import { corpus } from './corpus.ts'
 import { openFile } from './sections.ts'
 

@@ -1,4 +1,4 @@
-import { command } from '../command.ts'
+import { command } from '../runs/command.ts'
 
 /** What a script reads from `sim run --explain` or `sim check`. */
 export interface Outcome {

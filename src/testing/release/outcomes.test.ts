@@ -1,7 +1,7 @@
 // Runs by hand and checks end as they did in each release.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { memoized } from '../memoized.ts'
+import { memoized } from '../harness/memoized.ts'
 import { corpus } from './corpus.ts'
 import { outcomeOf } from './outcome.ts'
 

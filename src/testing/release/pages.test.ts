@@ -1,7 +1,7 @@
 // The table of released pages, and links that name no page. page-tests.ts follows the links of each lesson's pages.
 
 import { describe, expect, test } from 'vitest'
-import { TAKEAWAY } from '../../document/pictures.ts'
+import { TAKEAWAY } from '../../document/story/pictures.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { encodeLink } from '../../share/link.ts'
 import TABLE from '../../share/released-pages.json'
@@ -11,9 +11,9 @@ import { signed } from '../../share/signed.ts'
 import { linkOf, readLink } from '../../ui/store/links/link.ts'
 import { experimentHere } from '../../ui/store/modes/mode.ts'
 import { restingPage } from '../../ui/store/story/pages.ts'
-import { command } from '../command.ts'
-import { testPage } from '../page.ts'
-import { sampleOfLessons } from '../sweep-size.ts'
+import { sampleOfLessons } from '../harness/sweep-size.ts'
+import { testPage } from '../page/page.ts'
+import { command } from '../runs/command.ts'
 import { corpus, RELEASES } from './corpus.ts'
 import { follow, pagesOf, stateOf } from './page-tests.ts'
 

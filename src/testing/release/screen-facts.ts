@@ -20,7 +20,7 @@ import { tabHere } from '../../ui/store/pictures/tab.ts'
 import { isRound } from '../../ui/store/scenario.ts'
 import { sandboxScene } from '../../ui/timeline/sandbox/scene.ts'
 import { timelineScenes } from '../../ui/timeline/scene.ts'
-import { testPage } from '../page.ts'
+import { testPage } from '../page/page.ts'
 import { missing } from './corpus.ts'
 
 const SIZE = { width: 1200, height: 900 }

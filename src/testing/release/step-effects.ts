@@ -1,16 +1,16 @@
 /** What the fields of a teacher's step do to its picture, in terms that do not depend on the picture's look. */
 import { nowAt } from '../../analysis/lesson/figure.ts'
 import { Highlights } from '../../analysis/lesson/highlights.ts'
-import { stepCursors } from '../../analysis/story-steps.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { namedInputs, type Picture } from '../../document/pictures.ts'
 import type { AnnotatedStep, Annotation } from '../../document/schema/annotation-schema.ts'
+import { namedInputs, type Picture } from '../../document/story/pictures.ts'
 import { stepOfPicture } from '../../ui/picture/composition.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, sceneOf } from '../../ui/picture/scene.ts'
 import { cachedPlots, cachedTrial } from '../library/cached-runs.ts'
-import type { Trial } from '../trial.ts'
+import type { Trial } from '../runs/trial.ts'
 
 export interface Effects {
   /** The figures that are drawn. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { activeSteps, stepIndex } from '../../document/active-steps.ts'
+import { activeSteps, stepIndex } from '../../document/story/active-steps.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { corpus } from './corpus.ts'
 import { idsOf } from './names.ts'

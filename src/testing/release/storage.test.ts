@@ -1,6 +1,6 @@
 // What a release left in the browser's storage is read back.
 import { afterEach, expect, test, vi } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { known } from '../../runner/known.ts'
 import { listDrafts, resumeDraft, useDrafts } from '../../ui/editor/drafts.ts'

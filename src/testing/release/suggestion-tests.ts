@@ -1,11 +1,11 @@
 // A link to a released “Try it” keeps its written outcome, although the lesson's steps may have moved since.
 import { expect, test } from 'vitest'
 import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
-import { runOfStep } from '../../document/pictures.ts'
+import { runOfStep } from '../../document/story/pictures.ts'
 import { explain } from '../../experiment/explain.ts'
 import { withFittingOutcomes } from '../../experiment/suggested.ts'
 import { linkOf, type Plan, suggestedPlans } from '../experiment-sweep/plans.ts'
-import { explainedOnce } from '../experiments.ts'
+import { explainedOnce } from '../experiments/experiments.ts'
 import { cached } from '../library/cached-runs.ts'
 import { corpus, RELEASES } from './corpus.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { annotated } from '../../document/annotation.ts'
+import { annotated } from '../../document/annotation/annotation.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import type { Picture } from '../../document/pictures.ts'
+import type { Picture } from '../../document/story/pictures.ts'
 import { cached } from '../library/cached-runs.ts'
 import { corpus, missing, recordsHash } from './corpus.ts'
 import {

@@ -2,14 +2,14 @@
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { namedInputs } from '../../document/pictures.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
 import { RandomStream } from '../../engine/random.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { pick } from '../../search/random/sampling.ts'
 import { EntityType } from '../../trace/entities.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
-import { trial } from '../trial.ts'
+import { trial } from '../runs/trial.ts'
 import { examplesByKind, sentencesOf } from './kinds.ts'
 
 const SEED = 1

@@ -1,7 +1,7 @@
 /** An act of which one says how much: Enter in the field does it too. */
 import { type FormEvent, type ReactElement, useId } from 'react'
-import type { ChosenAmount, FaultChoice } from '../../analysis/fault-menu.ts'
-import { grouped } from '../../analysis/numbers.ts'
+import type { ChosenAmount, FaultChoice } from '../../analysis/faults/fault-menu.ts'
+import { grouped } from '../../analysis/wording/numbers.ts'
 import { ACTION_TABLE } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
 import { endHeldPlayback } from '../store/action-menu.ts'

@@ -8,8 +8,8 @@ import {
   useRef,
   useState,
 } from 'react'
-import { actWords } from '../../analysis/describe-intervention.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { actWords } from '../../analysis/wording/describe-intervention.ts'
 import { budgetWords } from '../../search/results/challenge.ts'
 import { type Anchor, anchorIn } from '../controls/anchor.ts'
 import { Button } from '../controls/button.tsx'

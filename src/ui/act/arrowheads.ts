@@ -4,12 +4,12 @@
  */
 
 import { scaleLinear } from 'd3-scale'
+import { clamp } from '../../base/arithmetic.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import { ACTION_TABLE } from '../../trace/actions.ts'
-import { clamp } from '../../trace/arithmetic.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
-import { NS_PER_US } from '../../trace/time-units.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import type { Panel } from '../picture/scene.ts'
 import type { Point } from '../picture/sketch.ts'

@@ -1,6 +1,7 @@
 /** The cuts of a cable, named by the machines that they cut off, because a stage does not show metres. */
-import { listed } from '../../analysis/describe-intervention.ts'
-import { cableMenu, type FaultChoice, type Place } from '../../analysis/fault-menu.ts'
+
+import { cableMenu, type FaultChoice, type Place } from '../../analysis/faults/fault-menu.ts'
+import { listed } from '../../analysis/wording/describe-intervention.ts'
 import { MAIN_NETWORK, networksOf } from '../../trace/networks.ts'
 
 const MOST_NAMED = 5

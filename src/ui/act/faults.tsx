@@ -1,7 +1,7 @@
 /** The faults of a machine or a message at one instant. */
 
 import { type ReactElement, useState } from 'react'
-import { type FaultChoice, faultMenu, type Place } from '../../analysis/fault-menu.ts'
+import { type FaultChoice, faultMenu, type Place } from '../../analysis/faults/fault-menu.ts'
 import { machineNamer } from '../../analysis/lesson/work.ts'
 import { permits } from '../../search/results/challenge.ts'
 import { HELD_US } from '../../trace/calls.ts'

@@ -1,12 +1,12 @@
 /** The machines and messages as a list, which leads to their menus without a pointer. */
 
 import type { ReactElement } from 'react'
-import { faultMenu, type Place, shownName } from '../../analysis/fault-menu.ts'
-import { diskMenu, namedBlocks } from '../../analysis/fault-menu-disks.ts'
+import { faultMenu, type Place, shownName } from '../../analysis/faults/fault-menu.ts'
+import { diskMenu, namedBlocks } from '../../analysis/faults/fault-menu-disks.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
-import { capital } from '../../analysis/names.ts'
-import { moment } from '../../analysis/numbers.ts'
+import { capital } from '../../analysis/wording/names.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
 import { FRAME_ACTIONS } from '../../search/results/challenge.ts'
 import type { Mark } from '../store/app-state.ts'
 import { useAppStore } from '../store/context.ts'

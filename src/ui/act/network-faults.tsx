@@ -1,6 +1,5 @@
 /** Partitions the network or breaks one link, between machines that are ticked, and heals it. */
 import { type ReactElement, useState } from 'react'
-import { listed } from '../../analysis/describe-intervention.ts'
 import {
   cableMenu,
   type FaultChoice,
@@ -8,8 +7,9 @@ import {
   middleMetre,
   type Place,
   shownName,
-} from '../../analysis/fault-menu.ts'
-import { disconnectChoice } from '../../analysis/fault-menu-protocol.ts'
+} from '../../analysis/faults/fault-menu.ts'
+import { disconnectChoice } from '../../analysis/faults/fault-menu-protocol.ts'
+import { listed } from '../../analysis/wording/describe-intervention.ts'
 import { targetProblem } from '../../document/schema/base-schemas.ts'
 import { networksOf } from '../../trace/networks.ts'
 import type { AppState } from '../store/app-state.ts'

@@ -1,6 +1,6 @@
 /** What the menus of a system with a shell add: a workstation's commands, a processor's migration, and the repair of a stale file server. */
 import type { ReactElement } from 'react'
-import type { Place } from '../../analysis/fault-menu.ts'
+import type { Place } from '../../analysis/faults/fault-menu.ts'
 import { occupyingLine, repairAdvice, staleServers } from '../../analysis/sandbox/session-state.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { endHeldPlayback, instantOnScreen } from '../store/action-menu.ts'

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { faultMenu } from '../../analysis/fault-menu.ts'
-import { stepCursors } from '../../analysis/story-steps.ts'
-import { namedInputs, runOfStep } from '../../document/pictures.ts'
+import { faultMenu } from '../../analysis/faults/fault-menu.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
+import { namedInputs, runOfStep } from '../../document/story/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { explainedRun } from '../../testing/experiments.ts'
+import { explainedRun } from '../../testing/experiments/experiments.ts'
 import { stepOfPicture } from '../picture/composition.ts'
 import { sentAt, shownMessages } from './shown-messages.ts'
 

@@ -1,9 +1,9 @@
 /** The messages of the picture that a fault can be injected into, in the picture's words. */
 
-import { listed } from '../../analysis/describe-intervention.ts'
-import { faultMenuOf } from '../../analysis/fault-menu.ts'
+import { faultMenuOf } from '../../analysis/faults/fault-menu.ts'
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
+import { listed } from '../../analysis/wording/describe-intervention.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'

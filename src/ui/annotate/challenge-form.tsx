@@ -1,7 +1,7 @@
 /** A teacher's own challenge, judged on the run on screen while it is written. */
 import { type ReactElement, useMemo } from 'react'
-import { capital } from '../../analysis/names.ts'
-import { challengeOf } from '../../document/annotation.ts'
+import { capital } from '../../analysis/wording/names.ts'
+import { challengeOf } from '../../document/annotation/annotation.ts'
 import { LIMITS } from '../../document/limits.ts'
 import { orRefused } from '../../document/refusal.ts'
 import { type AnnotatedChallenge, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'

@@ -1,6 +1,6 @@
 /** Chooses a step's chart: one of the Diagram's figures, or another tab. */
 import type { ReactElement } from 'react'
-import { capital } from '../../analysis/names.ts'
+import { capital } from '../../analysis/wording/names.ts'
 import type { AnnotatedStep } from '../../document/schema/annotation-schema.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { SelectField } from '../controls/fields.tsx'

@@ -1,7 +1,7 @@
 /** What can decide a question: a metric, an invariant or a variable of the run on screen, or its author. */
 import { useMemo } from 'react'
-import { observedValue, variableNames } from '../../analysis/observed.ts'
-import type { Metrics } from '../../analysis/predictions.ts'
+import { observedValue, variableNames } from '../../analysis/story/observed.ts'
+import type { Metrics } from '../../analysis/story/predictions.ts'
 import { type AnnotatedQuestion, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { useApp } from '../store/context.ts'
 import { ownChecksFirst } from './goals.ts'

@@ -2,9 +2,9 @@
 
 import { type ReactElement, useRef } from 'react'
 import { flushSync } from 'react-dom'
-import { withoutMarks } from '../../analysis/marks.ts'
-import { moment } from '../../analysis/numbers.ts'
-import { keepRun, runId, withSteps } from '../../document/annotated-runs.ts'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
+import { keepRun, runId, withSteps } from '../../document/annotation/annotated-runs.ts'
 import { LIMITS } from '../../document/limits.ts'
 import {
   type AnnotatedStep,

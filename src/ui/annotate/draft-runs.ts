@@ -1,6 +1,6 @@
 /** A draft's steps describe the run on screen until the teacher starts another. From then on each step keeps its run. */
 import type { StoreApi } from 'zustand/vanilla'
-import { annotatedInputs, keepRun, runKeyOf } from '../../document/annotated-runs.ts'
+import { annotatedInputs, keepRun, runKeyOf } from '../../document/annotation/annotated-runs.ts'
 import type { Annotation } from '../../document/schema/annotation-schema.ts'
 import type { Store } from '../store/app-state.ts'
 import { jump } from '../store/playback/lesson-playback.ts'

@@ -1,6 +1,7 @@
 /** The goals that a teacher's challenge can have, and why a run does not reach one. */
-import { valueWords } from '../../analysis/numbers.ts'
-import { passes } from '../../analysis/predictions.ts'
+
+import { passes } from '../../analysis/story/predictions.ts'
+import { valueWords } from '../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Challenge } from '../../document/schema/challenge-schema.ts'
 import { type Attempt, checksLeft } from '../../search/results/challenge.ts'

@@ -1,6 +1,6 @@
 /** The metrics that a question or goal can be about. */
 import { useMemo } from 'react'
-import { valueWords } from '../../analysis/numbers.ts'
+import { valueWords } from '../../analysis/wording/numbers.ts'
 import type { Metrics } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
 

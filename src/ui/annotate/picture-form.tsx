@@ -1,7 +1,7 @@
 /** The fields that compose a step's picture. */
 import type { ReactElement } from 'react'
-import { capital } from '../../analysis/names.ts'
-import { moment } from '../../analysis/numbers.ts'
+import { capital } from '../../analysis/wording/names.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
 import { type AnnotatedStep, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import { Button } from '../controls/button.tsx'
 import { SelectField, TextField } from '../controls/fields.tsx'

@@ -1,8 +1,8 @@
 /** A question. The teacher marks the correct choice, or says what each claims about the run, which then decides. */
 import type { ReactElement } from 'react'
-import { moment, valueWords } from '../../analysis/numbers.ts'
-import { passes } from '../../analysis/predictions.ts'
-import { testOf } from '../../document/annotation.ts'
+import { passes } from '../../analysis/story/predictions.ts'
+import { moment, valueWords } from '../../analysis/wording/numbers.ts'
+import { testOf } from '../../document/annotation/annotation.ts'
 import {
   type AnnotatedQuestion,
   CHOICES_MAX,

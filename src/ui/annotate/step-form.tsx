@@ -1,9 +1,9 @@
 /** The fields of one step. */
 
 import { type ReactElement, type Ref, useRef } from 'react'
-import { moment } from '../../analysis/numbers.ts'
-import { pictureOfStep } from '../../document/annotated-runs.ts'
-import { withCaption } from '../../document/annotated-ties.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
+import { pictureOfStep } from '../../document/annotation/annotated-runs.ts'
+import { withCaption } from '../../document/annotation/annotated-ties.ts'
 import {
   type AnnotatedQuestion,
   type AnnotatedStep,

@@ -1,11 +1,11 @@
 /** Ties the sentences of a step's caption to instants of the run. */
 import type { ReactElement } from 'react'
-import { withoutMarks } from '../../analysis/marks.ts'
-import { moment } from '../../analysis/numbers.ts'
-import { tieProblem } from '../../document/annotated-ties.ts'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
+import { tieProblem } from '../../document/annotation/annotated-ties.ts'
 import { LIMITS } from '../../document/limits.ts'
 import type { AnnotatedStep, AnnotatedTie } from '../../document/schema/annotation-schema.ts'
-import { sentencesIn } from '../../document/ties.ts'
+import { sentencesIn } from '../../document/story/ties.ts'
 import { Button } from '../controls/button.tsx'
 import { HighlightField } from './highlight-field.tsx'
 

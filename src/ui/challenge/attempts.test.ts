@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { startOf } from '../../search/results/challenge.ts'
 import { parseIntervention } from '../../share/interventions.ts'
-import { userOf } from '../../testing/page-user.ts'
+import { userOf } from '../../testing/page/page-user.ts'
 import { explanationHere } from '../store/changes/experiment.ts'
 
 async function attempt(lesson, ...faults) {

@@ -1,7 +1,7 @@
 /** A challenge: its goal and budget, and the verdict on the run on screen. */
 
 import { type ReactElement, useEffect, useMemo, useRef } from 'react'
-import { count } from '../../analysis/numbers.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Challenge } from '../../document/schema/challenge-schema.ts'

@@ -1,7 +1,7 @@
 /** Searches for a solution in workers, and opens the first that is found. */
 
 import { type ReactElement, useEffect, useRef, useState } from 'react'
-import { count } from '../../analysis/numbers.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { runSearch } from '../../worker/client-pool.ts'
 import { Button } from '../controls/button.tsx'

@@ -1,7 +1,7 @@
 /** The course's last page. Its takeaways, practice and challenges are the library's own. */
 import type { ReactElement } from 'react'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { sceneInputs, scenesOf } from '../../document/scenes.ts'
+import { sceneInputs, scenesOf } from '../../document/story/scenes.ts'
 import type { GalleryEntry } from '../../registry/catalogue.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'

@@ -1,6 +1,6 @@
 /** What the course's pages share: a heading that takes the focus, and a foot with Back and the way on. */
 import { type ReactElement, type ReactNode, useLayoutEffect, useRef } from 'react'
-import { TAKEAWAY } from '../../document/pictures.ts'
+import { TAKEAWAY } from '../../document/story/pictures.ts'
 import type { GalleryEntry } from '../../registry/catalogue.ts'
 import { shortCourse } from '../gallery/path.ts'
 import { courseLink, linkToStep } from '../store/links/plain-links.ts'

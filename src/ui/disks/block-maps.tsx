@@ -17,7 +17,7 @@ import {
   placeSays,
 } from '../../analysis/disks/block-map.ts'
 import { diskIndexOf } from '../../analysis/disks/disk-index.ts'
-import { count, grouped } from '../../analysis/numbers.ts'
+import { count, grouped } from '../../analysis/wording/numbers.ts'
 import type { DiskSetup } from '../../trace/setup.ts'
 import { ComparedRunLabel } from '../inspector/compared-run-label.tsx'
 import type { RunView } from '../store/app-state.ts'

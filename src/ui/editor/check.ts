@@ -1,6 +1,6 @@
 /** Checks a draft: first with the loader, then by a trial run, which finds bad arguments and endless loops. */
 import known from 'virtual:known'
-import { moment } from '../../analysis/numbers.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { RunSummary } from '../../trace/setup.ts'

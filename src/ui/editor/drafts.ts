@@ -2,7 +2,7 @@
 
 import { create } from 'zustand'
 import type { Exercise } from '../../document/document.ts'
-import { isProtocol, protocolFile } from '../../document/input-file.ts'
+import { isProtocol, protocolFile } from '../../document/loading/input-file.ts'
 import type { Store } from '../store/app-state.ts'
 
 export interface Draft {

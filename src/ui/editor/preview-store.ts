@@ -1,11 +1,11 @@
 /** The preview has a store of its own, so that it touches neither the address nor the scenario opened before. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN, compareCursors } from '../../analysis/steps.ts'
-import { bindDocument } from '../../document/bind.ts'
+import { BEGIN, compareCursors } from '../../analysis/cursors.ts'
+import { bindDocument } from '../../document/binding/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { isComposed } from '../../document/pictures.ts'
+import { isComposed } from '../../document/story/pictures.ts'
 import { startOf } from '../../search/results/challenge.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { AppState, Store } from '../store/app-state.ts'

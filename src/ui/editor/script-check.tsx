@@ -1,6 +1,6 @@
 /** Check for a JSON scenario that declares the faults it tolerates. It acts on the preview. */
 import { type ReactElement, useEffect } from 'react'
-import { grouped } from '../../analysis/numbers.ts'
+import { grouped } from '../../analysis/wording/numbers.ts'
 import { Button } from '../controls/button.tsx'
 import { CheckBar } from '../protocol/check-bar.tsx'
 import { cancelCheck, startCheck, useCheck } from '../protocol/use-check.ts'

@@ -2,8 +2,8 @@
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { runKey, runOfStep } from '../../document/pictures.ts'
 import { scriptWarnings } from '../../document/script/script-warnings.ts'
+import { runKey, runOfStep } from '../../document/story/pictures.ts'
 import { gatewayWarnings } from '../../document/validate/gateway-warnings.ts'
 import { ignoredFields } from '../../document/validate/ignored-fields.ts'
 import { hasEndedNormally } from '../../experiment/warnings/lesson.ts'

@@ -1,6 +1,6 @@
 /** Tells the page around an embedded lesson what a student has answered and solved; see docs/hosting.md. */
 import type { StoreApi } from 'zustand/vanilla'
-import { guessIsClose } from '../../analysis/predictions.ts'
+import { guessIsClose } from '../../analysis/story/predictions.ts'
 import { judge } from '../../search/results/challenge.ts'
 import type { RunView, Store } from '../store/app-state.ts'
 import { forHandingIn, linkOf } from '../store/links/link.ts'

@@ -1,7 +1,7 @@
 /** The postMessage API of an embedded lesson; see docs/hosting.md. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { activeSteps, stepIndex } from '../../document/active-steps.ts'
+import { activeSteps, stepIndex } from '../../document/story/active-steps.ts'
 import type { Store } from '../store/app-state.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { leaveAnswer } from '../store/modes/answer.ts'

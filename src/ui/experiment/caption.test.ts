@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { activeSteps } from '../../document/active-steps.ts'
-import { namedInputs } from '../../document/pictures.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { explainedRun } from '../../testing/experiments.ts'
+import { explainedRun } from '../../testing/experiments/experiments.ts'
 import { captionOf } from '../store/explanations/caption.ts'
 
 const document = libraryDocument('two-phase-commit')

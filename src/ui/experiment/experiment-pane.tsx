@@ -1,7 +1,7 @@
 /** The side panel during an experiment. */
 
 import type { PropsWithChildren, ReactElement } from 'react'
-import { TAKEAWAY, takeawayPicture } from '../../document/pictures.ts'
+import { TAKEAWAY, takeawayPicture } from '../../document/story/pictures.ts'
 import { isByHand } from '../../trace/calls.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'

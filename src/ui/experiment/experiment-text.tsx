@@ -2,9 +2,9 @@
 
 import type { ReactElement, ReactNode } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { actWords } from '../../analysis/describe-intervention.ts'
-import { capital } from '../../analysis/names.ts'
-import { moment } from '../../analysis/numbers.ts'
+import { actWords } from '../../analysis/wording/describe-intervention.ts'
+import { capital } from '../../analysis/wording/names.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
 import type { ComparisonRow, Explanation } from '../../experiment/explanation.ts'
 import { rulesIn } from '../../trace/run-rules.ts'
 import type { AppState } from '../store/app-state.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { explain } from '../../experiment/explain.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { explainedRun } from '../../testing/experiments.ts'
-import { faultsIn } from '../../testing/told.ts'
+import { faultsIn } from '../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../testing/experiments/experiments.ts'
 import { harmSentence } from './harms.tsx'
 
 const BOTH = 'Both X and Y are chosen'

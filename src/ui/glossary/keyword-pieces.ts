@@ -1,7 +1,7 @@
 /** Colours the keywords among the pieces of a paragraph. */
 
-import { keywordOffsets } from '../../document/ties.ts'
-import { ascending } from '../../trace/arithmetic.ts'
+import { ascending } from '../../base/arithmetic.ts'
+import { keywordOffsets } from '../../document/story/ties.ts'
 import type { Piece } from './find-terms.ts'
 
 /** The theme's colour token for each keyword. */

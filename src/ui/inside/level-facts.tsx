@@ -2,7 +2,7 @@
 import { Fragment, type ReactElement } from 'react'
 import type { Level, LevelTable } from '../../analysis/inside/level.ts'
 import { chipText, chipTone } from '../../analysis/lesson/chip.ts'
-import { percentages, shortTime } from '../../analysis/numbers.ts'
+import { percentages, shortTime } from '../../analysis/wording/numbers.ts'
 import { inkOf, TONES } from '../picture/tones.ts'
 import './inside.css'
 

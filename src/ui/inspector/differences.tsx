@@ -2,8 +2,8 @@
 import { type ReactElement, useMemo } from 'react'
 import { blockRows, type PromiseRow, promiseRows } from '../../analysis/disks/differing.ts'
 import { type MetricRow, metricRows } from '../../analysis/metrics-view.ts'
-import { moment } from '../../analysis/numbers.ts'
 import { firstDifference } from '../../analysis/timeline/first-difference.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 

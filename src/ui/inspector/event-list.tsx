@@ -1,8 +1,8 @@
 /** The records around the cursor as sentences. Choosing one moves the cursor there. */
 import { type KeyboardEvent, type ReactElement, useEffect, useId } from 'react'
-import { recordText } from '../../analysis/describe-record.ts'
 import { withMessageLabels } from '../../analysis/lesson/message-labels.ts'
-import { moment } from '../../analysis/numbers.ts'
+import { recordText } from '../../analysis/wording/describe-record.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
 import { CHANGE, fieldInfo } from '../../trace/fields.ts'
 import { kindInfo } from '../../trace/kinds.ts'
 import { LAYERS, type Layer, type RecordIndex } from '../../trace/record.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page.ts'
+import { testPage } from '../../testing/page/page.ts'
 import { HOLD_MS } from '../story/use-hold.ts'
 import { press } from './keyboard.ts'
 

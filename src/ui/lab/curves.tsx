@@ -1,7 +1,7 @@
 /** The lab's opening view: simulated curves with their reference values. */
 import { type ReactElement, useMemo } from 'react'
-import { figure, valueWords } from '../../analysis/numbers.ts'
-import { CATEGORIES, provenanceLabel } from '../../analysis/provenance.ts'
+import { figure, valueWords } from '../../analysis/wording/numbers.ts'
+import { CATEGORIES, provenanceLabel } from '../../analysis/wording/provenance.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { type Curve, curvePoints, curveRequests } from '../../lab/curve.ts'
 import { labCurves } from '../../lab/curves.ts'

@@ -1,6 +1,6 @@
 /** One reference value and its simulated result. */
 import type { ReactElement } from 'react'
-import { provenanceLabel } from '../../analysis/provenance.ts'
+import { provenanceLabel } from '../../analysis/wording/provenance.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { runsOf } from '../../lab/measure.ts'
 import { hasTolerance, isEnforced, type LabRow, type RowResult, resultOf } from '../../lab/row.ts'

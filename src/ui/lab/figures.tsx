@@ -5,7 +5,7 @@ import {
   CATEGORY_IDS,
   type Category,
   provenanceLabel,
-} from '../../analysis/provenance.ts'
+} from '../../analysis/wording/provenance.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { hasTolerance, type LabRow, resultOf, rowRequests } from '../../lab/row.ts'
 import { labRows } from '../../lab/rows.ts'

@@ -1,6 +1,6 @@
 /** Number formatting for the lab. */
 
-import { figure, rangeWords, valueWords } from '../../analysis/numbers.ts'
+import { figure, rangeWords, valueWords } from '../../analysis/wording/numbers.ts'
 import type { Expected } from '../../lab/expected.ts'
 import type { Spread } from '../../lab/spread.ts'
 import type { SweepPoint } from '../../lab/sweep.ts'

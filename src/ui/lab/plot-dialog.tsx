@@ -1,7 +1,7 @@
 /** A plot defined by the scenario; each point links to its run. */
 import { type ReactElement, useEffect, useMemo } from 'react'
-import { cached } from '../../analysis/cached.ts'
-import { valueWords } from '../../analysis/numbers.ts'
+import { valueWords } from '../../analysis/wording/numbers.ts'
+import { cached } from '../../base/cached.ts'
 import type { MetricSpec, ScenarioDocument } from '../../document/document.ts'
 import { orRefused } from '../../document/refusal.ts'
 import {

@@ -1,6 +1,6 @@
 /** Starts runs, shows how far they are, and stops them. */
 import type { ReactElement, ReactNode } from 'react'
-import { count } from '../../analysis/numbers.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { distinct, keyOf, type RunRequest } from '../../lab/run-request.ts'
 import { Button } from '../controls/button.tsx'

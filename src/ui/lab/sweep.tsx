@@ -1,6 +1,6 @@
 /** The parameter sweep view. Its state lives in the URL. */
 import { type ReactElement, useMemo } from 'react'
-import { figure, unitOf, valueWords } from '../../analysis/numbers.ts'
+import { figure, unitOf, valueWords } from '../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { orRefused, type Refused } from '../../document/refusal.ts'
 import { planSweep, type SweepPlan, seriesOf, sweepCsv, sweepRequests } from '../../lab/sweep.ts'

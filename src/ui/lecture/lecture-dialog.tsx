@@ -1,6 +1,6 @@
 /** Puts links to lessons in order, as a teacher's own lectures. */
 import { type ReactElement, useRef, useState } from 'react'
-import { count } from '../../analysis/numbers.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import { TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
 import type { LectureContents } from '../../share/lecture.ts'
 import { Button } from '../controls/button.tsx'

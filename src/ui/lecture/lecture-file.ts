@@ -1,6 +1,6 @@
 /** A lecture as a file: its title, and the title and link of each lesson. */
 
-import { withoutFence } from '../../document/input-file.ts'
+import { withoutFence } from '../../document/loading/input-file.ts'
 import { orRefused, Refusal, type Refused } from '../../document/refusal.ts'
 import { list, objectOf, oneOf, text } from '../../document/schema/base-schemas.ts'
 import { parseWithSchema } from '../../document/schema/parse-with-schema.ts'

@@ -2,7 +2,12 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { defaultInputs } from '../../document/default-inputs.ts'
-import { formatProblem, isMakefile, isProtocol, protocolFile } from '../../document/input-file.ts'
+import {
+  formatProblem,
+  isMakefile,
+  isProtocol,
+  protocolFile,
+} from '../../document/loading/input-file.ts'
 import { NEWER_VERSION } from '../../document/refusal.ts'
 import { ignoredFieldsNotice } from '../../document/validate/ignored-fields.ts'
 import { isSavedSession } from '../../document/with-session.ts'

@@ -1,5 +1,5 @@
 /** Reads a chosen or dropped file, or a folder with a makefile. Rejects with a sentence for the user. */
-import { encodingOf, MAKEFILE_BYTES_MAX, makefileAmong } from '../../document/input-file.ts'
+import { encodingOf, MAKEFILE_BYTES_MAX, makefileAmong } from '../../document/loading/input-file.ts'
 
 export interface Input {
   readonly name: string

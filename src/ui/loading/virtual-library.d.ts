@@ -17,7 +17,7 @@ declare module 'virtual:library' {
   export const films: () => Promise<{
     readonly default: Readonly<Record<string, () => Promise<{ readonly default: Film }>>>
   }>
-  type Pool = import('../../document/practice.ts').Pool
+  type Pool = import('../../document/story/practice.ts').Pool
   /** The practice questions, by the id of their lesson. */
   export const pools: Readonly<Record<string, () => Promise<{ readonly default: Pool }>>>
   export const glossary: () => Promise<{ readonly default: Catalogue['glossary'] }>

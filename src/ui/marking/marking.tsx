@@ -1,6 +1,6 @@
 /** The page on which a teacher marks a class's links. */
 import { type ReactElement, useEffect } from 'react'
-import { count } from '../../analysis/numbers.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import type { AttemptRule } from '../../marking/attempts.ts'
 import { summaryOf } from '../../marking/reports.ts'
 import { Home } from '../chrome/home.tsx'

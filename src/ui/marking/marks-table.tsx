@@ -1,6 +1,6 @@
 /** The marks of a class. On a narrow screen, each row is a card. */
 import type { ReactElement } from 'react'
-import { count } from '../../analysis/numbers.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import type { Mark } from '../../marking/mark.ts'
 import { marksCsv } from '../../marking/reports.ts'
 import { Button } from '../controls/button.tsx'

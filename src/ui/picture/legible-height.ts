@@ -1,7 +1,8 @@
 /** A narrow picture is drawn as high as it must be to have all its parts, with labels that can be read. */
+
+import { BEGIN } from '../../analysis/cursors.ts'
 import { cursorAt } from '../../analysis/lesson/position.ts'
-import { BEGIN } from '../../analysis/steps.ts'
-import { clamp, sum } from '../../trace/arithmetic.ts'
+import { clamp, sum } from '../../base/arithmetic.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { contentOf } from './content.ts'
 import { QUOTED_RULES, quotedRules } from './figures/quoted-rules.ts'

@@ -4,7 +4,7 @@
  */
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { clamp } from '../../trace/arithmetic.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import { type Content, contentOf } from './content.ts'
 import { withStandardCards } from './machines/other-run.ts'
 import { type Section, sectionsOf } from './machines/sections.ts'

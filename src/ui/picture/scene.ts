@@ -1,7 +1,7 @@
 /** Divides the picture among runs, machines and diagrams. A pure function of its arguments. */
 
 import { nowAt } from '../../analysis/lesson/figure.ts'
-import { clamp } from '../../trace/arithmetic.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import { type Content, contentOf } from './content.ts'
 import { divide, figureAsStage, halvesOf } from './division.ts'
 import { fitFigure } from './figures/figure.ts'

@@ -1,10 +1,10 @@
 // An action does not move or resize the machines, so a second click in the same place hits the same machine.
 import { expect, test } from 'vitest'
-import { stepCursors } from '../../analysis/story-steps.ts'
+import { stepCursors } from '../../analysis/story/story-steps.ts'
 import { explain } from '../../experiment/explain.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { withFaults } from '../../testing/experiment-sweep/plans.ts'
-import { explainedOnce, explainedRun } from '../../testing/experiments.ts'
+import { explainedOnce, explainedRun } from '../../testing/experiments/experiments.ts'
 import { movesIn, SIZES } from '../../testing/library/machine-moves.ts'
 import { inputsOf } from '../../testing/library/slides.ts'
 import { sceneOf } from './scene.ts'

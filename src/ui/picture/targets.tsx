@@ -9,7 +9,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import { clamp } from '../../trace/arithmetic.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import { type Anchor, anchorIn } from '../controls/anchor.ts'
 import { PRINTED_SIZE } from './footnote.ts'
 import { HiddenList } from './hidden-list.tsx'

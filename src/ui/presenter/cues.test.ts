@@ -1,9 +1,9 @@
 // What the presenter's window foretells must be what the class then sees.
 import { expect, onTestFinished, test } from 'vitest'
-import { filled } from '../../analysis/placeholders.ts'
+import { filled } from '../../analysis/story/placeholders.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page.ts'
-import { onlyInFull } from '../../testing/sweep-size.ts'
+import { onlyInFull } from '../../testing/harness/sweep-size.ts'
+import { testPage } from '../../testing/page/page.ts'
 import type { AppState } from '../store/app-state.ts'
 import { experimentIndex, explanationHere } from '../store/changes/experiment.ts'
 import { answerHere, isAtTakeaway } from '../store/modes/mode.ts'

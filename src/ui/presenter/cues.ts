@@ -1,8 +1,8 @@
 /** What the presenter's window says about the page on screen. The class sees none of it. */
 
-import { filledText } from '../../analysis/placeholders.ts'
+import { filledText } from '../../analysis/story/placeholders.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { TAKEAWAY } from '../../document/pictures.ts'
+import { TAKEAWAY } from '../../document/story/pictures.ts'
 import { numbered } from '../../what-if/results/window-list.ts'
 import { placeInPath } from '../gallery/path.ts'
 import { gallery } from '../loading/library.ts'

@@ -4,7 +4,7 @@ import { type ReactElement, useEffect, useLayoutEffect, useRef, useState } from 
 import { createPortal } from 'react-dom'
 import { create, useStore } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
-import { literal } from '../../analysis/marks.ts'
+import { literal } from '../../analysis/wording/marks.ts'
 import { NoticeBar, notifiesPresenter } from '../chrome/notice.tsx'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'

@@ -1,6 +1,6 @@
 /** A case study: what happened, and buttons for its failing run and its repair. */
 import type { ReactElement } from 'react'
-import { namedInputs } from '../../document/pictures.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { showExperimentStep } from '../store/playback/experiment-playback.ts'

@@ -1,8 +1,8 @@
 /** The Check button, with its progress and its result. */
 import type { ReactElement, ReactNode } from 'react'
-import { listed } from '../../analysis/describe-intervention.ts'
-import { count, grouped } from '../../analysis/numbers.ts'
 import { failureOf } from '../../analysis/protocol/failure.ts'
+import { listed } from '../../analysis/wording/describe-intervention.ts'
+import { count, grouped } from '../../analysis/wording/numbers.ts'
 import { loadProtocol } from '../../protocol/load.ts'
 import { CHECK_RUNS, notTriedSentence } from '../../search/results/check.ts'
 import { NONE } from '../../trace/record.ts'

@@ -9,10 +9,10 @@ import {
   useRef,
   useState,
 } from 'react'
-import { listed } from '../../analysis/describe-intervention.ts'
-import { moment } from '../../analysis/numbers.ts'
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import { failureOf } from '../../analysis/protocol/failure.ts'
+import { listed } from '../../analysis/wording/describe-intervention.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
 import type { Counterexample } from '../../search/results/check.ts'
 import { NONE } from '../../trace/record.ts'
 import { MenuButton } from '../act/menu-button.tsx'

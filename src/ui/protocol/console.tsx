@@ -1,7 +1,7 @@
 /** What the protocol has printed. Each line leads to its instant. */
 import { type ReactElement, useState } from 'react'
-import { count, grouped, moment } from '../../analysis/numbers.ts'
-import { countWhile } from '../../trace/search.ts'
+import { count, grouped, moment } from '../../analysis/wording/numbers.ts'
+import { countWhile } from '../../base/search.ts'
 import type { PrintedLine } from '../../trace/setup.ts'
 import type { RunView } from '../store/app-state.ts'
 import { useAppStore, useSettledCursor } from '../store/context.ts'

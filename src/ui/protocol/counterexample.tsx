@@ -1,8 +1,8 @@
 /** A counterexample in words: why the invariant is false, and its causes, each of which leads to its step. */
 import { type ReactElement, useEffect, useRef } from 'react'
-import { brief } from '../../analysis/numbers.ts'
+import { brief } from '../../analysis/wording/numbers.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import type { Explanation } from '../../experiment/explanation.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
 import { Bold } from '../controls/bold.tsx'
 import { ExperimentPager } from '../experiment/experiment-pane.tsx'
 import { experimentIndex, isAtResult } from '../store/changes/experiment.ts'

@@ -1,6 +1,6 @@
 /** A repair exercise: its task, and whether the code on screen solves it. */
 import { type ReactElement, useEffect, useMemo } from 'react'
-import { listed } from '../../analysis/describe-intervention.ts'
+import { listed } from '../../analysis/wording/describe-intervention.ts'
 import type { Exercise, ScenarioDocument } from '../../document/document.ts'
 import {
   isOwnCheck,

@@ -9,7 +9,7 @@ import {
 } from '@codemirror/language'
 import { type EditorState, StateEffect } from '@codemirror/state'
 import { type EditorView, keymap } from '@codemirror/view'
-import { count } from '../../analysis/numbers.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import { lockedIn } from '../../protocol/locked-code.ts'
 import type { Locks } from '../../protocol/model.ts'
 import { PythonError } from '../../python/errors.ts'

@@ -1,9 +1,9 @@
 /** The run on screen in words: the explanation of its faults, and the violation or error in which they end. */
 
 import type { ReactElement, ReactNode } from 'react'
-import { capital } from '../../analysis/names.ts'
-import { count, grouped, moment } from '../../analysis/numbers.ts'
 import { failureOf } from '../../analysis/protocol/failure.ts'
+import { capital } from '../../analysis/wording/names.ts'
+import { count, grouped, moment } from '../../analysis/wording/numbers.ts'
 import { changedParameters, valuesOf } from '../../document/parameters.ts'
 import type { Counterexample } from '../../search/results/check.ts'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'

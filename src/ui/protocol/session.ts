@@ -3,7 +3,7 @@
 import { create } from 'zustand'
 import type { StoreApi } from 'zustand/vanilla'
 import { failureOf } from '../../analysis/protocol/failure.ts'
-import { bindDocument } from '../../document/bind.ts'
+import { bindDocument } from '../../document/binding/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { newProtocol } from '../../document/templates/new-protocol.ts'

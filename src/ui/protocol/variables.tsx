@@ -1,9 +1,9 @@
 /** The nodes' variables at the cursor, above the picture. Each value leads to its previous change. */
 import { type ReactElement, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { count } from '../../analysis/numbers.ts'
 import { callWords, currentHandler, isDownAt } from '../../analysis/protocol/code-trace.ts'
 import { type Handler, lastChange, lastRecordOf } from '../../analysis/protocol/handlers.ts'
 import { type VariableTable, variableTables } from '../../analysis/protocol/variable-table.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import type { Evidence } from '../../trace/dependencies.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { AppState } from '../store/app-state.ts'

@@ -3,7 +3,7 @@ import { indexesOf } from '../../analysis/lesson/records.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
-import { testPage } from '../../testing/page.ts'
+import { testPage } from '../../testing/page/page.ts'
 import { overloadHere } from './warnings.tsx'
 
 const document = libraryDocument('two-phase-commit')

@@ -9,10 +9,10 @@ import {
   type OperationRow,
   rowOf,
 } from '../../analysis/sandbox/operation-rows.ts'
+import { countWhile } from '../../base/search.ts'
 import type { ByHand } from '../../document/schema/sandbox-schema.ts'
 import { isCall } from '../../trace/calls.ts'
 import { type Intervention, written } from '../../trace/run-inputs.ts'
-import { countWhile } from '../../trace/search.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { placeOf, sandboxAnswerHere } from '../store/modes/mode.ts'

@@ -1,8 +1,8 @@
 // A sandbox comes to rest on its answer, and stays there while the user reads.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page.ts'
-import { columnAfter, columnOf, pageAfter } from '../../testing/sandbox-column.ts'
+import { testPage } from '../../testing/page/page.ts'
+import { columnAfter, columnOf, pageAfter } from '../../testing/sandbox/sandbox-column.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { isOpeningSandbox, startAgain } from '../store/modes/places.ts'
 import { answerValuesSentence, returnToSession, showAnswer } from '../store/modes/sandbox-answer.ts'

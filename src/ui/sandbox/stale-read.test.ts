@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { askedIn, rowOf } from '../../analysis/sandbox/operation-rows.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page.ts'
+import { testPage } from '../../testing/page/page.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { skipToResult } from '../store/playback/sandbox-clock.ts'
 import { press, pressesHere } from './pressing.ts'

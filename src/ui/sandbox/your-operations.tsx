@@ -2,11 +2,11 @@
 
 import { type PropsWithChildren, type ReactElement, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { shortTime } from '../../analysis/numbers.ts'
 import { actionWords } from '../../analysis/sandbox/event-lines.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
+import { NS_PER_US } from '../../base/time-units.ts'
 import { HELD_US } from '../../trace/calls.ts'
 import { type Intervention, written } from '../../trace/run-inputs.ts'
-import { NS_PER_US } from '../../trace/time-units.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'

@@ -1,5 +1,5 @@
 /** The files that Share saves. Each exporter loads when it is first used. */
-import { DOCUMENT_BYTES_MAX } from '../../document/load.ts'
+import { DOCUMENT_BYTES_MAX } from '../../document/loading/load.ts'
 import { withSession } from '../../document/with-session.ts'
 import { isTyped } from '../../trace/run-inputs.ts'
 import type { AppState, RunView } from '../store/app-state.ts'

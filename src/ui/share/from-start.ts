@@ -1,5 +1,5 @@
 /** Links that open a lesson or challenge at its start. */
-import { BEGIN } from '../../analysis/steps.ts'
+import { BEGIN } from '../../analysis/cursors.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import {
@@ -9,7 +9,7 @@ import {
   runOfStep,
   TAKEAWAY,
   takeawayPicture,
-} from '../../document/pictures.ts'
+} from '../../document/story/pictures.ts'
 import { startOf } from '../../search/results/challenge.ts'
 import { type LinkState, USUAL_VIEW } from '../../share/state.ts'
 import type { Opening } from '../store/app-state.ts'

@@ -1,7 +1,7 @@
 /** A “What if?” map on paper, with the text of every case. */
 
 import type { ReactElement } from 'react'
-import { directionOf } from '../../trace/text-direction.ts'
+import { directionOf } from '../../base/text-direction.ts'
 import { instantsNote, RESULT_WORDS } from '../../what-if/results/window-list.ts'
 import { RUNS_MAX } from '../../what-if/results/windows.ts'
 import { Bold } from '../controls/bold.tsx'

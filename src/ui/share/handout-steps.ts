@@ -1,8 +1,8 @@
 /** Decides what a handout prints of each step. On paper a student can read ahead, so later steps must not answer a question. */
 
 import type { Prediction, ScenarioDocument } from '../../document/document.ts'
-import { answeringInputs } from '../../document/pages.ts'
-import { playsNothing, runKey } from '../../document/pictures.ts'
+import { answeringInputs } from '../../document/story/pages.ts'
+import { playsNothing, runKey } from '../../document/story/pictures.ts'
 import type { AppState } from '../store/app-state.ts'
 import { figuresHere, secondRunOf } from '../store/pictures/step-focus.ts'
 import { isRound } from '../store/scenario.ts'

@@ -1,12 +1,12 @@
 /** Makes a lesson's “What if?” maps away from the screen, for an export. `mapPages` draws them. */
 
-import { filledText } from '../../analysis/placeholders.ts'
-import { inputsOfRound, roundsInOrder } from '../../document/case-rounds.ts'
+import { filledText } from '../../analysis/story/placeholders.ts'
+import { paragraphsOf } from '../../base/marked-text.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { runOfStep } from '../../document/pictures.ts'
 import { type CaseRound, FAULT_KINDS, type FaultKind } from '../../document/schema/case-schema.ts'
+import { inputsOfRound, roundsInOrder } from '../../document/story/case-rounds.ts'
+import { runOfStep } from '../../document/story/pictures.ts'
 import { type FaultPoint, stretchOf } from '../../experiment/fault-points.ts'
-import { paragraphsOf } from '../../trace/marked-text.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { linesOf, type MapLine, type MapProgress } from '../../what-if/results/window-list.ts'
 import {

@@ -1,10 +1,10 @@
 // Whatever a teacher does not mean as emphasis or as a placeholder appears as it was typed.
 
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../document/load.ts'
-import { declaredRules } from '../../document/rule-runs.ts'
+import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
+import { declaredRules } from '../../document/rules/rule-runs.ts'
 import { library } from '../../registry/catalogue.ts'
-import { pageUser } from '../../testing/page-user.ts'
+import { pageUser } from '../../testing/page/page-user.ts'
 import { withRuleNumbers } from '../../trace/rule-citations.ts'
 import { showStep } from '../store/story/step-runs.ts'
 import { Announcements } from '../story/announcements.tsx'

@@ -1,9 +1,9 @@
 /** Turns a lesson's pages in a store of its own, so that an export has the runs and the words of the screen. */
-import { bindDocument } from '../../document/bind.ts'
+import { bindDocument } from '../../document/binding/bind.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { StudentQuestion } from '../../document/document.ts'
 import { changedParameters } from '../../document/parameters.ts'
-import { isComposed } from '../../document/pictures.ts'
+import { isComposed } from '../../document/story/pictures.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
 import type { AppState, Opening, Store } from '../store/app-state.ts'

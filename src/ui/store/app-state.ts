@@ -2,9 +2,9 @@
 
 import type { Keyframe, Motion } from '../../analysis/lesson/motion.ts'
 import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
-import type { LessonPage } from '../../document/pages.ts'
 import type { Values } from '../../document/parameters.ts'
 import type { Annotation } from '../../document/schema/annotation-schema.ts'
+import type { LessonPage } from '../../document/story/pages.ts'
 import type { Explanation } from '../../experiment/explanation.ts'
 import type { OwnLecture } from '../../share/lecture.ts'
 import type { LinkState, MapView } from '../../share/state.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page.ts'
+import { testPage } from '../../testing/page/page.ts'
 import { openSuccessor } from './modes/left-pages.ts'
 import { isAnswerShown, questionHere } from './story/questions.ts'
 

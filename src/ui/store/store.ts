@@ -1,7 +1,7 @@
 /** Creates the store and combines its actions. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { compareCursors } from '../../analysis/steps.ts'
+import { compareCursors } from '../../analysis/cursors.ts'
 import { openMenu } from './action-menu.ts'
 import type { AppActions } from './app-actions.ts'
 import type { AppState, FindScenario, Store } from './app-state.ts'

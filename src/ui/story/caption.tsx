@@ -2,9 +2,9 @@
 
 import { type ReactElement, useMemo } from 'react'
 import { keywordTones } from '../../analysis/lesson/keyword-tone.ts'
-import { countHappened } from '../../analysis/tied-events.ts'
-import { figuresOf } from '../../document/pictures.ts'
-import { passagesOf } from '../../document/ties.ts'
+import { countHappened } from '../../analysis/story/tied-events.ts'
+import { figuresOf } from '../../document/story/pictures.ts'
+import { passagesOf } from '../../document/story/ties.ts'
 import type { Inks } from '../glossary/keyword-pieces.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { inkOf } from '../picture/tones.ts'

@@ -1,9 +1,9 @@
 /** The user's operations and faults, each of which can be moved or removed. */
 
 import type { ReactElement } from 'react'
-import { actWords } from '../../analysis/describe-intervention.ts'
-import { shortTime } from '../../analysis/numbers.ts'
 import { actionWords } from '../../analysis/sandbox/event-lines.ts'
+import { actWords } from '../../analysis/wording/describe-intervention.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import { actsOn, isRepair } from '../../trace/actions.ts'
 import { isCall } from '../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'

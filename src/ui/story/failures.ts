@@ -1,6 +1,6 @@
 /** Failed invariants as sentences. */
 import type { InvariantStatus } from '../../analysis/invariants.ts'
-import { shortTime } from '../../analysis/numbers.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import type { Trace } from '../../trace/trace.ts'
 
 export interface Failure {

@@ -11,9 +11,9 @@ import {
   isNotJudged,
 } from '../../analysis/invariants.ts'
 import { inPictureWords } from '../../analysis/lesson/picture-words.ts'
-import { capital } from '../../analysis/names.ts'
+import { capital } from '../../analysis/wording/names.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
-import { namedInputs, type Picture, runKey, stepPicture } from '../../document/pictures.ts'
+import { namedInputs, type Picture, runKey, stepPicture } from '../../document/story/pictures.ts'
 import { listedInvariants } from '../../experiment/listed-invariants.ts'
 import { isByHand } from '../../trace/calls.ts'
 import { NOT_EVALUABLE } from '../../trace/script.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { BEGIN } from '../../analysis/steps.ts'
+import { BEGIN } from '../../analysis/cursors.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'

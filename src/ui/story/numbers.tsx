@@ -1,7 +1,7 @@
 /** A run's metrics and reference values. Both can give away an answer, so they are hidden while a question is open. */
 import type { ReactElement } from 'react'
 import { countWords, type FigureRow, figureRows, metricRows } from '../../analysis/metrics-view.ts'
-import { CATEGORIES } from '../../analysis/provenance.ts'
+import { CATEGORIES } from '../../analysis/wording/provenance.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { useApp } from '../store/context.ts'

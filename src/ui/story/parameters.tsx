@@ -1,14 +1,14 @@
 /** The scenario's parameters, one line each. Those that its story uses come first, and the rest are folded. */
 
 import { type ReactElement, useEffect, useState } from 'react'
-import { unitFor } from '../../analysis/numbers.ts'
+import { unitFor } from '../../analysis/wording/numbers.ts'
 import { applicableParameters } from '../../document/by-hand.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ChoiceParameter, NumberParameter, Parameter } from '../../document/document.ts'
 import { valuesOf } from '../../document/parameters.ts'
-import { namedInputs } from '../../document/pictures.ts'
 import { Refusal } from '../../document/refusal.ts'
-import { storyParameters } from '../../document/story-parameters.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
+import { storyParameters } from '../../document/story/story-parameters.ts'
 import { isByHand } from '../../trace/calls.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { Button } from '../controls/button.tsx'

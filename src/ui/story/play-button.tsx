@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react'
-import { compareCursors } from '../../analysis/steps.ts'
+import { compareCursors } from '../../analysis/cursors.ts'
 import { Button } from '../controls/button.tsx'
 import { useIsNarrow } from '../controls/use-narrow.ts'
 import type { AppState } from '../store/app-state.ts'

@@ -1,10 +1,10 @@
 /** A question, its choices and the answer computed from a run. */
 
 import { type FormEvent, type ReactElement, useState } from 'react'
-import { valueWords } from '../../analysis/numbers.ts'
-import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/predictions.ts'
+import { guessIsClose, type RunAnswer, wantsNumber } from '../../analysis/story/predictions.ts'
+import { valueWords } from '../../analysis/wording/numbers.ts'
 import type { Prediction } from '../../document/document.ts'
-import { isPlain } from '../../document/pictures.ts'
+import { isPlain } from '../../document/story/pictures.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import type { Answer, AppState } from '../store/app-state.ts'

@@ -1,9 +1,9 @@
 /** Story text, with this run's values and links to the glossary. */
 
 import type { ReactElement } from 'react'
-import { filledText } from '../../analysis/placeholders.ts'
-import { paragraphsOf } from '../../trace/marked-text.ts'
-import { directionOf } from '../../trace/text-direction.ts'
+import { filledText } from '../../analysis/story/placeholders.ts'
+import { paragraphsOf } from '../../base/marked-text.ts'
+import { directionOf } from '../../base/text-direction.ts'
 import { GlossaryText } from '../glossary/glossary-text.tsx'
 import type { Inks } from '../glossary/keyword-pieces.ts'
 import { useApp } from '../store/context.ts'

@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react'
 import type { Reading } from '../../document/document.ts'
-import { readingAddress } from '../../document/reading-address.ts'
+import { readingAddress } from '../../document/story/reading-address.ts'
 import './reading-list.css'
 
 export function ReadingList({ readings }: { readonly readings: readonly Reading[] }): ReactElement {

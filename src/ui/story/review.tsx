@@ -1,6 +1,6 @@
 /** The last page of a round of practice: each question with its result, and the ways on. */
 import type { ReactElement } from 'react'
-import { rulesStep } from '../../document/rule-runs.ts'
+import { rulesStep } from '../../document/rules/rule-runs.ts'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
 import type { AppState } from '../store/app-state.ts'

@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { activeSteps } from '../../document/active-steps.ts'
-import { proseBesideCaptions } from '../../document/lesson-prose.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
+import { proseBesideCaptions } from '../../document/story/lesson-prose.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
-import { testPage } from '../../testing/page.ts'
+import { testPage } from '../../testing/page/page.ts'
 import { linkTo, linkToPractice, linkToStep, opensReading } from '../store/links/plain-links.ts'
 import { simulatedPage } from './simulated-page.tsx'
 

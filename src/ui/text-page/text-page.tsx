@@ -1,9 +1,9 @@
 /** A lesson as an article that needs no script. Only the build renders it. */
 import { Fragment, type ReactElement, type ReactNode } from 'react'
-import { activeSteps } from '../../document/active-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { proseBesideCaptions } from '../../document/lesson-prose.ts'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
+import { activeSteps } from '../../document/story/active-steps.ts'
+import { proseBesideCaptions } from '../../document/story/lesson-prose.ts'
 import { Bold } from '../controls/bold.tsx'
 import { termFinder } from '../glossary/find-terms.ts'
 import { Text } from '../share/handout-text.tsx'

@@ -1,8 +1,8 @@
 /** Paints the arrows of every Timeline. Its callers choose the messages, say how far each has come, and place the labels. */
 import { describeItem } from '../../analysis/lesson/events.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
-import { moment as timeText } from '../../analysis/numbers.ts'
 import type { Span } from '../../analysis/timeline/track.ts'
+import { moment as timeText } from '../../analysis/wording/numbers.ts'
 import { drawRay, pathOf, type Ray } from '../picture/sequence/arrows.ts'
 import {
   along,

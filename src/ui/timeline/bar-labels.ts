@@ -1,9 +1,9 @@
 /** Labels bars. A label says only what is known at the cursor. */
 
 import { levelNamed } from '../../analysis/inside/levels.ts'
-import { roughLength } from '../../analysis/numbers.ts'
 import type { Look } from '../../analysis/timeline/track.ts'
-import { clamp } from '../../trace/arithmetic.ts'
+import { roughLength } from '../../analysis/wording/numbers.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import { NONE } from '../../trace/record.ts'
 import { type Box, centreOf, grown, overlap, type Point } from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'

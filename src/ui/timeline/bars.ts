@@ -1,6 +1,5 @@
 /** Draws a track: as labelled bars, or as a histogram where they are too many to tell apart. */
 import { type Intervals, latest } from '../../analysis/lesson/sorted.ts'
-import { length, moment } from '../../analysis/numbers.ts'
 import {
   countBefore,
   coverageOf,
@@ -12,7 +11,8 @@ import {
   untilNext,
   workOf,
 } from '../../analysis/timeline/track.ts'
-import { groupBy } from '../../trace/group-by.ts'
+import { length, moment } from '../../analysis/wording/numbers.ts'
+import { groupBy } from '../../base/group-by.ts'
 import type { Box, Sketch } from '../picture/sketch.ts'
 import { TONES } from '../picture/tones.ts'
 import type { Now } from './layers.ts'

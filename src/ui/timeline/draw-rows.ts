@@ -2,10 +2,9 @@
 import { isCutOff } from '../../analysis/lesson/cable.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
-import { count } from '../../analysis/numbers.ts'
 import { laneTracks, messagesOf } from '../../analysis/timeline/lane-tracks.ts'
-
 import { countBefore, spansIn } from '../../analysis/timeline/track.ts'
+import { count } from '../../analysis/wording/numbers.ts'
 import { fits } from '../picture/text.ts'
 import { inOrder, labelBeside, labelInside } from './bar-labels.ts'
 import { type Bar, drawHistogram, drawStack, stackOf } from './bars.ts'

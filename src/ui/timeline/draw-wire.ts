@@ -1,16 +1,14 @@
 /** The Wire of one run: time runs across, and position on the cable runs down. */
 
 import { scaleLinear } from 'd3-scale'
-import { cached } from '../../analysis/cached.ts'
 import { rivalOf } from '../../analysis/inside/frame-events.ts'
 import { type Level, levelName } from '../../analysis/inside/level.ts'
 import { carriedLook } from '../../analysis/inside/message.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { count, metresWords, moment as timeText } from '../../analysis/numbers.ts'
-import { acrossNs } from '../../analysis/signal.ts'
 import { transmissionLook } from '../../analysis/timeline/run-tracks.ts'
 import { MOST_SIGNALS } from '../../analysis/wire/pages.ts'
 import { between, type Polygon } from '../../analysis/wire/polygons.ts'
+import { acrossNs } from '../../analysis/wire/signal.ts'
 import {
   cableOf,
   collisionPointsOf,
@@ -22,9 +20,11 @@ import {
   type WireSignal,
 } from '../../analysis/wire/signals.ts'
 import { tapTracks } from '../../analysis/wire/tap-events.ts'
-import { clamp } from '../../trace/arithmetic.ts'
+import { count, metresWords, moment as timeText } from '../../analysis/wording/numbers.ts'
+import { clamp } from '../../base/arithmetic.ts'
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { EntityType } from '../../trace/entities.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { networkOf } from '../../trace/networks.ts'
 import type { HostSetup } from '../../trace/setup.ts'

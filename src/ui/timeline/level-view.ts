@@ -1,12 +1,12 @@
 /** The axis and the rows of a level that the user is looking inside. */
 
-import { cached } from '../../analysis/cached.ts'
 import type { Level, LevelKind } from '../../analysis/inside/level.ts'
 import { levelNamed } from '../../analysis/inside/levels.ts'
 import { growingFrame } from '../../analysis/timeline/frames.ts'
 import { ownLook, type TimeRange, trackOf } from '../../analysis/timeline/track.ts'
-import { sum } from '../../trace/arithmetic.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
+import { sum } from '../../base/arithmetic.ts'
+import { cached } from '../../base/cached.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import type { PictureRun } from '../picture/moment.ts'
 import { stackOf } from './bars.ts'
 import { placeRows, type Row, type Unplaced, type View } from './rows.ts'

@@ -1,10 +1,10 @@
 /** Chooses how a lesson's, a session's or a level's messages are drawn, and places their labels. */
 
-import { cached } from '../../analysis/cached.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { kindOf } from '../../analysis/timeline/session-tracks.ts'
-import { clamp } from '../../trace/arithmetic.ts'
-import { groupBy } from '../../trace/group-by.ts'
+import { clamp } from '../../base/arithmetic.ts'
+import { cached } from '../../base/cached.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { drawFailure } from '../picture/failures.ts'
 import { forLayout, type Moment } from '../picture/moment.ts'
 import { drawFailures, type Ray } from '../picture/sequence/arrows.ts'

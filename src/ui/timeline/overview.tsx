@@ -1,9 +1,9 @@
 /** A strip of the whole run, with a frame around the part in view. Pressing or dragging moves the view. */
 import { memo, type PointerEvent, type ReactElement } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { moment } from '../../analysis/numbers.ts'
 import type { TimeRange } from '../../analysis/timeline/track.ts'
-import { countBelow } from '../../trace/search.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
+import { countBelow } from '../../base/search.ts'
 import { useAppStore } from '../store/context.ts'
 import { moveTimeline } from '../store/pictures/timeline-zoom.ts'
 

@@ -1,9 +1,9 @@
 /** What the Timeline and the Wire share: the time axis, the playhead and the placing of labels. */
 
 import { scaleLinear } from 'd3-scale'
-import { roughLength } from '../../analysis/numbers.ts'
 import type { Look, TimeRange } from '../../analysis/timeline/track.ts'
-import { clamp } from '../../trace/arithmetic.ts'
+import { roughLength } from '../../analysis/wording/numbers.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Moment } from '../picture/moment.ts'
 import { along, type Box, boxAround, overlap, type Point, type Sketch } from '../picture/sketch.ts'

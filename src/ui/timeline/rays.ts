@@ -2,7 +2,7 @@
 
 import { fateOf, partitionsAt, sideOf } from '../../analysis/lesson/cable.ts'
 import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
-import { clamp } from '../../trace/arithmetic.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import { type Ray, SHORTEST_ARROW } from '../picture/sequence/arrows.ts'
 import { along, type Point } from '../picture/sketch.ts'
 import type { Now } from './layers.ts'

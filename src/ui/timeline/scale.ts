@@ -3,7 +3,7 @@
 import { type ScaleLinear, scaleLinear } from 'd3-scale'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { type Span, spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
-import { clamp, sum } from '../../trace/arithmetic.ts'
+import { clamp, sum } from '../../base/arithmetic.ts'
 import type { Moment } from '../picture/moment.ts'
 import { MOST_MESSAGES, type Row } from './rows.ts'
 

@@ -8,7 +8,7 @@ import { frameAt, growingFrame, rangeOfTopic, roundsOf } from '../../analysis/ti
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
 import { wirePage } from '../../analysis/wire/pages.ts'
-import { clamp } from '../../trace/arithmetic.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { hasMainCable } from '../../trace/networks.ts'
 import { keepLast } from '../picture/last-scene.ts'

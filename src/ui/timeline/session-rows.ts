@@ -10,11 +10,11 @@ import {
   programTrack,
 } from '../../analysis/timeline/session-tracks.ts'
 import { spansIn, type Track, trackOf } from '../../analysis/timeline/track.ts'
-import { clamp, sum } from '../../trace/arithmetic.ts'
-import { groupBy } from '../../trace/group-by.ts'
+import { clamp, sum } from '../../base/arithmetic.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import { networksOf } from '../../trace/networks.ts'
 import { NONE } from '../../trace/record.ts'
-import { NS_PER_MS } from '../../trace/time-units.ts'
 import { rangeName } from '../picture/alike.ts'
 import { stackOf } from './bars.ts'
 import {

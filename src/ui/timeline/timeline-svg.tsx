@@ -8,7 +8,7 @@ import {
   type ReactNode,
   useRef,
 } from 'react'
-import { clamp } from '../../trace/arithmetic.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import { LaneGestures } from '../act/lane-gestures.tsx'
 import { CauseMarks } from '../picture/cause-marks.tsx'
 import type { PictureProps } from '../picture/lesson-svg.tsx'

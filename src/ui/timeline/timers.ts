@@ -1,6 +1,7 @@
 /** A protocol's timers, as wedges under their lane that run out when the timer is due. */
-import { roughLength } from '../../analysis/numbers.ts'
+
 import { spansIn } from '../../analysis/timeline/track.ts'
+import { roughLength } from '../../analysis/wording/numbers.ts'
 import { type Point, pathThrough } from '../picture/sketch.ts'
 import { INDENT, MARGIN, type Plot } from './plot.ts'
 import { machineOf, type Row } from './rows.ts'

@@ -1,9 +1,9 @@
 /** A network's row at the scale of a command: when the cable is busy, and where frames collide. */
 
 import { levelName } from '../../analysis/inside/level.ts'
-import { moment } from '../../analysis/numbers.ts'
 import { collisionsIn } from '../../analysis/timeline/session-tracks.ts'
 import type { Span } from '../../analysis/timeline/track.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { boxAround } from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'

@@ -1,6 +1,6 @@
 /** Tells an author which of a step's highlights match nothing in its picture. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { withRuleLabels } from '../../document/rule-highlights.ts'
+import { withRuleLabels } from '../../document/rules/rule-highlights.ts'
 import { rulesIn } from '../../trace/run-rules.ts'
 import type { PictureStep } from '../picture/moment.ts'
 import { sceneOf } from '../picture/scene.ts'

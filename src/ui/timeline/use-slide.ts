@@ -1,7 +1,7 @@
 /** When a step or command brings a new scale, the events slide to it from the old one. */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react'
-import { clamp } from '../../trace/arithmetic.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import { useAppStore } from '../store/context.ts'
 import { prefersNoAnimation } from '../store/playback/lesson-playback.ts'
 import type { TimelineScene } from './scene.ts'

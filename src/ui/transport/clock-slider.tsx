@@ -1,7 +1,7 @@
 /** The slider of a sandbox. It measures time as it is watched, and ends where the user has been, so it gives nothing away. */
 
 import type { ReactElement } from 'react'
-import { shortTime } from '../../analysis/numbers.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { shownCursor } from '../store/pictures/experiment-focus.ts'

@@ -1,9 +1,9 @@
 /** Where the user's operations, faults and repairs lie on the slider. The list of faults names them for a screen reader. */
 
 import type { ReactElement } from 'react'
-import { actWords } from '../../analysis/describe-intervention.ts'
 import { machineNamer } from '../../analysis/lesson/work.ts'
-import { shortTime } from '../../analysis/numbers.ts'
+import { actWords } from '../../analysis/wording/describe-intervention.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import { isRepair, repairs } from '../../trace/actions.ts'
 import { isCall } from '../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'

@@ -1,7 +1,7 @@
 /** The playback bar. */
 
 import type { ReactElement } from 'react'
-import { shortTime } from '../../analysis/numbers.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import { levelHere, shownLevel } from '../store/inside/level-here.ts'

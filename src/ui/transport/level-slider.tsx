@@ -2,8 +2,8 @@
 
 import { type ReactElement, useState } from 'react'
 import type { Level } from '../../analysis/inside/level.ts'
-import { shortTime } from '../../analysis/numbers.ts'
-import { clamp } from '../../trace/arithmetic.ts'
+import { shortTime } from '../../analysis/wording/numbers.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { grows, lastShownNs } from '../store/inside/level-here.ts'
 import { seekInLevel } from '../store/inside/level-playback.ts'

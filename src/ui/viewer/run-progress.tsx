@@ -1,6 +1,6 @@
 /** Progress and Cancel for a run that takes long to simulate. */
 import { type ReactElement, useEffect, useState } from 'react'
-import { length } from '../../analysis/numbers.ts'
+import { length } from '../../analysis/wording/numbers.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp, useAppStore } from '../store/context.ts'
 import './run-progress.css'

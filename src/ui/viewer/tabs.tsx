@@ -1,8 +1,8 @@
 /** Chooses the picture: the diagram or the shell's figures, the rules, the states, the timeline, or the wire. */
 
 import type { MouseEvent, ReactElement } from 'react'
-import { capital } from '../../analysis/names.ts'
 import { hasTransaction } from '../../analysis/timeline/has-transaction.ts'
+import { capital } from '../../analysis/wording/names.ts'
 import { Button } from '../controls/button.tsx'
 import { LevelPath } from '../inside/level-path.tsx'
 import { lessonModelOf } from '../picture/load-model.ts'

@@ -2,7 +2,7 @@
 
 import { writeEndOf } from '../../analysis/lesson/lane-events.ts'
 import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
-import { clamp } from '../../trace/arithmetic.ts'
+import { clamp } from '../../base/arithmetic.ts'
 import { NONE } from '../../trace/record.ts'
 import type { Moment } from '../picture/moment.ts'
 import type { Size } from '../picture/scene.ts'

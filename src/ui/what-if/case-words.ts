@@ -1,7 +1,7 @@
 /** The words under a line of the map's list, on screen and on paper. */
 
-import { literal } from '../../analysis/marks.ts'
-import { distinctTimes, shortTime } from '../../analysis/numbers.ts'
+import { literal } from '../../analysis/wording/marks.ts'
+import { distinctTimes, shortTime } from '../../analysis/wording/numbers.ts'
 import { untoldWrong } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
 

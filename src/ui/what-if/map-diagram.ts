@@ -2,10 +2,10 @@
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { type Subject, summarised, withSubject } from '../../analysis/lesson/subject.ts'
+import { countWhile } from '../../base/search.ts'
 import type { FaultKind } from '../../document/schema/case-schema.ts'
 import { isMapped } from '../../experiment/fault-points.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import { countWhile } from '../../trace/search.ts'
 import { type Moment, momentOf } from '../picture/moment.ts'
 import type { Size } from '../picture/scene.ts'
 import { drawLanes, NOT_TO_SCALE } from '../picture/sequence/diagram.ts'

@@ -1,7 +1,7 @@
 /** The map's panel: the numbered list of cases, of which the chosen one is open. */
 
 import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react'
-import { withoutMarks } from '../../analysis/marks.ts'
+import { withoutMarks } from '../../analysis/wording/marks.ts'
 import {
   instantsNote,
   lineText,

@@ -2,8 +2,8 @@
 
 import { type ReactElement, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { roundOf } from '../../document/case-rounds.ts'
 import { FAULT_KINDS } from '../../document/schema/case-schema.ts'
+import { roundOf } from '../../document/story/case-rounds.ts'
 import { wrongIn } from '../../experiment/ending.ts'
 import { stretchOf } from '../../experiment/fault-points.ts'
 import type { MapJob } from '../../what-if/results/windows.ts'

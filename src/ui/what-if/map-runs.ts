@@ -1,10 +1,10 @@
 /** Fills the map on screen from the workers, and keeps each map's results for when the user returns to it. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { cached } from '../../analysis/cached.ts'
+import { cached } from '../../base/cached.ts'
+import { LruCache } from '../../base/lru-cache.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { runKey } from '../../document/pictures.ts'
-import { LruCache } from '../../trace/lru-cache.ts'
+import { runKey } from '../../document/story/pictures.ts'
 import type { MapProgress } from '../../what-if/results/window-list.ts'
 import type { MapJob } from '../../what-if/results/windows.ts'
 import { poolSize, runMap } from '../../worker/client-pool.ts'

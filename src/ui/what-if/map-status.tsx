@@ -1,7 +1,7 @@
 /** How many of the map's faults have been tried, and the button that cancels or continues. */
 
 import type { ReactElement } from 'react'
-import { count, grouped } from '../../analysis/numbers.ts'
+import { count, grouped } from '../../analysis/wording/numbers.ts'
 import type { MapProgress } from '../../what-if/results/window-list.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp } from '../store/context.ts'

@@ -1,7 +1,7 @@
 /** Draws the windows. Each result has its own colour, and its own shape around the number. An export needs no style sheet for them. */
 
 import type { ReactElement } from 'react'
-import { moment } from '../../analysis/numbers.ts'
+import { moment } from '../../analysis/wording/numbers.ts'
 import type { EndResult } from '../../experiment/ending.ts'
 import {
   isOfOneInstant,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { inputsOfRound } from '../../document/case-rounds.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
+import { inputsOfRound } from '../../document/story/case-rounds.ts'
 import { stretchOf } from '../../experiment/fault-points.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { faultMapOf, tryPoint } from '../../what-if/fault-map.ts'

@@ -1,8 +1,8 @@
 /** Where the windows lie on the map's Diagram: a band under a lane, or a number on a message's arrow. */
 
+import { clamp } from '../../base/arithmetic.ts'
+import { groupBy } from '../../base/group-by.ts'
 import type { FaultPoint } from '../../experiment/fault-points.ts'
-import { clamp } from '../../trace/arithmetic.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { hasMarkedInstants, type MapLine } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'

@@ -1,9 +1,9 @@
 /** The numbered list beside a “What if?” map: a line for each case, and then one for each other outcome. */
 
+import { groupBy } from '../../base/group-by.ts'
 import type { WrittenCase } from '../../document/schema/case-schema.ts'
 import type { EndResult } from '../../experiment/ending.ts'
 import type { FaultPoint } from '../../experiment/fault-points.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import { type FaultOutcome, type MapWindow, windowsOf } from './windows.ts'
 
 /** What the workers have found so far. */

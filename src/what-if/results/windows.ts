@@ -1,11 +1,11 @@
 /** The “What if?” map as data: which faults to try, what each leads to, and the windows that have one outcome. */
 
+import { groupBy } from '../../base/group-by.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { FaultKind } from '../../document/schema/case-schema.ts'
 import type { EndResult } from '../../experiment/ending.ts'
 import type { Verdict } from '../../experiment/explanation.ts'
 import type { FaultPoint, Stretch } from '../../experiment/fault-points.ts'
-import { groupBy } from '../../trace/group-by.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 
 /** The most runs that one request makes. */

@@ -1,8 +1,9 @@
 /** What the shared reasons need to know of a run: the exchanges that it shows, and what went missing in them. */
+
+import { groupBy } from '../../../base/group-by.ts'
+import { countWhile } from '../../../base/search.ts'
 import { EntityType } from '../../../trace/entities.ts'
-import { groupBy } from '../../../trace/group-by.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
-import { countWhile } from '../../../trace/search.ts'
 import { sentTo } from '../../sent-to.ts'
 import type { Lesson, Packet, When } from '../description.ts'
 import type { Outage } from '../model.ts'

@@ -1,8 +1,9 @@
 /** What a crash does to the writes in progress, and why a block cannot be read. */
+
+import { groupBy } from '../../../base/group-by.ts'
 import { DISK_STATES, Field } from '../../../trace/fields.ts'
-import { groupBy } from '../../../trace/group-by.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
-import { blockName } from '../../describe-disk.ts'
+import { blockName } from '../../wording/describe-disk.ts'
 import type { LessonRecord } from '../description.ts'
 import type { ReasonContext } from './context.ts'
 

@@ -1,7 +1,7 @@
 /** Why a machine drops a frame, backs off or abandons it. */
 import type { IgnoreReason } from '../../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
-import { count } from '../../numbers.ts'
+import { count } from '../../wording/numbers.ts'
 import type { LessonRecord } from '../description.ts'
 import type { ReasonContext } from './context.ts'
 

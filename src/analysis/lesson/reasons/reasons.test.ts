@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { explainedRun } from '../../../testing/experiments.ts'
-import { trial } from '../../../testing/trial.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { buildLessonModel } from '../build.ts'
 import { decisionSentence } from '../work.ts'
 

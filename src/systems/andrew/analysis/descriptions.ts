@@ -1,6 +1,6 @@
-import type { Described, Descriptions } from '../../../analysis/descriptions.ts'
-import { literal } from '../../../analysis/marks.ts'
-import { processName } from '../../../analysis/names.ts'
+import type { Described, Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { literal } from '../../../analysis/wording/marks.ts'
+import { processName } from '../../../analysis/wording/names.ts'
 
 /** A sentence about a process and a path. */
 export const aboutPath =

@@ -1,7 +1,7 @@
 /** Whole files on a workstation's disk. They are written in the background, and recent ones stay in memory. */
 
+import { LruCache } from '../../../base/lru-cache.ts'
 import { contentHash, DiskRead, DiskWrite, Fork, type Step } from '../../../kernel/api.ts'
-import { LruCache } from '../../../trace/lru-cache.ts'
 import { BLOCK_BYTES } from '../records.ts'
 import { blocksOf } from './contents.ts'
 import type { Attributes } from './protocol.ts'

@@ -1,7 +1,7 @@
 /** The version of a client's resident pages, which it learns only from the home's replies. */
 
 import { type EntityId, type Lesson, PacketFields } from '../../../analysis/api.ts'
-import { ascending } from '../../../trace/arithmetic.ts'
+import { ascending } from '../../../base/arithmetic.ts'
 
 export function describeVersions(lesson: Lesson, client: EntityId): void {
   const versions = new Map<number, number>()

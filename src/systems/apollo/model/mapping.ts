@@ -1,5 +1,6 @@
 /** A mapped object: demand paging with LRU replacement, validated by version when it is locked. */
 
+import { LruCache } from '../../../base/lru-cache.ts'
 import type { Arguments, Message, Pid, Rights, Segment, Step } from '../../../kernel/api.ts'
 import {
   arg,
@@ -15,7 +16,6 @@ import {
   Send,
   whyNoReply,
 } from '../../../kernel/api.ts'
-import { LruCache } from '../../../trace/lru-cache.ts'
 import { PAGES_MAX } from '../records.ts'
 import { Code } from './protocol.ts'
 

@@ -1,8 +1,8 @@
 /** Describes the records of ordered broadcast. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { exchangeName, processName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { exchangeName, processName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 
 export const descriptions = {
   memberStopped: ({ who }) => `${who} **leaves the group**.`,

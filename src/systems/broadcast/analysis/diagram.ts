@@ -2,7 +2,7 @@
 
 import type { Chip, EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
 import { hostName, isDeclared, pushTo } from '../../../analysis/api.ts'
-import { groupName } from '../../../analysis/names.ts'
+import { groupName } from '../../../analysis/wording/names.ts'
 import { describeWork } from './multicast-work.ts'
 import { addOrderFigures, toneOfUpdate } from './order-figures.ts'
 import { describeStageState } from './stage-state.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, testReasons, told } from '../../../testing/told.ts'
+import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
 
 const SMALL = { replicas: 4, letters: 2, lossPercent: 0 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { shown } from '../../../testing/shown.ts'
-import { stated, testReasons } from '../../../testing/told.ts'
+import { stated, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
 
 const GROUP = { letters: 2, lossPercent: 0, replicas: 4 }
 const CRASH = { ...GROUP, happens: 'sequencer-crashes' }

@@ -1,7 +1,7 @@
 /** What an ordered group costs, and what became of its messages. */
 
+import { sum } from '../../../base/arithmetic.ts'
 import { countOf, defineMetrics, meanDuration } from '../../../metrics/reducers.ts'
-import { sum } from '../../../trace/arithmetic.ts'
 import type { FoldContext, Measure } from '../../../trace/fold.ts'
 import { DATAGRAM_TYPES } from '../../../trace/kinds.ts'
 import { metricPerInstance } from '../../../trace/per-instance.ts'

@@ -1,7 +1,7 @@
 /** Describes the records of immutable files and directories. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { versionWord } from '../../../analysis/version-name.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { versionWord } from '../../../analysis/wording/version-name.ts'
 
 const MODES = {
   waits: '**waits for its partner** before it serves',

@@ -1,8 +1,8 @@
 // Each check of names that are swapped with its mechanism on, and with the mechanism off.
 import { describe, expect, test } from 'vitest'
 import type { Argument, ScenarioDocument } from '../../../document/document.ts'
-import { FakeRun } from '../../../testing/fake-run.ts'
-import { records, trial } from '../../../testing/trial.ts'
+import { FakeRun } from '../../../testing/runs/fake-run.ts'
+import { records, trial } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../../../trace/run-inputs.ts'
 import { DirectoryMode } from '../records.ts'

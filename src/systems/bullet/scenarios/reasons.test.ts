@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { explainedRun } from '../../../testing/experiments.ts'
-import { stated, testReasons, told } from '../../../testing/told.ts'
+import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
 
 testReasons('immutable-versions', [
   [{ replyAfterDisk: 'off' }, {}, /Read time, without pauses:/, stated(/W completes its save/)],

@@ -1,4 +1,4 @@
-import { testReasons } from '../../../testing/told.ts'
+import { testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('byzantine-generals', [
   [{ n: 3 }, {}, /RETREAT against a loyal commander/, /1 of 2 orders/],

@@ -1,5 +1,5 @@
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 
 export const descriptions = {
   linkCreated: ({ who, service }) => `${who} creates a ${service} endpoint.`,

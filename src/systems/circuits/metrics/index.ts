@@ -1,5 +1,5 @@
+import { sum } from '../../../base/arithmetic.ts'
 import { counting, metricsFor, totalOf } from '../../../metrics/reducers.ts'
-import { sum } from '../../../trace/arithmetic.ts'
 import type { Measure } from '../../../trace/fold.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'

@@ -1,6 +1,6 @@
 /** A virtual circuit: a full-duplex byte stream with set-up, keepalive and an orderly close. */
 
-import { concatenate } from '../../../trace/concatenate.ts'
+import { concatenate } from '../../../base/concatenate.ts'
 import { EMPTY, Link, type LinkOptions, type Payload } from './link.ts'
 
 export class Circuit extends Link {

@@ -1,6 +1,6 @@
 /** Reliable messages without set-up: the first packet creates the state, and a timer discards it. */
 
-import { concatenate } from '../../../trace/concatenate.ts'
+import { concatenate } from '../../../base/concatenate.ts'
 import { Link, type LinkOptions, type Payload } from './link.ts'
 
 export class MessageLink extends Link {

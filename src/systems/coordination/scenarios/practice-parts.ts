@@ -1,7 +1,8 @@
 /** Short forms for the practice of Python lessons. */
-import type { ActionSituation } from '../../../document/practice.ts'
+
+import { fault } from '../../../document/authoring/shorthand.ts'
 import type { RuleRun } from '../../../document/schema/rule-schema.ts'
-import { fault } from '../../../document/shorthand.ts'
+import type { ActionSituation } from '../../../document/story/practice.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
 import type { RecordEvidence } from '../../../trace/run-rules.ts'
 

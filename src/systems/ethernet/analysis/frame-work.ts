@@ -21,7 +21,7 @@ import {
   NONE,
   waiting,
 } from '../../../analysis/api.ts'
-import { acrossNs } from '../../../analysis/signal.ts'
+import { acrossNs } from '../../../analysis/wire/signal.ts'
 import { isCall } from '../../../trace/calls.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { describeLoad } from './load-work.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { explainedRun } from '../../../testing/experiments.ts'
-import { told } from '../../../testing/told.ts'
+import { told } from '../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
 
 const document = libraryDocument('ethernet-under-load')
 const parameters = { stations: 4, runMs: 40, frameBytes: 200, turnaroundMicros: 0 }

@@ -1,7 +1,7 @@
 // Each checker of the cable against synthetic traces that violate it.
 import { expect, test } from 'vitest'
 import { quiesces } from '../../../checks/quiesces.ts'
-import { FakeRun } from '../../../testing/fake-run.ts'
+import { FakeRun } from '../../../testing/runs/fake-run.ts'
 import { DamageReason, EndReason, FrameOutcome, Kind } from '../../../trace/kinds.ts'
 import { attemptsWithinLimit } from './attempts-within-limit.ts'
 import { everyCollisionSeen } from './every-collision-seen.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { METRICS } from '../../../registry/metrics.ts'
-import { FakeRun } from '../../../testing/fake-run.ts'
+import { FakeRun } from '../../../testing/runs/fake-run.ts'
 import { FrameOutcome, Kind } from '../../../trace/kinds.ts'
 
 function measuring(...names: readonly string[]): FakeRun {

@@ -9,7 +9,7 @@ import {
   type LessonRecord,
   Schedule,
 } from '../../../analysis/api.ts'
-import { sum } from '../../../trace/arithmetic.ts'
+import { sum } from '../../../base/arithmetic.ts'
 import { describeRunServer, hostsOf, type Loads } from './load-table.ts'
 import { describeSandboxJobs } from './pool-jobs.ts'
 import { describePoolStage, poolLabel } from './pool-stage.ts'

@@ -1,6 +1,6 @@
 /** The names of a pool's jobs. A job's own number is in no picture. */
-import type { Described } from '../../../analysis/descriptions.ts'
-import { hostName } from '../../../analysis/names.ts'
+import type { Described } from '../../../analysis/wording/descriptions.ts'
+import { hostName } from '../../../analysis/wording/names.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { RecordOf } from '../../../trace/named-record.ts'
 import type { Trace } from '../../../trace/trace.ts'

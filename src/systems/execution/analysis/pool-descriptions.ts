@@ -1,8 +1,8 @@
 /** Describes the records of a processor pool. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { processName } from '../../../analysis/names.ts'
-import { count, moment } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { processName } from '../../../analysis/wording/names.ts'
+import { count, moment } from '../../../analysis/wording/numbers.ts'
 import { jobName } from './job-names.ts'
 
 export const REFUSALS = {

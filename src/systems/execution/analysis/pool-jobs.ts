@@ -1,7 +1,7 @@
 /** The jobs of a Sandbox. Each waits, runs, and finishes or is lost on the machine that has it. Its workstation is told only the result. */
 import type { Chip, EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
 import { count, groupBy, hostName } from '../../../analysis/api.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
 import { isSilence } from './pool-descriptions.ts'
 
 const ON_STAGE = { stageOnly: true }

@@ -1,8 +1,8 @@
 /** Describes the records of remote execution. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { processName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { processName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 import type { Exit } from '../records.ts'
 
 /** Indexed by the last digit of a file number. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { explainedRun } from '../../../testing/experiments.ts'
-import { shown } from '../../../testing/shown.ts'
-import { stated, stays, testReasons, told } from '../../../testing/told.ts'
+import { stated, stays, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
 
 const PRIVATE = { processors: 'private' }
 const NAMED = { place: 'named' }

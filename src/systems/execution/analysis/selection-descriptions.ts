@@ -1,7 +1,7 @@
 /** Describes the records of host selection. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { processName } from '../../../analysis/names.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { processName } from '../../../analysis/wording/names.ts'
 
 const runs = (programs: number) =>
   programs === 0 ? 'none runs' : programs === 1 ? 'one runs' : `${programs} run`

@@ -1,6 +1,6 @@
+import { NS_PER_MS } from '../../../base/time-units.ts'
 import { countOf, defineMetrics, MEAN, summaryOf } from '../../../metrics/reducers.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
 
 const STARTED = 'started'
 

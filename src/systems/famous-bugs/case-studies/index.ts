@@ -1,6 +1,6 @@
+import { fault } from '../../../document/authoring/shorthand.ts'
 import { caseStudyDocument } from '../../../document/case-study.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { fault } from '../../../document/shorthand.ts'
 import etcd from './etcd-read-index.py?raw'
 import etcdDisplay from './etcd-read-index-display.py?raw'
 import kafka from './kafka-truncation.py?raw'

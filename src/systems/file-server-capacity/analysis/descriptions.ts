@@ -1,4 +1,4 @@
-import type { Descriptions } from '../../../analysis/descriptions.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
 export const descriptions = {
   thinkBegun: ({ who, durationUs }) => `${who} thinks for ${Math.round(durationUs / 1000)} ms.`,
   loadRequested: ({ who, bytes }) => `${who} requests ${bytes} bytes.`,

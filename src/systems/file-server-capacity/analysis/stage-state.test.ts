@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { chipText } from '../../../analysis/lesson/figure.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { trial } from '../../../testing/trial.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../../../ui/picture/load-model.ts'
 
 test.each([

@@ -1,7 +1,7 @@
 /** The state that the stage draws: each server's two queues, and the mean response time. */
 import type { Chip, Lesson } from '../../../analysis/api.ts'
 import { brief, hostName } from '../../../analysis/api.ts'
-import { count } from '../../../analysis/numbers.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 import type { Totals } from '../../../trace/server-load.ts'
 import { type Moves, TONES } from './queues.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { figureOf } from '../../../testing/lesson-run.ts'
-import { records, trial } from '../../../testing/trial.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { records, trial } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { fileServerCache } from '../scenarios/file-server-cache/document.ts'
 

@@ -1,8 +1,8 @@
 /** Descriptions of file records. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { processName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { processName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 
 /** File 0 is implied. */
 const pageName = (file: number, page: number): string =>

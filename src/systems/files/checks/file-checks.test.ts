@@ -1,6 +1,6 @@
 // The checks on files, each on a hand-written run that passes and one that fails.
 import { describe, expect, test } from 'vitest'
-import { FakeRun } from '../../../testing/fake-run.ts'
+import { FakeRun } from '../../../testing/runs/fake-run.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { answeredSurvives } from './answered-survives.ts'
 import { dirtyWithinDelay } from './dirty-within-delay.ts'

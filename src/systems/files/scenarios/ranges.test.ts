@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { failingExtremes } from '../../../testing/extremes.ts'
+import { failingExtremes } from '../../../testing/runs/extremes.ts'
 
 test.each([
   ['hundred-workstations', { seconds: 5, workstations: 2 }],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, stays, testReasons, told } from '../../../testing/told.ts'
+import { stated, stays, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('gateway-firewall', [
   [{ inward: 'off', stormMs: 300 }, {}, /private service 2/, /inbound filter is off/],

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../../../document/pictures.ts'
+import { namedInputs } from '../../../document/story/pictures.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { figureOf } from '../../../testing/lesson-run.ts'
 import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
 import { panelsOf, slideOf } from '../../../testing/library/lesson-pages.ts'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
-import { records, trial } from '../../../testing/trial.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { records, trial } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 
 test.each([

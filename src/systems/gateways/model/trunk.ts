@@ -1,5 +1,6 @@
 /** Carries records between two gateways over one virtual circuit, which stays open between calls. */
 
+import { concatenate } from '../../../base/concatenate.ts'
 import {
   type Arguments,
   arg,
@@ -20,7 +21,6 @@ import {
   type Step,
   V,
 } from '../../../kernel/api.ts'
-import { concatenate } from '../../../trace/concatenate.ts'
 import { Channel } from '../../circuits/model/channel.ts'
 import { CIRCUIT_FORMAT } from '../../circuits/model/extension.ts'
 import { EMPTY, type Link, type LinkPacket } from '../../circuits/model/link.ts'

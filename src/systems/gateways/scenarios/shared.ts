@@ -1,7 +1,7 @@
 /** What both two-site scenarios share. */
 
-import { outcome } from '../../../document/lesson-parts.ts'
-import { choiceParameter, type Outcome } from '../../../document/shorthand.ts'
+import { outcome } from '../../../document/authoring/lesson-parts.ts'
+import { choiceParameter, type Outcome } from '../../../document/authoring/shorthand.ts'
 import { host } from '../../routing/scenarios/shared.ts'
 
 export const ON_RESET = choiceParameter('onReset', 'When the circuit breaks', {

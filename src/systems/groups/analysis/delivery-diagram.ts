@@ -1,7 +1,7 @@
 /** A figure for each group of a run: what became of each message at each member. */
 import type { Chip, EntityId, Figure, Lesson, Tone, Trace } from '../../../analysis/api.ts'
 import { hostName, NONE } from '../../../analysis/api.ts'
-import { groupName } from '../../../analysis/names.ts'
+import { groupName } from '../../../analysis/wording/names.ts'
 import { type CellState, columnName, deliveryGrid } from './delivery-grid.ts'
 import { groupIndexOf } from './group-index.ts'
 

@@ -1,8 +1,8 @@
 /** Describes the records of job control and of a search by a group. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { entityTitle, processName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { entityTitle, processName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 
 const DONE = {
   suspend: 'is **suspended** by its kernel',

@@ -1,7 +1,7 @@
 // What goes wrong with a group, in the words that the inspector has for it.
 import { expect, test } from 'vitest'
-import { recordText } from '../../../analysis/describe-record.ts'
-import { type Room, room, trial } from '../../../testing/trial.ts'
+import { recordText } from '../../../analysis/wording/describe-record.ts'
+import { type Room, room, trial } from '../../../testing/runs/trial.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
 
 const script = (name: string, host: string, ops: readonly unknown[], user = 'ann') => ({

@@ -1,7 +1,7 @@
 /** An incremental index of memberships, the fate of each group message at each member, and the delivery logs. */
 
-import { cached } from '../../../analysis/cached.ts'
-import { isAnswer } from '../../../analysis/names.ts'
+import { isAnswer } from '../../../analysis/wording/names.ts'
+import { cached } from '../../../base/cached.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { PACKET_NAMES } from '../../../trace/kinds.ts'
 import type { RecordOf } from '../../../trace/named-record.ts'

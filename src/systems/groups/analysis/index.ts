@@ -1,4 +1,4 @@
-import type { SystemAnalysis } from '../../../analysis/system-analysis.ts'
+import type { SystemAnalysis } from '../../../analysis/inspector/system-analysis.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import {
   filteredFacts,

@@ -6,9 +6,9 @@ import {
   type Look,
   type Looked,
   nothing,
-} from '../../../analysis/inspection.ts'
-import { capital, entityTitle, exchangeName, hostName } from '../../../analysis/names.ts'
-import { count, moment } from '../../../analysis/numbers.ts'
+} from '../../../analysis/inspector/inspection.ts'
+import { capital, entityTitle, exchangeName, hostName } from '../../../analysis/wording/names.ts'
+import { count, moment } from '../../../analysis/wording/numbers.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Field } from '../../../trace/fields.ts'
 import type { RecordName, RecordOf } from '../../../trace/named-record.ts'

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { explainedRun } from '../../../testing/experiments.ts'
-import { decides, faultsIn, stated, testReasons } from '../../../testing/told.ts'
+import {
+  decides,
+  faultsIn,
+  stated,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
 
 testReasons('job-as-a-group', [
   [['0ms:lose:O.operator/end*/DESTROY.1@W2'], {}, /DESTROY misses .* W2/, /only for the first ACK/],

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
+import { stage } from '../../../testing/experiments/staged.ts'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
-import { shown } from '../../../testing/shown.ts'
-import { stage } from '../../../testing/staged.ts'
 
 test.each([
   ['nobody-holds-the-list', 'crash', 'worker: stale | worker2: stale | helper |'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { testReasons, told } from '../../../testing/told.ts'
+import { testReasons, told } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('first-reply', [
   [

@@ -1,6 +1,6 @@
 // Each group check on a real run with its mechanism on, and on the same run with the mechanism off.
 import { expect, test } from 'vitest'
-import { type Room, records, room, type Trial, trial } from '../../../testing/trial.ts'
+import { type Room, records, room, type Trial, trial } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
 

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { transmitRequest } from '../../../kernel/v/retransmit.ts'
 import { Timeout } from '../../../kernel/v/timeout.ts'
-import { trial } from '../../../testing/trial.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { firstReply } from '../scenarios/first-reply/document.ts'
 
 test('quiet-after-first-reply catches a kernel that retransmits despite the reply', () => {

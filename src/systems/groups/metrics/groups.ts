@@ -1,14 +1,14 @@
 /** Cost, latency and coverage of group queries. */
 
+import { mean } from '../../../base/arithmetic.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
 import { Bursts } from '../../../metrics/busy.ts'
 import { counting, countOf, defineMetrics } from '../../../metrics/reducers.ts'
-import { mean } from '../../../trace/arithmetic.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import type { FoldContext, Measure } from '../../../trace/fold.ts'
 import { memberships } from '../../../trace/memberships.ts'
 import { programOf } from '../../../trace/per-instance.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { shownBy } from './members.ts'
 import { type Query, queriesOf } from './queries.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { room, trial } from '../../../testing/trial.ts'
+import { room, trial } from '../../../testing/runs/trial.ts'
 
 test('each Send of a script to a group is a query', () => {
   const group = { process: 'all' }

@@ -2,7 +2,7 @@
  * The queries of a run. A client numbers them in its variable `query`, and all its Sends belong to the current one.
  * In a script without that variable, each Send to a group is a query.
  */
-import { mean } from '../../../trace/arithmetic.ts'
+import { mean } from '../../../base/arithmetic.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import type { FoldContext } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'

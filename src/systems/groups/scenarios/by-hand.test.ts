@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { stage, testStaged } from '../../../testing/staged.ts'
+import { stage, testStaged } from '../../../testing/experiments/staged.ts'
 
 const GROUP = 'A:create, B:join'
 const SECOND_GROUP = `${GROUP}, B:leave, A:leave, A:create`

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { stated, testReasons, told } from '../../../testing/told.ts'
-import { records, trial } from '../../../testing/trial.ts'
+import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import { records, trial } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 
 testReasons('lost-reply', [

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { explainedRun } from '../../../testing/experiments.ts'
-import { shown } from '../../../testing/shown.ts'
-import { faultsIn, stays, testReasons, told } from '../../../testing/told.ts'
+import { faultsIn, stays, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
 
 testReasons('message-exchange', [
   [{ place: 'remote' }, { place: 'local' }, 'A call: done', /this remote call needs 2 packets/],

@@ -2,7 +2,7 @@
 
 import type { Figure, GanttBar, Lesson, LessonRecord, Now, Tone } from '../../../analysis/api.ts'
 import { brief, NONE } from '../../../analysis/api.ts'
-import { sum } from '../../../trace/arithmetic.ts'
+import { sum } from '../../../base/arithmetic.ts'
 
 interface Activity extends GanttBar {
   readonly index: number

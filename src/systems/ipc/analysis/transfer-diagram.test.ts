@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { explainedRun } from '../../../testing/experiments.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
 import { programLoad } from '../scenarios/program-load/document.ts'
 
 async function itemsOf(parameters, fault) {

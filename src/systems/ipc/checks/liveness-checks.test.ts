@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { Alien } from '../../../kernel/v/aliens.ts'
-import { trial } from '../../../testing/trial.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
 import { slowOrDead } from '../scenarios/slow-or-dead/document.ts'
 

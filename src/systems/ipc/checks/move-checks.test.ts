@@ -1,7 +1,7 @@
 /** Each checker of the moves, on a kernel in which one step is taken out or put elsewhere: it must notice. */
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { FakeRun } from '../../../testing/fake-run.ts'
+import { FakeRun } from '../../../testing/runs/fake-run.ts'
 import { Kind, PacketType, SendResult } from '../../../trace/kinds.ts'
 import { framesPerPageExact } from './frames-per-page.ts'
 import { straightToPlace } from './straight-to-place.ts'
@@ -16,7 +16,7 @@ async function broken(
   parameters: ParameterValues,
   interventions = [] as (typeof lost)[],
 ) {
-  const { trial } = await import('../../../testing/trial.ts')
+  const { trial } = await import('../../../testing/runs/trial.ts')
   const { summary } = trial(libraryDocument(id), { parameters, interventions })
   return new Set(summary.violations.map(({ check }) => check))
 }
@@ -90,7 +90,7 @@ describe('frames-per-page', () => {
 
 describe('one-acknowledgement', () => {
   test('notices a blast that asks with every packet', async () => {
-    const { trial } = await import('../../../testing/trial.ts')
+    const { trial } = await import('../../../testing/runs/trial.ts')
     const document = libraryDocument('program-load')
     if (!document) throw new Error('There is no program-load.')
     const options = { ...document.kernel?.options, bulk: 'window' }

@@ -4,11 +4,11 @@
  * that carry data.
  */
 
+import { NS_PER_MS } from '../../../base/time-units.ts'
 import { defineMetrics } from '../../../metrics/reducers.ts'
 import { Sends } from '../../../metrics/sends.ts'
 import type { FoldContext } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
 
 class Penalties {
   /** Of the largest datagrams that have arrived so far. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { explainedRun } from '../../../testing/experiments.ts'
-import { faultsIn, testReasons, told } from '../../../testing/told.ts'
+import { faultsIn, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
 
 testReasons('hosted-or-bare', [
   [

@@ -1,8 +1,8 @@
 /** Describes the records of a parallel make. */
 
-import type { Described, Descriptions } from '../../../analysis/descriptions.ts'
-import { hostName, processName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Described, Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { hostName, processName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 import { madeName } from './make-index.ts'
 
 const seconds = (ms: number) => `${Number((ms / 1000).toPrecision(3))} s`

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { figureOf } from '../../../testing/lesson-run.ts'
-import { trial } from '../../../testing/trial.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { parallelMake } from '../scenarios/parallel-make/document.ts'
 import { jobGraph } from './make-graph.ts'
 

@@ -1,7 +1,7 @@
 /** An incremental index of a make's graph and job states. */
 
-import { cached } from '../../../analysis/cached.ts'
-import { Growing } from '../../../trace/growing.ts'
+import { cached } from '../../../base/cached.ts'
+import { Growing } from '../../../base/growing.ts'
 import { kindNumber, type RecordName } from '../../../trace/named-record.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../../trace/record.ts'
 import type { Trace } from '../../../trace/trace.ts'

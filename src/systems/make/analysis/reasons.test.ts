@@ -1,4 +1,4 @@
-import { stays, testReasons } from '../../../testing/told.ts'
+import { stays, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons(
   'parallel-make',

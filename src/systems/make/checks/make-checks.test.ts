@@ -1,6 +1,6 @@
 // The checks on a parallel make, each on a run by hand that keeps its promise and on one that does not.
 import { describe, expect, test } from 'vitest'
-import { FakeRun } from '../../../testing/fake-run.ts'
+import { FakeRun } from '../../../testing/runs/fake-run.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { madeOnce } from './made-once.ts'
 import { prerequisitesFirst } from './prerequisites-first.ts'

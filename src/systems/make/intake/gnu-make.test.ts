@@ -1,6 +1,6 @@
 // The expected jobs are those of GNU make 4.3 (`make -n --trace`), with the sources present and nothing built.
 import { expect, test } from 'vitest'
-import { trial } from '../../../testing/trial.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { folderOf } from '../makefile/folder.ts'
 import { makeGraph } from '../makefile/graph.ts'
 import { parallelMake } from '../scenarios/parallel-make/document.ts'

@@ -3,7 +3,7 @@ import { defaultInputs } from '../../../runner/run.ts'
 import { decodeLink, encodeLink } from '../../../share/link.ts'
 import { USUAL_VIEW } from '../../../share/state.ts'
 import { slidesOf } from '../../../testing/library/slides.ts'
-import { trial } from '../../../testing/trial.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { parallelMake } from '../scenarios/parallel-make/document.ts'
 import { makefileOf, withMakefile } from './own-makefile.ts'
 

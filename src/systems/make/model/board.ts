@@ -1,6 +1,6 @@
 /** The master's schedule: waiting, ready, assigned and finished jobs. */
 
-import { countWhile } from '../../../trace/search.ts'
+import { countWhile } from '../../../base/search.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 
 /** Makefile order, or critical path first. */

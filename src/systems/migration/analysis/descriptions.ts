@@ -1,8 +1,8 @@
 /** Describes the records of process migration. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { frameShort, hostName, processName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { frameShort, hostName, processName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 
 const MOVES = {
   moved: '**has migrated**',

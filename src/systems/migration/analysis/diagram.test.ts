@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { figureOf } from '../../../testing/lesson-run.ts'
-import { shown } from '../../../testing/shown.ts'
-import { trial } from '../../../testing/trial.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../../../ui/picture/load-model.ts'
 
 test('pages that were never sent, or that a crash has lost, are not drawn as copied', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { shown } from '../../../testing/shown.ts'
-import { stated, testReasons } from '../../../testing/told.ts'
+import { stated, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
 
 testReasons('late-is-lost', [
   [['700ms:isolate:A'], { lossPercent: 0 }, /B shows no video from frame \d+ on/],

@@ -1,4 +1,4 @@
-import type { Descriptions } from '../../../analysis/descriptions.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
 
 export const descriptions = {
   cpuStarted: ({ processor }) => `CPU ${processor} starts its work.`,

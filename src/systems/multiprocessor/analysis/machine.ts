@@ -2,7 +2,7 @@
 
 import type { Edge, Figure, Layer, Lesson, LessonRecord, Now, Tone } from '../../../analysis/api.ts'
 import { EVERYONE } from '../../../analysis/api.ts'
-import { ascending } from '../../../trace/arithmetic.ts'
+import { ascending } from '../../../base/arithmetic.ts'
 
 const STATES = { lineInvalid: 'Invalid', lineShared: 'Shared', lineModified: 'Modified' } as const
 type State = (typeof STATES)[keyof typeof STATES]

@@ -1,4 +1,4 @@
-import { decides, testReasons } from '../../../testing/told.ts'
+import { decides, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons(
   'computer-room',

@@ -1,6 +1,6 @@
 /** Describes the records of name lookup. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
 
 const OPENED = {
   failed: '**cannot open** name',

@@ -1,5 +1,5 @@
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { hostName } from '../../../analysis/names.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { hostName } from '../../../analysis/wording/names.ts'
 
 export const descriptions = {
   occamWaits: ({ trace, host, partner, direction }) =>

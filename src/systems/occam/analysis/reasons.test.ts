@@ -1,10 +1,15 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { figureOf } from '../../../testing/lesson-run.ts'
-import { shown } from '../../../testing/shown.ts'
-import { faultsIn, stated, stays, testReasons } from '../../../testing/told.ts'
-import { trial } from '../../../testing/trial.ts'
+import {
+  faultsIn,
+  stated,
+  stays,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 
 testReasons('occam-channels', [
   [

@@ -1,4 +1,4 @@
-import type { Descriptions } from '../../../analysis/descriptions.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
 
 const OUTCOMES = {
   committed: '**commits**',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { figureOf } from '../../../testing/lesson-run.ts'
-import { trial } from '../../../testing/trial.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { optimisticPages } from '../scenarios/optimistic-pages/document.ts'
 
 test.each([

@@ -1,8 +1,8 @@
 /** Describes the records of a pipeline. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { processName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { processName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 
 export const descriptions = {
   recordTaken: ({ who, item }) => `${who} reads record ${item}.`,

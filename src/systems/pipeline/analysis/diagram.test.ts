@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { figureOf } from '../../../testing/lesson-run.ts'
 import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
 import { panelsOf, slideOf } from '../../../testing/library/lesson-pages.ts'
-import { trial } from '../../../testing/trial.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { pipeline } from '../scenarios/pipeline/document.ts'
 
 test('the work figure counts service time, not time spent blocked or waiting', async () => {

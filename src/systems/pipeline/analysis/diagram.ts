@@ -3,8 +3,8 @@
 import type { EntityId, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { Schedule, withIdleTime } from '../../../analysis/api.ts'
 import type { Chip } from '../../../analysis/lesson/figure.ts'
-import { groupBy } from '../../../trace/group-by.ts'
-import { countWhile } from '../../../trace/search.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { countWhile } from '../../../base/search.ts'
 import { atFixedScale, describeStage } from './stage.ts'
 import { describeStreamWork } from './stream-work.ts'
 

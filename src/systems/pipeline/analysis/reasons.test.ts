@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { shown } from '../../../testing/shown.ts'
-import { decides, stays, testReasons } from '../../../testing/told.ts'
+import { decides, stays, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
 
 testReasons(
   'pipeline',

@@ -1,6 +1,10 @@
-import { driftWords, jumpWords, linkWords } from '../../../analysis/describe-intervention.ts'
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { capital, frameName } from '../../../analysis/names.ts'
+import {
+  driftWords,
+  jumpWords,
+  linkWords,
+} from '../../../analysis/wording/describe-intervention.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { capital, frameName } from '../../../analysis/wording/names.ts'
 
 export const descriptions = {
   handlerRan: ({ trace, host, handler, message }) =>

@@ -10,8 +10,8 @@ import type {
   Tone,
 } from '../../../analysis/api.ts'
 import { chipText, chipTone, literal, NONE, pushTo } from '../../../analysis/api.ts'
+import { countBelow } from '../../../base/search.ts'
 import { isByHand, isCallHandler } from '../../../trace/calls.ts'
-import { countBelow } from '../../../trace/search.ts'
 import { describeFaults } from './faults.ts'
 
 interface CardRow {

@@ -1,10 +1,10 @@
 /** Draws the faults of a protocol's run that are not a message's fate. */
 import { type Lesson, listed } from '../../../analysis/api.ts'
-import { driftWords, jumpWords } from '../../../analysis/describe-intervention.ts'
-import { linkLabel, linksAfter } from '../../../analysis/failed-links.ts'
-import { length } from '../../../analysis/numbers.ts'
+import { linkLabel, linksAfter } from '../../../analysis/faults/failed-links.ts'
+import { driftWords, jumpWords } from '../../../analysis/wording/describe-intervention.ts'
+import { length } from '../../../analysis/wording/numbers.ts'
+import { NS_PER_US } from '../../../base/time-units.ts'
 import { linkOf, machinesIn } from '../../../trace/run-inputs.ts'
-import { NS_PER_US } from '../../../trace/time-units.ts'
 
 export function describeFaults(lesson: Lesson): void {
   const pauses = lesson.records('nodePaused')

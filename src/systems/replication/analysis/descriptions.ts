@@ -1,8 +1,8 @@
 /** Describes the records of replicated files. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { hostName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { hostName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 
 const replicas = (n: number) => (n === 1 ? '1 replica' : `${n} replicas`)
 const few = (copies: number, quorum: number) =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../../analysis/lesson/build.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { trial } from '../../../testing/trial.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { priceOfConsistency } from '../scenarios/price-of-consistency/document.ts'
 import { describeLesson } from './diagram.ts'
 

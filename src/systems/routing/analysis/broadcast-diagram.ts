@@ -1,5 +1,5 @@
 import { type Chip, hostName, type Lesson, pushTo } from '../../../analysis/api.ts'
-import { sum } from '../../../trace/arithmetic.ts'
+import { sum } from '../../../base/arithmetic.ts'
 import { addMeshFigures } from './mesh-figures.ts'
 import { describeBroadcasts } from './packet-work.ts'
 import { arrivalBefore, describeRoutes } from './routes.ts'

@@ -1,6 +1,6 @@
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { hostName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { hostName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 
 export const descriptions = {
   pupSent: ({ trace, host, recipient, bytes }) =>

@@ -2,7 +2,7 @@
 
 import type { Edge, EntityId, Graph, Lesson, Now } from '../../../analysis/api.ts'
 import { hostName, pushTo } from '../../../analysis/api.ts'
-import { ascending } from '../../../trace/arithmetic.ts'
+import { ascending } from '../../../base/arithmetic.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import { placesOf } from './mesh-figures.ts'
 import type { RouteOf } from './routes.ts'

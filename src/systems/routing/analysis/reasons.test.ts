@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { shown } from '../../../testing/shown.ts'
-import { stated, stays, testReasons } from '../../../testing/told.ts'
+import { stated, stays, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
 
 testReasons('reverse-path', [
   [

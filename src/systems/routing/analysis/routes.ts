@@ -2,7 +2,7 @@
 
 import type { Chip, EntityId, Lesson, LessonRecord, Now, WorkDraft } from '../../../analysis/api.ts'
 import { countWhile, groupBy, NONE, pushTo } from '../../../analysis/api.ts'
-import { ascending } from '../../../trace/arithmetic.ts'
+import { ascending } from '../../../base/arithmetic.ts'
 import { networksOf } from '../../../trace/networks.ts'
 
 export type RouteOf = (gateway: string, now: Now) => { next: string; distance: string } | undefined

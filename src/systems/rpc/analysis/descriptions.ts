@@ -1,5 +1,5 @@
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { hostName, processName } from '../../../analysis/names.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { hostName, processName } from '../../../analysis/wording/names.ts'
 
 const MOMENTS = {
   before: 'Before the call',

@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../testing/told.ts'
+import { stated, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('rpc-stubs', [
   [{ conversion: 'off' }, {}, 'A call: done', /S reads 1 as 16777216/],

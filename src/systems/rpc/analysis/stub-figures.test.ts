@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { figureOf } from '../../../testing/lesson-run.ts'
-import { trial } from '../../../testing/trial.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 
 const runWith = (inputs) => trial(libraryDocument('rpc-stubs'), inputs)
 const onCable = ({ arrows }) =>

@@ -1,5 +1,5 @@
+import { testReasons } from '../../../testing/experiments/experiment-text.ts'
 import { testStated } from '../../../testing/protocols/stated.ts'
-import { testReasons } from '../../../testing/told.ts'
 
 const RING = { parameters: { scheme: 'ring' } }
 const LWW = { parameters: { merge: 'lww', removal: 'off' } }

@@ -1,5 +1,5 @@
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { processName } from '../../../analysis/names.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { processName } from '../../../analysis/wording/names.ts'
 
 export const descriptions = {
   conversationKey: ({ who, key }) => `${who} has the **conversation key** ${key}.`,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { testReasons, told } from '../../../testing/told.ts'
+import { testReasons, told } from '../../../testing/experiments/experiment-text.ts'
 
 // Without the lesson's own text for this change, the screen must quote the server's reason.
 testReasons(

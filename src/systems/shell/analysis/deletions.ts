@@ -1,7 +1,7 @@
 /** Tells a proposed deletion from a write. Their records are alike, so the client states the difference beside the trace. */
 import type { LessonRun, Packet, RecordIndex, Trace } from '../../../analysis/api.ts'
 import { cached, countWhile, recordsOf } from '../../../analysis/api.ts'
-import { groupBy } from '../../../trace/group-by.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { Rule } from '../records.ts'
 import { baseName, isRemote } from './work.ts'
 

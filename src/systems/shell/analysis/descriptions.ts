@@ -1,8 +1,8 @@
 /** Describes the records of terminals, commands and replicated files. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { processName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { processName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 import { isDeletion } from './deletions.ts'
 
 const quote = (text: string): string =>

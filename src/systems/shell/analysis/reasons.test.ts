@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { findRecord } from '../../../analysis/matching.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { explainedRun } from '../../../testing/experiments.ts'
+import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
 import { typed } from '../../../testing/shell/session.ts'
-import { shown } from '../../../testing/shown.ts'
-import { stated, testReasons, told } from '../../../testing/told.ts'
 import { failureRule, whyFailed } from '../model/reasons.ts'
 
 testReasons(

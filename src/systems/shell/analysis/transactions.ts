@@ -8,7 +8,7 @@ import type {
   Trace,
 } from '../../../analysis/api.ts'
 import { cached, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
-import { withRetry } from '../../../analysis/transaction-names.ts'
+import { withRetry } from '../../../analysis/wording/transaction-names.ts'
 import { isDeletion } from './deletions.ts'
 import { baseName, commandOf, commandTopic, listed } from './work.ts'
 

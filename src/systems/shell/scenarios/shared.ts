@@ -1,6 +1,7 @@
 /** The machines, processes and outcomes that the scenarios with a shell share. */
+
+import { choiceParameter, is } from '../../../document/authoring/shorthand.ts'
 import type { Condition, PlacedFault, ScenarioDocument } from '../../../document/document.ts'
-import { choiceParameter, is } from '../../../document/shorthand.ts'
 
 type Processes = ScenarioDocument['processes']
 type Args = NonNullable<Processes[number]['args']>

@@ -20,7 +20,7 @@ import { commandTopic } from '../analysis/work.ts'
 import { CaptionBar } from './caption-bar.tsx'
 import { Prompt } from './prompt.tsx'
 import './terminal.css'
-import { countWhile } from '../../../trace/search.ts'
+import { countWhile } from '../../../base/search.ts'
 
 export { CommandCaption } from './caption-bar.tsx'
 

@@ -1,8 +1,8 @@
 /** Descriptions of stable storage records. */
 
-import type { Described, Descriptions } from '../../../analysis/descriptions.ts'
 import { pageName } from '../../../analysis/disks/page-name.ts'
-import { entityTitle, processName } from '../../../analysis/names.ts'
+import type { Described, Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { entityTitle, processName } from '../../../analysis/wording/names.ts'
 import { NONE } from '../../../trace/record.ts'
 
 const RULES = {

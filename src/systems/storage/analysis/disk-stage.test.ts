@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { chipText } from '../../../analysis/lesson/figure.ts'
-import { explainedRun } from '../../../testing/experiments.ts'
-import { faultsIn } from '../../../testing/told.ts'
+import { faultsIn } from '../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
 import { stableStorage } from '../scenarios/stable-storage/document.ts'
 
 /** What a row of the stage shows, one entry for each change. */

@@ -1,4 +1,4 @@
-import { decides, stated, testReasons } from '../../../testing/told.ts'
+import { decides, stated, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('four-notations', [
   [['129.47ms:reboot:M'], { processors: 2 }, /again/, /has saved nothing/],

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { indexesOf } from '../../../analysis/api.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { shown } from '../../../testing/shown.ts'
-import { stated, testReasons, told } from '../../../testing/told.ts'
-import { trial } from '../../../testing/trial.ts'
+import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import { shown } from '../../../testing/experiments/screen-text.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 
 testReasons('how-much-of-the-wire', [
   [

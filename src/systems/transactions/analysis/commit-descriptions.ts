@@ -1,9 +1,9 @@
 /** Descriptions of log, lock and commit records. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { entityTitle, processName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
-import { BRANCH_WORDS } from '../../../analysis/state-labels.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { entityTitle, processName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
+import { BRANCH_WORDS } from '../../../analysis/wording/state-labels.ts'
 
 const SOURCES = {
   votes: 'by the votes',

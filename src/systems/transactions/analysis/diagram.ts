@@ -2,7 +2,7 @@
 
 import type { ByCode, Chip, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
 import { groupBy, hostName, isRunByHand, listed, userNames } from '../../../analysis/api.ts'
-import { wholeTransactionNames } from '../../../analysis/transaction-names.ts'
+import { wholeTransactionNames } from '../../../analysis/wording/transaction-names.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { describeCommitWork } from './commit-work.ts'
 import { describeItemsStage } from './items-stage.ts'

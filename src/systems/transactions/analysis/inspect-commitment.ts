@@ -8,10 +8,10 @@ import {
   type Look,
   type Looked,
   nothing,
-} from '../../../analysis/inspection.ts'
-import { capital, entityTitle, hostName, processName } from '../../../analysis/names.ts'
-import { count, moment } from '../../../analysis/numbers.ts'
-import { BRANCH_WORDS } from '../../../analysis/state-labels.ts'
+} from '../../../analysis/inspector/inspection.ts'
+import { capital, entityTitle, hostName, processName } from '../../../analysis/wording/names.ts'
+import { count, moment } from '../../../analysis/wording/numbers.ts'
+import { BRANCH_WORDS } from '../../../analysis/wording/state-labels.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Field } from '../../../trace/fields.ts'
 import type { EntityId } from '../../../trace/record.ts'

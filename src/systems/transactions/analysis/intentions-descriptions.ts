@@ -1,9 +1,9 @@
 /** Descriptions of intentions list records. */
 
-import type { Described, Descriptions } from '../../../analysis/descriptions.ts'
 import { pageName } from '../../../analysis/disks/page-name.ts'
-import { processName } from '../../../analysis/names.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Described, Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { processName } from '../../../analysis/wording/names.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 
 const server = ({ trace, entity }: Described): string => processName(trace, trace.parentOf(entity))
 const name = ({ trace, entity }: Described): string => trace.localName(entity)

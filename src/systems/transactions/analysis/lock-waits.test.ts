@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { figureOf } from '../../../testing/lesson-run.ts'
-import { records, type Trial, trial } from '../../../testing/trial.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { records, type Trial, trial } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { coordinatorInDoubt } from '../scenarios/coordinator-in-doubt/document.ts'
 import { twoPhaseCommit } from '../scenarios/two-phase-commit/document.ts'

@@ -1,6 +1,6 @@
 /** Lock holders, waiters and deadlock cycles at a cursor. */
 
-import { processName } from '../../../analysis/names.ts'
+import { processName } from '../../../analysis/wording/names.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Field } from '../../../trace/fields.ts'
 import type { EntityId } from '../../../trace/record.ts'

@@ -1,7 +1,7 @@
 /** Descriptions of commit variants, client histories, nested transactions and recovery management. */
 
-import type { Described, Descriptions } from '../../../analysis/descriptions.ts'
-import { hostName, processName } from '../../../analysis/names.ts'
+import type { Described, Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { hostName, processName } from '../../../analysis/wording/names.ts'
 
 export const PROTOCOL_LABELS = {
   stateless: 'stateless',

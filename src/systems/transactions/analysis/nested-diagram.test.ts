@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { explainedRun } from '../../../testing/experiments.ts'
+import { explainedRun } from '../../../testing/experiments/experiments.ts'
 
 /** What the hotel B shows as booked just before the top level's abort reaches it. */
 async function bookedBeforeAbort(values) {

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { figureOf } from '../../../testing/lesson-run.ts'
-import { trial } from '../../../testing/trial.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { twoPhaseCommit } from '../scenarios/two-phase-commit/document.ts'
 
 const KINDS = [

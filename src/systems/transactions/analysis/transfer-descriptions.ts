@@ -1,7 +1,7 @@
 /** Descriptions of a transfer's writes and of its audit. */
 
-import type { Descriptions } from '../../../analysis/descriptions.ts'
-import { count } from '../../../analysis/numbers.ts'
+import type { Descriptions } from '../../../analysis/wording/descriptions.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 
 /** In write order. */
 const ITEMS = ['the debit', 'the credit', 'the log', 'the receipt', 'the index', 'the counter']

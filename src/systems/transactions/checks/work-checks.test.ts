@@ -1,6 +1,6 @@
 // Feeds atomic-outcome every kind of audit result.
 import { expect, test } from 'vitest'
-import { FakeRun } from '../../../testing/fake-run.ts'
+import { FakeRun } from '../../../testing/runs/fake-run.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { WorkEnd } from '../records.ts'
 import { atomicOutcome } from './atomic-outcome.ts'

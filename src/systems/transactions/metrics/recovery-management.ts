@@ -1,7 +1,7 @@
 /** What QuickSilver's transaction managers clean up, and with how many messages. */
 
+import { sum } from '../../../base/arithmetic.ts'
 import { defineMetrics } from '../../../metrics/reducers.ts'
-import { sum } from '../../../trace/arithmetic.ts'
 import type { FoldContext, Measure } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
 

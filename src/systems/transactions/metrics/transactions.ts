@@ -1,9 +1,9 @@
 /** Recovery metrics of an intentions list. */
 
+import { NS_PER_MS } from '../../../base/time-units.ts'
 import { countOf, defineMetrics } from '../../../metrics/reducers.ts'
 import type { FoldContext } from '../../../trace/fold.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
 import { firstHost } from '../../storage/metrics/first-host.ts'
 
 /** The longest recovery, or null without a restart. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { chipText } from '../../../analysis/lesson/figure.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { figureOf } from '../../../testing/lesson-run.ts'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
-import { trial } from '../../../testing/trial.ts'
+import { figureOf } from '../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 
 test.each([
   ['absolute', 8, 'redo A: 5 15 20', '5 20 25'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, stays, testReasons, told } from '../../../testing/told.ts'
+import { stated, stays, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
 
 const THREE_PHASE = { variant: 'three-phase', participants: 2, fanOut: 'parallel' }
 const PARALLEL = { fanOut: 'parallel' }

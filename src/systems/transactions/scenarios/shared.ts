@@ -1,7 +1,12 @@
 /** What the scenarios of atomic commit share. */
+
+import { outcome } from '../../../document/authoring/lesson-parts.ts'
+import {
+  choiceParameter,
+  type Outcome,
+  type Parameter,
+} from '../../../document/authoring/shorthand.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { outcome } from '../../../document/lesson-parts.ts'
-import { choiceParameter, type Outcome, type Parameter } from '../../../document/shorthand.ts'
 
 export const fanOutParameter = (
   description = 'Whether the coordinator waits for each participant’s reply before it calls the next.',

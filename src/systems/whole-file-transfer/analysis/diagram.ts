@@ -2,7 +2,7 @@
 
 import type { Bars, EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
 import { brief, count, groupBy, hostName } from '../../../analysis/api.ts'
-import { mean } from '../../../trace/arithmetic.ts'
+import { mean } from '../../../base/arithmetic.ts'
 import { messageName } from '../../andrew/analysis/messages.ts'
 import { SERVICES } from '../records.ts'
 import { describeCopies, editOf, pageOf, storesOf } from './copies.ts'

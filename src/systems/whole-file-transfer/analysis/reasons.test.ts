@@ -1,4 +1,4 @@
-import { testReasons } from '../../../testing/told.ts'
+import { testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('whole-file-or-pages', [
   [

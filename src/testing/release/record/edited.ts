@@ -2,7 +2,7 @@
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { caseStudies, library } from '../../../registry/catalogue.ts'
 import { carried, editedCopy } from '../../../share/edited-lesson.ts'
-import { trial } from '../../trial.ts'
+import { trial } from '../../runs/trial.ts'
 import { digestOfText } from '../digest.ts'
 import { linkTo } from './links.ts'
 

@@ -5,7 +5,7 @@ import type { Store } from '../../../ui/store/app-state.ts'
 import { keepSandboxes } from '../../../ui/store/links/kept-sandboxes.ts'
 import { linkOf } from '../../../ui/store/links/link.ts'
 import { showAnswer } from '../../../ui/store/modes/sandbox-answer.ts'
-import { testPage } from '../../page.ts'
+import { testPage } from '../../page/page.ts'
 import { drawnIn, factsOf } from '../screen-facts.ts'
 import { stubStorage } from './work.ts'
 

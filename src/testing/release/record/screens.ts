@@ -3,7 +3,7 @@
 import { levelOfPacket } from '../../../analysis/inside/packet-level.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { rulesStep } from '../../../document/rule-runs.ts'
+import { rulesStep } from '../../../document/rules/rule-runs.ts'
 import { twoMachines } from '../../../document/templates/two-machines.ts'
 import { library, libraryDocument } from '../../../registry/catalogue.ts'
 import { SHORT_COURSE } from '../../../registry/lectures.ts'
@@ -19,7 +19,7 @@ import {
   linkToStep,
 } from '../../../ui/store/links/plain-links.ts'
 import { openAccount } from '../../../ui/store/modes/account.ts'
-import { testPage } from '../../page.ts'
+import { testPage } from '../../page/page.ts'
 import { drawnIn, factsOf, pageAt, stateAt } from '../screen-facts.ts'
 import { openFile } from '../sections.ts'
 import { linkTo } from './links.ts'

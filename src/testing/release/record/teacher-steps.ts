@@ -1,14 +1,14 @@
 /** Writes a teacher's steps for every lesson, and records what their fields do. */
-import { pictureOfStep, runId } from '../../../document/annotated-runs.ts'
+import { pictureOfStep, runId } from '../../../document/annotation/annotated-runs.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { LIMITS } from '../../../document/limits.ts'
-import { namedInputs, type Picture } from '../../../document/pictures.ts'
 import {
   type AnnotatedStep,
   labelsOf,
   TEXT_LIMITS,
 } from '../../../document/schema/annotation-schema.ts'
+import { namedInputs, type Picture } from '../../../document/story/pictures.ts'
 import { library } from '../../../registry/catalogue.ts'
 import type { PictureRun } from '../../../ui/picture/moment.ts'
 import { cachedTrial } from '../../library/cached-runs.ts'

@@ -2,8 +2,8 @@
 
 import { scaleLinear } from 'd3-scale'
 import type { Bars, Marker } from '../../../analysis/lesson/figure.ts'
-import { brief, figure } from '../../../analysis/numbers.ts'
-import { sum } from '../../../trace/arithmetic.ts'
+import { brief, figure } from '../../../analysis/wording/numbers.ts'
+import { sum } from '../../../base/arithmetic.ts'
 import { centreOf } from '../sketch.ts'
 import { fits, widest } from '../text.ts'
 import { seriesTone, TONES } from '../tones.ts'

@@ -1,4 +1,6 @@
 /** The few rules that a demonstration is about, as a strip above its picture. */
+
+import { listed } from '../../../base/words.ts'
 import {
   RULES_FIGURE,
   type RulePiece,
@@ -7,7 +9,6 @@ import {
   rulesIn,
   ruleText,
 } from '../../../trace/run-rules.ts'
-import { listed } from '../../../trace/words.ts'
 import type { Moment } from '../moment.ts'
 import { remembered } from '../remembered.ts'
 import { Sketch } from '../sketch.ts'

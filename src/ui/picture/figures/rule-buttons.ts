@@ -2,9 +2,9 @@
 
 import type { PlacedRule, Rules } from '../../../analysis/rules/figure.ts'
 import { type OpenPart, partsOf, placedRules } from '../../../analysis/rules/open-part.ts'
-import { sum } from '../../../trace/arithmetic.ts'
+import { sum } from '../../../base/arithmetic.ts'
+import { listed } from '../../../base/words.ts'
 import { partTitle, type RulePart } from '../../../trace/run-rules.ts'
-import { listed } from '../../../trace/words.ts'
 import { SIGN_LAYER } from '../footnote.ts'
 import { type Box, grown, Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'

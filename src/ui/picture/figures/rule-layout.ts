@@ -1,9 +1,9 @@
 /** Sets one part of a protocol's rules in columns. The layout does not depend on the cursor, so no text moves during a run. */
 import type { PlacedRule, Rules } from '../../../analysis/rules/figure.ts'
 import type { OpenPart } from '../../../analysis/rules/open-part.ts'
-import { sum } from '../../../trace/arithmetic.ts'
+import { sum } from '../../../base/arithmetic.ts'
+import { directionOf } from '../../../base/text-direction.ts'
 import { partTitle, RULE_PARTS, type RulePiece } from '../../../trace/run-rules.ts'
-import { directionOf } from '../../../trace/text-direction.ts'
 import type { Size } from '../scene.ts'
 import type { Box, Point } from '../sketch.ts'
 import { textWidth } from '../text.ts'

@@ -1,7 +1,8 @@
 /** Breaks the sentences of a rule into lines, in any script. */
-import { cached } from '../../../analysis/cached.ts'
-import { figuresIn } from '../../../analysis/numbers.ts'
-import { sum } from '../../../trace/arithmetic.ts'
+
+import { figuresIn } from '../../../analysis/wording/numbers.ts'
+import { sum } from '../../../base/arithmetic.ts'
+import { cached } from '../../../base/cached.ts'
 import type { RulePiece } from '../../../trace/run-rules.ts'
 import type { Span } from '../sketch.ts'
 import { textWidth } from '../text.ts'

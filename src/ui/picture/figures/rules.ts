@@ -1,5 +1,5 @@
 /** One part of a protocol's rules, with each machine's tag beside the rule that it last followed. */
-import { cached } from '../../../analysis/cached.ts'
+
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import type { PlacedRule, Rules } from '../../../analysis/rules/figure.ts'
 import {
@@ -9,7 +9,8 @@ import {
   openPartOf,
   placedRules,
 } from '../../../analysis/rules/open-part.ts'
-import { LruCache } from '../../../trace/lru-cache.ts'
+import { cached } from '../../../base/cached.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
 import { ruleText } from '../../../trace/run-rules.ts'
 import type { RunSetup } from '../../../trace/setup.ts'
 import { forLayout, type Moment } from '../moment.ts'

@@ -8,7 +8,7 @@ import {
   type Table,
 } from '../../../analysis/lesson/figure.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
-import { sum } from '../../../trace/arithmetic.ts'
+import { sum } from '../../../base/arithmetic.ts'
 import { type Box, boxAround, grown } from '../sketch.ts'
 import { fits, widest } from '../text.ts'
 import {

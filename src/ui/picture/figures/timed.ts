@@ -2,9 +2,9 @@
 
 import { type ScaleLinear, scaleLinear } from 'd3-scale'
 import type { Gantt, GanttBar, SpaceTime, Tone } from '../../../analysis/lesson/figure.ts'
-import { moment } from '../../../analysis/numbers.ts'
 import { areaOf, between } from '../../../analysis/wire/polygons.ts'
-import { countWhile } from '../../../trace/search.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
+import { countWhile } from '../../../base/search.ts'
 import { rangeName } from '../alike.ts'
 import { type Box, boxAround, type Point, pathThrough } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'

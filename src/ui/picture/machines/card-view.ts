@@ -9,7 +9,7 @@ import type {
   Status,
 } from '../../../analysis/lesson/model.ts'
 import { type Intervals, latest, type Timed } from '../../../analysis/lesson/sorted.ts'
-import { capital } from '../../../analysis/names.ts'
+import { capital } from '../../../analysis/wording/names.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Moment } from '../moment.ts'

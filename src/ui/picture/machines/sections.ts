@@ -1,9 +1,9 @@
 /** Chooses between the bus layout and the graph layout, or stacks both. */
 
-import { cached } from '../../../analysis/cached.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { Intervals } from '../../../analysis/lesson/sorted.ts'
-import { LruCache } from '../../../trace/lru-cache.ts'
+import { cached } from '../../../base/cached.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
 import { type NetworkSetup, networksOf } from '../../../trace/networks.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'

@@ -1,7 +1,7 @@
 /** Fits a topology into the picture, with as much detail on the cards as there is room for. */
 
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import type { NetworkSetup } from '../../../trace/networks.ts'
 import { type Box, boxAround, centreOf, type Point } from '../sketch.ts'
 import type { Card } from './card.ts'

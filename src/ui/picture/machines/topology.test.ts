@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { faultMenu } from '../../../analysis/fault-menu.ts'
+import { faultMenu } from '../../../analysis/faults/fault-menu.ts'
 import { buildLessonModel } from '../../../analysis/lesson/build.ts'
-import { exchange, trial } from '../../../testing/trial.ts'
+import { exchange, trial } from '../../../testing/runs/trial.ts'
 import { sceneOf } from '../scene.ts'
 import { overlap } from '../sketch.ts'
 

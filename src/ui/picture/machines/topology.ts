@@ -4,7 +4,7 @@ import { fateOf, hasFailed, partitionsAt, trafficAt } from '../../../analysis/le
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { Intervals } from '../../../analysis/lesson/sorted.ts'
-import { brief, length as duration } from '../../../analysis/numbers.ts'
+import { brief, length as duration } from '../../../analysis/wording/numbers.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { MAIN_NETWORK, type NetworkSetup, networkOfFrame } from '../../../trace/networks.ts'

@@ -5,7 +5,7 @@
  */
 
 import type { Cycle } from '../../../analysis/lesson/model.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import { boxAround } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import {

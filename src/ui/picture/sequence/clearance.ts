@@ -1,7 +1,7 @@
 /** The room that the rings of highlights, the signs of failures and the marks within a bar need in a diagram. */
 
 import type { Item } from '../../../analysis/lesson/model.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import { NONE } from '../../../trace/record.ts'
 import { RING } from '../sketch.ts'
 import { HEAD, OVERLAP } from './band-sizes.ts'

@@ -3,7 +3,7 @@ import { buildLessonModel } from '../../../analysis/lesson/build.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { footnotesOf } from '../../../testing/audit/evidence.ts'
 import { slidesOf } from '../../../testing/library/slides.ts'
-import { exchange, trial } from '../../../testing/trial.ts'
+import { exchange, trial } from '../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
 

@@ -3,8 +3,8 @@ import { isReply } from '../../../analysis/lesson/exchanges.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
 import { countedLabel } from '../../../analysis/lesson/repeats.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
+import { countWhile } from '../../../base/search.ts'
 import { NONE } from '../../../trace/record.ts'
-import { countWhile } from '../../../trace/search.ts'
 import { transitOf, type Wait } from './timing.ts'
 
 export interface Group {

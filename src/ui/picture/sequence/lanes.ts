@@ -3,7 +3,7 @@
 import { sideOf } from '../../../analysis/lesson/cable.ts'
 import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
-import { clamp, sum } from '../../../trace/arithmetic.ts'
+import { clamp, sum } from '../../../base/arithmetic.ts'
 import { NONE } from '../../../trace/record.ts'
 import { alikeSets, rangeName } from '../alike.ts'
 import type { Moment } from '../moment.ts'

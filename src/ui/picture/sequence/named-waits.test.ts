@@ -4,7 +4,7 @@ import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
 import { panelsOf, slidesOfStep } from '../../../testing/library/lesson-pages.ts'
 import { slidesOf } from '../../../testing/library/slides.ts'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
-import { records } from '../../../testing/trial.ts'
+import { records } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 
 const [run] = (await slidesOfStep('k-of-n-replies', 'end'))[1].runs

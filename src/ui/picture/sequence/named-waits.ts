@@ -4,7 +4,7 @@ import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/mod
 import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { findRecord } from '../../../analysis/matching.ts'
-import { shortTime } from '../../../analysis/numbers.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Range } from '../moment.ts'

@@ -1,6 +1,6 @@
 /** The bands that name the phases. Their edges state when a phase begins, so a label gives way and an edge never does. */
 import type { Status } from '../../../analysis/lesson/model.ts'
-import { countWhile } from '../../../trace/search.ts'
+import { countWhile } from '../../../base/search.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'

@@ -3,12 +3,12 @@
  * scrolls. Each run of repeats, such as heartbeats, is one band. The work does not grow with the run.
  */
 import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
-import { shortTime } from '../../../analysis/numbers.ts'
 import { lanesAt } from '../../../analysis/sandbox/drawn-model.ts'
 import { obstacleAt, progressAt } from '../../../analysis/sandbox/progress.ts'
 import { routineOf } from '../../../analysis/sandbox/routine.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import { countWhile } from '../../../base/search.ts'
 import { NONE, type RecordIndex } from '../../../trace/record.ts'
-import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
 import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'

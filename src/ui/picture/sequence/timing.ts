@@ -1,11 +1,11 @@
 /** The facts about time that a diagram must not hide: long waits, simultaneous messages, and when a frame leaves. */
 import { isReply } from '../../../analysis/lesson/exchanges.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
-import { shortTime } from '../../../analysis/numbers.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
+import { countWhile } from '../../../base/search.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { NONE } from '../../../trace/record.ts'
-import { countWhile } from '../../../trace/search.ts'
 import type { Trace } from '../../../trace/trace.ts'
 import type { Range } from '../moment.ts'
 import type { Grid } from './grid.ts'

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { BEGIN } from '../../../analysis/steps.ts'
-import { fault } from '../../../document/shorthand.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
+import { fault } from '../../../document/authoring/shorthand.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { trial } from '../../../testing/trial.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
+import { trial } from '../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
 

@@ -4,8 +4,8 @@
  */
 
 import { isCutOff, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
-import { groupBy } from '../../../trace/group-by.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import { gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'

@@ -3,7 +3,7 @@
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
 import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
 import { identityMatcher } from '../../../analysis/matching.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import type { Side } from '../../../trace/stage-plan.ts'
 import { current } from '../machines/card-view.ts'
 import type { Moment } from '../moment.ts'

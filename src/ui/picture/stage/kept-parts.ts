@@ -1,10 +1,10 @@
 /** While a session plays, most of its stage is the same from frame to frame, and so it is not drawn again. */
 
-import { cached } from '../../../analysis/cached.ts'
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
-import { countBelow } from '../../../trace/search.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { cached } from '../../../base/cached.ts'
+import { countBelow } from '../../../base/search.ts'
 import type { Moment } from '../moment.ts'
 import type { Sketch } from '../sketch.ts'
 

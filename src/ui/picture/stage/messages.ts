@@ -3,7 +3,7 @@
 import type { Fate } from '../../../analysis/lesson/cable.ts'
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { Tone } from '../../../analysis/lesson/figure.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import { NONE } from '../../../trace/record.ts'
 import { drawFailure } from '../failures.ts'
 import type { Moment } from '../moment.ts'

@@ -6,8 +6,8 @@ import {
   passesSignals,
   sideOf,
 } from '../../../analysis/lesson/cable.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
-import { groupBy } from '../../../trace/group-by.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { rangeName } from '../alike.ts'
 import { breakX, drawBreak, gapOf } from '../machines/network.ts'
 import type { Moment } from '../moment.ts'

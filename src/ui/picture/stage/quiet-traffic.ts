@@ -1,14 +1,14 @@
 /** Frames without a label light the cable and their machines' drops. The light swells and fades, so it does not flash. */
 
-import { cached } from '../../../analysis/cached.ts'
 import { partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
 import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { SILENCE_NS } from '../../../analysis/sandbox/labelled-rounds.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
-import { groupBy } from '../../../trace/group-by.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { cached } from '../../../base/cached.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { countWhile } from '../../../base/search.ts'
 import { NONE } from '../../../trace/record.ts'
-import { countWhile } from '../../../trace/search.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, boxAround, overlap, pathThrough, type Sketch } from '../sketch.ts'
 import { TONES } from '../tones.ts'

@@ -7,7 +7,7 @@ import {
   withSubject,
 } from '../../../analysis/lesson/subject.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import type { Picture } from '../../../document/pictures.ts'
+import type { Picture } from '../../../document/story/pictures.ts'
 import type { StartingPicture } from '../../../experiment/explanation.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import { stepOfPicture } from '../composition.ts'

@@ -2,7 +2,7 @@
 
 import { nowAt, type Sets } from '../../../analysis/lesson/figure.ts'
 import { Highlights } from '../../../analysis/lesson/highlights.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import type { Moment } from '../moment.ts'
 import { boxAround, centreOf, grown, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'

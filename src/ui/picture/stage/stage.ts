@@ -1,11 +1,11 @@
 /** The stage that an author has declared. Without a declaration, the cards in ../machines are the stage. */
 
-import { cached } from '../../../analysis/cached.ts'
 import { signalsAt } from '../../../analysis/lesson/cable.ts'
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { choosesLabels } from '../../../analysis/sandbox/labelled-rounds.ts'
-import { LruCache } from '../../../trace/lru-cache.ts'
+import { cached } from '../../../base/cached.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { StagePlan } from '../../../trace/stage-plan.ts'
 import { drawInformationSign } from '../footnote.ts'

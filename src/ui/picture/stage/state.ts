@@ -1,10 +1,10 @@
 /** Looks up the state that a thing on the stage draws. */
 
-import { cached } from '../../../analysis/cached.ts'
 import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
 import type { LessonNode, RowState } from '../../../analysis/lesson/model.ts'
 import { Intervals, latest } from '../../../analysis/lesson/sorted.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { cached } from '../../../base/cached.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Thing } from '../../../trace/stage-plan.ts'
 import { pendingTimers } from '../../../trace/timers.ts'

@@ -1,5 +1,5 @@
 /** Walks a lesson, or each lesson of a lecture, and saves its pages as a PowerPoint deck. */
-import { count } from '../../../analysis/numbers.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 import { decodeLink, encodeLink } from '../../../share/link.ts'
 import { download } from '../../controls/download.ts'
 import { findScenario } from '../../loading/library.ts'

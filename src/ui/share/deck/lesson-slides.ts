@@ -1,11 +1,11 @@
 /** The slides of one lesson: its title, each step, each answer and the takeaway. */
 
-import { literal, withoutMarks } from '../../../analysis/marks.ts'
 import { ruleLines } from '../../../analysis/rules/plain-text.ts'
+import { literal, withoutMarks } from '../../../analysis/wording/marks.ts'
+import { paragraphsOf } from '../../../base/marked-text.ts'
 import type { Reading } from '../../../document/document.ts'
-import { readingAddress } from '../../../document/reading-address.ts'
+import { readingAddress } from '../../../document/story/reading-address.ts'
 import { panelText } from '../../../registry/handout.ts'
-import { paragraphsOf } from '../../../trace/marked-text.ts'
 import { drawsRules } from '../../picture/draws-rules.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { linkOf } from '../../store/links/link.ts'

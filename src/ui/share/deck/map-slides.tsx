@@ -1,8 +1,8 @@
 /** The slides of a lesson's “What if?” maps: each map with its list, and then the run of each written case. */
 
-import { withoutMarks } from '../../../analysis/marks.ts'
-import { BEGIN } from '../../../analysis/steps.ts'
-import { runOfStep } from '../../../document/pictures.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
+import { runOfStep } from '../../../document/story/pictures.ts'
 import { formatIntervention } from '../../../share/interventions.ts'
 import { instantsNote, type MapLine, RESULT_WORDS } from '../../../what-if/results/window-list.ts'
 import type { AppState } from '../../store/app-state.ts'

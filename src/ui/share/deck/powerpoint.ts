@@ -1,7 +1,7 @@
 /** Lays slides out, and writes them as a PowerPoint file. Lengths are in points. */
 import PptxGenJS from 'pptxgenjs'
+import { directionOf } from '../../../base/text-direction.ts'
 import { decodeLink } from '../../../share/link.ts'
-import { directionOf } from '../../../trace/text-direction.ts'
 import type { Size } from '../../picture/scene.ts'
 import { fitText } from '../../picture/text.ts'
 import {

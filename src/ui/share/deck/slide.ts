@@ -1,7 +1,7 @@
 /** A slide of a deck, before it is laid out. */
 
-import { asTyped } from '../../../analysis/marks.ts'
-import { boldParts, paragraphsOf } from '../../../trace/marked-text.ts'
+import { asTyped } from '../../../analysis/wording/marks.ts'
+import { boldParts, paragraphsOf } from '../../../base/marked-text.ts'
 import type { Piece } from '../../glossary/find-terms.ts'
 import { type Inks, withInks } from '../../glossary/keyword-pieces.ts'
 

@@ -1,7 +1,7 @@
 /** The inputs and the words of a run to which the user adds faults or operations. */
 import type { StoreApi } from 'zustand/vanilla'
-import { actWords } from '../../../analysis/describe-intervention.ts'
-import { shortTime } from '../../../analysis/numbers.ts'
+import { actWords } from '../../../analysis/wording/describe-intervention.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { LIMITS } from '../../../document/limits.ts'
 import { fitsLink } from '../../../share/interventions.ts'
 import { type Intervention, type RunInputs, written } from '../../../trace/run-inputs.ts'

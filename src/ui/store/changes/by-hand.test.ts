@@ -1,10 +1,10 @@
 // Questions that a user stages with operations of their own.
 import { expect, test } from 'vitest'
-import { faultMenu } from '../../../analysis/fault-menu.ts'
-import { withoutMarks } from '../../../analysis/marks.ts'
+import { faultMenu } from '../../../analysis/faults/fault-menu.ts'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { LIMITS } from '../../../document/limits.ts'
 import { signed } from '../../../share/signed.ts'
-import { pageUser, userOf } from '../../../testing/page-user.ts'
+import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { menuPlaceOf } from '../../act/faults.tsx'
 import { shownMessages } from '../../act/shown-messages.ts'
 import { eventsSoFar } from '../../sandbox/latest-events.tsx'

@@ -1,8 +1,8 @@
 /** Places the user's operations and faults in time, and edits their list. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { targetEntity } from '../../../analysis/describe-intervention.ts'
-import { shortTime } from '../../../analysis/numbers.ts'
+import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
+import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { readyNs } from '../../../document/by-hand.ts'
 import { ACTION_TABLE } from '../../../trace/actions.ts'
 import { isByHand } from '../../../trace/calls.ts'

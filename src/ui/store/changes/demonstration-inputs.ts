@@ -1,6 +1,6 @@
 /** The run that the author of a rule has chosen for one of its demonstrations. */
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { declaredRules, exampleOf, needOf } from '../../../document/rule-runs.ts'
+import { declaredRules, exampleOf, needOf } from '../../../document/rules/rule-runs.ts'
 import type { Demonstration } from '../../../share/state.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 

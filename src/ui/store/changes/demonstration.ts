@@ -1,9 +1,9 @@
 /** “Show it happen” and “Why is it needed?”: experiments whose runs the author of a rule has chosen. */
 import type { StoreApi } from 'zustand/vanilla'
+import { nearest } from '../../../base/nearest.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { declaredRules } from '../../../document/rule-runs.ts'
+import { declaredRules } from '../../../document/rules/rule-runs.ts'
 import type { Demonstration } from '../../../share/state.ts'
-import { nearest } from '../../../trace/nearest.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { resetFor } from '../fields.ts'
 import { changeRun, undoBookmark } from '../modes/change-run.ts'

@@ -1,6 +1,6 @@
 /** Which step of an experiment is on screen. explanations/explaining.ts supplies the steps. */
 
-import { compareCursors } from '../../../analysis/steps.ts'
+import { compareCursors } from '../../../analysis/cursors.ts'
 import type { Explanation, ExplanationStep } from '../../../experiment/explanation.ts'
 import type { AppState } from '../app-state.ts'
 import { experimentHere } from '../modes/mode.ts'

@@ -1,4 +1,4 @@
-import { namedInputs } from '../../../document/pictures.ts'
+import { namedInputs } from '../../../document/story/pictures.ts'
 import { type Intervention, isFromTerminal, written } from '../../../trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
 import { answerHere, experimentHere, showsOperations } from '../modes/mode.ts'

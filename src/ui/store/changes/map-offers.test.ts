@@ -1,7 +1,7 @@
 // Where the page offers the map, and what its list says of the user's own runs.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { pageUser, userOf } from '../../../testing/page-user.ts'
+import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { triesAsShown } from '../../../what-if/as-shown.ts'
 import { faultMapOf } from '../../../what-if/fault-map.ts'
 import { PlaceSwitch } from '../../story/place-switch.tsx'

@@ -1,10 +1,10 @@
 /** Changes parameters: for one experiment, or so that they stay through the steps. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN } from '../../../analysis/steps.ts'
-import { bindDocument } from '../../../document/bind.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
+import { bindDocument } from '../../../document/binding/bind.ts'
 import type { Values } from '../../../document/parameters.ts'
-import { TAKEAWAY } from '../../../document/pictures.ts'
+import { TAKEAWAY } from '../../../document/story/pictures.ts'
 import type { ParameterValue } from '../../../trace/run-inputs.ts'
 import type { AppState, Notice, Store } from '../app-state.ts'
 import { changeRun } from '../modes/change-run.ts'

@@ -1,9 +1,9 @@
 /** Tells screen readers what Undo has taken back. */
 import type { StoreApi } from 'zustand/vanilla'
-import { withoutMarks } from '../../../analysis/marks.ts'
 import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
+import { count, listed } from '../../../base/words.ts'
 import { type Intervention, written } from '../../../trace/run-inputs.ts'
-import { count, listed } from '../../../trace/words.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { isOpeningLine } from '../modes/operations.ts'

@@ -1,11 +1,11 @@
 /** What the user has changed: the parameters that stay through the steps, and the baseline of an experiment. */
 
-import { valueWords } from '../../../analysis/numbers.ts'
-import { breaksAssumption } from '../../../document/active-steps.ts'
+import { valueWords } from '../../../analysis/wording/numbers.ts'
 import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
 import { withHorizonOf } from '../../../document/horizon.ts'
 import type { Values } from '../../../document/parameters.ts'
-import { namedInputs, placesIn, runKey } from '../../../document/pictures.ts'
+import { breaksAssumption } from '../../../document/story/active-steps.ts'
+import { namedInputs, placesIn, runKey } from '../../../document/story/pictures.ts'
 import type { ParameterValue, RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
 

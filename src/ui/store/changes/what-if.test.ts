@@ -1,10 +1,10 @@
 // The map in the store. Its runs are made in this process, as a worker would make them.
 
 import { expect, test } from 'vitest'
-import { roundOf } from '../../../document/case-rounds.ts'
+import { roundOf } from '../../../document/story/case-rounds.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { signed } from '../../../share/signed.ts'
-import { testPage } from '../../../testing/page.ts'
+import { testPage } from '../../../testing/page/page.ts'
 import { triesAsShown } from '../../../what-if/as-shown.ts'
 import { faultMapOf } from '../../../what-if/fault-map.ts'
 import { lineText } from '../../../what-if/results/window-list.ts'

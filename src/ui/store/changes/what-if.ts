@@ -1,7 +1,7 @@
 /** The “What if?” map in the store: when it is offered, which run it is of, and its list. src/ui/what-if fills and draws it. */
 
-import { roundOf, roundsInOrder } from '../../../document/case-rounds.ts'
 import type { CaseRound } from '../../../document/schema/case-schema.ts'
+import { roundOf, roundsInOrder } from '../../../document/story/case-rounds.ts'
 import type { FaultPoint } from '../../../experiment/fault-points.ts'
 import { formatIntervention, parseIntervention } from '../../../share/interventions.ts'
 import { linesOf, type MapLine, type MapProgress } from '../../../what-if/results/window-list.ts'

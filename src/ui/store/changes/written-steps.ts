@@ -1,13 +1,13 @@
 /** Turns the steps that a sandbox's author has written, which have an order but no times, into interventions. */
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { eventsLike, type NamedEvent } from '../../../analysis/sandbox/named-events.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
 import { ACTIONS } from '../../../document/schema/base-schemas.ts'
 import type { AnswerStep } from '../../../document/schema/sandbox-schema.ts'
 import { parseIntervention } from '../../../share/interventions.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
 
 const MESSAGE = '{message}'
 

@@ -1,18 +1,18 @@
 /** Explains the run of a rule's demonstration: what it begins with, and then the author's words about its result. */
 
+import { BEGIN } from '../../../analysis/cursors.ts'
 import { machineName } from '../../../analysis/lesson/work.ts'
-import { literal } from '../../../analysis/marks.ts'
 import {
   adjacentFollowing,
   cursorOfFollowing,
   followingsOf,
 } from '../../../analysis/rules/followings.ts'
-import { BEGIN } from '../../../analysis/steps.ts'
-import { stepCursors } from '../../../analysis/story-steps.ts'
+import { stepCursors } from '../../../analysis/story/story-steps.ts'
+import { literal } from '../../../analysis/wording/marks.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { valuesOf } from '../../../document/parameters.ts'
-import { demonstrationFigure, type Need, needOf } from '../../../document/rule-runs.ts'
-import { rulesOfRun } from '../../../document/rule-wording.ts'
+import { demonstrationFigure, type Need, needOf } from '../../../document/rules/rule-runs.ts'
+import { rulesOfRun } from '../../../document/rules/rule-wording.ts'
 import {
   type ExplainedRun,
   type Explanation,

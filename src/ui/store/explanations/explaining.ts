@@ -1,13 +1,13 @@
 /** Keeps the store's explanations up to date: the experiment's, the "Why" pane's, and a varied step's caption. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { compareCursors } from '../../../analysis/cursors.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { subjectOf } from '../../../analysis/lesson/why-subject.ts'
-import { compareCursors } from '../../../analysis/steps.ts'
-import { stepCursors } from '../../../analysis/story-steps.ts'
-import { activeSteps } from '../../../document/active-steps.ts'
+import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { figuresOf, runKey, TAKEAWAY, takeawayPicture } from '../../../document/pictures.ts'
+import { activeSteps } from '../../../document/story/active-steps.ts'
+import { figuresOf, runKey, TAKEAWAY, takeawayPicture } from '../../../document/story/pictures.ts'
 import type { ExplainedRun, Omission, StartingPicture } from '../../../experiment/explanation.ts'
 import { omissionsOf } from '../../../experiment/omissions.ts'
 import { NONE, type RecordIndex } from '../../../trace/record.ts'

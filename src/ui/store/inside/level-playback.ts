@@ -1,7 +1,7 @@
 /** Moves the cursor within the open level. The mode and its clock are left alone, so that leaving finds them as they were. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { clamp } from '../../../trace/arithmetic.ts'
+import { clamp } from '../../../base/arithmetic.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { prefersNoAnimation } from '../playback/lesson-playback.ts'
 import { lastShownNs, levelHere } from './level-here.ts'

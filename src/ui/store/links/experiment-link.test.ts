@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { testPage } from '../../../testing/page.ts'
+import { testPage } from '../../../testing/page/page.ts'
 import { experimentStep, isAtResult, isRevealed, passedViolationNs } from '../changes/experiment.ts'
 import { listHere } from '../pictures/experiment-focus.ts'
 import { showEvent } from '../playback/experiment-playback.ts'

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { signed } from '../../../share/signed.ts'
-import { testPage } from '../../../testing/page.ts'
+import { testPage } from '../../../testing/page/page.ts'
 import { press } from '../../sandbox/pressing.ts'
 import { startAgain } from '../modes/places.ts'
 import { showAnswer } from '../modes/sandbox-answer.ts'

@@ -4,7 +4,7 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN } from '../../../analysis/steps.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { checksum } from '../../../share/encoding.ts'
 import { formatIntervention } from '../../../share/interventions.ts'

@@ -1,17 +1,22 @@
 /** Puts a scenario on screen as a link or a card asks: on a page of its lesson, or at an instant of a run. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN } from '../../../analysis/steps.ts'
-import { activeSteps, stepIndex } from '../../../document/active-steps.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
-import { type LessonPage, lessonInputs, pageIndex, runOfPage } from '../../../document/pages.ts'
+import { activeSteps, stepIndex } from '../../../document/story/active-steps.ts'
+import {
+  type LessonPage,
+  lessonInputs,
+  pageIndex,
+  runOfPage,
+} from '../../../document/story/pages.ts'
 import {
   namedInputs,
   namedRunOf,
   runOfStep,
   TAKEAWAY,
   takeawayPicture,
-} from '../../../document/pictures.ts'
+} from '../../../document/story/pictures.ts'
 import { isByHand } from '../../../trace/calls.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
 import { demonstrate } from '../changes/demonstration.ts'

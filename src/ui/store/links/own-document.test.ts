@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { encodeLink } from '../../../share/link.ts'
 import { USUAL_VIEW } from '../../../share/state.ts'
-import { exchange } from '../../../testing/trial.ts'
+import { exchange } from '../../../testing/runs/trial.ts'
 import { readLink } from './link.ts'
 
 test('a link with a document in it waits for what reads it', async () => {

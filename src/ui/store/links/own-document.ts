@@ -5,6 +5,6 @@
 import { CARRIER } from '../../../share/payloads.ts'
 import { setCarrier } from './link.ts'
 
-export { DOCUMENT_BYTES_MAX, HOST_LIMITS, loadDocument } from '../../../document/load.ts'
+export { DOCUMENT_BYTES_MAX, HOST_LIMITS, loadDocument } from '../../../document/loading/load.ts'
 
 setCarrier(CARRIER)

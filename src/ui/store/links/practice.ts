@@ -1,7 +1,7 @@
 /** Makes the round of practice that a link names. Nothing of it is loaded until a round is asked for. */
 import { pools } from 'virtual:library'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { drawRound, findQuestion, practiceRound } from '../../../document/practice-round.ts'
+import { drawRound, findQuestion, practiceRound } from '../../../document/story/practice-round.ts'
 import { forgetAnswers, seenQuestions } from '../story/kept-rounds.ts'
 
 export interface Round {

@@ -1,7 +1,7 @@
 /** Shows the link to which Back or Forward has led, and keeps what the page has already. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { TAKEAWAY } from '../../../document/pictures.ts'
+import { TAKEAWAY } from '../../../document/story/pictures.ts'
 import { isSame } from '../../picture/is-same.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
 import { isSameRun } from '../changes/values.ts'

@@ -2,7 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { namedInputs, runKey } from '../../../document/pictures.ts'
+import { namedInputs, runKey } from '../../../document/story/pictures.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'

@@ -1,7 +1,7 @@
 // Code takes the place of a page's text, so no key may answer a question that it hides.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { testPage } from '../../../testing/page.ts'
+import { testPage } from '../../../testing/page/page.ts'
 import { KEYS } from '../../keyboard/keyboard.ts'
 import { isAsking } from '../story/questions.ts'
 import { answerHere } from './mode.ts'

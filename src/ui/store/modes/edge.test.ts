@@ -1,7 +1,7 @@
 // In Present a slide remote can leave an experiment and the Sandbox, but not by one press too many.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { testPage } from '../../../testing/page.ts'
+import { testPage } from '../../../testing/page/page.ts'
 import { cuesOf } from '../../presenter/cues.ts'
 import { press } from '../../sandbox/pressing.ts'
 import { advanceClock } from '../playback/sandbox-clock.ts'

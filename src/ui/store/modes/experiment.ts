@@ -1,7 +1,7 @@
 /** The mode of a step's run with the user's faults or values: how it is paged, taken back and left. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN } from '../../../analysis/steps.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
 import type { Demonstration } from '../../../share/state.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { demonstrate } from '../changes/demonstration.ts'

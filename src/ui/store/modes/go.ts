@@ -1,9 +1,9 @@
 /** The only code that writes `mode`. `go` makes every transition, and `returnTo` restores a bookmark through it. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { stepCursors } from '../../../analysis/story-steps.ts'
-import { bindDocument } from '../../../document/bind.ts'
-import { runKey } from '../../../document/pictures.ts'
+import { stepCursors } from '../../../analysis/story/story-steps.ts'
+import { bindDocument } from '../../../document/binding/bind.ts'
+import { runKey } from '../../../document/story/pictures.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { stepPlaces } from '../changes/values.ts'
 import { resetFor } from '../fields.ts'

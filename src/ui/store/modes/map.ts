@@ -1,13 +1,13 @@
 /** The modes of “What if?”: the map with its list, and one of its faults while it is watched. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { inputsOfRound } from '../../../document/case-rounds.ts'
-import { runOfStep } from '../../../document/pictures.ts'
 import {
   type CaseRound,
   FAULT_KINDS,
   type FaultKind,
 } from '../../../document/schema/case-schema.ts'
+import { inputsOfRound } from '../../../document/story/case-rounds.ts'
+import { runOfStep } from '../../../document/story/pictures.ts'
 import { formatIntervention } from '../../../share/interventions.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
 import type { MapWindow } from '../../../what-if/results/windows.ts'

@@ -1,6 +1,6 @@
 /** Finds the mode of a run that the user has changed, or that a link holds. */
 import { withHorizonOf } from '../../../document/horizon.ts'
-import { extendsRun, namedInputs, TAKEAWAY } from '../../../document/pictures.ts'
+import { extendsRun, namedInputs, TAKEAWAY } from '../../../document/story/pictures.ts'
 import { sessionBaseline } from '../../../experiment/session-baseline.ts'
 import { formatIntervention } from '../../../share/interventions.ts'
 import { isByHand } from '../../../trace/calls.ts'

@@ -1,10 +1,10 @@
 /** Plays the session that answers one of a sandbox's questions, in place of the user's own. */
 import type { StoreApi } from 'zustand/vanilla'
+import { NS_PER_US } from '../../../base/time-units.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import type { AnsweredQuestion } from '../../../document/schema/sandbox-schema.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
-import { NS_PER_US } from '../../../trace/time-units.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { sortedByTime } from '../changes/added.ts'
 import { describeValues, differingValues } from '../changes/values.ts'

@@ -1,10 +1,10 @@
 /** The sandbox of typed commands, with its scenes and the explanation of its faults. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN } from '../../../analysis/steps.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
 import { runsShell } from '../../../document/by-hand.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
-import { type Scene, sceneInputs, sceneOfRun } from '../../../document/scenes.ts'
+import { type Scene, sceneInputs, sceneOfRun } from '../../../document/story/scenes.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
 import { SHELL_PROGRAM } from '../../../trace/terminal.ts'
 import { isWindow } from '../../controls/use-narrow.ts'

@@ -1,8 +1,8 @@
 /** The modes of a lesson's own pages. One button leads through its steps, questions, answers and takeaway. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN } from '../../../analysis/steps.ts'
-import { isComposed } from '../../../document/pictures.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
+import { isComposed } from '../../../document/story/pictures.ts'
 import type { Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'
 import { endOf, finishApproach, jump, playTo } from '../playback/lesson-playback.ts'

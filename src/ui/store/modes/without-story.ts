@@ -1,7 +1,7 @@
 /** The modes that have no story to return to: a challenge, a teacher's draft, and code by itself. Their faults stay. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN } from '../../../analysis/steps.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
 import type { Store } from '../app-state.ts'
 import { isByHandHere } from '../changes/by-hand.ts'
 import { givenFaults, hasTyped } from '../changes/faults.ts'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { pageUser } from '../../../testing/page-user.ts'
+import { pageUser } from '../../../testing/page/page-user.ts'
 import { sceneOf } from '../../picture/scene.ts'
 import { withCharts } from '../../timeline/page-charts.ts'
 import { demonstrate } from '../changes/demonstration.ts'

@@ -1,7 +1,11 @@
-import { driftWords, jumpWords, linkWords } from '../../../analysis/describe-intervention.ts'
-import { duration } from '../../../analysis/durations.ts'
-import { capital, entityTitle } from '../../../analysis/names.ts'
-import { count, length } from '../../../analysis/numbers.ts'
+import {
+  driftWords,
+  jumpWords,
+  linkWords,
+} from '../../../analysis/wording/describe-intervention.ts'
+import { duration } from '../../../analysis/wording/durations.ts'
+import { capital, entityTitle } from '../../../analysis/wording/names.ts'
+import { count, length } from '../../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { actsOn } from '../../../trace/actions.ts'
 import { isCall } from '../../../trace/calls.ts'

@@ -1,14 +1,14 @@
 /** What the picture shows of an explanation: the experiment's step, or the answer of the "Why" pane. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { cached } from '../../../analysis/cached.ts'
-import { compareCursors } from '../../../analysis/steps.ts'
+import { compareCursors } from '../../../analysis/cursors.ts'
+import { cached } from '../../../base/cached.ts'
+import { countWhile } from '../../../base/search.ts'
 import type { Cause, ExplanationStep } from '../../../experiment/explanation.ts'
 import { withRetriesFolded } from '../../../experiment/retries.ts'
 import { isByHand, isCall } from '../../../trace/calls.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { RecordIndex } from '../../../trace/record.ts'
-import { countWhile } from '../../../trace/search.ts'
 import type { PictureRun, PictureStep } from '../../picture/moment.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { experimentStep, explanationHere, isRevealed } from '../changes/experiment.ts'

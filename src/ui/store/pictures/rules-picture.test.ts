@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { library, libraryDocument } from '../../../registry/catalogue.ts'
 import { ownCopy } from '../../../share/own-copy.ts'
-import { testPage } from '../../../testing/page.ts'
+import { testPage } from '../../../testing/page/page.ts'
 import { RULES_FIGURE } from '../../../trace/run-rules.ts'
 import { legibleSize, unzoomed } from '../../picture/legible-height.ts'
 import { scaleFor, sceneOf } from '../../picture/scene.ts'

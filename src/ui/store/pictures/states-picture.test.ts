@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { pageUser } from '../../../testing/page-user.ts'
+import { pageUser } from '../../../testing/page/page-user.ts'
 import { legibleSize, unzoomed } from '../../picture/legible-height.ts'
 import { scaleFor, sceneOf } from '../../picture/scene.ts'
 import { linkOf, readLink } from '../links/link.ts'

@@ -1,10 +1,15 @@
 /** What the picture shows for the text in the story panel. */
 
+import { compareCursors } from '../../../analysis/cursors.ts'
 import type { Level } from '../../../analysis/inside/level.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
-import { compareCursors } from '../../../analysis/steps.ts'
-import { pictureOfStep } from '../../../document/annotated-runs.ts'
-import { comparedPicture, figuresOf, isComposed, type Picture } from '../../../document/pictures.ts'
+import { pictureOfStep } from '../../../document/annotation/annotated-runs.ts'
+import {
+  comparedPicture,
+  figuresOf,
+  isComposed,
+  type Picture,
+} from '../../../document/story/pictures.ts'
 import { stepOfPicture, withSecondRun } from '../../picture/composition.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { PictureRun, PictureStep, Playback } from '../../picture/moment.ts'

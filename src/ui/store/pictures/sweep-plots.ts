@@ -1,7 +1,7 @@
 /** Simulates the sweeps that steps show as figures, and keeps those of the latest document. */
 
-import { cached } from '../../../analysis/cached.ts'
 import type { Figure } from '../../../analysis/lesson/figure.ts'
+import { cached } from '../../../base/cached.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 
 const PREFIX = 'plot:'

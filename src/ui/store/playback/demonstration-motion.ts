@@ -1,7 +1,8 @@
 /** A rule's demonstration plays as a step does, and slows down where a machine follows that rule. */
+
+import { compareCursors } from '../../../analysis/cursors.ts'
 import type { Motion } from '../../../analysis/lesson/motion.ts'
 import { cursorOfFollowing, litFollowingsOf } from '../../../analysis/rules/followings.ts'
-import { compareCursors } from '../../../analysis/steps.ts'
 import { RULES_FIGURE } from '../../../trace/run-rules.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { Approach, AppState } from '../app-state.ts'

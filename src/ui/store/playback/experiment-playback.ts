@@ -1,8 +1,8 @@
 /** Plays an explanation, and pages through its steps. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { compareCursors } from '../../../analysis/cursors.ts'
 import { waitsAt } from '../../../analysis/lesson/waiting.ts'
-import { compareCursors } from '../../../analysis/steps.ts'
 import { readyNs } from '../../../document/by-hand.ts'
 import { isByHand, isCall } from '../../../trace/calls.ts'
 import type { Cursor } from '../../../trace/cursor.ts'

@@ -1,11 +1,11 @@
 /** Moves the cursor: to a step or an answer by the schedule of its motion, and otherwise event by event. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { compareCursors } from '../../../analysis/cursors.ts'
 import type { Keyframe } from '../../../analysis/lesson/motion.ts'
 import { sessionPaceOf } from '../../../analysis/sandbox/session-pace.ts'
-import { compareCursors } from '../../../analysis/steps.ts'
+import { countWhile } from '../../../base/search.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
-import { countWhile } from '../../../trace/search.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { Approach, AppState, EventScale, Store } from '../app-state.ts'
 import { hasTyped, isChangedHere } from '../changes/faults.ts'

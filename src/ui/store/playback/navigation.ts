@@ -1,11 +1,11 @@
 /** Moves the cursor by events and to the ends of the run. */
 
 import type { StoreApi } from 'zustand/vanilla'
+import { BEGIN } from '../../../analysis/cursors.ts'
 import { instantsOf } from '../../../analysis/inside/instants.ts'
-import { moment } from '../../../analysis/numbers.ts'
-import { BEGIN } from '../../../analysis/steps.ts'
 import { firstDifference } from '../../../analysis/timeline/first-difference.ts'
-import { isComposed } from '../../../document/pictures.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
+import { isComposed } from '../../../document/story/pictures.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { type EntityId, NONE } from '../../../trace/record.ts'
 import type { AppActions } from '../app-actions.ts'

@@ -1,6 +1,6 @@
 /** Play where there is no text to keep pace with: the run itself is played, from the cursor. */
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN } from '../../../analysis/steps.ts'
+import { BEGIN } from '../../../analysis/cursors.ts'
 import type { Store } from '../app-state.ts'
 import { hasTyped } from '../changes/faults.ts'
 import { endOnScreen } from '../runs/on-screen.ts'

@@ -1,9 +1,9 @@
 /** Play in a lesson goes from step to step, with each step's text beside its motion, and stops at a question. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { compareCursors } from '../../../analysis/steps.ts'
+import { compareCursors } from '../../../analysis/cursors.ts'
 import type { StoryStep } from '../../../document/document.ts'
-import { isComposed } from '../../../document/pictures.ts'
+import { isComposed } from '../../../document/story/pictures.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { Approach, AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'

@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { lessonInputs, runOfPage } from '../../../document/pages.ts'
+import { lessonInputs, runOfPage } from '../../../document/story/pages.ts'
 import type { RunJob } from '../../../worker/client.ts'
 import type { FindScenario, Store } from '../app-state.ts'
 import { openedPage } from '../story/pages.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { ownInterventions } from '../../../document/placed-faults.ts'
+import { ownInterventions } from '../../../document/binding/placed-faults.ts'
 import { defaultInputs } from '../../../runner/run.ts'
-import { exchange, trial } from '../../../testing/trial.ts'
+import { exchange, trial } from '../../../testing/runs/trial.ts'
 import type { Intervention } from '../../../trace/run-inputs.ts'
 import { missedFaultsNotice } from './missed-faults.ts'
 

@@ -1,7 +1,7 @@
 /** The notice about faults that had no effect. */
 
-import { actWords } from '../../../analysis/describe-intervention.ts'
-import { moment, shortTime } from '../../../analysis/numbers.ts'
+import { actWords } from '../../../analysis/wording/describe-intervention.ts'
+import { moment, shortTime } from '../../../analysis/wording/numbers.ts'
 import { isByHand } from '../../../trace/calls.ts'
 import { type Intervention, isTyped, written } from '../../../trace/run-inputs.ts'
 import type { RunView } from '../app-state.ts'

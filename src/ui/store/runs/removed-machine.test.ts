@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { testPage } from '../../../testing/page.ts'
+import { testPage } from '../../../testing/page/page.ts'
 
 test.for([
   ['leader-election', 'crash', 'P5', 'processes', 3],

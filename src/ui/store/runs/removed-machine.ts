@@ -1,9 +1,9 @@
 /** Says which of the user's actions keeps a parameter from removing a machine, and offers to remove them too. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { actWords } from '../../../analysis/describe-intervention.ts'
-import { entityTitle } from '../../../analysis/names.ts'
-import { moment } from '../../../analysis/numbers.ts'
+import { actWords } from '../../../analysis/wording/describe-intervention.ts'
+import { entityTitle } from '../../../analysis/wording/names.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
 import { MAIN_NETWORK } from '../../../trace/networks.ts'
 import { type Intervention, isTyped, type RunInputs } from '../../../trace/run-inputs.ts'
 import type { Notice, RunView, Store } from '../app-state.ts'

@@ -1,7 +1,7 @@
 /** Puts a simulated run into the form that the page reads. */
 
+import { ownInterventions } from '../../../document/binding/placed-faults.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
-import { ownInterventions } from '../../../document/placed-faults.ts'
 import type { Chunk } from '../../../trace/record.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../../../trace/setup.ts'

@@ -1,12 +1,12 @@
 /** Brings runs from the workers to the store: the main run, the compared run and the background runs. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { moment } from '../../../analysis/numbers.ts'
-import { isObserved, resultsFor } from '../../../analysis/observed.ts'
-import { type StepPlace, StepSearch, stepCursors } from '../../../analysis/story-steps.ts'
+import { isObserved, resultsFor } from '../../../analysis/story/observed.ts'
+import { type StepPlace, StepSearch, stepCursors } from '../../../analysis/story/story-steps.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
 import type { Prediction, ScenarioDocument } from '../../../document/document.ts'
-import { questionInputs } from '../../../document/pages.ts'
-import { runKey } from '../../../document/pictures.ts'
+import { questionInputs } from '../../../document/story/pages.ts'
+import { runKey } from '../../../document/story/pictures.ts'
 import { linkFingerprint } from '../../../share/same-run.ts'
 import type { Chunk } from '../../../trace/record.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'

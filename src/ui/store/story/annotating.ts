@@ -1,7 +1,7 @@
 /** Moves between a scenario, a teacher's draft on top of it, and the finished lesson or challenge. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { annotatedInputs, keepRun } from '../../../document/annotated-runs.ts'
+import { annotatedInputs, keepRun } from '../../../document/annotation/annotated-runs.ts'
 import { earliestEndNs } from '../../../document/by-hand.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { horizonOf } from '../../../document/horizon.ts'

@@ -1,9 +1,9 @@
 // What a screen reader is told.
 import { expect, test } from 'vitest'
-import { withoutMarks } from '../../../analysis/marks.ts'
-import { activeSteps } from '../../../document/active-steps.ts'
+import { withoutMarks } from '../../../analysis/wording/marks.ts'
+import { activeSteps } from '../../../document/story/active-steps.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { userOf } from '../../../testing/page-user.ts'
+import { userOf } from '../../../testing/page/page-user.ts'
 import { Spoken } from '../../chrome/spoken.tsx'
 import { Announcements } from '../../story/announcements.tsx'
 import { ModePanel } from '../../story/panels.tsx'

@@ -1,7 +1,7 @@
 // What the form of a teacher's challenge says about the run on screen.
 import { expect, test } from 'vitest'
 import { ChallengeSearch } from '../../../search/challenge-search.ts'
-import { pageUser, userOf } from '../../../testing/page-user.ts'
+import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { ChallengeForm } from '../../annotate/challenge-form.tsx'
 import { ChallengePane } from '../../challenge/challenge-pane.tsx'
 import { linkOf } from '../links/link.ts'

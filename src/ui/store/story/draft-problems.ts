@@ -1,7 +1,8 @@
 /** Finds mistakes in a teacher's lesson or challenge that only its run reveals. */
-import { moment } from '../../../analysis/numbers.ts'
-import { resultsFor } from '../../../analysis/observed.ts'
-import { answerOf } from '../../../analysis/predictions.ts'
+
+import { resultsFor } from '../../../analysis/story/observed.ts'
+import { answerOf } from '../../../analysis/story/predictions.ts'
+import { moment } from '../../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import { judge } from '../../../search/results/challenge.ts'
 import type { RunView } from '../app-state.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { annotated } from '../../../document/annotation.ts'
-import { HOST_LIMITS, loadDocument } from '../../../document/load.ts'
+import { annotated } from '../../../document/annotation/annotation.ts'
+import { HOST_LIMITS, loadDocument } from '../../../document/loading/load.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { testPage } from '../../../testing/page.ts'
+import { testPage } from '../../../testing/page/page.ts'
 import { showAnsweringRun } from './notes.ts'
 
 const lesson = libraryDocument('two-phase-commit')

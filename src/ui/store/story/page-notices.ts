@@ -1,10 +1,10 @@
 /** What a page says about the user's parameters. */
 
-import { literal } from '../../../analysis/marks.ts'
-import { count } from '../../../analysis/numbers.ts'
-import { activeSteps } from '../../../document/active-steps.ts'
+import { literal } from '../../../analysis/wording/marks.ts'
+import { count } from '../../../analysis/wording/numbers.ts'
 import { applicableParameters } from '../../../document/by-hand.ts'
 import { changedParameters, type Values } from '../../../document/parameters.ts'
+import { activeSteps } from '../../../document/story/active-steps.ts'
 import type { AppState } from '../app-state.ts'
 import { appliedChanges, describeValues, withoutKeys } from '../changes/values.ts'
 import { experimentHere, isAtTakeaway } from '../modes/mode.ts'

@@ -1,11 +1,11 @@
 /** The page of a lesson that is on screen or that an opening asks for, and the move to a page. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN, compareCursors } from '../../../analysis/steps.ts'
-import { activeSteps, stepIndex } from '../../../document/active-steps.ts'
+import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
-import { type LessonPage, lessonInputs, pageIndex } from '../../../document/pages.ts'
-import { isComposed, TAKEAWAY } from '../../../document/pictures.ts'
+import { activeSteps, stepIndex } from '../../../document/story/active-steps.ts'
+import { type LessonPage, lessonInputs, pageIndex } from '../../../document/story/pages.ts'
+import { isComposed, TAKEAWAY } from '../../../document/story/pictures.ts'
 import type { AppState, Opening, Store } from '../app-state.ts'
 import { isSameRun } from '../changes/values.ts'
 import { leaveAnswer, showAnswer } from '../modes/answer.ts'

@@ -1,12 +1,12 @@
 /** The question of the current step: when it opens, and how the run answers it. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { resultsFor } from '../../../analysis/observed.ts'
-import { answerOf, type RunAnswer } from '../../../analysis/predictions.ts'
-import { compareCursors } from '../../../analysis/steps.ts'
+import { compareCursors } from '../../../analysis/cursors.ts'
+import { resultsFor } from '../../../analysis/story/observed.ts'
+import { answerOf, type RunAnswer } from '../../../analysis/story/predictions.ts'
 import type { Prediction, ScenarioDocument } from '../../../document/document.ts'
 import { changedParameters } from '../../../document/parameters.ts'
-import { isComposed, isPlain } from '../../../document/pictures.ts'
+import { isComposed, isPlain } from '../../../document/story/pictures.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { Answer, AppState, Store } from '../app-state.ts'
 import { userFaults } from '../changes/faults.ts'

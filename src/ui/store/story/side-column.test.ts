@@ -1,10 +1,10 @@
 // What the side column says on the pages of a lesson.
 import { expect, test } from 'vitest'
-import { activeSteps } from '../../../document/active-steps.ts'
+import { activeSteps } from '../../../document/story/active-steps.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../../share/link.ts'
 import { fixtureDocument } from '../../../testing/fixtures/scenarios.ts'
-import { pageUser, userOf } from '../../../testing/page-user.ts'
+import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { documentFrom } from '../../../testing/protocols/planted.ts'
 import { NotesPane } from '../../story/notes-pane.tsx'
 import { PaneButtons } from '../../story/pane-buttons.tsx'

@@ -1,9 +1,9 @@
 /** Moves between the runs that a lesson's steps show. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import { BEGIN, compareCursors } from '../../../analysis/steps.ts'
-import { rangeStart, stepCursors } from '../../../analysis/story-steps.ts'
-import { bindDocument } from '../../../document/bind.ts'
+import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
+import { rangeStart, stepCursors } from '../../../analysis/story/story-steps.ts'
+import { bindDocument } from '../../../document/binding/bind.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import type { ScenarioDocument, StoryStep } from '../../../document/document.ts'
 import {
@@ -13,7 +13,7 @@ import {
   runOfStep,
   TAKEAWAY,
   takeawayPicture,
-} from '../../../document/pictures.ts'
+} from '../../../document/story/pictures.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import { placeholderParts } from '../../../trace/placeholder.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'

@@ -1,9 +1,9 @@
 /** Which step of the story is on screen. */
 
-import { compareCursors } from '../../../analysis/steps.ts'
-import { storyStepAt } from '../../../analysis/story-steps.ts'
-import { activeSteps } from '../../../document/active-steps.ts'
+import { compareCursors } from '../../../analysis/cursors.ts'
+import { storyStepAt } from '../../../analysis/story/story-steps.ts'
 import type { Prediction, ScenarioDocument, StoryStep } from '../../../document/document.ts'
+import { activeSteps } from '../../../document/story/active-steps.ts'
 import {
   answerPicture,
   isComposed,
@@ -12,7 +12,7 @@ import {
   stepPicture,
   TAKEAWAY,
   takeawayPicture,
-} from '../../../document/pictures.ts'
+} from '../../../document/story/pictures.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { AppState, Caption } from '../app-state.ts'
 import { isChangedHere } from '../changes/faults.ts'

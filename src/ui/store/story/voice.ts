@@ -1,10 +1,10 @@
 /** The caption on screen with its tied events, and the motion that goes with it. */
 
+import { compareCursors } from '../../../analysis/cursors.ts'
 import type { Motion } from '../../../analysis/lesson/motion.ts'
-import { compareCursors } from '../../../analysis/steps.ts'
-import { countHappened, tiedEvents } from '../../../analysis/tied-events.ts'
-import { figuresOf } from '../../../document/pictures.ts'
-import { passagesOf, type Voice } from '../../../document/ties.ts'
+import { countHappened, tiedEvents } from '../../../analysis/story/tied-events.ts'
+import { figuresOf } from '../../../document/story/pictures.ts'
+import { passagesOf, type Voice } from '../../../document/story/ties.ts'
 import type { Cursor } from '../../../trace/cursor.ts'
 import type { Approach, AppState } from '../app-state.ts'
 import { answerHere } from '../modes/mode.ts'

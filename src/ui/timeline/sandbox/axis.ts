@@ -1,10 +1,10 @@
 /** The window of a sandbox's Timeline, and its axis. */
 import { scaleLinear } from 'd3-scale'
-import { cached } from '../../../analysis/cached.ts'
 import type { SandboxView } from '../../../analysis/lesson/subject.ts'
-import { moment as timeText } from '../../../analysis/numbers.ts'
 import type { TimeRange } from '../../../analysis/timeline/track.ts'
-import { countWhile } from '../../../trace/search.ts'
+import { moment as timeText } from '../../../analysis/wording/numbers.ts'
+import { cached } from '../../../base/cached.ts'
+import { countWhile } from '../../../base/search.ts'
 import { pathThrough } from '../../picture/sketch.ts'
 import { textWidth } from '../../picture/text.ts'
 import { AXIS_HEIGHT, MARGIN, type Plot } from '../plot.ts'

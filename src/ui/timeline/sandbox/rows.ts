@@ -1,6 +1,5 @@
 /** The rows of a sandbox's Timeline. A row appears with its first event at the latest, and then stays. */
 
-import { cached } from '../../../analysis/cached.ts'
 import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { isUsed, lanesAt } from '../../../analysis/sandbox/drawn-model.ts'
@@ -13,7 +12,8 @@ import {
   type Track,
   trackOf,
 } from '../../../analysis/timeline/track.ts'
-import { groupBy } from '../../../trace/group-by.ts'
+import { cached } from '../../../base/cached.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Moment } from '../../picture/moment.ts'
 import { type Stack, stackOf } from '../bars.ts'

@@ -1,12 +1,12 @@
 /** The Timeline of a sandbox: a window that follows the cursor. It is drawn from the past alone, anew in each frame. */
 
-import { cached } from '../../../analysis/cached.ts'
 import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
 import { routineOf } from '../../../analysis/sandbox/routine.ts'
 import { ownLook, type Track, trackOf } from '../../../analysis/timeline/track.ts'
-import { clamp } from '../../../trace/arithmetic.ts'
-import { groupBy } from '../../../trace/group-by.ts'
+import { clamp } from '../../../base/arithmetic.ts'
+import { cached } from '../../../base/cached.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { momentOf, type PictureRun } from '../../picture/moment.ts'
 import type { Size } from '../../picture/scene.ts'
 import { Sketch } from '../../picture/sketch.ts'

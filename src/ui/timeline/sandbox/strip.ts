@@ -6,8 +6,8 @@ import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { indexesOf } from '../../../analysis/lesson/records.ts'
 import { transitNs } from '../../../analysis/sandbox/progress.ts'
 import { routineOf } from '../../../analysis/sandbox/routine.ts'
-import { countWhile } from '../../../trace/search.ts'
-import { NS_PER_MS } from '../../../trace/time-units.ts'
+import { countWhile } from '../../../base/search.ts'
+import { NS_PER_MS } from '../../../base/time-units.ts'
 
 /** A stretch with one scale. It lasts until the next. */
 export interface Stretch {

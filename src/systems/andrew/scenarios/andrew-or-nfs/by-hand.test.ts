@@ -1,4 +1,4 @@
-import { testStaged } from '../../../../testing/staged.ts'
+import { testStaged } from '../../../../testing/experiments/staged.ts'
 
 const NFS = { design: 'nfs' }
 const UPDATE = '+5000:E:open, R:open, R:read, E:write, E:close'

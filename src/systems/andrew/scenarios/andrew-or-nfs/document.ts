@@ -1,5 +1,4 @@
-import { type ScenarioDocument, scenarioDocument } from '../../../../document/document.ts'
-import { process, tolerated } from '../../../../document/machine-parts.ts'
+import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
 import {
   bound,
   is,
@@ -7,7 +6,8 @@ import {
   NOT_BY_HAND,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import { type ScenarioDocument, scenarioDocument } from '../../../../document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -9,8 +9,8 @@ import {
   whenChanged,
   whenLowered,
   whenSet,
-} from '../../../../document/effect-parts.ts'
-import { is } from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/effect-parts.ts'
+import { is } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

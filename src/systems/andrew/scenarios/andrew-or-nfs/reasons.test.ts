@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
-import { decides, stated, testReasons, told } from '../../../../testing/told.ts'
+import {
+  decides,
+  stated,
+  testReasons,
+  told,
+} from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons('andrew-or-nfs', [
   [['20s:isolate:R'], {}, /R reads the stale v1/, /S cannot warn R.*it still holds a callback/s],

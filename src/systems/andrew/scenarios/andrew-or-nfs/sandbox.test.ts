@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
 import { textsAfter } from '../../../../testing/library/sandbox-frames.ts'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 
 const document = libraryDocument('andrew-or-nfs')
 const [WRITE, READ] = document.byHand.buttons.map(({ calls }) => calls[0])

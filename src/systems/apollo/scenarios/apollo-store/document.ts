@@ -1,6 +1,6 @@
+import { process } from '../../../../document/authoring/machine-parts.ts'
+import { bound, metric, parameter } from '../../../../document/authoring/shorthand.ts'
 import { scenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
-import { bound, metric, parameter } from '../../../../document/shorthand.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

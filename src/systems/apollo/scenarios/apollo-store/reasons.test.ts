@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../../testing/told.ts'
+import { stated, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons('apollo-store', [
   [['19ms:reboot:C'], {}, /A’s scan fails/, /only the object’s home node can serve it/],

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { trialDoubled } from '../../../../testing/doubled.ts'
-import { failingExtremes } from '../../../../testing/extremes.ts'
 import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
-import { records, trial } from '../../../../testing/trial.ts'
+import { trialDoubled } from '../../../../testing/runs/doubled.ts'
+import { failingExtremes } from '../../../../testing/runs/extremes.ts'
+import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { apolloStore } from './document.ts'
 

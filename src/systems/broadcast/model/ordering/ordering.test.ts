@@ -1,9 +1,9 @@
 /** The sequencer group: counts, gaps, crashes, and what is kept over many seeds. */
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { SweptFaults } from '../../../../testing/applied-faults.ts'
-import { spreadSeeds } from '../../../../testing/sweep-size.ts'
-import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
+import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
+import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
+import { records, room, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import { orderedMulticast } from '../../scenarios/ordered-multicast/document.ts'

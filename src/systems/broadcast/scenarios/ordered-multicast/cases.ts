@@ -9,9 +9,9 @@ import {
   receives,
   sends,
   some,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
-import { is, metricIs } from '../../../../document/shorthand.ts'
 import { LAST_DELIVERY } from '../shared.ts'
 
 const SENDERS = ['R2', 'R3']

@@ -1,6 +1,4 @@
-import type { Condition, PlacedFault } from '../../../../document/document.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
-import { process, tolerated } from '../../../../document/machine-parts.ts'
+import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
 import {
   above,
   bound,
@@ -11,7 +9,9 @@ import {
   NOT_BY_HAND,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import type { Condition, PlacedFault } from '../../../../document/document.ts'
+import { scenarioDocument } from '../../../../document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -1,12 +1,12 @@
+import { decision } from '../../../../document/authoring/rule-parts.ts'
+import { call, fault } from '../../../../document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/practice.ts'
-import { decision } from '../../../../document/rule-parts.ts'
-import { call, fault } from '../../../../document/shorthand.ts'
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 /** The members multicast in this order, 5 ms apart. R2's messages are called A1 and A2, and R3's B1 and B2. */

@@ -1,6 +1,6 @@
-import { decision, reworded, rule, struck } from '../../../../document/rule-parts.ts'
+import { decision, reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
+import { atLeast, fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule, RuleChange } from '../../../../document/schema/rule-schema.ts'
-import { atLeast, fault, is, isNot } from '../../../../document/shorthand.ts'
 
 const UNORDERED = is('ordering', 'off')
 const ORDERED = [isNot('ordering', 'off')]

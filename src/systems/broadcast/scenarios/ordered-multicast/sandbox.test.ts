@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { orderedMulticast } from './document.ts'
 
 const DELIVERED = 'send: delivered in order'

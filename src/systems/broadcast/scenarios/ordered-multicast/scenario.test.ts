@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../../../analysis/lesson/records.ts'
-import { SweptFaults } from '../../../../testing/applied-faults.ts'
+import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
 import { inputsOf } from '../../../../testing/library/slides.ts'
-import { spreadSeeds } from '../../../../testing/sweep-size.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { orderedMulticast } from './document.ts'
 

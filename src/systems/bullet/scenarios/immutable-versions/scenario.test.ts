@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { defaultInputs } from '../../../../runner/run.ts'
 import { crashPointAt, enumerate } from '../../../../search/crash-points.ts'
-import { records, type Trial, trial } from '../../../../testing/trial.ts'
+import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { immutableVersions } from './document.ts'

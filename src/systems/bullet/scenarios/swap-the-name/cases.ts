@@ -12,10 +12,10 @@ import {
   silenceOf,
   some,
   writes,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
+import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { Domain, WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
-import { is, metricIs } from '../../../../document/shorthand.ts'
 
 const ONE_SERVER = is('servers', 1)
 const TWO_SERVERS = is('servers', 2)

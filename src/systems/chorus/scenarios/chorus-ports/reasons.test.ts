@@ -1,4 +1,4 @@
-import { stated, stays, testReasons } from '../../../../testing/told.ts'
+import { stated, stays, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons('chorus-ports', [
   [

@@ -1,5 +1,11 @@
-import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { atLeast, below, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
+import {
+  atLeast,
+  below,
+  is,
+  type Lesson,
+  metricIs,
+} from '../../../../document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const LAST_READ = { kind: 'linkRead', entity: 'B.*', nth: -1 }

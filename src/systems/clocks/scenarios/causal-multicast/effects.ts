@@ -1,4 +1,4 @@
-import { breaks, type Effect, falls, whenSet } from '../../../../document/effect-parts.ts'
+import { breaks, type Effect, falls, whenSet } from '../../../../document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/played.ts'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { document } from './document.ts'
 
 const first = '0ms:call:P1:multicast a'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { document } from './document.ts'
 
 test('a client whose request is lost can be made to ask again', async () => {

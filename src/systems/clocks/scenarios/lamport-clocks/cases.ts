@@ -6,9 +6,9 @@ import {
   SAME_FATES,
   silenceOf,
   some,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
 
 const TIMESTAMPS_RISE = metricIs('inversions', '=', 0)
 const ALL_RECEIVED = metricIs('unreceived', '=', 0)

@@ -1,6 +1,10 @@
-import type { ActionQuestion, Practice, StateQuestion } from '../../../../document/practice.ts'
-import { decision } from '../../../../document/rule-parts.ts'
-import { call, metricIs } from '../../../../document/shorthand.ts'
+import { decision } from '../../../../document/authoring/rule-parts.ts'
+import { call, metricIs } from '../../../../document/authoring/shorthand.ts'
+import type {
+  ActionQuestion,
+  Practice,
+  StateQuestion,
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import { byHand, delay, gets } from '../../../coordination/scenarios/practice-parts.ts'
 

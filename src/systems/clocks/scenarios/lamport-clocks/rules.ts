@@ -1,6 +1,12 @@
-import { handling, reworded, rule, sending, struck } from '../../../../document/rule-parts.ts'
+import {
+  handling,
+  reworded,
+  rule,
+  sending,
+  struck,
+} from '../../../../document/authoring/rule-parts.ts'
+import { fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { fault, is, isNot } from '../../../../document/shorthand.ts'
 import { received, seed } from './shared.ts'
 
 const [PHYSICAL, VECTOR] = [is('clock', 'physical'), is('clock', 'vector')]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/played.ts'
+import { played } from '../../../../testing/sandbox/play-sandbox.ts'
 import { document } from './document.ts'
 
 test('a long diagram shows its latest events, with the arrows among them', async () => {

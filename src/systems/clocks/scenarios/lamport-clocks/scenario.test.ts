@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { figureOf } from '../../../../testing/lesson-run.ts'
+import { faultsIn } from '../../../../testing/experiments/experiment-text.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
-import { faultsIn } from '../../../../testing/told.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 test('the story’s events have the timestamps that the two rules give by hand', () => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { Highlights } from '../../../../analysis/lesson/highlights.ts'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
-import { explainedRun } from '../../../../testing/experiments.ts'
-import { played } from '../../../../testing/played.ts'
+import { explainedRun } from '../../../../testing/experiments/experiments.ts'
+import { played } from '../../../../testing/sandbox/play-sandbox.ts'
 
 test('a proposer’s last bar says what it has learned, and answers to its former label', async () => {
   const { model } = await explainedRun(libraryDocument('paxos'), { seed: 6 })

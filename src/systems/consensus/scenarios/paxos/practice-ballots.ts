@@ -1,11 +1,12 @@
 /** Questions about several ballots, each of which has reached only some acceptors. */
+
+import { call, fault, metricIs } from '../../../../document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   follows,
   not,
   type StateQuestion,
-} from '../../../../document/practice.ts'
-import { call, fault, metricIs } from '../../../../document/shorthand.ts'
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import {
   byHand,

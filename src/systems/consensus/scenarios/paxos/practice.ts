@@ -1,6 +1,11 @@
-import { type ActionQuestion, follows, not, type Practice } from '../../../../document/practice.ts'
-import { decision } from '../../../../document/rule-parts.ts'
-import { fault } from '../../../../document/shorthand.ts'
+import { decision } from '../../../../document/authoring/rule-parts.ts'
+import { fault } from '../../../../document/authoring/shorthand.ts'
+import {
+  type ActionQuestion,
+  follows,
+  not,
+  type Practice,
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import { delay, gets, lose, ON_ARRIVAL } from '../../../coordination/scenarios/practice-parts.ts'
 import { onReports, whatIsChosen } from './practice-ballots.ts'

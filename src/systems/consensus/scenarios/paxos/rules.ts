@@ -1,6 +1,12 @@
-import { decision, reworded, rule, sending, struck } from '../../../../document/rule-parts.ts'
+import {
+  decision,
+  reworded,
+  rule,
+  sending,
+  struck,
+} from '../../../../document/authoring/rule-parts.ts'
+import { fault, is } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { fault, is } from '../../../../document/shorthand.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 import { DECIDES, IN_TURN, TOGETHER } from './shared.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { told } from '../../../../testing/told.ts'
+import { told } from '../../../../testing/experiments/experiment-text.ts'
 import { document } from './document.ts'
 
 const byHand = (calls, values = {}) =>

@@ -1,4 +1,8 @@
-import { byHandParameter, choiceParameter, type Parameter } from '../../../../document/shorthand.ts'
+import {
+  byHandParameter,
+  choiceParameter,
+  type Parameter,
+} from '../../../../document/authoring/shorthand.ts'
 
 const rule = (key: string, label: string, description: string): Parameter =>
   choiceParameter(key, label, { description })

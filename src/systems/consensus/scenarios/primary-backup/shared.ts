@@ -1,5 +1,5 @@
 /** The seed, the faults and the event that the lesson and its rules both use. */
-import { fault } from '../../../../document/shorthand.ts'
+import { fault } from '../../../../document/authoring/shorthand.ts'
 import type { RecordPredicate } from '../../../../trace/predicate.ts'
 import { handled } from '../../../coordination/scenarios/instants.ts'
 

@@ -1,4 +1,10 @@
-import { breaks, type Effect, falls, rises, whenSet } from '../../../../document/effect-parts.ts'
+import {
+  breaks,
+  type Effect,
+  falls,
+  rises,
+  whenSet,
+} from '../../../../document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

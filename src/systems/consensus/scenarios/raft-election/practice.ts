@@ -1,6 +1,6 @@
-import { type ActionQuestion, not, type Practice } from '../../../../document/practice.ts'
-import { handling, sending } from '../../../../document/rule-parts.ts'
-import { fault } from '../../../../document/shorthand.ts'
+import { handling, sending } from '../../../../document/authoring/rule-parts.ts'
+import { fault } from '../../../../document/authoring/shorthand.ts'
+import { type ActionQuestion, not, type Practice } from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import {
   byHand,

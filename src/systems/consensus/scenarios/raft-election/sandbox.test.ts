@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/played.ts'
+import { played } from '../../../../testing/sandbox/play-sandbox.ts'
 import { document } from './document.ts'
 
 test('the result of an election is told once, however many servers were asked', async () => {

@@ -1,7 +1,8 @@
 /** Questions about what the logs still allow. Each is answered by letting the servers stand for election, in one run each. */
-import { not, type StateQuestion } from '../../../../document/practice.ts'
-import { decision } from '../../../../document/rule-parts.ts'
-import { fault } from '../../../../document/shorthand.ts'
+
+import { decision } from '../../../../document/authoring/rule-parts.ts'
+import { fault } from '../../../../document/authoring/shorthand.ts'
+import { not, type StateQuestion } from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import { crashes, heals, ofFive, ofThree, stands, writes } from './practice-runs.ts'
 

@@ -1,5 +1,5 @@
 /** Short forms for the runs of the practice questions. */
-import { call, fault } from '../../../../document/shorthand.ts'
+import { call, fault } from '../../../../document/authoring/shorthand.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import { byHand } from '../../../coordination/scenarios/practice-parts.ts'
 

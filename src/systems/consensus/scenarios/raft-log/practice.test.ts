@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { findRecord } from '../../../../analysis/matching.ts'
-import { inputsOf } from '../../../../document/rule-runs.ts'
+import { inputsOf } from '../../../../document/rules/rule-runs.ts'
 import { NONE } from '../../../../trace/record.ts'
 import { recorded } from '../../../../what-if/recorded-run.ts'
 import { document } from './document.ts'

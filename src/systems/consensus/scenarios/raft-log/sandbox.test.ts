@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { nowAt } from '../../../../analysis/lesson/figure.ts'
+import { NS_PER_MS } from '../../../../base/time-units.ts'
 import { parseFault } from '../../../../search/mutants.ts'
-import { explainedOnce } from '../../../../testing/experiments.ts'
-import { sweepSize } from '../../../../testing/sweep-size.ts'
-import { trial } from '../../../../testing/trial.ts'
-import { NS_PER_MS } from '../../../../trace/time-units.ts'
+import { explainedOnce } from '../../../../testing/experiments/experiments.ts'
+import { sweepSize } from '../../../../testing/harness/sweep-size.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 const { values, readyMs, paceMs } = document.byHand

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { protocolDocument } from '../../../../document/protocol.ts'
 import { inputsOf } from '../../../../testing/library/slides.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
-import { records, trial } from '../../../../testing/trial.ts'
+import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { document } from './document.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { told } from '../../../../testing/experiments/experiment-text.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
-import { played } from '../../../../testing/played.ts'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { told } from '../../../../testing/told.ts'
+import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { document } from './document.ts'
 
 test('of eight processes, P7 wins when P5 notices that P8 has crashed', async () => {

@@ -1,5 +1,11 @@
-import { breaks, type Effect, falls, rises, whenSet } from '../../../../document/effect-parts.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
+import {
+  breaks,
+  type Effect,
+  falls,
+  rises,
+  whenSet,
+} from '../../../../document/authoring/effect-parts.ts'
+import { metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

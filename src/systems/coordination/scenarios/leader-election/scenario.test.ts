@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { figureOf } from '../../../../testing/lesson-run.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 const N = 5

@@ -1,12 +1,12 @@
+import { decision, sending } from '../../../../document/authoring/rule-parts.ts'
+import { call, fault } from '../../../../document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/practice.ts'
-import { decision, sending } from '../../../../document/rule-parts.ts'
-import { call, fault } from '../../../../document/shorthand.ts'
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import { handled } from '../instants.ts'
 import { byHand, delay, gets, lose, ON_ARRIVAL } from '../practice-parts.ts'

@@ -5,9 +5,9 @@ import {
   rule,
   sending,
   struck,
-} from '../../../../document/rule-parts.ts'
+} from '../../../../document/authoring/rule-parts.ts'
+import { call, fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule, RuleRun } from '../../../../document/schema/rule-schema.ts'
-import { call, fault, is, isNot } from '../../../../document/shorthand.ts'
 import { handled } from '../instants.ts'
 import { byHand, delay } from '../practice-parts.ts'
 import { CENTRAL, ONCE, PEERS, RING, TIE } from './shared.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/played.ts'
-import { columnAfter, columnOf, pageAfter } from '../../../../testing/sandbox-column.ts'
+import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { columnAfter, columnOf, pageAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { document } from './document.ts'
 
 test.each([

@@ -9,9 +9,9 @@ import {
   restartOf,
   sends,
   some,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
 import { handled } from '../instants.ts'
 
 const RECORDS = sends('MARKER')

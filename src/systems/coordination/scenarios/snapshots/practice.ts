@@ -1,13 +1,13 @@
-import { every } from '../../../../document/case-parts.ts'
+import { every } from '../../../../document/authoring/case-parts.ts'
+import { decision, handling } from '../../../../document/authoring/rule-parts.ts'
+import { call, fault, metricIs } from '../../../../document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/practice.ts'
-import { decision, handling } from '../../../../document/rule-parts.ts'
-import { call, fault, metricIs } from '../../../../document/shorthand.ts'
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 import { byHand, changes, delay, gets, ON_ARRIVAL } from '../practice-parts.ts'
 

@@ -5,9 +5,9 @@ import {
   rule,
   sending,
   struck,
-} from '../../../../document/rule-parts.ts'
+} from '../../../../document/authoring/rule-parts.ts'
+import { call, fault, is } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { call, fault, is } from '../../../../document/shorthand.ts'
 import { handled } from '../instants.ts'
 import { END, ROUND, SLOW_MARKER, SMALL } from './shared.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/played.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { document } from './document.ts'
 
 const snapshotAt = (ms) => `${ms}ms:call:B1:snapshot`

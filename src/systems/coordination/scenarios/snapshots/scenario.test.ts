@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
+import { told } from '../../../../testing/experiments/experiment-text.ts'
 import { SLIDE_SIZES, slidesOf } from '../../../../testing/library/slides.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
-import { told } from '../../../../testing/told.ts'
 import { RULES_FIGURE } from '../../../../trace/run-rules.ts'
 import { sceneOf } from '../../../../ui/picture/scene.ts'
 

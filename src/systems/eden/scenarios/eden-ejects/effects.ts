@@ -7,7 +7,7 @@ import {
   stays,
   whenChanged,
   whenSet,
-} from '../../../../document/effect-parts.ts'
+} from '../../../../document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

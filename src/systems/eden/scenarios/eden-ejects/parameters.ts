@@ -1,4 +1,8 @@
-import { choiceParameter, numberParameter, type Parameter } from '../../../../document/shorthand.ts'
+import {
+  choiceParameter,
+  numberParameter,
+  type Parameter,
+} from '../../../../document/authoring/shorthand.ts'
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('checkpoint', 'Checkpoint', {

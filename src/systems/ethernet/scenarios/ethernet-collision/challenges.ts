@@ -1,5 +1,5 @@
+import { fault, metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
-import { fault, metricIs } from '../../../../document/shorthand.ts'
 
 export const challenges: Challenge[] = [
   {

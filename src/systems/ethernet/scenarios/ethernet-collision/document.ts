@@ -1,4 +1,3 @@
-import { scenarioDocument } from '../../../../document/document.ts'
 import {
   atMost,
   bound,
@@ -6,7 +5,8 @@ import {
   metric,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -1,11 +1,11 @@
+import { call, fault } from '../../../../document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   follows,
   not,
   type Practice,
   type StateQuestion,
-} from '../../../../document/practice.ts'
-import { call, fault } from '../../../../document/shorthand.ts'
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const run = (parameters: object, ...interventions: Intervention[]) => ({

@@ -1,6 +1,6 @@
-import { reworded, rule, struck } from '../../../../document/rule-parts.ts'
+import { reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
+import { fault, is } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { fault, is } from '../../../../document/shorthand.ts'
 
 const FIXED = is('backoff', 'off')
 const EXPERIMENTAL = is('network', 'eth3')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { nowAt } from '../../../../analysis/lesson/figure.ts'
 import { paceOf } from '../../../../analysis/sandbox/pace.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { ethernetCollision } from './document.ts'
 
 const FIRST = '0us:call:S1:send'

@@ -6,8 +6,8 @@ import {
   whenChanged,
   whenLowered,
   whenRaised,
-} from '../../../../document/effect-parts.ts'
-import { atMost } from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/effect-parts.ts'
+import { atMost } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenRaised(

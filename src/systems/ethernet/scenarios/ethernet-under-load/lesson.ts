@@ -1,5 +1,11 @@
-import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { atMost, is, type Lesson } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  outcome,
+  run,
+  step,
+} from '../../../../document/authoring/lesson-parts.ts'
+import { atMost, is, type Lesson } from '../../../../document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const CONTENTION = { figures: ['channel'], show: { lanes: ['S1', 'S2', 'S3', 'S4'] } }

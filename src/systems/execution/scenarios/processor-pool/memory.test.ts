@@ -1,6 +1,6 @@
 // What each term of the run server's formula does to a run, and what memory a processor has.
 import { describe, expect, test } from 'vitest'
-import { records, trial } from '../../../../testing/trial.ts'
+import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { JobRefusal } from '../../records.ts'

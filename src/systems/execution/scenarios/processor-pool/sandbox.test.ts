@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { recordText } from '../../../../analysis/describe-record.ts'
 import { indexesOf } from '../../../../analysis/lesson/records.ts'
+import { recordText } from '../../../../analysis/wording/describe-record.ts'
 import { textsAfter } from '../../../../testing/library/sandbox-frames.ts'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { processorPool } from './document.ts'
 
 const SUBMIT = '500ms:call:W1:submit 20'

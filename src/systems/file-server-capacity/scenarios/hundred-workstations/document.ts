@@ -1,6 +1,6 @@
+import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
+import { is, metric, parameter, referenceValue } from '../../../../document/authoring/shorthand.ts'
 import { scenarioDocument } from '../../../../document/document.ts'
-import { process, tolerated } from '../../../../document/machine-parts.ts'
-import { is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -1,4 +1,4 @@
-import { stated, stays, testReasons } from '../../../../testing/told.ts'
+import { stated, stays, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons('hundred-workstations', [
   [{ workstations: 80 }, { seconds: 9 }, /Requests per second:/, /80 workstations queue/],

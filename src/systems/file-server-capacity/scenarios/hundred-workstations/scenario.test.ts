@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { boundPoints, planPlot, plotRequests } from '../../../../lab/plot-plan.ts'
 import { keyOf } from '../../../../lab/run-request.ts'
-import { figureOf } from '../../../../testing/lesson-run.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { meanValueAnalysis } from '../../../../trace/server-load.ts'
 import { hundredWorkstations } from './document.ts'
 

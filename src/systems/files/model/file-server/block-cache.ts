@@ -1,5 +1,5 @@
 /** An LRU cache of disk blocks. */
-import { LruCache } from '../../../../trace/lru-cache.ts'
+import { LruCache } from '../../../../base/lru-cache.ts'
 
 export interface CachedBlock {
   readonly block: number

@@ -1,6 +1,6 @@
 /** A file server and its disk: bytes, read-ahead, power, and the sequential read of the measurements. */
 import { describe, expect, test } from 'vitest'
-import { records, room, trial } from '../../../../testing/trial.ts'
+import { records, room, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 

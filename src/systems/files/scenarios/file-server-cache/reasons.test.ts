@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../../testing/told.ts'
+import { stated, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons(
   'file-server-cache',

@@ -1,6 +1,12 @@
+import {
+  answer,
+  answerBetween,
+  outcome,
+  run,
+  step,
+} from '../../../../document/authoring/lesson-parts.ts'
+import { atLeast, is, metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { Lesson, StoryStep } from '../../../../document/document.ts'
-import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { atLeast, is, metricIs } from '../../../../document/shorthand.ts'
 import type { RecordPredicate } from '../../../../trace/predicate.ts'
 import { notes } from './notes.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { shown } from '../../../../testing/shown.ts'
-import { stated, testReasons } from '../../../../testing/told.ts'
+import { stated, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import { shown } from '../../../../testing/experiments/screen-text.ts'
 
 testReasons('remote-disk-beats-local', [
   [['800ms:isolate:D'], {}, /D’s read fails/, /abandons the read, because F does not answer/],

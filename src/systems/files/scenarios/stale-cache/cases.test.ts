@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { inputsOfRound } from '../../../../document/case-rounds.ts'
+import { inputsOfRound } from '../../../../document/story/case-rounds.ts'
 import { endingOf } from '../../../../experiment/ending.ts'
 import { pairsOf } from '../../../../experiment/operations.ts'
 import { libraryDocument } from '../../../../registry/catalogue.ts'

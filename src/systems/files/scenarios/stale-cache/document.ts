@@ -1,5 +1,4 @@
-import { scenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
+import { process } from '../../../../document/authoring/machine-parts.ts'
 import {
   bound,
   isNot,
@@ -7,7 +6,8 @@ import {
   NOT_BY_HAND,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

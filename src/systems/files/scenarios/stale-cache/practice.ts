@@ -1,13 +1,13 @@
-import { decides } from '../../../../document/case-parts.ts'
+import { decides } from '../../../../document/authoring/case-parts.ts'
+import { decision } from '../../../../document/authoring/rule-parts.ts'
+import { call, fault } from '../../../../document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/practice.ts'
-import { decision } from '../../../../document/rule-parts.ts'
-import { call, fault } from '../../../../document/shorthand.ts'
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 /** The workstation opens the file, and closes it unchanged. */

@@ -1,6 +1,12 @@
-import { absent, decision, reworded, rule, struck } from '../../../../document/rule-parts.ts'
+import {
+  absent,
+  decision,
+  reworded,
+  rule,
+  struck,
+} from '../../../../document/authoring/rule-parts.ts'
+import { fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { fault, is, isNot } from '../../../../document/shorthand.ts'
 
 const NEVER = is('policy', 'none')
 const EXPIRES = is('policy', 'time-out')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../../analysis/lesson/records.ts'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { staleCache } from './document.ts'
 
 const store = (time: string, text: string): string[] => [

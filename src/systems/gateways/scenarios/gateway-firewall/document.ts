@@ -1,6 +1,6 @@
+import { process } from '../../../../document/authoring/machine-parts.ts'
+import { is, metric, parameter } from '../../../../document/authoring/shorthand.ts'
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
-import { is, metric, parameter } from '../../../../document/shorthand.ts'
 import { host } from '../../../routing/scenarios/shared.ts'
 import { FAR_HOSTS, SITE_2, SITES, WAN } from '../shared.ts'
 import { effects } from './effects.ts'

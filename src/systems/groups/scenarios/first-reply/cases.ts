@@ -11,7 +11,7 @@ import {
   SAME_FATES,
   sends,
   some,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
 
 const FIRST_UPDATE = { to: { ms: 30 } }

@@ -1,5 +1,5 @@
+import { fault, metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { Challenge } from '../../../../document/schema/challenge-schema.ts'
-import { fault, metricIs } from '../../../../document/shorthand.ts'
 import type { RecordPredicate } from '../../../../trace/predicate.ts'
 
 const lostAt = (receiver: string): RecordPredicate => ({

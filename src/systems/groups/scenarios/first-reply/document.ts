@@ -1,6 +1,12 @@
+import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
+import {
+  bound,
+  is,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../document/authoring/shorthand.ts'
 import { scenarioDocument } from '../../../../document/document.ts'
-import { process, tolerated } from '../../../../document/machine-parts.ts'
-import { bound, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { replicaStage } from '../shared.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

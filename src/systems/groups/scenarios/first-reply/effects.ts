@@ -5,8 +5,8 @@ import {
   opposes,
   whenChanged,
   whenLowered,
-} from '../../../../document/effect-parts.ts'
-import { is } from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/effect-parts.ts'
+import { is } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenLowered(

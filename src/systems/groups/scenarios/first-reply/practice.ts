@@ -1,11 +1,11 @@
+import { call, fault } from '../../../../document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/practice.ts'
-import { call, fault } from '../../../../document/shorthand.ts'
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const run = (...interventions: Intervention[]) => ({

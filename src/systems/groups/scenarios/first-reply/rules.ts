@@ -1,6 +1,6 @@
-import { decision, reworded, rule, struck } from '../../../../document/rule-parts.ts'
+import { decision, reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
+import { fault, is } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { fault, is } from '../../../../document/shorthand.ts'
 
 const BY_HAND = is('byHand', 'on')
 const NO_FILTER = is('duplicates', 'off')

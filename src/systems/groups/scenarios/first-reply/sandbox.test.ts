@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { firstReply } from './document.ts'
 
 test('a restarted replica gets later updates, but not those that it has missed', async () => {

@@ -11,9 +11,9 @@ import {
   SAME_FATES,
   sends,
   silenceOf,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
-import { is, metricIs } from '../../../../document/shorthand.ts'
 
 const RESULT = { kind: 'change:text', entity: 'A.client/outcome' }
 const NEXT_SEND = { kind: 'sendOpen', entity: 'A.client/send*', after: RESULT }

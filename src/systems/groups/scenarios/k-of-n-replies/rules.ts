@@ -1,6 +1,6 @@
-import { decision, reworded, rule, struck } from '../../../../document/rule-parts.ts'
+import { decision, reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
+import { fault, is, isNot } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { fault, is, isNot } from '../../../../document/shorthand.ts'
 
 const [NONE, ONE, K, ALL] = [
   is('class', '0'),

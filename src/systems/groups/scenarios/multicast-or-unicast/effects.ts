@@ -7,8 +7,8 @@ import {
   stays,
   whenChanged,
   whenSet,
-} from '../../../../document/effect-parts.ts'
-import { is } from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/effect-parts.ts'
+import { is } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { SweptFaults } from '../../../../testing/applied-faults.ts'
-import { spreadSeeds } from '../../../../testing/sweep-size.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
+import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { multicastOrUnicast } from './document.ts'
 

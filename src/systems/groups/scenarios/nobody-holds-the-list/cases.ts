@@ -11,10 +11,10 @@ import {
   SAME_FATES,
   sends,
   some,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
+import { metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
 
 const END = { kind: 'runEnd' }
 const CREATES = begins('creates *')

@@ -6,9 +6,9 @@ import { latest } from '../../../../analysis/lesson/sorted.ts'
 import { runTracks } from '../../../../analysis/timeline/run-tracks.ts'
 import { defaultInputs } from '../../../../document/default-inputs.ts'
 import { auditedByHand } from '../../../../testing/experiment-sweep/examine.ts'
+import { stage } from '../../../../testing/experiments/staged.ts'
 import { drawCalls } from '../../../../testing/library/random-calls.ts'
-import { stage } from '../../../../testing/staged.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { nobodyHoldsTheList as document } from './document.ts'
 
 const { values, readyMs } = document.byHand

@@ -6,7 +6,7 @@ import {
   rises,
   whenChanged,
   whenSet,
-} from '../../../../document/effect-parts.ts'
+} from '../../../../document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -10,10 +10,10 @@ import {
   restartOf,
   SAME_FATES,
   sends,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
+import { is, metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { Domain, WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
-import { is, metricIs } from '../../../../document/shorthand.ts'
 
 const FILTERED = is('duplicateTable', 'kept')
 const UNFILTERED = is('duplicateTable', 'off')

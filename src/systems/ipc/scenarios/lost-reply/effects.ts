@@ -9,8 +9,8 @@ import {
   whenLowered,
   whenRaised,
   whenSet,
-} from '../../../../document/effect-parts.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/effect-parts.ts'
+import { metricIs } from '../../../../document/authoring/shorthand.ts'
 
 const returns = (balance: number) => metricIs('returnedBalance', '=', balance)
 

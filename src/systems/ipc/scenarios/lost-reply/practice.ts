@@ -1,12 +1,12 @@
+import { decision } from '../../../../document/authoring/rule-parts.ts'
+import { call, fault, metricIs } from '../../../../document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   not,
   type Practice,
-} from '../../../../document/practice.ts'
-import { decision } from '../../../../document/rule-parts.ts'
-import { call, fault, metricIs } from '../../../../document/shorthand.ts'
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const add = (ms: number): Intervention => call(ms, 'A', 'add 5')

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../../../../document/pictures.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { namedInputs } from '../../../../document/story/pictures.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { lostReply } from './document.ts'
 
 test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { lostReply } from './document.ts'
 
 const ACTIONS = ['1ms:call:A:add 5', '50ms:crash:S', '60ms:reboot:S', '70ms:call:A:get']

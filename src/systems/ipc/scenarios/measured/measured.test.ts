@@ -1,9 +1,9 @@
 /** Documents without a card are documents like the others: they load, run to their end and satisfy their invariants. */
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../../../document/load.ts'
+import { HOST_LIMITS, loadDocument } from '../../../../document/loading/load.ts'
 import { measured } from '../../../../registry/catalogue.ts'
 import { known } from '../../../../runner/known.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 
 test.each(measured.map((document) => [document.id, document] as const))('%s', (_, document) => {
   const load = loadDocument(document, { hosts: HOST_LIMITS.library }, known())

@@ -1,13 +1,14 @@
 /** The request rate at which one file server saturates. */
-import { scenarioDocument } from '../../../../document/document.ts'
-import { step } from '../../../../document/lesson-parts.ts'
-import { process } from '../../../../document/machine-parts.ts'
+
+import { step } from '../../../../document/authoring/lesson-parts.ts'
+import { process } from '../../../../document/authoring/machine-parts.ts'
 import {
   metric,
   numberParameter,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../document/document.ts'
 
 export const document = scenarioDocument({
   id: 'server-mix',

@@ -1,5 +1,10 @@
+import {
+  bound,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../document/authoring/shorthand.ts'
 import { scenarioDocument } from '../../../../document/document.ts'
-import { bound, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -1,5 +1,11 @@
-import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { is, type Lesson } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  outcome,
+  run,
+  step,
+} from '../../../../document/authoring/lesson-parts.ts'
+import { is, type Lesson } from '../../../../document/authoring/shorthand.ts'
 import { MASKED } from '../shared.ts'
 import { notes } from './notes.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { failingExtremes } from '../../../../testing/extremes.ts'
-import { records, trial } from '../../../../testing/trial.ts'
+import { failingExtremes } from '../../../../testing/runs/extremes.ts'
+import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind, SendResult } from '../../../../trace/kinds.ts'
 import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { messageExchange } from './document.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { causeOf } from '../../../../analysis/why.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { causeOf } from '../../../../analysis/inspector/why.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { EntityType } from '../../../../trace/entities.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../../../trace/record.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { callMarks } from '../../../../analysis/sandbox/drawn-model.ts'
 import { parseFault } from '../../../../search/mutants.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { pageRead } from './document.ts'
 
 test.each([

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { spreadSeeds } from '../../../../testing/sweep-size.ts'
-import { records, trial } from '../../../../testing/trial.ts'
+import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
+import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind, MoveResult, SendResult } from '../../../../trace/kinds.ts'
 import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { programLoad } from './document.ts'

@@ -11,10 +11,10 @@ import {
   SAME_FATES,
   sends,
   some,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply } from '../../../../document/authoring/shared-cases.ts'
+import { is } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
-import { lostReply } from '../../../../document/shared-cases.ts'
-import { is } from '../../../../document/shorthand.ts'
 
 const CALL = {
   from: { kind: 'sendOpen', entity: 'A.client/send1' },

@@ -1,4 +1,4 @@
-import { type Effect, follows, whenChanged } from '../../../../document/effect-parts.ts'
+import { type Effect, follows, whenChanged } from '../../../../document/authoring/effect-parts.ts'
 
 export const effects: readonly Effect[] = [
   whenChanged(

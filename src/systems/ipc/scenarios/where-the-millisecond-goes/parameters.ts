@@ -1,4 +1,4 @@
-import { numberParameter, type Parameter } from '../../../../document/shorthand.ts'
+import { numberParameter, type Parameter } from '../../../../document/authoring/shorthand.ts'
 
 export const parameters: readonly Parameter[] = [
   numberParameter('protocolMicros', 'Protocol', [50, 250, 4000], {

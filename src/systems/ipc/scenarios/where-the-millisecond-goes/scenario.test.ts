@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import type { ParameterValue } from '../../../../trace/run-inputs.ts'
 import { whereTheMillisecondGoes } from './document.ts'
 

@@ -1,6 +1,6 @@
+import { process } from '../../../../document/authoring/machine-parts.ts'
+import { is, metric, parameter, referenceValue } from '../../../../document/authoring/shorthand.ts'
 import { type Condition, scenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
-import { is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { LESSON_MAKEFILE } from './lesson-makefile.ts'

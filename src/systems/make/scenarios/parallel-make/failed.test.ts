@@ -1,9 +1,9 @@
 // What every job needs is gone for good: the make fails, says so, and comes to its end, as one on a single machine would.
 import { describe, expect, test } from 'vitest'
-import { recordSentence } from '../../../../analysis/describe-record.ts'
-import { stepCursors } from '../../../../analysis/story-steps.ts'
+import { stepCursors } from '../../../../analysis/story/story-steps.ts'
+import { recordSentence } from '../../../../analysis/wording/describe-record.ts'
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { records, type Trial, trial } from '../../../../testing/trial.ts'
+import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { RecordingLevel } from '../../../../trace/record.ts'
 import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'

@@ -1,8 +1,8 @@
 // A makefile of ten thousand targets on 256 machines: it is made, and each target once.
 import { expect, test } from 'vitest'
-import { HOST_LIMITS, loadDocument } from '../../../../document/load.ts'
-import { largeMake } from '../../../../testing/large-make.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { HOST_LIMITS, loadDocument } from '../../../../document/loading/load.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
+import { largeMake } from '../../../../testing/samples/large-make.ts'
 
 const OBJECTS = Number(process.env.MAKE_TARGETS ?? 500)
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { explain } from '../../../../experiment/explain.ts'
 import { parseFault } from '../../../../search/mutants.ts'
-import { explainedRun } from '../../../../testing/experiments.ts'
-import { told } from '../../../../testing/told.ts'
+import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { parallelMake as document } from './document.ts'
 
 test.each([

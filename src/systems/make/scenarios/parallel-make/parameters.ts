@@ -1,4 +1,8 @@
-import { choiceParameter, numberParameter, type Parameter } from '../../../../document/shorthand.ts'
+import {
+  choiceParameter,
+  numberParameter,
+  type Parameter,
+} from '../../../../document/authoring/shorthand.ts'
 import { placements } from '../../../execution/scenarios/shared.ts'
 
 export const VIRTUAL_MAX = 64

@@ -1,7 +1,7 @@
 // The other world: make keeps some virtual processors going, and a run server names a machine for each.
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../document/document.ts'
-import { type Trial, trial } from '../../../../testing/trial.ts'
+import { type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { NoMachine } from '../../records.ts'

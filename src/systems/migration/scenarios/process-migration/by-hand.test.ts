@@ -1,4 +1,4 @@
-import { testStaged } from '../../../../testing/staged.ts'
+import { testStaged } from '../../../../testing/experiments/staged.ts'
 
 const DURING = 'Old:migrate, +1000:C:call'
 const AFTER = 'C:call, Old:migrate, +7000:C:call'

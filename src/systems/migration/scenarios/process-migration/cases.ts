@@ -11,9 +11,9 @@ import {
   restartOf,
   SAME_FATES,
   sends,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
 
 const HANDED_OVER = { kind: 'countHeard', after: { kind: 'migrationEnded' } }
 const RESUMED = { kind: 'guestThawed', where: { hasMoved: true } }

@@ -1,9 +1,9 @@
-import type { Parameter } from '../../../../document/document.ts'
 import {
   byHandParameter,
   choiceParameter,
   numberParameter,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import type { Parameter } from '../../../../document/document.ts'
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('method', 'Migration method', {

@@ -1,6 +1,12 @@
-import { absent, decision, reworded, rule, struck } from '../../../../document/rule-parts.ts'
+import {
+  absent,
+  decision,
+  reworded,
+  rule,
+  struck,
+} from '../../../../document/authoring/rule-parts.ts'
+import { fault, is } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { fault, is } from '../../../../document/shorthand.ts'
 
 const STOP_AND_COPY = is('method', 'freeze-and-copy')
 const ended = (outcome: string) => ({ kind: 'migrationEnded', where: { outcome } })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { followingsOf } from '../../../../analysis/rules/followings.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { processMigration } from './document.ts'
 
 const play = (...actions) => sandboxRun(processMigration, actions)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { records, type Trial, trial } from '../../../../testing/trial.ts'
+import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { kindNumber } from '../../../../trace/named-record.ts'
 import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'

@@ -11,8 +11,8 @@ import {
   whenLowered,
   whenRaised,
   whenSet,
-} from '../../../../document/effect-parts.ts'
-import { atLeast, is, metricIs } from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/effect-parts.ts'
+import { atLeast, is, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -1,5 +1,11 @@
-import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { atLeast, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  outcome,
+  run,
+  step,
+} from '../../../../document/authoring/lesson-parts.ts'
+import { atLeast, is, type Lesson, metricIs } from '../../../../document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const CLEAN = { lossPercent: 0, frames: 30 }

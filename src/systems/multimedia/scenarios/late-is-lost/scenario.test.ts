@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../../analysis/lesson/records.ts'
-import { trialDoubled } from '../../../../testing/doubled.ts'
-import { failingExtremes } from '../../../../testing/extremes.ts'
-import { figureOf } from '../../../../testing/lesson-run.ts'
 import { inputsOf } from '../../../../testing/library/slides.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
+import { trialDoubled } from '../../../../testing/runs/doubled.ts'
+import { failingExtremes } from '../../../../testing/runs/extremes.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { lateIsLost } from './document.ts'
 
 const run = (parameters) =>

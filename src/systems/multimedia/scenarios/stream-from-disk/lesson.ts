@@ -1,5 +1,17 @@
-import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { above, atLeast, atMost, is, type Lesson } from '../../../../document/shorthand.ts'
+import {
+  answer,
+  answerBetween,
+  outcome,
+  run,
+  step,
+} from '../../../../document/authoring/lesson-parts.ts'
+import {
+  above,
+  atLeast,
+  atMost,
+  is,
+  type Lesson,
+} from '../../../../document/authoring/shorthand.ts'
 import { notes } from './notes.ts'
 
 const SHARED = { streams: 2, streamKbps: 2400, bulk: 'on' }

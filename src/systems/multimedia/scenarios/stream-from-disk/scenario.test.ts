@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { failingExtremes } from '../../../../testing/extremes.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { failingExtremes } from '../../../../testing/runs/extremes.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { streamFromDisk } from './document.ts'
 
 const run = (parameters) => trial(streamFromDisk, { parameters }, 'nothing').summary.metrics

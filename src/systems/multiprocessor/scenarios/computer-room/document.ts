@@ -1,5 +1,4 @@
-import { scenarioDocument } from '../../../../document/document.ts'
-import { process, tolerated } from '../../../../document/machine-parts.ts'
+import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
 import {
   atLeast,
   bound,
@@ -7,7 +6,8 @@ import {
   metric,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import { scenarioDocument } from '../../../../document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

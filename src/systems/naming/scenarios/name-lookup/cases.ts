@@ -12,10 +12,10 @@ import {
   sends,
   silenceOf,
   some,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
+import { is } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
-import { is } from '../../../../document/shorthand.ts'
 
 const FAILED = { kind: 'nameOpened', where: { outcome: 'failed' } }
 const MOVED = { kind: 'nameHeld', entity: 'F2.manager', where: { entry: 0, isManager: true } }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { signed } from '../../../../share/signed.ts'
-import { pageUser } from '../../../../testing/page-user.ts'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { pageUser } from '../../../../testing/page/page-user.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { nameLookup } from './document.ts'
 
 const MOVED = ['200ms:call:C1:open n0', '300ms:call:O:move F1']

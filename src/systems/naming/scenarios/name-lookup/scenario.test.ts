@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { SweptFaults } from '../../../../testing/applied-faults.ts'
-import { spreadSeeds } from '../../../../testing/sweep-size.ts'
-import { type Trial, trial } from '../../../../testing/trial.ts'
+import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
+import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
+import { type Trial, trial } from '../../../../testing/runs/trial.ts'
 import type { Intervention, ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { nameLookup } from './document.ts'
 

@@ -1,7 +1,14 @@
+import { process } from '../../../../document/authoring/machine-parts.ts'
+import {
+  atLeast,
+  bound,
+  is,
+  isNot,
+  metric,
+  parameter,
+} from '../../../../document/authoring/shorthand.ts'
 import type { Condition, ScenarioDocument } from '../../../../document/document.ts'
 import { scenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
-import { atLeast, bound, is, isNot, metric, parameter } from '../../../../document/shorthand.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { failingExtremes } from '../../../../testing/extremes.ts'
 import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
-import { records, trial } from '../../../../testing/trial.ts'
+import { failingExtremes } from '../../../../testing/runs/extremes.ts'
+import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { occamChannels } from './document.ts'
 

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest'
-import { decides, stated, testReasons, told } from '../../../../testing/told.ts'
+import {
+  decides,
+  stated,
+  testReasons,
+  told,
+} from '../../../../testing/experiments/experiment-text.ts'
 import { optimisticPages } from './document.ts'
 
 test.each([

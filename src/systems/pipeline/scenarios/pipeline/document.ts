@@ -1,6 +1,12 @@
+import {
+  faultWhen,
+  is,
+  metric,
+  parameter,
+  referenceValue,
+} from '../../../../document/authoring/shorthand.ts'
 import type { Condition, ProcessSpec } from '../../../../document/document.ts'
 import { scenarioDocument } from '../../../../document/document.ts'
-import { faultWhen, is, metric, parameter, referenceValue } from '../../../../document/shorthand.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { explain } from '../../../../experiment/explain.ts'
 import { parseFault } from '../../../../search/mutants.ts'
-import { explainedRun } from '../../../../testing/experiments.ts'
+import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { pipeline as document } from './document.ts'
 
 test.each([

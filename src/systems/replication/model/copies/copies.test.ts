@@ -1,8 +1,8 @@
 /** Copies of a file on real machines: what they cost, what each fault leaves, and what each mutant breaks. */
 import { describe, expect, test } from 'vitest'
-import { SweptFaults } from '../../../../testing/applied-faults.ts'
-import { spreadSeeds } from '../../../../testing/sweep-size.ts'
-import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
+import { spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
+import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
+import { records, room, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 

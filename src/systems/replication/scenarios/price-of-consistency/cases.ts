@@ -11,10 +11,10 @@ import {
   silenceOf,
   some,
   writes,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
+import { metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
 
 /** A's first write, and the quiet time after it. The next reads show the result. */
 const ROUND = { from: { ms: 200 }, to: { ms: 282 } }

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../../search/mutants.ts'
-import { faultsIn, stays, testReasons, told } from '../../../../testing/told.ts'
-import { trial } from '../../../../testing/trial.ts'
+import {
+  faultsIn,
+  stays,
+  testReasons,
+  told,
+} from '../../../../testing/experiments/experiment-text.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { priceOfConsistency } from './document.ts'
 
 testReasons(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { priceOfConsistency } from './document.ts'
 
 const results = async (...actions) => (await sandboxRun(priceOfConsistency, actions)).operations()

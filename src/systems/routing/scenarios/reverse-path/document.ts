@@ -1,6 +1,6 @@
+import { process } from '../../../../document/authoring/machine-parts.ts'
+import { is, isNot, metric, parameter } from '../../../../document/authoring/shorthand.ts'
 import { type Condition, scenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
-import { is, isNot, metric, parameter } from '../../../../document/shorthand.ts'
 import { host } from '../shared.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

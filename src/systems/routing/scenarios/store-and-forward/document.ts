@@ -1,6 +1,4 @@
-import type { Condition, ProcessSpec } from '../../../../document/document.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
+import { process } from '../../../../document/authoring/machine-parts.ts'
 import {
   atLeast,
   is,
@@ -8,7 +6,9 @@ import {
   NOT_BY_HAND,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import type { Condition, ProcessSpec } from '../../../../document/document.ts'
+import { scenarioDocument } from '../../../../document/document.ts'
 import { host } from '../shared.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { inspect } from '../../../../analysis/inspect.ts'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { inspect } from '../../../../analysis/inspector/inspect.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { storeAndForward } from './document.ts'
 
 const [SHORT, LONG] = ['delivered via GA, G1 and GB', 'delivered via GA, D1, D2 and GB']

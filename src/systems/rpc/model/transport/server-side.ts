@@ -1,4 +1,6 @@
 /** The server's kernel: filters duplicates by sequence number, and keeps each reply until it is acknowledged. */
+
+import { concatenate } from '../../../../base/concatenate.ts'
 import { type EventHandle, NO_EVENT } from '../../../../engine/simulation.ts'
 import type { Frame } from '../../../../hardware/ethernet/frame.ts'
 import type { Pid } from '../../../../kernel/api.ts'
@@ -7,7 +9,6 @@ import { acceptRequest, type Responder } from '../../../../kernel/network/transp
 import type { Process } from '../../../../kernel/process/process.ts'
 import { resume, wake } from '../../../../kernel/process/run-process.ts'
 import type { SavedReply } from '../../../../kernel/v/aliens.ts'
-import { concatenate } from '../../../../trace/concatenate.ts'
 import { hex48 } from '../../../../trace/one-way.ts'
 import {
   type Body,

@@ -1,6 +1,4 @@
-import type { Condition, Figure, HostSpec, ProcessSpec } from '../../../../document/document.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
+import { process } from '../../../../document/authoring/machine-parts.ts'
 import {
   atLeast,
   bound,
@@ -9,7 +7,9 @@ import {
   metric,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import type { Condition, Figure, HostSpec, ProcessSpec } from '../../../../document/document.ts'
+import { scenarioDocument } from '../../../../document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

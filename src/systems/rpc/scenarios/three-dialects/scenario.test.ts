@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 
 test('in V, the next SEND frees a saved reply, and only the last one waits for a timeout', () => {
   const parameters = { dialect: 'v', requests: 2 }

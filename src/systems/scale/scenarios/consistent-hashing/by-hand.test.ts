@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { valuesOf } from '../../../../document/parameters.ts'
 import { parseFault } from '../../../../search/mutants.ts'
-import { figureOf } from '../../../../testing/lesson-run.ts'
-import { told } from '../../../../testing/told.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 const byHand = (calls, values = {}) =>

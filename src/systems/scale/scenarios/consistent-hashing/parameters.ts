@@ -1,4 +1,8 @@
-import { byHandParameter, choiceParameter, type Parameter } from '../../../../document/shorthand.ts'
+import {
+  byHandParameter,
+  choiceParameter,
+  type Parameter,
+} from '../../../../document/authoring/shorthand.ts'
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('scheme', 'Scheme', {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/played.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
+import { played } from '../../../../testing/sandbox/play-sandbox.ts'
 import { buttonsOf } from '../../../../ui/sandbox/presses.ts'
 import { document } from './document.ts'
 

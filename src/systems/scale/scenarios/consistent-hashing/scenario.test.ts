@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../../search/mutants.ts'
-import { figureOf } from '../../../../testing/lesson-run.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 const figure = (name, parameters) => figureOf(trial(document, { parameters }), name)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../../search/mutants.ts'
-import { told } from '../../../../testing/told.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 const byHand = (calls, values = {}) =>

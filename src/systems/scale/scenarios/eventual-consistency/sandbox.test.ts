@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/played.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { document } from './document.ts'
 
 test('each item of a merge has its own reason, also after an earlier conflict', async () => {

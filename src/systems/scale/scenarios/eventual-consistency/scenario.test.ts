@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../../../../document/pictures.ts'
-import { figureOf } from '../../../../testing/lesson-run.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { namedInputs } from '../../../../document/story/pictures.ts'
+import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 test.each([

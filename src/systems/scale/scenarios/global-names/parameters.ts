@@ -1,4 +1,4 @@
-import { choiceParameter, type Parameter } from '../../../../document/shorthand.ts'
+import { choiceParameter, type Parameter } from '../../../../document/authoring/shorthand.ts'
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('resolution', 'Resolution', {

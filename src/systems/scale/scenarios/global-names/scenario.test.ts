@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { figureOf, outcomeTitle } from '../../../../testing/lesson-run.ts'
-import { trial } from '../../../../testing/trial.ts'
+import { figureOf, outcomeTitle } from '../../../../testing/pictures/lesson-run.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 /** The receivers of the messages of the last lookup before this time. */

@@ -1,6 +1,6 @@
+import { process } from '../../../../document/authoring/machine-parts.ts'
+import { atLeast, bound, is, metric } from '../../../../document/authoring/shorthand.ts'
 import { scenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
-import { atLeast, bound, is, metric } from '../../../../document/shorthand.ts'
 import { oneWay } from '../../../../trace/one-way.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

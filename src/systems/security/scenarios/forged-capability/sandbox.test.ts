@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../../search/mutants.ts'
-import { explainedRun } from '../../../../testing/experiments.ts'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { explainedRun } from '../../../../testing/experiments/experiments.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { sandboxStep } from '../../../../ui/store/pictures/sandbox-focus.ts'
 import { forgedCapability } from './document.ts'
 

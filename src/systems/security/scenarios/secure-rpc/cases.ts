@@ -13,9 +13,9 @@ import {
   sends,
   silenceOf,
   some,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { Domain, WhatIf } from '../../../../document/schema/case-schema.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
 
 const UNTIL_REPLAY = { to: { kind: 'attackTried' } }
 const END = { kind: 'runEnd' }

@@ -5,8 +5,8 @@ import { Highlights } from '../../../../analysis/lesson/highlights.ts'
 import { latest } from '../../../../analysis/lesson/sorted.ts'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
 import { checkLevel, drawnLevel } from '../../../../testing/library/frame-levels.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { at, typed } from '../../../../testing/shell/session.ts'
-import { trial } from '../../../../testing/trial.ts'
 import { loadLessonModel } from '../../../../ui/picture/load-model.ts'
 
 const document = libraryDocument('whole-system')

@@ -1,10 +1,10 @@
 /** The messages of a command or a transaction, including those that the pictures of the whole session leave out. */
 import type { EntityId, Lesson, LessonModel, Packet } from '../../../../analysis/api.ts'
 import { countWhile, groupBy, hostName } from '../../../../analysis/api.ts'
-import { cached } from '../../../../analysis/cached.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
 import { byRecord } from '../../../../analysis/lesson/sorted.ts'
 import { kindOf } from '../../../../analysis/timeline/session-tracks.ts'
+import { cached } from '../../../../base/cached.ts'
 import { finalArrivals } from '../relayed.ts'
 import type { Extent } from './shared.ts'
 

@@ -8,7 +8,7 @@ import { messageOf } from '../../../../analysis/inside/message.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
 import { ROUND_SECONDS, SILENCE_NS } from '../../../../analysis/sandbox/labelled-rounds.ts'
 import { type Stretch, type TimeMap, timeMapOf } from '../../../../analysis/sandbox/time-map.ts'
-import { NS_PER_MS } from '../../../../trace/time-units.ts'
+import { NS_PER_MS } from '../../../../base/time-units.ts'
 import { inDoubt, startOf, stoppedInquiries, type Transaction } from '../transactions.ts'
 import { commandTopic, listed } from '../work.ts'
 import {

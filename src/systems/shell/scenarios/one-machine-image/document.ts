@@ -1,5 +1,5 @@
+import { is, metric, parameter } from '../../../../document/authoring/shorthand.ts'
 import { scenarioDocument } from '../../../../document/document.ts'
-import { is, metric, parameter } from '../../../../document/shorthand.ts'
 import {
   deviceProcess,
   fileServerProcesses,

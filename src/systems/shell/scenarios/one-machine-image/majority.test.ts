@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { explainedRun } from '../../../../testing/experiments.ts'
+import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { captionAt } from '../../analysis/captions.ts'
 import { oneMachineImage } from './document.ts'
 

@@ -8,8 +8,8 @@ import {
   stays,
   whenChanged,
   whenSet,
-} from '../../../../document/effect-parts.ts'
-import { is, isNot } from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/effect-parts.ts'
+import { is, isNot } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

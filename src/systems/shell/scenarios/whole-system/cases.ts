@@ -13,9 +13,9 @@ import {
   SAME_FATES,
   silenceOf,
   some,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { metricIs } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf } from '../../../../document/schema/case-schema.ts'
-import { metricIs } from '../../../../document/shorthand.ts'
 
 const BUILD = 'W1: “make -j4”'
 const BUILT = every(BUILD, { state: 'done' })

@@ -1,5 +1,5 @@
+import { above, atLeast, is, metric, parameter } from '../../../../document/authoring/shorthand.ts'
 import { type Condition, scenarioDocument } from '../../../../document/document.ts'
-import { above, atLeast, is, metric, parameter } from '../../../../document/shorthand.ts'
 import {
   deviceProcess,
   fileServerProcesses,

@@ -1,6 +1,6 @@
+import { answer, run, step } from '../../../../document/authoring/lesson-parts.ts'
+import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
 import type { Condition, Lesson } from '../../../../document/document.ts'
-import { answer, run, step } from '../../../../document/lesson-parts.ts'
-import { atLeast, is } from '../../../../document/shorthand.ts'
 import { ON_TOUR } from '../shared.ts'
 import { whatIf } from './cases.ts'
 import { BUILD_WITHOUT_F2, challenges } from './challenges.ts'

@@ -1,4 +1,8 @@
-import { choiceParameter, numberParameter, type Parameter } from '../../../../document/shorthand.ts'
+import {
+  choiceParameter,
+  numberParameter,
+  type Parameter,
+} from '../../../../document/authoring/shorthand.ts'
 import { TOUR } from '../shared.ts'
 
 export const parameters: readonly Parameter[] = [

@@ -1,7 +1,7 @@
 /** Sessions that show the system at its best. Their faults are timed for the session’s parameters. */
 
-import type { Scene } from '../../../../document/scenes.ts'
-import { fault } from '../../../../document/shorthand.ts'
+import { fault } from '../../../../document/authoring/shorthand.ts'
+import type { Scene } from '../../../../document/story/scenes.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const type = (ms: number, target: string, text: string): Intervention => ({

@@ -1,6 +1,7 @@
 /** The tour's last steps, which go down from a build to one frame. */
+
+import { run, step } from '../../../../document/authoring/lesson-parts.ts'
 import type { Lesson } from '../../../../document/document.ts'
-import { run, step } from '../../../../document/lesson-parts.ts'
 import { ON_TOUR } from '../shared.ts'
 
 /** It begins a little later than a user's first command, so that no link to a Sandbox is taken for this run. */

@@ -1,5 +1,4 @@
-import { type Condition, scenarioDocument, type Term } from '../../../../document/document.ts'
-import { process, tolerated } from '../../../../document/machine-parts.ts'
+import { process, tolerated } from '../../../../document/authoring/machine-parts.ts'
 import {
   above,
   bound,
@@ -9,7 +8,8 @@ import {
   NOT_BY_HAND,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import { type Condition, scenarioDocument, type Term } from '../../../../document/document.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'
 import { parameters } from './parameters.ts'

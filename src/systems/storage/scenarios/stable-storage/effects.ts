@@ -9,8 +9,8 @@ import {
   whenChanged,
   whenRaised,
   whenSet,
-} from '../../../../document/effect-parts.ts'
-import { above, is, metricIs } from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/effect-parts.ts'
+import { above, is, metricIs } from '../../../../document/authoring/shorthand.ts'
 
 export const effects: readonly Effect[] = [
   whenSet(

@@ -1,12 +1,12 @@
-import { every } from '../../../../document/case-parts.ts'
+import { every } from '../../../../document/authoring/case-parts.ts'
+import { decision } from '../../../../document/authoring/rule-parts.ts'
+import { call, fault } from '../../../../document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
   follows,
   type Practice,
-} from '../../../../document/practice.ts'
-import { decision } from '../../../../document/rule-parts.ts'
-import { call, fault } from '../../../../document/shorthand.ts'
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const decay = (ms: number, disk: number): Intervention => ({

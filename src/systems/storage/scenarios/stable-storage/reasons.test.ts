@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { namedInputs } from '../../../../document/pictures.ts'
-import { shown } from '../../../../testing/shown.ts'
-import { decides, testReasons } from '../../../../testing/told.ts'
+import { namedInputs } from '../../../../document/story/pictures.ts'
+import { decides, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import { shown } from '../../../../testing/experiments/screen-text.ts'
 import { faultMapOf, runWith } from '../../../../what-if/fault-map.ts'
 import { stableStorage } from './document.ts'
 

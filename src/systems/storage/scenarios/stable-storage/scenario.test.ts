@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { defaultInputs } from '../../../../runner/run.ts'
 import { enumerate, tryCrashPoints } from '../../../../search/crash-points.ts'
-import { records, trial } from '../../../../testing/trial.ts'
+import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../../../../trace/run-inputs.ts'
 import { CleanupRule } from '../../records.ts'

@@ -1,8 +1,8 @@
 /** Two-phase commit: costs, crash points and mutants. */
 import { describe, expect, test } from 'vitest'
-import { SweptFaults } from '../../../../testing/applied-faults.ts'
-import { sweepCases, sweepSize } from '../../../../testing/sweep-size.ts'
-import { records, room, type Trial, trial } from '../../../../testing/trial.ts'
+import { sweepCases, sweepSize } from '../../../../testing/harness/sweep-size.ts'
+import { SweptFaults } from '../../../../testing/runs/applied-faults.ts'
+import { records, room, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 

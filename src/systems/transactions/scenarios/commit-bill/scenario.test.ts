@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { records, trial } from '../../../../testing/trial.ts'
+import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { commitBill } from './document.ts'
 

@@ -12,9 +12,9 @@ import {
   SAME_FATES,
   sends,
   silenceOf,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
 import type { WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
 
 const CRASH = { kind: 'crash' }
 const CLIENTS = ['A', 'B']

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { records, type Trial, trial } from '../../../../testing/trial.ts'
+import { records, type Trial, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import type { ParameterValue, RunInputs } from '../../../../trace/run-inputs.ts'
 import { DecidedBy } from '../../records.ts'

@@ -12,15 +12,15 @@ import {
   restartOf,
   sends,
   writes,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
+import { above, is } from '../../../../document/authoring/shorthand.ts'
 import type {
   CaseCondition,
   Domain,
   WhatIf,
   WrittenCase,
 } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
-import { above, is } from '../../../../document/shorthand.ts'
 
 const BEGUN = { kind: 'workBegun' }
 const TRANSACTION = is('atomic', 'on')

@@ -1,6 +1,13 @@
+import { process } from '../../../../document/authoring/machine-parts.ts'
+import {
+  above,
+  bound,
+  faultWhen,
+  is,
+  metric,
+  parameter,
+} from '../../../../document/authoring/shorthand.ts'
 import { type PlacedFault, scenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
-import { above, bound, faultWhen, is, metric, parameter } from '../../../../document/shorthand.ts'
 import type { ActionName } from '../../../../trace/kinds.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

@@ -1,4 +1,4 @@
-import { testStaged } from '../../../../testing/staged.ts'
+import { testStaged } from '../../../../testing/experiments/staged.ts'
 
 const WRITES = '+1000:A:write A 5, A:write B 20'
 const COMMIT = `${WRITES}, A:commit`

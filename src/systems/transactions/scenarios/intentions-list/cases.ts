@@ -11,9 +11,9 @@ import {
   restartOf,
   sends,
   writes,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
 import type { CaseCondition, WhatIf } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
 
 const transfer = (result: string): CaseCondition => every('Client: transfer', { result })
 const FAILS = every('Client: transfer', { state: 'failed' })

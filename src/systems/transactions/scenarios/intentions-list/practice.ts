@@ -1,4 +1,5 @@
-import { every } from '../../../../document/case-parts.ts'
+import { every } from '../../../../document/authoring/case-parts.ts'
+import { fault, metricIs } from '../../../../document/authoring/shorthand.ts'
 import {
   type ActionQuestion,
   type EndingQuestion,
@@ -6,8 +7,7 @@ import {
   follows,
   not,
   type Practice,
-} from '../../../../document/practice.ts'
-import { fault, metricIs } from '../../../../document/shorthand.ts'
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const TRANSFER = 'The client tries once to move $5 from A = 10 to B = 15.'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../../search/mutants.ts'
-import { explainedRun } from '../../../../testing/experiments.ts'
-import { stated, testReasons } from '../../../../testing/told.ts'
+import { stated, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { intentionsList } from './document.ts'
 
 testReasons(

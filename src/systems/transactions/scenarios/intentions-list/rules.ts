@@ -1,6 +1,6 @@
-import { decision, reworded, rule, struck } from '../../../../document/rule-parts.ts'
+import { decision, reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
+import { fault, is, NOT_BY_HAND } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { fault, is, NOT_BY_HAND } from '../../../../document/shorthand.ts'
 
 const EARLY_FLAG = is('flag', 'before')
 const UPDATES = ['* +*', '* −*', '* := *']

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { textsAfter } from '../../../../testing/library/sandbox-frames.ts'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { intentionsList } from './document.ts'
 
 const TRANSFER = 'call:A:transfer A B 5'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { screenText } from '../../../../testing/experiment-sweep/examine.ts'
-import { stage, testStaged } from '../../../../testing/staged.ts'
+import { stage, testStaged } from '../../../../testing/experiments/staged.ts'
 
 const ID = 'nested-transactions'
 const CHILD = 'W:write T1 A, W:commit T1'

@@ -10,9 +10,9 @@ import {
   sends,
   silenceOf,
   writes,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
 import type { CaseCondition, WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
 
 const TO_THE_END = { to: { kind: 'forgotten' } }
 const SERVERS = ['A', 'B', 'C', 'D']

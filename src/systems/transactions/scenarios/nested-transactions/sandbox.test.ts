@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { nestedTransactions } from './document.ts'
 
 test('a later restart of the client does not reopen its commit', async () => {

@@ -13,10 +13,10 @@ import {
   sends,
   silenceOf,
   writes,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
+import { is } from '../../../../document/authoring/shorthand.ts'
 import type { WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
-import { is } from '../../../../document/shorthand.ts'
 
 const NOTHING_ELSE_FAILS = is('failure', 'none')
 const W_HAS_CRASHED = is('failure', 'crash')

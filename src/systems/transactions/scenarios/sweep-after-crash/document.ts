@@ -1,6 +1,4 @@
-import type { PlacedFault, ProcessSpec } from '../../../../document/document.ts'
-import { scenarioDocument } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
+import { process } from '../../../../document/authoring/machine-parts.ts'
 import {
   bound,
   faultWhen,
@@ -8,7 +6,9 @@ import {
   metric,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import type { PlacedFault, ProcessSpec } from '../../../../document/document.ts'
+import { scenarioDocument } from '../../../../document/document.ts'
 import type { ActionName } from '../../../../trace/kinds.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

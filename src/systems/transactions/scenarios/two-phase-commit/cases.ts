@@ -11,9 +11,9 @@ import {
   sends,
   silenceOf,
   writes,
-} from '../../../../document/case-parts.ts'
+} from '../../../../document/authoring/case-parts.ts'
+import { lostReply, lostRequest } from '../../../../document/authoring/shared-cases.ts'
 import type { Domain, WhatIf, WrittenCase } from '../../../../document/schema/case-schema.ts'
-import { lostReply, lostRequest } from '../../../../document/shared-cases.ts'
 
 const ABORTS = every('C: transaction', { state: 'failed', result: 'aborted' })
 const COMMITS = every('C: transaction', { state: 'done', result: 'committed' })

@@ -1,5 +1,4 @@
-import { type PlacedFault, scenarioDocument, type Term } from '../../../../document/document.ts'
-import { process } from '../../../../document/machine-parts.ts'
+import { process } from '../../../../document/authoring/machine-parts.ts'
 import {
   faultWhen,
   is,
@@ -7,7 +6,8 @@ import {
   NOT_BY_HAND,
   parameter,
   referenceValue,
-} from '../../../../document/shorthand.ts'
+} from '../../../../document/authoring/shorthand.ts'
+import { type PlacedFault, scenarioDocument, type Term } from '../../../../document/document.ts'
 import { COMMIT_PHASES, COMMIT_TOLERATES } from '../shared.ts'
 import { effects } from './effects.ts'
 import { lesson } from './lesson.ts'

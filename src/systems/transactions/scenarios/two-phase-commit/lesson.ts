@@ -1,5 +1,11 @@
-import { answer, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { atLeast, fault, is, type Lesson, metricIs } from '../../../../document/shorthand.ts'
+import { answer, outcome, run, step } from '../../../../document/authoring/lesson-parts.ts'
+import {
+  atLeast,
+  fault,
+  is,
+  type Lesson,
+  metricIs,
+} from '../../../../document/authoring/shorthand.ts'
 import { recoveryOutcomes } from '../shared.ts'
 import { whatIf } from './cases.ts'
 import { challenges } from './challenges.ts'

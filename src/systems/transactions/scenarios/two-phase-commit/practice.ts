@@ -1,6 +1,10 @@
-import { every } from '../../../../document/case-parts.ts'
-import type { EndingQuestion, EndingSituation, Practice } from '../../../../document/practice.ts'
-import { fault, metricIs } from '../../../../document/shorthand.ts'
+import { every } from '../../../../document/authoring/case-parts.ts'
+import { fault, metricIs } from '../../../../document/authoring/shorthand.ts'
+import type {
+  EndingQuestion,
+  EndingSituation,
+  Practice,
+} from '../../../../document/story/practice.ts'
 import type { Intervention } from '../../../../trace/run-inputs.ts'
 
 const C_COMMITS = { kind: 'decided', entity: 'C/T*', where: { decision: 'commit' } }

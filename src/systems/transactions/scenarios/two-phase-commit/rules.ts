@@ -1,6 +1,6 @@
-import { decision, reworded, rule, struck } from '../../../../document/rule-parts.ts'
+import { decision, reworded, rule, struck } from '../../../../document/authoring/rule-parts.ts'
+import { call, fault, is } from '../../../../document/authoring/shorthand.ts'
 import type { ProtocolRules, Rule } from '../../../../document/schema/rule-schema.ts'
-import { call, fault, is } from '../../../../document/shorthand.ts'
 
 const decided = (where: Record<string, string>) => ({ kind: 'decided', where })
 const voted = (vote: string) => ({ kind: 'voted', where: { vote } })

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { paceOf } from '../../../../analysis/sandbox/pace.ts'
 import { frameAt, watchedUntil } from '../../../../testing/library/sandbox-frames.ts'
 import { pausedSandbox } from '../../../../testing/library/sandbox-tests.ts'
-import { columnAfter } from '../../../../testing/sandbox-column.ts'
-import { sandboxRun } from '../../../../testing/sandbox-run.ts'
+import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
+import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { twoPhaseCommit } from './document.ts'
 
 const play = (...actions: string[]) => sandboxRun(twoPhaseCommit, actions)

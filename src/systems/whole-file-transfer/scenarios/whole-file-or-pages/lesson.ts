@@ -1,6 +1,12 @@
+import {
+  answer,
+  answerBetween,
+  outcome,
+  run,
+  step,
+} from '../../../../document/authoring/lesson-parts.ts'
+import { atLeast, is } from '../../../../document/authoring/shorthand.ts'
 import type { Lesson, StoryStep } from '../../../../document/document.ts'
-import { answer, answerBetween, outcome, run, step } from '../../../../document/lesson-parts.ts'
-import { atLeast, is } from '../../../../document/shorthand.ts'
 import { notes } from './notes.ts'
 
 const OPENING = { kind: 'sampleOpening' }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { trialDoubled } from '../../../../testing/doubled.ts'
 import {
   panelsOf,
   slideOf,
   slidesOfStep,
   textOf,
 } from '../../../../testing/library/lesson-pages.ts'
-import { records, trial } from '../../../../testing/trial.ts'
+import { trialDoubled } from '../../../../testing/runs/doubled.ts'
+import { records, trial } from '../../../../testing/runs/trial.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { wholeFileOrPages } from './document.ts'
 

@@ -1,0 +1,163 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { defaultInputs, runScenario } from '../../runner/run.ts'
+import { lectureLesson } from '../../share/lecture.ts'
+import { decodeLink, encodeLink } from '../../share/link.ts'
+import { USUAL_VIEW } from '../../share/state.ts'
+import { command } from '../../testing/runs/command.ts'
+import { namedInputs, takeawayPicture } from '../story/pictures.ts'
+import { keepRun, withSteps } from './annotated-runs.ts'
+import { annotated, testOf } from './annotation.ts'
+
+const base = libraryDocument('two-phase-commit')
+const crash = { time: 120e6, action: 'crash', target: 'C' }
+const run = { switches: { participants: 2 }, seed: 7, interventions: [crash] }
+const question = {
+  text: 'What do they do?',
+  metric: 'participantState',
+  choices: [
+    { text: 'Wait', is: '=', value: 'in-doubt' },
+    { text: 'Decide', is: '!=', value: 'in-doubt' },
+  ],
+  because: '',
+}
+const step = { time: 121e6, title: '', text: 'C has crashed.' }
+const lesson = { title: 'Blocking', steps: [{ ...step, question }], takeaway: '', run }
+const place = { cursor: { time: 0, ordinal: 0 }, selection: null, view: USUAL_VIEW }
+const stateOf = (more) => ({ inputs: defaultInputs(base), ...place, ...more })
+
+test('a lesson opens with the run that its author saw', async () => {
+  const seen = runScenario(
+    base,
+    { ...defaultInputs(base), ...run, parameters: run.switches },
+    { level: 'everything' },
+  )
+  const { document } = annotated(base, lesson)
+  const link = encodeLink(stateOf({ inputs: defaultInputs(document), annotation: lesson }))
+  const opened = JSON.parse((await command('run', '--link', link)).out)
+  expect(opened).toMatchObject({ records: seen.records, metrics: seen.metrics, missingBeats: [] })
+  expect(opened.metrics.participantState).toBe('in-doubt')
+  expect(link.length, 'only the differences').toBeLessThan(600)
+})
+
+test('every library scenario can be annotated', () => {
+  const plain = { title: '', steps: [{ ...step, time: 0 }], takeaway: 'The end.' }
+  const refused = library.flatMap((document) => {
+    const load = annotated(document, {
+      ...plain,
+      run: { switches: {}, seed: 1, interventions: [] },
+    })
+    return load.ok ? [] : `${document.id}: ${load.sentence}`
+  })
+  expect(refused).toEqual([])
+})
+
+const asking = (changes) => [{ ...step, question: { ...question, ...changes } }]
+const { metric: _, ...unmarked } = question
+const numbers = (...choices) => asking({ metric: 'forcedWrites', choices })
+
+test.each([
+  [[], 'The lesson has no step yet.'],
+  [[step, { ...step, text: ' ' }], 'Step 2: type a caption'],
+  [asking({ text: '' }), 'Step 1: type the question'],
+  [[{ ...step, question: unmarked }], 'Step 1: mark exactly one choice as correct'],
+  [[{ ...step, question: { ...unmarked, invariant: 'agreement' } }], /choice 1 must test whether/],
+  [[{ ...step, question: { ...unmarked, variable: 'X.node/n' } }], /^Step 1: variable: .*"X"/],
+  [asking({ variable: 'C.node/n' }), 'give only one of metric and variable'],
+  [asking({ until: 0 }), 'Step 1: the answer is read before the question is asked'],
+  [[{ ...step, text: '{metric:nothing}' }], /^Step 1: .*not among the metrics/],
+  [
+    numbers({ text: 'a', is: '<', value: 'few' }, { text: 'b', is: '=', value: '3' }),
+    'Step 1, choice 1: “few” is not a number',
+  ],
+  [
+    numbers({ text: 'a', is: '<=', value: '3' }, { text: 'b', is: '>=', value: '3' }),
+    'Step 1: choice 1 and choice 2 can both be right',
+  ],
+])('a mistake is named in the form’s terms: %#', (steps, sentence) => {
+  expect(annotated(base, { ...lesson, steps }).sentence).toMatch(sentence)
+})
+
+test.each([
+  [' 3 ', 3],
+  ['2,5', 2.5],
+  ['0,125', 0.125],
+  ['1,500', 1500],
+  ['in-doubt', 'in-doubt'],
+])('the typed value “%s”', (value, read) => expect(testOf({ is: '=', value }).value).toBe(read))
+
+test('a challenge keeps its author’s parameters, but not the faults', () => {
+  const challenge = {
+    goal: 'Block.',
+    hint: '',
+    faults: 1,
+    actions: ['crash'],
+    metric: 'participantState',
+    is: '=',
+    value: 'in-doubt',
+  }
+  const { document } = annotated(base, { ...lesson, challenge })
+  const { metrics } = runScenario(document, defaultInputs(document), { level: 'nothing' })
+  expect(metrics).toMatchObject({ participantState: 'committed', forcedWrites: 5 })
+  expect(document.challenges.map(({ goal }) => goal)).toEqual(['Block.'])
+})
+
+test('any annotation and lecture survive their link', () => {
+  const text = (maxLength) =>
+    fc.string({ unit: 'grapheme', maxLength }).filter((each) => each.length <= maxLength)
+  const steps = fc.array(
+    fc.record(
+      { time: fc.maxSafeNat(), title: text(20), text: text(100) },
+      { noNullPrototype: true },
+    ),
+    { maxLength: 5 },
+  )
+  fc.assert(
+    fc.property(text(20), steps, fc.boolean(), fc.boolean(), (title, its, isDraft, inLecture) => {
+      const annotation = { title, steps: its, takeaway: '', ...(isDraft ? {} : { run }) }
+      const own = encodeLink(stateOf({ annotation }))
+      const lecture = { title, lessons: [lectureLesson('One', own)], index: 0 }
+      const state = stateOf({ annotation, ...(inLecture ? { lecture, challenge: 'a-1' } : {}) })
+      expect(decodeLink(encodeLink(state))).toEqual({ ok: true, state })
+    }),
+    { seed: 32, numRuns: 150 },
+  )
+})
+
+test('a lecture holds a link that is longer than one text may be', () => {
+  const link = Array.from({ length: 2500 }, (_, i) => (i * 7919).toString(36)).join('')
+  const lecture = { title: '', lessons: [lectureLesson('Long', link)], index: 0 }
+  const decoded = decodeLink(encodeLink(stateOf({ lecture })))
+  expect(decoded.state.lecture.lessons[0].link.join('')).toBe(link)
+  expect(decodeLink(encodeLink(stateOf({ lecture: { ...lecture, index: 1 } }))).ok).toBe(false)
+})
+
+test('the steps of a lesson with several runs keep their runs and pictures', () => {
+  const usual = defaultInputs(base)
+  const crashed = { ...usual, interventions: [crash] }
+  const first = keepRun(base, { title: '', steps: [step], takeaway: 'It blocks.' }, usual)
+  const second = { ...step, question, from: 50e6, machines: 'C, P1', compare: 0 }
+  const draft = keepRun(base, { ...first, steps: [...first.steps, second] }, crashed)
+  const annotation = {
+    ...draft,
+    takeawayStep: 1,
+    run: { switches: {}, seed: 1, interventions: [] },
+  }
+  const { state } = decodeLink(encodeLink(stateOf({ annotation })))
+  const { document } = annotated(base, state.annotation)
+  expect(document.story.map(({ run }) => namedInputs(document, run))).toEqual([usual, crashed])
+  expect(takeawayPicture(document)).toMatchObject({
+    run: 'run-2',
+    from: { ms: 50 },
+    show: { machines: ['C', 'P1'] },
+    compare: { run: 'run-1' },
+  })
+})
+
+test('the last picture follows its step', () => {
+  const [a, b, c] = [1, 2, 3].map((time) => ({ ...step, time }))
+  const draft = { ...lesson, steps: [a, b], takeawayStep: 0 }
+  const after = (...steps) => withSteps(draft, steps).takeawayStep
+  expect([after(b, a), after(c, b, a), after(b)]).toEqual([1, 2, undefined])
+})

@@ -1,0 +1,66 @@
+/**
+ * Simulates the workers' runs in this process. The methods are replaced on the class, because the exports create their own
+ * clients. They are no spies, because a spy would keep every listener, and with it the store and all its runs.
+ */
+import { BadInput } from '../../engine/assert.ts'
+import { runScenario } from '../../runner/run.ts'
+import { type RunJob, type RunListener, SimulationClient } from '../../worker/client.ts'
+import { fileCleanups } from '../harness/file-cleanups.ts'
+import { cachedDerivedMetrics, pageRecording } from '../library/cached-runs.ts'
+
+/** The latest request of each client. */
+const requests = new Map<object, readonly [RunJob, RunListener]>()
+
+const real = Object.getOwnPropertyDescriptors(SimulationClient.prototype)
+const fake: Pick<SimulationClient, 'isIdle' | 'run'> = {
+  get isIdle() {
+    return !requests.has(this)
+  },
+  run(...request) {
+    requests.set(this, request)
+    return () => requests.get(this) === request && requests.delete(this)
+  },
+}
+
+export function restoreClient(): void {
+  Object.defineProperties(SimulationClient.prototype, real)
+  requests.clear()
+}
+
+/** It stays installed until the test file ends. */
+export function installFakeClient(): void {
+  Object.defineProperties(SimulationClient.prototype, Object.getOwnPropertyDescriptors(fake))
+  fileCleanups.add(restoreClient)
+}
+
+function serve({ document, inputs, level, derived }: RunJob, listener: RunListener): void {
+  const { setup, chunks, summary } = pageRecording(document, inputs, level)
+  listener.setup?.(setup)
+  for (const chunk of chunks) void listener.chunk?.(chunk)
+  const sweeps = derived ? cachedDerivedMetrics(document, inputs) : {}
+  listener.done({ ...summary, metrics: { ...summary.metrics, ...sweeps } })
+}
+
+/** A refused run is not cached. It is made again, because a worker may send the setup before it refuses. */
+function refuse({ document, inputs, level }: RunJob, listener: RunListener): void {
+  try {
+    runScenario(document, inputs, { level }, { setup: (setup) => listener.setup?.(setup) })
+  } catch ({ message, place }) {
+    listener.failed(message, place)
+  }
+}
+
+export const hasRequests = (): boolean => requests.size > 0
+
+export function serveRequests(): void {
+  for (const [client, request] of [...requests]) {
+    if (requests.get(client) !== request) continue
+    requests.delete(client)
+    try {
+      serve(...request)
+    } catch (error) {
+      if (!(error instanceof BadInput)) throw error
+      refuse(...request)
+    }
+  }
+}
