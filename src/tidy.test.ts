@@ -1,10 +1,16 @@
-// Rules that the compiler does not enforce: imports, determinism and size limits.
+// Constraints that the compiler does not enforce: imports, determinism and size limits.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { DEPENDENCIES, IMPURE, NOT_IN_PAGE, PAGE, RULES } from './testing/source/allowed-imports.ts'
+import {
+  ALLOWED_IMPORTS,
+  DEPENDENCIES,
+  IMPURE,
+  NOT_IN_PAGE,
+  PAGE,
+} from './testing/source/allowed-imports.ts'
 import { factsOf, type Import } from './testing/source/source-facts.ts'
 
 const src = dirname(fileURLToPath(import.meta.url))
@@ -20,8 +26,8 @@ const isIn = (name: string, path: string) => {
 }
 const withoutExtension = (file: string) => file.replace(/(\.d)?\.(tsx?|css|json)$/, '')
 
-function ruleOf(file: string) {
-  return Object.entries(RULES)
+function permissionOf(file: string) {
+  return Object.entries(ALLOWED_IMPORTS)
     .filter(([key]) => isIn(key, withoutExtension(file)))
     .sort(([a], [b]) => b.length - a.length)[0]
 }
@@ -29,22 +35,23 @@ function ruleOf(file: string) {
 const resolve = (file: string, name: string) => posix.normalize(posix.join(dirname(file), name))
 
 function importErrors(file: string, text: string): string[] {
-  const found = ruleOf(file)
+  const found = permissionOf(file)
   const isAudit = found?.[0] === 'testing/audit' && !file.endsWith('.test.ts')
   if (isTest(file) && !isAudit) return []
-  if (!found) return [`${file}: no rule for this folder in src/testing/source/allowed-imports.ts`]
-  const [own, rule] = found
+  if (!found)
+    return [`${file}: no permission for this folder in src/testing/source/allowed-imports.ts`]
+  const [own, permission] = found
   const isAllowed = ({ name, typeOnly }: Import) => {
     if (!name.startsWith('.')) {
-      return (rule.packages ?? []).some((allowed) =>
+      return (permission.packages ?? []).some((allowed) =>
         allowed.endsWith('*') ? name.startsWith(allowed.slice(0, -1)) : name === allowed,
       )
     }
     const target = resolve(file, name)
     if (isTest(target)) return isAudit && isIn(own, target)
-    if (typeOnly && rule.types?.some((allowed) => isIn(allowed, target))) return true
-    const records = rule.imports.includes('trace') && !isIn('systems/*/records', own)
-    return [own, 'base', ...rule.imports, ...(records ? ['systems/*/records'] : [])].some(
+    if (typeOnly && permission.types?.some((allowed) => isIn(allowed, target))) return true
+    const records = permission.imports.includes('trace') && !isIn('systems/*/records', own)
+    return [own, 'base', ...permission.imports, ...(records ? ['systems/*/records'] : [])].some(
       (allowed) => isIn(allowed, withoutExtension(target)),
     )
   }
@@ -124,8 +131,8 @@ test('systems depend on existing systems, without cycles', () => {
   for (const name of Object.keys(DEPENDENCIES)) follow(name, [])
 })
 
-// Each rule must be able to fail, or a renamed folder or a new parser would switch it off unseen.
-describe('the rules', () => {
+// Each constraint must be able to fail, or a renamed folder or a new parser would switch it off unseen.
+describe('the constraints', () => {
   test.each([
     ['base/a.ts', "import type { B } from '../trace/b.ts'"],
     ['trace/a.ts', "import { b } from '../engine/b.ts'"],

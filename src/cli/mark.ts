@@ -5,7 +5,7 @@ import { defaultInputs } from '../document/default-inputs.ts'
 import { either, orRefused } from '../document/refusal.ts'
 import { BadInput } from '../engine/assert.ts'
 import type { Simulator } from '../marking/assignment.ts'
-import { ATTEMPT_RULES } from '../marking/attempts.ts'
+import { ATTEMPT_POLICIES } from '../marking/attempts.ts'
 import { readClassList, readOwnAnswers } from '../marking/class-list.ts'
 import { ENCODINGS, type Encoding } from '../marking/intake/encodings.ts'
 import { LAYOUTS, type Layout } from '../marking/intake/layout.ts'
@@ -70,7 +70,7 @@ export async function mark(argv: readonly string[]): Promise<Printed> {
   const { challenge: link, json, gradescope } = values
   if (positionals.length === 0 || link === undefined)
     throw new BadInput(`Name a file and the teacher’s link. Usage: ${MARK_USAGE}`)
-  const attempt = oneOf('--attempt', ATTEMPT_RULES, values.attempt) ?? 'last'
+  const attempt = oneOf('--attempt', ATTEMPT_POLICIES, values.attempt) ?? 'last'
   const layout = oneOf('--layout', Object.keys(LAYOUTS) as Layout[], values.layout)
   const encoding = oneOf(
     '--encoding',

@@ -3,7 +3,7 @@ import { namedInputs } from '../document/story/pictures.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { parseFault } from '../search/mutants.ts'
 import { decodeLink } from '../share/link.ts'
-import { audit, RULES } from '../testing/audit/audit.ts'
+import { audit, REQUIREMENTS } from '../testing/audit/audit.ts'
 import { examine } from '../testing/experiment-sweep/examine.ts'
 import { linkedPlan } from '../testing/experiment-sweep/plans.ts'
 import { told } from '../testing/experiments/experiment-text.ts'
@@ -204,7 +204,7 @@ async function linked(link) {
   const { state } = decodeLink(link)
   const document = plainly(state.inputs.scenario)
   const examined = await examine(document, await linkedPlan(document, state))
-  expect(audit(examined, RULES)).toEqual([])
+  expect(audit(examined, REQUIREMENTS)).toEqual([])
   return { ...examined.explanation, result: examined.explanation.steps.at(-1) }
 }
 

@@ -1,7 +1,7 @@
 /** Which answer counts, when a student has handed in several. */
 
-export const ATTEMPT_RULES = ['last', 'first', 'best'] as const
-export type AttemptRule = (typeof ATTEMPT_RULES)[number]
+export const ATTEMPT_POLICIES = ['last', 'first', 'best'] as const
+export type AttemptPolicy = (typeof ATTEMPT_POLICIES)[number]
 
 /** What a link or file holds, from the least to the most preferred. */
 export const HOLDS = { nothing: 0, task: 1, damage: 2, otherWork: 3, work: 4 } as const
@@ -32,7 +32,7 @@ export function chooseAnswer<T extends Judged>(all: readonly T[]): T {
 /** `all` is in order, and not empty. The untouched task is no attempt. */
 export function chooseAttempt<T extends Judged>(
   all: readonly T[],
-  rule: AttemptRule,
+  policy: AttemptPolicy,
   isUnordered = false,
 ): T & { readonly attempt: number | null; readonly attempts: number } {
   const attempts = all.filter(isAttempt)
@@ -41,14 +41,14 @@ export function chooseAttempt<T extends Judged>(
     first: attempts[0],
     best: attempts.findLast(({ met }) => met),
   }
-  const chosen = preferred[rule] ?? attempts.at(-1) ?? (all.at(-1) as T)
+  const chosen = preferred[policy] ?? attempts.at(-1) ?? (all.at(-1) as T)
   const doubts = [
     `Another attempt is ${chosen.met ? 'not a' : 'a'} solution.`,
     ...(isUnordered ? ['The list does not say which came first, so its own order was used.'] : []),
   ]
   return {
     ...chosen,
-    review: rule !== 'best' && disagree(attempts) ? [...chosen.review, ...doubts] : chosen.review,
+    review: policy !== 'best' && disagree(attempts) ? [...chosen.review, ...doubts] : chosen.review,
     attempt: attempts.indexOf(chosen) + 1 || null,
     attempts: attempts.length,
   }

@@ -6,7 +6,7 @@ import { decodeLink, offerLink } from '../share/link.ts'
 import { resolveRevision } from '../share/revision.ts'
 import { openAnswerFile, type TeacherLink } from './answer-files.ts'
 import type { Assignment, AssignmentKind, OpenedLink, Simulator, Work } from './assignment.ts'
-import { type AttemptRule, chooseAnswer, chooseAttempt, HOLDS, type Judged } from './attempts.ts'
+import { type AttemptPolicy, chooseAnswer, chooseAttempt, HOLDS, type Judged } from './attempts.ts'
 import { challengeAssignment } from './challenge.ts'
 import { changesOf } from './changes.ts'
 import { exerciseAssignment } from './exercise.ts'
@@ -47,7 +47,7 @@ export interface MarkOptions {
   /** The site's address, with which the links to the runs begin. */
   readonly site: string
   /** Which of a student's attempts counts; by default the last. */
-  readonly attempt?: AttemptRule
+  readonly attempt?: AttemptPolicy
   /** How many rows the simulator can judge at the same time; by default one. */
   readonly rowsAtOnce?: number
   /** After an abort, the rows that were finished are returned. */
@@ -185,7 +185,7 @@ async function markAttempt(
 export async function markClass(
   assignment: OpenedAssignment,
   submissions: readonly Submission[],
-  { simulator, site, signal, progress, attempt: rule = 'last', rowsAtOnce = 1 }: MarkOptions,
+  { simulator, site, signal, progress, attempt: policy = 'last', rowsAtOnce = 1 }: MarkOptions,
 ): Promise<Mark[]> {
   const marked: (Omit<Mark, 'identicalGroup'> & Pick<Result, 'solution'>)[] = []
   const parts = Array.from({ length: rowsAtOnce }, () => 0)
@@ -203,7 +203,7 @@ export async function markClass(
       for (const attempt of [...earlier, submission])
         results.push(await markAttempt(assignment, attempt, site, work))
       if (signal?.aborted) return
-      const { holds, review, ...result } = chooseAttempt(results, rule, isUnordered)
+      const { holds, review, ...result } = chooseAttempt(results, policy, isUnordered)
       marked[index] = { name, id, ...result, review: [...review, ...doubts].join(' ') }
       done++
       report(0)

@@ -2,7 +2,7 @@
 
 import { count } from '../analysis/wording/numbers.ts'
 import { csv } from '../lab/csv.ts'
-import type { AttemptRule } from './attempts.ts'
+import type { AttemptPolicy } from './attempts.ts'
 import type { Mark } from './mark.ts'
 
 const COLUMNS = [
@@ -25,14 +25,14 @@ const NOT_MARKED =
   'Not marked: too slow. This score is not final; ask your teacher to mark the answer.'
 const isTooSlow = ({ verdict }: Mark): boolean => verdict === 'not marked: too slow'
 
-export function summaryOf(marks: readonly Mark[], rule: AttemptRule): string {
+export function summaryOf(marks: readonly Mark[], policy: AttemptPolicy): string {
   const reviews = marks.filter(({ review }) => review).length
   const slow = marks.filter(isTooSlow).length
   return [
     `${marks.filter(({ met }) => met).length} of ${marks.length} solved.`,
     ...(slow > 0 ? [`${slow} not marked: too slow.`] : []),
     ...(marks.some(({ attempts }) => attempts > 1)
-      ? [`Each student’s ${rule} attempt counts.`]
+      ? [`Each student’s ${policy} attempt counts.`]
       : []),
     ...(reviews > 0 ? [`Review ${count(reviews, 'row')}.`] : []),
   ].join(' ')

@@ -1,11 +1,11 @@
-// Each rule accepts a real screen, and rejects the same screen with one flaw.
+// Each requirement accepts a real screen, and rejects the same screen with one flaw.
 import { beforeAll, expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { NONE } from '../../trace/record.ts'
 import { examine } from '../experiment-sweep/examine.ts'
 import { faultsIn } from '../experiments/experiment-text.ts'
 import { explainedRun } from '../experiments/experiments.ts'
-import { audit, RULES } from './audit.ts'
+import { audit, REQUIREMENTS } from './audit.ts'
 import type { Evidence } from './evidence.ts'
 import { labelProblems } from './labels.ts'
 
@@ -228,8 +228,8 @@ test('a label on another message’s arrow alone is rejected', () => {
 
 test('a true screen passes', () => expect(audit(truth)).toEqual([]))
 
-test.each(RULES)('$name rejects its flaw', async (rule) => {
-  expect(audit(await FLAWS[rule.name](), [rule])).toHaveLength(1)
+test.each(REQUIREMENTS)('$name rejects its flaw', async (requirement) => {
+  expect(audit(await FLAWS[requirement.name](), [requirement])).toHaveLength(1)
 })
 
 test('removing any line from the list is rejected', () => {
@@ -245,7 +245,7 @@ test('a count of several machines’ arrows is rejected', () => {
   const text = `OK × ${group.length}`
   const counted = drawn.map((each) => (group.includes(each.item) ? { ...each, group, text } : each))
   expect(audit(diagram({ drawn: counted }))).toContainEqual({
-    rule: 'count-is-true',
+    requirement: 'count-is-true',
     says: `“${text}” counts arrows from several lanes.`,
   })
 })
@@ -259,16 +259,16 @@ test('the first message of a long history is missed, however many screens back i
   const given = await examine(long, { baseline, picture: { to: { time, ordinal: 0 } }, inputs })
   const { views, items } = given.drawing()
   const withViews = (views) => ({ ...given, drawing: () => ({ ...given.drawing(), views }) })
-  const rulesOf = (evidence) => audit(evidence).map(({ rule }) => rule)
+  const requirementsOf = (evidence) => audit(evidence).map(({ requirement }) => requirement)
   const first = items.find(({ type }) => type === 'message')
   const without = views.map((view) => ({
     ...view,
     drawn: view.drawn.filter(({ item }) => item.at !== first.at),
   }))
   expect(views.length).toBeGreaterThan(10)
-  expect(rulesOf(given)).toEqual([])
-  expect(rulesOf(withViews(without))).toContain('message-is-drawn')
-  expect(rulesOf(withViews(views.slice(0, 7)))).toContain('message-is-drawn')
+  expect(requirementsOf(given)).toEqual([])
+  expect(requirementsOf(withViews(without))).toContain('message-is-drawn')
+  expect(requirementsOf(withViews(views.slice(0, 7)))).toContain('message-is-drawn')
 })
 
 test('removing any arrow is rejected', () => {
@@ -283,6 +283,8 @@ test('removing any arrow is rejected', () => {
 test.each(['violation', 'tolerated', 'no effect'])(
   'the wrong verdict “%s” is rejected',
   (verdict) => {
-    expect(audit(screen({ verdict })).map(({ rule }) => rule)).toEqual(['verdict-is-true'])
+    expect(audit(screen({ verdict })).map(({ requirement }) => requirement)).toEqual([
+      'verdict-is-true',
+    ])
   },
 )

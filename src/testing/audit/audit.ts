@@ -4,34 +4,34 @@
  */
 
 import { compare } from './comparison.ts'
-import { DIAGRAM_RULES } from './diagram-rules.ts'
-import type { Evidence, Rule } from './evidence.ts'
-import { FIGURE_RULES } from './figure-rules.ts'
-import { HEADLINE_RULES } from './headline-rules.ts'
-import { LIST_RULES } from './list-rules.ts'
-import { WORK_RULES } from './work-rules.ts'
+import { DIAGRAM_REQUIREMENTS } from './diagram-requirements.ts'
+import type { Evidence, Requirement } from './evidence.ts'
+import { FIGURE_REQUIREMENTS } from './figure-requirements.ts'
+import { HEADLINE_REQUIREMENTS } from './headline-requirements.ts'
+import { LIST_REQUIREMENTS } from './list-requirements.ts'
+import { WORK_REQUIREMENTS } from './work-requirements.ts'
 
-export const RULE_GROUPS: Readonly<Record<string, readonly Rule[]>> = {
-  headline: HEADLINE_RULES,
-  list: LIST_RULES,
-  work: WORK_RULES,
-  diagram: DIAGRAM_RULES,
-  figures: FIGURE_RULES,
+export const REQUIREMENT_GROUPS: Readonly<Record<string, readonly Requirement[]>> = {
+  headline: HEADLINE_REQUIREMENTS,
+  list: LIST_REQUIREMENTS,
+  work: WORK_REQUIREMENTS,
+  diagram: DIAGRAM_REQUIREMENTS,
+  figures: FIGURE_REQUIREMENTS,
 }
 
-export const RULES: readonly Rule[] = Object.values(RULE_GROUPS).flat()
+export const REQUIREMENTS: readonly Requirement[] = Object.values(REQUIREMENT_GROUPS).flat()
 
 export interface Finding {
-  readonly rule: string
+  readonly requirement: string
   /** The first breach. */
   readonly says: string
 }
 
-export function audit(evidence: Evidence, rules = RULES): Finding[] {
+export function audit(evidence: Evidence, requirements = REQUIREMENTS): Finding[] {
   const given = { ...evidence, ...compare(evidence) }
-  return rules.flatMap(({ name, check }) =>
+  return requirements.flatMap(({ name, check }) =>
     check(given)
       .slice(0, 1)
-      .map((says) => ({ rule: name, says })),
+      .map((says) => ({ requirement: name, says })),
   )
 }

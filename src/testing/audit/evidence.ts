@@ -1,4 +1,4 @@
-/** What the audit is given, and the form of its rules. */
+/** What the audit is given, and the form of its requirements. */
 import type { Figure } from '../../analysis/lesson/figure.ts'
 import type { Item, LessonNode } from '../../analysis/lesson/model.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
@@ -59,13 +59,13 @@ export interface Drawing {
 
 export interface Evidence extends Runs {
   readonly screen: Screen
-  /** Drawn on demand, because most rules need no picture. */
+  /** Drawn on demand, because most requirements need no picture. */
   drawing(): Drawing
 }
 
 export type Given = Evidence & Comparison
 
-export interface Rule {
+export interface Requirement {
   readonly name: string
   /** What must hold. */
   readonly says: string

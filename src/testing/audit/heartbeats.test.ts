@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { stage } from '../experiments/staged.ts'
-import { audit, RULES } from './audit.ts'
+import { audit, REQUIREMENTS } from './audit.ts'
 import type { Evidence } from './evidence.ts'
 
-const rules = RULES.filter(({ name }) => name === 'message-is-drawn')
+const requirements = REQUIREMENTS.filter(({ name }) => name === 'message-is-drawn')
 let truth: Evidence
 let drawn: Item[]
 
@@ -35,11 +35,11 @@ function without({ at }) {
 test('an account may leave out idle heartbeats and their answers', () => {
   for (const pattern of [/^PING/, /^VIEW/])
     expect(labelled(pattern).some(({ at }) => !drawn.some((item) => item.at === at))).toBe(true)
-  expect(audit(truth, rules)).toEqual([])
+  expect(audit(truth, requirements)).toEqual([])
 })
 
 test('leaving out the first heartbeat of a kind is rejected', () => {
-  expect(audit(without(labelled(/^PING\(1\)/)[0]), rules)).toHaveLength(1)
+  expect(audit(without(labelled(/^PING\(1\)/)[0]), requirements)).toHaveLength(1)
 })
 
 test('leaving out any other message is rejected, even a repeat on which nothing is decided', () => {
@@ -51,10 +51,10 @@ test('leaving out any other message is rejected, even a repeat on which nothing 
     model: { ...model, work: () => ({ ...model.work(), decisions: [] }) },
   }
   for (const item of others)
-    expect(audit({ ...without(item), run }, rules), item.label).toHaveLength(1)
+    expect(audit({ ...without(item), run }, requirements), item.label).toHaveLength(1)
 })
 
 test('an account has the answers to a request, although they look like those to a heartbeat', async () => {
   const queued = await stage('raft-log', 1, '+300:C1:read, C1:read, C1:read, C1:read')
-  expect(audit(queued, rules)).toEqual([])
+  expect(audit(queued, requirements)).toEqual([])
 })

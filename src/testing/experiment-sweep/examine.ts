@@ -5,7 +5,7 @@ import { explain } from '../../experiment/explain.ts'
 import type { Explanation } from '../../experiment/explanation.ts'
 import { isByHand } from '../../trace/calls.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
-import { audit, RULES } from '../audit/audit.ts'
+import { audit, REQUIREMENTS } from '../audit/audit.ts'
 import type { Drawing, Evidence } from '../audit/evidence.ts'
 import { screenOf } from '../audit/screen.ts'
 import { explainedOnce, explainedRun } from '../experiments/experiments.ts'
@@ -40,14 +40,16 @@ export async function examine(document: ScenarioDocument, plan: Plan): Promise<E
 export async function auditedByHand(
   document: ScenarioDocument,
   inputs: RunInputs,
-  rules = RULES,
+  requirements = REQUIREMENTS,
 ): Promise<Examined & { findings: string[] }> {
   const baseline = await explainedRun(document, { ...inputs, interventions: [] })
   const plan = { page: undefined, isNamed: false, baseline, picture: { to: BEGIN }, inputs }
   const examined = await examine(document, plan)
   return {
     ...examined,
-    findings: audit(examined, rules).map(({ rule, says }) => `${rule}: ${says}`),
+    findings: audit(examined, requirements).map(
+      ({ requirement, says }) => `${requirement}: ${says}`,
+    ),
   }
 }
 

@@ -14,7 +14,7 @@ import { suggestedPlans } from './plans.ts'
 const SEED = 1
 const SEEDED_CHANGES = sweepSize({ tiers: 2, full: 6 })
 
-/** The audit sees only the last step. These rules are about the way there. */
+/** The audit sees only the last step. These requirements are about the way there. */
 function stepProblems({ explanation, run: { model } }: Examined): string[] {
   const { steps, witness, title, failed } = explanation
   const before = steps.slice(0, -1)
@@ -22,7 +22,7 @@ function stepProblems({ explanation, run: { model } }: Examined): string[] {
     invariantsAt(model, model.trace.prefix(to)).some(
       ({ id, state }) => id === failed[0] && state === 'violated',
     )
-  const rules = {
+  const requirements = {
     'the last step is the result': steps.at(-1).kind === 'result',
     'the steps go forward': before.every(
       (step, i) => compareCursors(step.picture.to, steps[i + 1].picture.to) <= 0,
@@ -32,11 +32,11 @@ function stepProblems({ explanation, run: { model } }: Examined): string[] {
       (step) => step.title === title || (step.kind !== 'change' && isViolated(step)),
     ),
   }
-  return Object.keys(rules).filter((rule) => !rules[rule])
+  return Object.keys(requirements).filter((requirement) => !requirements[requirement])
 }
 
 export const problemsOf = (examined: Examined): string[] => [
-  ...audit(examined).map(({ rule, says }) => `${rule}: ${says}`),
+  ...audit(examined).map(({ requirement, says }) => `${requirement}: ${says}`),
   ...stepProblems(examined),
 ]
 

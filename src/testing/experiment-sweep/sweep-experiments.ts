@@ -1,4 +1,4 @@
-/** `npm run sweep:experiments`: audits seeded experiments, and prints the failures by rule. */
+/** `npm run sweep:experiments`: audits seeded experiments, and prints the failures by requirement. */
 
 import { parseArgs } from 'node:util'
 import { isMainThread, parentPort, Worker } from 'node:worker_threads'
@@ -6,7 +6,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { BadInput } from '../../engine/assert.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink } from '../../share/link.ts'
-import { audit, type Finding, RULE_GROUPS, RULES } from '../audit/audit.ts'
+import { audit, type Finding, REQUIREMENT_GROUPS, REQUIREMENTS } from '../audit/audit.ts'
 import { seededPlan } from './changes.ts'
 import { examine, screenText } from './examine.ts'
 import { linkedPlan } from './plans.ts'
@@ -14,17 +14,17 @@ import { linkedPlan } from './plans.ts'
 const USAGE = `Usage: npm run sweep:experiments -- [--seed N] [--count N] [--workers N] [--rules a,b] [--print] [--all] [--review] [what…]
   what     a lesson, one of its experiments such as lost-reply/17, or a link; by default all lessons
   --count  the number of experiments in all, by default 3000
-  --rules  names of rules, or the groups ${Object.keys(RULE_GROUPS).join(', ')}
+  --rules  names of requirements, or the groups ${Object.keys(REQUIREMENT_GROUPS).join(', ')}
   --print  prints each screen
   --review two faults or values of random kinds for each lesson, unless --count is given
-  --all    lists every failure, instead of one for each rule and lesson`
+  --all    lists every failure, instead of one for each requirement and lesson`
 
 interface Task {
   readonly id: string
   /** The numbers of seeded experiments, or links. */
   readonly cases: readonly (number | string)[]
   readonly seed: number
-  readonly rules: readonly string[]
+  readonly requirements: readonly string[]
   readonly isForReview: boolean
 }
 
@@ -37,9 +37,9 @@ interface Result {
   readonly findings: readonly Finding[]
 }
 
-async function perform({ id, cases, seed, rules, isForReview }: Task): Promise<Result[]> {
+async function perform({ id, cases, seed, requirements, isForReview }: Task): Promise<Result[]> {
   const document = libraryDocument(id)
-  const chosen = RULES.filter(({ name }) => rules.includes(name))
+  const chosen = REQUIREMENTS.filter(({ name }) => requirements.includes(name))
   const results: Result[] = []
   for (const each of cases) {
     const name =
@@ -68,7 +68,7 @@ async function perform({ id, cases, seed, rules, isForReview }: Task): Promise<R
         name,
         verdict: 'error',
         text: '',
-        findings: [{ rule: 'no-exception', says }],
+        findings: [{ requirement: 'no-exception', says }],
       })
     }
   }
@@ -97,16 +97,17 @@ async function performAll(
   await Promise.all(Array.from({ length: workers }, serve))
 }
 
-function rulesCalled(names: string | undefined): string[] {
+function requirementsCalled(names: string | undefined): string[] {
   const called = (name: string) => {
-    const rules = RULE_GROUPS[name] ?? RULES.filter((rule) => rule.name === name)
-    if (rules.length === 0)
+    const requirements =
+      REQUIREMENT_GROUPS[name] ?? REQUIREMENTS.filter((requirement) => requirement.name === name)
+    if (requirements.length === 0)
       throw new Error(
-        `There is no rule “${name}”. The rules are ${RULES.map((rule) => rule.name).join(', ')}.`,
+        `There is no requirement “${name}”. The requirements are ${REQUIREMENTS.map((requirement) => requirement.name).join(', ')}.`,
       )
-    return rules
+    return requirements
   }
-  return (names?.split(',').flatMap(called) ?? RULES).map(({ name }) => name)
+  return (names?.split(',').flatMap(called) ?? REQUIREMENTS).map(({ name }) => name)
 }
 
 function casesOf(what: string, each: number): Pick<Task, 'id' | 'cases'> {
@@ -127,8 +128,10 @@ function report(results: readonly Result[], listsAll: boolean): void {
   const failures = results.flatMap(({ findings, ...result }) =>
     findings.map((each) => ({ ...result, ...each })),
   )
-  for (const [name, all] of groupBy(failures, ({ rule }) => rule)) {
-    console.log(`\n${name}: ${all.length}. ${RULES.find((rule) => rule.name === name)?.says ?? ''}`)
+  for (const [name, all] of groupBy(failures, ({ requirement }) => requirement)) {
+    console.log(
+      `\n${name}: ${all.length}. ${REQUIREMENTS.find((requirement) => requirement.name === name)?.says ?? ''}`,
+    )
     for (const [id, own] of groupBy(all, ({ id }) => id))
       for (const { says, name } of listsAll ? own : own.slice(0, 1))
         console.log(
@@ -172,19 +175,19 @@ export async function main(args: string[]): Promise<number> {
       throw new Error(`--${name} needs a whole number from 1, not “${value}”.\n${USAGE}`)
     return Number(value)
   })
-  const rules = rulesCalled(values.rules)
+  const requirements = requirementsCalled(values.rules)
   const wanted = positionals.length > 0 ? positionals : library.map(({ id }) => id)
   const each = Math.ceil(count / (values.count ? wanted.length : library.length))
   const tasks = wanted.map((what) => ({
     ...casesOf(what, each),
     seed,
-    rules,
+    requirements,
     isForReview: !!values.review,
   }))
   const results: Result[] = []
   await performAll(tasks, Math.min(workers, tasks.length), (result) => {
     results.push(result)
-    const findings = result.findings.map(({ rule, says }) => `  ✗ ${rule}: ${says}`)
+    const findings = result.findings.map(({ requirement, says }) => `  ✗ ${requirement}: ${says}`)
     if (values.print) console.log([`\n${result.name}`, result.text, ...findings].join('\n'))
   })
   report(results, values.all)

@@ -1,4 +1,4 @@
-/** Reads the sequence diagrams of a picture, for the rules that judge them. */
+/** Reads the sequence diagrams of a picture, for the requirements that judge them. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
 import { forLayout, type Moment, momentOf, type PictureRun } from '../../ui/picture/moment.ts'

@@ -89,7 +89,7 @@ function lossesAreShown({ model, figure, prefix, sketch }) {
 
 const isDrawn = ({ figure }) => (figure.title.endsWith(': error') ? [figure.lines.join('')] : [])
 
-const RULES = [isDrawn, namesCanBeSelected, crashesAreShown, lossesAreShown]
+const REQUIREMENTS = [isDrawn, namesCanBeSelected, crashesAreShown, lossesAreShown]
 
 /** A lost frame, and then a crash of a machine that takes part. */
 function faultsFor({ trace, unfolded, setup }, random) {
@@ -120,7 +120,7 @@ function problemsOf(model) {
         const figure = source(nowAt(moment.prefix, cursor.time))
         const { sketch } = fitFigure(moment, figure, { x: 0, y: 0, ...PICTURE_SIZE }, 1, 1)
         const picture = { model, prefix: moment.prefix, figure, sketch }
-        return RULES.flatMap((rule) => rule(picture)).map(
+        return REQUIREMENTS.flatMap((requirement) => requirement(picture)).map(
           (problem) => `${name} after record ${record}: ${problem}`,
         )
       })

@@ -18,9 +18,9 @@ import { timelineScenes } from '../../ui/timeline/scene.ts'
 import { labelProblems } from '../audit/labels.ts'
 import { cachedTrial } from './cached-runs.ts'
 import { checkFrames } from './frame-levels.ts'
-import { placeProblems } from './place-rules.ts'
+import { placeProblems } from './place-requirements.ts'
 import { askedInputsOf, inputsOf, SLIDE_SIZES, slideProblems, slidesOf } from './slides.ts'
-import { hasVoice, tieProblems } from './tie-rules.ts'
+import { hasVoice, tieProblems } from './tie-requirements.ts'
 import { playProblems } from './timeline-play.ts'
 
 function finishedRun(document, inputs) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { playbackProblems } from './playback-rules.ts'
+import { playbackProblems } from './playback-requirements.ts'
 
 export function testPlayback(document: ScenarioDocument): void {
   test('between the steps no event moves, no round is partial and no text is stale', async () => {

@@ -10,8 +10,8 @@ import { runSeed } from '../../search/swarm.ts'
 import { formatIntervention } from '../../share/interventions.ts'
 import type { OfferedArgument, Offers } from '../../trace/calls.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
-import { RULES } from '../audit/audit.ts'
-import type { Rule } from '../audit/evidence.ts'
+import { REQUIREMENTS } from '../audit/audit.ts'
+import type { Requirement } from '../audit/evidence.ts'
 import { auditedByHand } from '../experiment-sweep/examine.ts'
 import { trial } from '../runs/trial.ts'
 
@@ -54,7 +54,7 @@ export function drawCalls(offers: Offers, seed: number): Intervention[] {
 export async function callProblems(
   document: ScenarioDocument,
   seed: number,
-  rules: readonly Rule[] = RULES,
+  requirements: readonly Requirement[] = REQUIREMENTS,
   applied = new Set<string>(),
 ): Promise<string[]> {
   const parameters = { ...fixesOn(document), byHand: seed % 4 === 0 ? 'off' : 'on' }
@@ -89,7 +89,7 @@ export async function callProblems(
     const { run, findings } = await auditedByHand(
       document,
       { ...inputs, interventions: entries },
-      rules,
+      requirements,
     )
     if (entries === calls && run.model.work().operations.length < calls.length)
       findings.push('A call has no operation.')

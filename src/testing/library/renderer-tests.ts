@@ -1,4 +1,4 @@
-// The rules of docs/pictures.md hold in every lesson, also after random faults. A run is shared by all rules.
+// The requirements of docs/pictures.md hold in every lesson, also after random faults. A run is shared by all requirements.
 import { expect, test } from 'vitest'
 import { drawFailure } from '../../ui/picture/failures.ts'
 import { scaleFor, sceneOf } from '../../ui/picture/scene.ts'
@@ -7,7 +7,7 @@ import { travelled } from '../../ui/picture/stage/routes.ts'
 import { pointsOf } from '../audit/labels.ts'
 import { appliedFaults } from '../runs/applied-faults.ts'
 import { diagramsOf } from './drawn-diagram.ts'
-import { legibilityProblems } from './legibility-rules.ts'
+import { legibilityProblems } from './legibility-requirements.ts'
 import { sampledRuns } from './sampled-runs.ts'
 import {
   causesGoLast,
@@ -18,9 +18,9 @@ import {
   orderIsTrue,
   rangeIsDrawn,
   repeatsFold,
-} from './sequence-rules.ts'
+} from './sequence-requirements.ts'
 import { SLIDE_SIZES, slidesOf } from './slides.ts'
-import { TIMING_RULES } from './timing-rules.ts'
+import { TIMING_REQUIREMENTS } from './timing-requirements.ts'
 
 /** Without the number that an arrow on a stage may have. */
 const labelOf = ({ full }) => full?.replace(/^\d+\. /, '')
@@ -49,8 +49,8 @@ function failuresDiffer(picture) {
 }
 
 const untruthsOf = (diagram) =>
-  Object.entries(TIMING_RULES).flatMap(([name, rule]) =>
-    rule(diagram).map((wrong) => `${name}: ${wrong}`),
+  Object.entries(TIMING_REQUIREMENTS).flatMap(([name, requirement]) =>
+    requirement(diagram).map((wrong) => `${name}: ${wrong}`),
   )
 
 /** On a stage, the copies of a multicast leave one point, and share one label. */
@@ -108,7 +108,7 @@ function timeoutsHaveWaits({ layout, drawn }) {
 }
 
 /** Each takes a sampled picture, and lists what is wrong with it. */
-const RULES = {
+const REQUIREMENTS = {
   orderIsTrue,
   exchangesAreWhole,
   causesGoLast,
@@ -141,13 +141,13 @@ export function testRenderer(document) {
 }
 
 export function testRandomPictures(document) {
-  test('the renderer keeps its rules', async () => {
+  test('the renderer meets its requirements', async () => {
     const runs = await sampledRuns(document)
     expect(runs.flatMap(({ faults, run }) => appliedFaults(faults, run.summary))).not.toEqual([])
     const pictures = runs.flatMap((run) => run.pictures)
     const violations = pictures.flatMap((picture) =>
-      Object.entries(RULES).flatMap(([name, rule]) =>
-        rule(picture).map((wrong) => `${name}: ${wrong} (${picture.name})`),
+      Object.entries(REQUIREMENTS).flatMap(([name, requirement]) =>
+        requirement(picture).map((wrong) => `${name}: ${wrong} (${picture.name})`),
       ),
     )
     expect(violations).toEqual([])

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { clockOf } from '../../ui/store/playback/sandbox-clock.ts'
 import { labelProblems } from '../audit/labels.ts'
-import { coveredTexts, legibilityProblems } from './legibility-rules.ts'
+import { coveredTexts, legibilityProblems } from './legibility-requirements.ts'
 import { type Frame, frameAt, playedFrames, watchedUntil } from './sandbox-frames.ts'
 import { hasSandbox, pausedSandbox } from './sandbox-tests.ts'
 

@@ -1,7 +1,7 @@
 /** Which folder may import which, types included. src/tidy.test.ts denies everything else. */
 import { readSystems } from '../../../scripts/lib/systems.mjs'
 
-interface Rule {
+interface Permission {
   /** Folders, or files without their extension, besides the folder itself and `base`. A star matches one name. */
   readonly imports: readonly string[]
   readonly packages?: readonly string[]
@@ -97,11 +97,11 @@ const EXTENSION_PARTS: Readonly<Record<string, readonly string[]>> = {
   shell: ['model/system-calls'],
 }
 
-function systemRules(name: string, dependencies: readonly string[]): [string, Rule][] {
+function systemPermissions(name: string, dependencies: readonly string[]): [string, Permission][] {
   const parser = name === 'make' ? makefile : []
   const models = [name, ...dependencies].map((each) => `systems/${each}/model`)
   const extensions = ['model/extension', ...(EXTENSION_PARTS[name] ?? [])]
-  const folders: Record<string, Rule> = {
+  const folders: Record<string, Permission> = {
     records: { imports: ['trace'] },
     model: { imports: ['trace', 'python', 'kernel/api', ...parser, ...models] },
     ...Object.fromEntries(
@@ -118,14 +118,20 @@ function systemRules(name: string, dependencies: readonly string[]): [string, Ru
       imports: [...page.imports, ...parser, 'systems/*/analysis', 'systems/*/view'],
     },
   }
-  return Object.entries(folders).map(([folder, rule]) => [`systems/${name}/${folder}`, rule])
+  return Object.entries(folders).map(([folder, permission]) => [
+    `systems/${name}/${folder}`,
+    permission,
+  ])
 }
 
-const layer = (folders: readonly string[], imports: readonly string[]): Record<string, Rule> =>
+const layer = (
+  folders: readonly string[],
+  imports: readonly string[],
+): Record<string, Permission> =>
   Object.fromEntries(folders.map((each) => [each, { ...page, imports: [...imports, 'registry'] }]))
 
-/** The longest matching key is a file's rule. Code that may import `trace` may also import any system's records. */
-export const RULES: Readonly<Record<string, Rule>> = {
+/** The longest matching key is a file's permission. Code that may import `trace` may also import any system's records. */
+export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
   base: { imports: [] },
   'base/nearest': { imports: [], packages: ['leven'] },
   trace: { imports: ['registry/generated/records'] },
@@ -205,7 +211,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'systems/make/makefile': { imports: [] },
   'systems/make/intake': { imports: ['trace', 'document', ...makefile] },
   ...Object.fromEntries(
-    Object.entries(DEPENDENCIES).flatMap(([name, uses]) => systemRules(name, uses)),
+    Object.entries(DEPENDENCIES).flatMap(([name, uses]) => systemPermissions(name, uses)),
   ),
 }
 

@@ -1,6 +1,6 @@
 /** Says how the list was read, and lets the teacher change it. Each change marks the list again. */
 import type { ReactElement } from 'react'
-import { ATTEMPT_RULES, type AttemptRule } from '../../marking/attempts.ts'
+import { ATTEMPT_POLICIES, type AttemptPolicy } from '../../marking/attempts.ts'
 import { type ColumnChoice, type Columns, NO_COLUMN } from '../../marking/intake/columns.ts'
 import { ENCODINGS, type Encoding } from '../../marking/intake/encodings.ts'
 import { LAYOUTS, type Layout } from '../../marking/intake/layout.ts'
@@ -117,8 +117,8 @@ export function ListChoices(): ReactElement | null {
           <Choice
             label="Attempt that counts"
             value={attempt}
-            options={ATTEMPT_RULES.map((rule) => [rule, `The ${rule}`])}
-            onChange={(rule) => useSession.setState({ attempt: rule as AttemptRule })}
+            options={ATTEMPT_POLICIES.map((policy) => [policy, `The ${policy}`])}
+            onChange={(policy) => useSession.setState({ attempt: policy as AttemptPolicy })}
           />
         ) : null}
       </div>

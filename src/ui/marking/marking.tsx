@@ -1,7 +1,7 @@
 /** The page on which a teacher marks a class's links. */
 import { type ReactElement, useEffect } from 'react'
 import { count } from '../../analysis/wording/numbers.ts'
-import type { AttemptRule } from '../../marking/attempts.ts'
+import type { AttemptPolicy } from '../../marking/attempts.ts'
 import { summaryOf } from '../../marking/reports.ts'
 import { Home } from '../chrome/home.tsx'
 import { Button } from '../controls/button.tsx'
@@ -83,8 +83,8 @@ function Inputs(): ReactElement {
   )
 }
 
-function statusOf({ marks, rows }: Results, rule: AttemptRule): string {
-  const solved = summaryOf(marks, rule)
+function statusOf({ marks, rows }: Results, policy: AttemptPolicy): string {
+  const solved = summaryOf(marks, policy)
   return marks.length < rows
     ? `Marking was stopped after ${marks.length} of ${count(rows, 'row')}. ${solved}`
     : solved

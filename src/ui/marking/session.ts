@@ -1,6 +1,6 @@
 /** The marking page's inputs and results. They outlive the screen, but are never stored: they name students. */
 import { create } from 'zustand'
-import type { AttemptRule } from '../../marking/attempts.ts'
+import type { AttemptPolicy } from '../../marking/attempts.ts'
 import { type ClassList, readClassList } from '../../marking/class-list.ts'
 import type { ColumnChoice } from '../../marking/intake/columns.ts'
 import type { Encoding } from '../../marking/intake/encodings.ts'
@@ -34,7 +34,7 @@ interface Session {
   readonly columns: ColumnChoice
   readonly layout?: Layout | undefined
   readonly encoding?: Encoding | undefined
-  readonly attempt: AttemptRule
+  readonly attempt: AttemptPolicy
   /** Known before the marks are, so that a wrong column can be corrected at once. */
   readonly list: ClassList | null
   readonly progress: { readonly done: number; readonly all: number } | null

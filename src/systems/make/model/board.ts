@@ -7,7 +7,7 @@ import type { MakeGraph } from '../makefile/graph.ts'
 export const JOB_ORDERS = ['as-given', 'longest-first'] as const
 export type JobOrder = (typeof JOB_ORDERS)[number]
 
-export interface BoardRules {
+export interface BoardSettings {
   readonly order: JobOrder
   /** Default recipe time. */
   readonly usualMs: number
@@ -24,7 +24,7 @@ export interface Out<Worker> {
 
 export class Board<Worker> {
   readonly graph: MakeGraph
-  private readonly rules: BoardRules
+  private readonly settings: BoardSettings
   /** By file: prerequisites that are not finished. */
   private readonly missing: number[]
   private readonly users: readonly number[][]
@@ -39,9 +39,9 @@ export class Board<Worker> {
   private anyFailed = false
 
   /** `due`: the targets to build; all others are up to date. */
-  constructor(graph: MakeGraph, rules: BoardRules, due: Iterable<number> = graph.order) {
+  constructor(graph: MakeGraph, settings: BoardSettings, due: Iterable<number> = graph.order) {
     this.graph = graph
-    this.rules = rules
+    this.settings = settings
     this.due = new Set(graph.order.filter(among(due)))
     this.missing = graph.files.map(({ needs }) => needs.length)
     const users: number[][] = graph.files.map(() => [])
@@ -53,7 +53,7 @@ export class Board<Worker> {
   }
 
   ms(file: number): number {
-    return this.graph.files[file]?.ms ?? this.rules.usualMs
+    return this.graph.files[file]?.ms ?? this.settings.usualMs
   }
 
   get done(): number {
@@ -89,7 +89,7 @@ export class Board<Worker> {
   give(to: Worker): number | undefined {
     const file = this.ready[this.ready.length - 1]
     if (file === undefined || this.anyFailed) return undefined
-    if (this.rules.leaves === 'when-given') this.ready.pop()
+    if (this.settings.leaves === 'when-given') this.ready.pop()
     this.out.set(file, { file, worker: to, assignment: ++this.assignments })
     return file
   }
@@ -179,7 +179,7 @@ export class Board<Worker> {
     order.forEach((file, i) => {
       rank[file] = i
     })
-    if (this.rules.order === 'as-given') return rank
+    if (this.settings.order === 'as-given') return rank
     const way = this.graph.files.map(() => 0)
     // Reverse topological order visits dependants first.
     for (let file = this.graph.files.length - 1; file >= 0; file--) {

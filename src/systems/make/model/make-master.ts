@@ -24,7 +24,7 @@ import {
   Show,
 } from '../../../kernel/api.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
-import { Board, type BoardRules, JOB_ORDERS, type Out } from './board.ts'
+import { Board, type BoardSettings, JOB_ORDERS, type Out } from './board.ts'
 import { folded, sumOf } from './contents.ts'
 import { type Paging, readFile } from './file-pages.ts'
 import { dueJobs } from './make-again.ts'
@@ -42,7 +42,7 @@ interface Making {
   readonly server: Pid
   readonly pages: number
   readonly pageBytes: number
-  readonly rules: BoardRules
+  readonly settings: BoardSettings
   /** The source to edit before the rebuild. */
   readonly touch: Touch
   readonly workers: Workers
@@ -74,12 +74,12 @@ const RECORDS_PER_BURST = 2000
 const LINE_NS = 50_000
 
 export function* makeMaster(making: Making): Program {
-  const { graph, rules, server, pages } = making
+  const { graph, settings, server, pages } = making
   const room = yield* Allocate(making.pageBytes)
   const paging: Paging = { server, pages, room }
   const sheet = yield* Allocate(2 * graph.files.length + 1024)
   const state: MasterState = {
-    board: new Board<Pid>(graph, rules),
+    board: new Board<Pid>(graph, settings),
     paging,
     sheet,
     idle: [],
@@ -270,13 +270,17 @@ function* notifyEditor(state: MasterState, { graph, touch }: Making): Step<void>
   state.editor = null
 }
 
-function* makeAgain(state: MasterState, { graph, rules, server }: Making, from: Pid): Step<void> {
+function* makeAgain(
+  state: MasterState,
+  { graph, settings, server }: Making,
+  from: Pid,
+): Step<void> {
   yield* Reply(message(Result.ok), from)
   if (!state.more || !state.board.isOver) return
   state.more = false
   const due = yield* dueJobs(graph, server)
   if (due === null) return yield* Note('The file server does not say when files were written.')
-  state.board = new Board<Pid>(graph, rules, due)
+  state.board = new Board<Pid>(graph, settings, due)
   yield* Emit('remakeBegun', { jobs: due.length, upToDate: graph.order.length - due.length })
   for (const file of state.board.begin()) yield* Emit('jobReady', { file })
   state.second = true
@@ -349,7 +353,7 @@ export const makeMasterProgram = defineProgram({
       pageBytes: args.pageBytes,
       touch: args.touch,
       workers: args.workers,
-      rules: {
+      settings: {
         order: args.order,
         usualMs: args.usualMs,
         leaves: args.leaves,

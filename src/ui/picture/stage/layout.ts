@@ -308,7 +308,7 @@ const inGraph: Arrange = (plan, actors, room) => {
   return atPoints(plan, actors, points, room)
 }
 
-const RULES: Readonly<Record<StagePlan['layout'], Arrange>> = {
+const ARRANGEMENTS: Readonly<Record<StagePlan['layout'], Arrange>> = {
   cable: alongCable,
   ring: onRing,
   tiers: inTiers,
@@ -332,7 +332,7 @@ export function layOutStage(
       : declared
   const top = plan.upright && plan.namesNetwork ? HEADING : 0
   const at = (scale: number): Arrangement =>
-    RULES[plan.layout](
+    ARRANGEMENTS[plan.layout](
       plan,
       placed,
       grown({ x: 0, y: top, width: width / scale, height: height / scale - top }, -MARGIN),

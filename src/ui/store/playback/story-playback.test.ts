@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { playbackProblems } from '../../../testing/library/playback-rules.ts'
+import { playbackProblems } from '../../../testing/library/playback-requirements.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { withoutExtraFigure } from '../../picture/composition.ts'
 import { experimentIndex } from '../changes/experiment.ts'

@@ -1,4 +1,4 @@
-/** The rules of the operations and reasons that a system states. They apply to the whole run, whatever the screen selects. */
+/** The requirements of the operations and reasons that a system states. They apply to the whole run, whatever the screen selects. */
 import type { Item } from '../../analysis/lesson/model.ts'
 import { countWhile } from '../../base/search.ts'
 import type { ExplainedRun } from '../../experiment/explanation.ts'
@@ -9,7 +9,7 @@ import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Decision } from '../../trace/work.ts'
 import { fateOf, hasSameFate, type Timed } from './comparison.ts'
-import { isDown, mentions, NS_PER_UNIT, type Rule } from './evidence.ts'
+import { isDown, mentions, NS_PER_UNIT, type Requirement } from './evidence.ts'
 
 const NO_ANSWER =
   /\b((?<!read )no (answer|reply)|unanswered|unreachable|(does|did|has) not (answer|repl)\w*)\b/
@@ -130,7 +130,7 @@ const isSameWork = (a: Timed, b: Timed): boolean =>
 const NO_OPERATIONS =
   'Neither run has any. In Python, add an @observer to display.py that begins and completes one. On kernels, see “Operations and reasons” in docs/writing-a-system.md.'
 
-export const WORK_RULES: readonly Rule[] = [
+export const WORK_REQUIREMENTS: readonly Requirement[] = [
   {
     name: 'code-has-no-error',
     says: 'No fault makes a lesson’s own code fail.',

@@ -1,4 +1,4 @@
-/** The rules of the sequence diagram. Each lists what a picture does wrong, judged by its shapes and the trace. */
+/** The requirements of the sequence diagram. Each lists what a picture does wrong, judged by its shapes and the trace. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { fateOf } from '../../analysis/lesson/cable.ts'
@@ -61,7 +61,7 @@ function takenAt(
   return isFollowed ? at : take
 }
 
-/** Rule 1: on each lane, things stand in the order in which they happened, and no arrow points back. */
+/** Requirement 1: on each lane, things stand in the order in which they happened, and no arrow points back. */
 export function orderIsTrue(picture: SampledPicture): string[] {
   const { model, prefix, layout, drawn } = diagramOf(picture)
   const { grid } = layout
@@ -91,7 +91,7 @@ export function orderIsTrue(picture: SampledPicture): string[] {
   return wrong
 }
 
-/** Rule 2, for exchanges with one request. Only a range may begin between a request and its reply. */
+/** Requirement 2, for exchanges with one request. Only a range may begin between a request and its reply. */
 export function exchangesAreWhole(picture: SampledPicture): string[] {
   const { model, prefix, layout, records } = diagramOf(picture)
   const exchanges = new Map<number, Item[]>()
@@ -110,7 +110,7 @@ export function exchangesAreWhole(picture: SampledPicture): string[] {
   })
 }
 
-/** Rule 2: within a step, the message that led to the highlighted item outlasts the traffic on other lanes. */
+/** Requirement 2: within a step, the message that led to the highlighted item outlasts the traffic on other lanes. */
 export function causesGoLast(picture: SampledPicture): string[] {
   const { model, drawn, records } = diagramOf(picture)
   const { from } = picture.step
@@ -130,7 +130,7 @@ export function causesGoLast(picture: SampledPicture): string[] {
     : []
 }
 
-/** Rule 3. */
+/** Requirement 3. */
 export function repeatsFold(picture: SampledPicture): string[] {
   const { prefix, layout, drawn, texts } = diagramOf(picture)
   return drawn.flatMap(({ item, source, rays, group }) => {
@@ -167,7 +167,7 @@ export function repeatsFold(picture: SampledPicture): string[] {
   })
 }
 
-/** Rule 5: the sign at the end of every failed arrow, by its fate, without its position. */
+/** Requirement 5: the sign at the end of every failed arrow, by its fate, without its position. */
 export function failureSigns(picture: SampledPicture): [fate: string, sign: string][] {
   const { model, prefix, sketch, drawn } = diagramOf(picture)
   return drawn.flatMap(({ item, rays }): [string, string][] => {
@@ -191,7 +191,7 @@ export function failureSigns(picture: SampledPicture): [fate: string, sign: stri
   })
 }
 
-/** Rule 5: a highlighted mark has a halo, and the fill of its tone. */
+/** Requirement 5: a highlighted mark has a halo, and the fill of its tone. */
 export function highlightsKeepColour(picture: SampledPicture): string[] {
   const { model, prefix, layout, sketch, drawn } = diagramOf(picture)
   return drawn.flatMap((slot) => {

@@ -1,4 +1,4 @@
-/** The rules by which a sequence diagram is true about who sent what, and when. They judge every slide too. */
+/** The requirements by which a sequence diagram is true about who sent what, and when. They judge every slide too. */
 import { isReply } from '../../analysis/lesson/exchanges.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
@@ -7,7 +7,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { xAtTime } from '../../ui/picture/sequence/time-axis.ts'
 import type { Box, Sketch } from '../../ui/picture/sketch.ts'
 import type { Diagram, Drawn } from './drawn-diagram.ts'
-import { EDGE_RULES } from './edge-rules.ts'
+import { EDGE_REQUIREMENTS } from './edge-requirements.ts'
 
 const arrowsOf = ({ drawn }: Diagram): Drawn[] => drawn.filter(({ rays }) => rays.length > 0)
 
@@ -222,7 +222,7 @@ function barsOverlap({ model: { trace }, layout, drawn, prefix }: Diagram): stri
 /**
  * An arrowhead or the end of a bar stands visibly right of every earlier event, on any lane.
  * A multicast's copies count as one arrival within a twentieth of their transit time, or on one lane.
- * Replies that are aligned as simultaneous have a rule of their own.
+ * Replies that are aligned as simultaneous have a requirement of their own.
  */
 function endsFollowEarlierEvents(diagram: Diagram): string[] {
   const { layout, drawn, prefix } = diagram
@@ -295,7 +295,7 @@ function newRepliesAreSolid(diagram: Diagram): string[] {
 }
 
 /** Each lists what is wrong with a diagram. */
-export const TIMING_RULES: Readonly<Record<string, (diagram: Diagram) => string[]>> = {
+export const TIMING_REQUIREMENTS: Readonly<Record<string, (diagram: Diagram) => string[]>> = {
   countsHaveOneSender,
   sendersAreLabelled,
   fansAreSentTogether,
@@ -309,5 +309,5 @@ export const TIMING_RULES: Readonly<Record<string, (diagram: Diagram) => string[
   endsFollowEarlierEvents,
   framesLeaveWhenTransmitted,
   newRepliesAreSolid,
-  ...EDGE_RULES,
+  ...EDGE_REQUIREMENTS,
 }

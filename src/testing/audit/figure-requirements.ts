@@ -1,7 +1,7 @@
-/** The rules of figures and cards, and of the legibility of the whole picture. */
+/** The requirements of figures and cards, and of the legibility of the whole picture. */
 import type { Chip, Edge, Figure } from '../../analysis/lesson/figure.ts'
 import type { Point, Sketch } from '../../ui/picture/sketch.ts'
-import type { Rule } from './evidence.ts'
+import type { Requirement } from './evidence.ts'
 import { labelProblems, overlap, pointsOf } from './labels.ts'
 
 const textOf = (chip: Chip | null): string => (typeof chip === 'string' ? chip : (chip?.text ?? ''))
@@ -70,7 +70,7 @@ function misplacedLosses(sketch: Sketch, edges: readonly Edge[]): string[] {
     })
 }
 
-export const FIGURE_RULES: readonly Rule[] = [
+export const FIGURE_REQUIREMENTS: readonly Requirement[] = [
   {
     name: 'loss-is-on-its-edge',
     says: 'In a graph, the sign and the label of a loss lie on its own link, and on no other of its sender.',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
-import { placeProblems } from './place-rules.ts'
+import { placeProblems } from './place-requirements.ts'
 import { slidesOf } from './slides.ts'
 
 test('a stage that moves for rules which have room is rejected', async () => {

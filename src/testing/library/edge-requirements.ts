@@ -1,4 +1,4 @@
-/** The rules by which a sequence diagram is true at its edges, and about the time that it folds away. */
+/** The requirements by which a sequence diagram is true at its edges, and about the time that it folds away. */
 import { shortTime } from '../../analysis/wording/numbers.ts'
 import { ribbonsOf } from '../../ui/picture/sequence/transfers.ts'
 import type { Diagram, Drawn } from './drawn-diagram.ts'
@@ -100,7 +100,7 @@ function lengthsAreNotReadAsDurations({ layout, texts }: Diagram): string[] {
   return isSaid ? [] : ['nothing says that time is not to scale']
 }
 
-export const EDGE_RULES = {
+export const EDGE_REQUIREMENTS = {
   lengthsAreNotReadAsDurations,
   earlierBarsAreOpen,
   cursorFollowsLastWait,

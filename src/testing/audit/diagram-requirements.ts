@@ -1,4 +1,4 @@
-/** The rules of the sequence diagram, and of the list's numbers in it. */
+/** The requirements of the sequence diagram, and of the list's numbers in it. */
 
 import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -8,7 +8,7 @@ import { networkOfFrame } from '../../trace/networks.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { Box, Point } from '../../ui/picture/sketch.ts'
-import type { Diagram, Drawn, Given, Rule } from './evidence.ts'
+import type { Diagram, Drawn, Given, Requirement } from './evidence.ts'
 import { withoutIdleHeartbeats } from './heartbeats.ts'
 
 /** Rounding, in px. */
@@ -85,9 +85,9 @@ const sameKind = (a: Item, b: Item): boolean =>
   a.arrivals[0]?.to === b.arrivals[0]?.to &&
   !a.dashed === !b.dashed
 
-/** A rule that applies to each view of the diagram. */
+/** A requirement that applies to each view of the diagram. */
 const ofDiagram =
-  (check: (diagram: Diagram, given: Given) => string[]): Rule['check'] =>
+  (check: (diagram: Diagram, given: Given) => string[]): Requirement['check'] =>
   (given) =>
     given.drawing().views.flatMap((view) => check(view, given))
 
@@ -100,7 +100,7 @@ function dueMessages({ drawing, baseline, run: { model } }: Given): Item[] {
   return baseline || !model.setup.protocol ? messages : withoutIdleHeartbeats(model, messages)
 }
 
-export const DIAGRAM_RULES: readonly Rule[] = [
+export const DIAGRAM_REQUIREMENTS: readonly Requirement[] = [
   {
     name: 'message-is-drawn',
     says: 'Scrolling back through the history shows every message, as an arrow or inside a fold.',

@@ -1,9 +1,9 @@
-/** The rules of the verdict, the headline and the figures under it. */
+/** The requirements of the verdict, the headline and the figures under it. */
 import type { ExplainedRun, Verdict } from '../../experiment/explanation.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
 import { hasSameFate, isGood, type Timed } from './comparison.ts'
-import { type Given, NS_PER_UNIT, type Rule } from './evidence.ts'
+import { type Given, NS_PER_UNIT, type Requirement } from './evidence.ts'
 
 /** Three significant digits differ from the true value by at most this share. */
 const ROUNDING = 0.0051
@@ -47,7 +47,7 @@ function showsDuration(cell: string, operation: Timed | undefined): boolean {
   return !!operation && Math.abs(shown - durationOf(operation)) <= ROUNDING * shown
 }
 
-export const HEADLINE_RULES: readonly Rule[] = [
+export const HEADLINE_REQUIREMENTS: readonly Requirement[] = [
   {
     name: 'verdict-is-true',
     says: 'The verdict follows from the violations, the fates, the durations and the decisions of the two runs.',

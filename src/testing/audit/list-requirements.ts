@@ -1,11 +1,11 @@
-/** The rules of the list: it has every entry and every new decision, nothing else, and in the trace's order. */
+/** The requirements of the list: it has every entry and every new decision, nothing else, and in the trace's order. */
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { written } from '../../trace/run-inputs.ts'
 import { isGood } from './comparison.ts'
-import type { Given, Rule } from './evidence.ts'
+import type { Given, Requirement } from './evidence.ts'
 
 const INTERNAL =
   /\b\w+\.\w+\/\w|\bundefined\b|\bNaN\b|\bInfinity\b|\w = (\[?'|\{)|\{(metric|switch):/
@@ -88,7 +88,7 @@ function changesOnlyAmounts({
   )
 }
 
-export const LIST_RULES: readonly Rule[] = [
+export const LIST_REQUIREMENTS: readonly Requirement[] = [
   {
     name: 'new-decision-is-listed',
     says: 'The list tells or counts every decision that the baseline lacks. A value that changes only amounts may have no list.',
