@@ -5,7 +5,7 @@ import { sum } from '../src/base/arithmetic.ts'
 import { NS_PER_MS } from '../src/base/time-units.ts'
 import { LIMITS } from '../src/document/limits.ts'
 import { formatPreset } from '../src/share/preset.ts'
-import { signed } from '../src/share/signed.ts'
+import { signLink } from '../src/share/signed.ts'
 import { byHand } from '../src/systems/transactions/scenarios/two-phase-commit/sandbox.ts'
 import { withBrowser } from './browser.ts'
 import { builtCommand } from './built-command.ts'
@@ -29,7 +29,7 @@ function linkWith(count: number): string {
     horizon: endNs,
     t: endNs,
   })
-  return signed(`p.${preset}`)
+  return signLink(`p.${preset}`)
 }
 
 function peakMegabytes(args: readonly string[]): number {

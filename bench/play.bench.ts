@@ -1,7 +1,7 @@
 /** The processor time of one frame of Play in the Timeline, against the last release. Needs dist/. */
 import type { Browser } from '@playwright/test'
 import { libraryDocument } from '../src/registry/catalogue.ts'
-import { signed } from '../src/share/signed.ts'
+import { signLink } from '../src/share/signed.ts'
 import { withBrowser } from './browser.ts'
 import { movingFrameMs, pageForFrames, pressPlay } from './frames.ts'
 import { linkAfter } from './raft-sandbox.ts'
@@ -15,7 +15,7 @@ const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const CROWD = '100 workstations'
 const LINKS: Record<string, string> = {
   [RAFT]: linkAfter(0, 1, 0, 60),
-  [CROWD]: signed(
+  [CROWD]: signLink(
     `p.hundred-workstations@${libraryDocument('hundred-workstations').revision}~seconds=5~workstations=100!t=0`,
   ),
 }

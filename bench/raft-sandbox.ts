@@ -1,7 +1,7 @@
 /** Opens Raft's Sandbox in a browser, writes in it, and reads its memory. */
 import type { Browser, CDPSession, Page } from '@playwright/test'
 import { formatPreset } from '../src/share/preset.ts'
-import { signed } from '../src/share/signed.ts'
+import { signLink } from '../src/share/signed.ts'
 import { cpuClock, READING_MS } from './clicks.ts'
 
 /** The Sandbox as its lesson declares it. */
@@ -11,7 +11,7 @@ const IDLE_CPU_MS = 30
 
 function linkTo(values: object, rest: object): string {
   const switches = { byHand: 'on', servers: '5', ...values }
-  return signed(`p.${formatPreset({ scenario: 'raft-log@3', switches, do: [], ...rest })}`)
+  return signLink(`p.${formatPreset({ scenario: 'raft-log@3', switches, do: [], ...rest })}`)
 }
 
 const msAfter = (seconds: number): number => Math.round(SANDBOX.readyMs + seconds * SANDBOX.paceMs)

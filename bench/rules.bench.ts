@@ -2,7 +2,7 @@
 import type { Browser } from '@playwright/test'
 import { LIMITS } from '../src/document/limits.ts'
 import { libraryDocument } from '../src/registry/catalogue.ts'
-import { signed } from '../src/share/signed.ts'
+import { signLink } from '../src/share/signed.ts'
 import { withBrowser } from './browser.ts'
 import { movingFrameMs, pageForFrames, pressPlay } from './frames.ts'
 import { linkAfter } from './raft-sandbox.ts'
@@ -13,7 +13,7 @@ const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 3)
 const GAP = 4
 const LEFT = 60
 
-const COMMIT = signed(`p.two-phase-commit@${libraryDocument('two-phase-commit').revision}!t=0`)
+const COMMIT = signLink(`p.two-phase-commit@${libraryDocument('two-phase-commit').revision}!t=0`)
 /** Both Sandboxes open at their last write. */
 const FIRST_WRITE = linkAfter(0, 1, 0, LEFT)
 const LAST_WRITE = linkAfter(GAP * (LIMITS.actions - 1), LIMITS.actions, GAP * LIMITS.actions, LEFT)

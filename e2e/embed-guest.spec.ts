@@ -1,5 +1,5 @@
 // An embed far down a course page, whose reader is typing at the top.
-import { signed } from '../src/share/signed.ts'
+import { signLink } from '../src/share/signed.ts'
 import { expect, test } from './page.ts'
 
 test.use({ reducedMotion: 'reduce' })
@@ -7,13 +7,13 @@ test.use({ reducedMotion: 'reduce' })
 const PAGE = 'p.two-phase-commit@3!page=instant'
 /** Each link, with something that it opens. */
 const LINKS = [
-  [signed(`${PAGE}!pane=try`), '.all-suggestions'],
+  [signLink(`${PAGE}!pane=try`), '.all-suggestions'],
   [
-    signed('p.two-phase-commit@3!t=0!whatif=crash!window=60ms:crash:C'),
+    signLink('p.two-phase-commit@3!t=0!whatif=crash!window=60ms:crash:C'),
     'li[aria-current=true] .map-line',
   ],
-  [signed('p.whole-system@2!do=0ns:type:W1:ls!t=90000000!topic=command$201'), '.level-title'],
-  [signed('p.repair-counter@1!t=200000000!view=code'), '.cm-content'],
+  [signLink('p.whole-system@2!do=0ns:type:W1:ls!t=90000000!topic=command$201'), '.level-title'],
+  [signLink('p.repair-counter@1!t=200000000!view=code'), '.cm-content'],
   ['#editor', '.editor-code'],
 ]
 
@@ -38,7 +38,7 @@ test('no link scrolls the host or takes its focus', async ({ page }) => {
 })
 
 test('a link within the frame adds nothing to the host’s history', async ({ page }) => {
-  const frame = await embed(page, signed('p.paxos@1!page=lesson-takeaway'))
+  const frame = await embed(page, signLink('p.paxos@1!page=lesson-takeaway'))
   const entries = await page.evaluate(() => history.length)
   await frame.locator('.exercise-link').first().click()
   await expect(frame.locator('.cm-content')).toBeAttached()

@@ -1,6 +1,6 @@
 // Repair exercises: setting, solving and embedding one.
 import { answers } from '../src/testing/fixtures/answers/at-most-once.ts'
-import { edited } from '../src/testing/fixtures/answers/edits.ts'
+import { applyEdits } from '../src/testing/fixtures/answers/edits.ts'
 import { linkToLesson } from './lesson-links.ts'
 import { PHONE } from './lessons/phone.ts'
 import { expect, test } from './page.ts'
@@ -8,13 +8,13 @@ import { decodeLink, libraryDocument } from './product.ts'
 import {
   button,
   codeText,
+  expectSettled,
   linkAfter,
   openFile,
   PING,
   replace,
   result,
   sampleCheck,
-  settled,
 } from './protocol-page.ts'
 
 test.use({ reducedMotion: 'reduce' })
@@ -39,7 +39,7 @@ test('a teacher sets a repair exercise, a student solves it within its locks, it
     await button(page, 'Create the exercise').click()
     await expect(alert).toContainText('An answer that only sets', { timeout: 60_000 })
     await button(page, 'Create it anyway').click()
-    await settled(page)
+    await expectSettled(page)
   })
   const verdict = page.getByRole('region', { name: 'Exercise' })
   await expect(verdict).toContainText('Survive a lost message.○ Not solved')
@@ -93,7 +93,7 @@ test('on a phone an exercise opens at the top, with its task in view', async ({ 
     await app.open(linkToLesson(id))
     const task = page.getByRole('region', { name: 'Exercise' })
     await expect(task).toContainText(libraryDocument(id).exercise.goal)
-    await settled(page)
+    await expectSettled(page)
     await expect(page.locator('.lesson-screen')).toHaveJSProperty('scrollTop', 0)
     await expect(task).toBeInViewport({ ratio: 1 })
     await page.locator('.lesson-screen').evaluate((screen) => screen.scrollTo({ top: 300 }))
@@ -106,7 +106,7 @@ test('a table of fixed size fails under a long workload, and the page shows that
 }) => {
   test.slow()
   const teacher = libraryDocument('repair-at-most-once')
-  const protocol = edited(teacher.protocol, answers.wrong['a table of the last 16 calls'])
+  const protocol = applyEdits(teacher.protocol, answers.wrong['a table of the last 16 calls'])
   const text = JSON.stringify({ protocol, exercise: teacher.exercise })
   await app.open()
   const file = { name: 'answer.json', mimeType: 'application/json', buffer: Buffer.from(text) }

@@ -44,14 +44,14 @@ export const test = base.extend({
 
 export const LINK = linkToLesson('lost-reply')
 
-export const finished = (page) =>
+export const expectRunFinished = (page) =>
   expect(page.getByRole('region', { name: 'Side column' })).toHaveAttribute('aria-busy', 'false')
 export const home = (page) => page.getByRole('link', { name: /One Machine/ }).click()
 export const entryScript = (page) => page.locator('script[type=module]').first()
 
 export async function openLesson(page, id = 'lost-reply') {
   await page.locator(`#scn-${id}`).click()
-  await finished(page)
+  await expectRunFinished(page)
   await expect(page.getByRole('alert')).toHaveCount(0)
 }
 

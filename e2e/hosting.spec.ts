@@ -8,7 +8,7 @@ import { sampleOfSample, sweepCases } from '../src/testing/harness/sweep-size.ts
 import {
   entryScript,
   expectPresenterWindow,
-  finished,
+  expectRunFinished,
   home,
   LINK,
   openLesson,
@@ -90,7 +90,7 @@ test('the downloaded single file runs scenarios from a disk', async ({ page }, i
   await expectPresenterWindow(page)
   expect(problems).toEqual([])
   await page.reload()
-  await finished(page)
+  await expectRunFinished(page)
 })
 
 test('in a sandboxed frame index.html points to the single file, which runs', async ({
@@ -160,7 +160,7 @@ test('a screen whose style sheet was lost is not shown unstyled, and a reload re
   await expect(page.getByRole('alert')).toContainText('could not be loaded')
   await page.unroute(sheet)
   await page.getByRole('button', { name: 'Reload' }).click()
-  await finished(page)
+  await expectRunFinished(page)
   await expect(page).toHaveURL(/lost-reply/)
 })
 

@@ -1,7 +1,7 @@
 // Neither a key nor Check loses what the user has staged.
 import { linkToCalls } from './lesson-links.ts'
 import { expect, test } from './page.ts'
-import { openFile, PING, result, sampleCheck, settled } from './protocol-page.ts'
+import { expectSettled, openFile, PING, result, sampleCheck } from './protocol-page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
 
@@ -58,7 +58,7 @@ test('Check finds a bug while the lesson is run by hand, and the staged run can 
   await app.open(
     linkToCalls('paxos', [[5, 'P1', 'propose **y**']], { quorum: '1' }, { code: true }),
   )
-  await settled(page)
+  await expectSettled(page)
   await button(app, 'Check').click()
   await expect(result(page)).toContainText('Violated', {
     timeout: 60_000,
@@ -72,7 +72,7 @@ test('Check finds a bug while the lesson is run by hand, and the staged run can 
 test('Check shows no tick if no run does any work', async ({ app, page }) => {
   await page.addInitScript(sampleCheck)
   await openFile(app, PING.replace('self.on_retry()', 'pass').replace(/@eventually.*?done\n/s, ''))
-  await settled(page)
+  await expectSettled(page)
   await button(app, 'Check').click()
   await expect(result(page)).toContainText('No run did any work')
 })

@@ -1,5 +1,5 @@
 import { expect, test } from './page.ts'
-import { code, settled } from './protocol-page.ts'
+import { code, expectSettled } from './protocol-page.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
@@ -8,7 +8,7 @@ test('locked code starts folded, and opens by keyboard and for a counterexample'
   page,
 }) => {
   await app.open('s=1p.repair-at-most-once@1!t=0!pace=broken.ijxs14')
-  await settled(page)
+  await expectSettled(page)
   const line = (text) => code(page).locator('.cm-line', { hasText: text })
   await expect(line('class Client')).toContainText('lines folded')
   await expect(line('class Server')).not.toContainText('folded')

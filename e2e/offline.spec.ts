@@ -5,7 +5,7 @@ import { expect } from '@playwright/test'
 import {
   entryScript,
   expectPresenterWindow,
-  finished,
+  expectRunFinished,
   home,
   LINK,
   openLesson,
@@ -92,13 +92,13 @@ test.describe('with the service worker', () => {
     expect(await registrations(page)).toBe(0)
     await page.clock.resume()
     await held[0].continue()
-    await finished(page)
+    await expectRunFinished(page)
     await expect.poll(() => registrations(page)).toBe(1)
   })
 
   test('presenting a link stores the site', async ({ page, site }) => {
     await page.goto(site.url + LINK)
-    await finished(page)
+    await expectRunFinished(page)
     await page.keyboard.press('p')
     await expect.poll(() => registrations(page)).toBe(1)
   })
@@ -107,7 +107,7 @@ test.describe('with the service worker', () => {
     storeOnly(site.folder, ['lost-reply'])
     await page.clock.install()
     await page.goto(site.url + LINK)
-    await finished(page)
+    await expectRunFinished(page)
     await page.clock.fastForward(60_000)
     await page.keyboard.press('?')
     await storeButton(page).waitFor()
@@ -119,7 +119,7 @@ test.describe('with the service worker', () => {
     await site.stop()
     await page.goto('about:blank')
     await page.goto(site.url + LINK)
-    await finished(page)
+    await expectRunFinished(page)
     await expect(page.locator('[data-machine]').first()).toBeVisible()
   })
 

@@ -30,14 +30,14 @@ export const code = (page: Page): Locator => page.getByRole('textbox', { name: '
 export const codeText = (page: Page): Promise<string> =>
   code(page).evaluate((content) => content.cmTile.root.view.state.doc.toString())
 export const result = (page: Page): Locator => page.getByRole('status', { name: 'Result' })
-export const executed = (page: Page): Locator =>
+export const executedLines = (page: Page): Locator =>
   page.getByRole('status', { name: 'Executed lines' })
 export const panel = (page: Page): Locator => page.getByRole('region', { name: 'Check' })
 export const steps = (page: Page): Locator =>
   page.getByRole('list', { name: 'Causes' }).getByRole('listitem')
 export const button = (page: Page, name: string): Locator =>
   page.getByRole('button', { name, exact: true })
-export const settled = (page: Page): Promise<void> =>
+export const expectSettled = (page: Page): Promise<void> =>
   expect(panel(page)).toHaveAttribute('data-settled', 'true')
 
 /** Runs in the page. Check's workers then make one run in 25, while the page counts all of them. */
@@ -66,7 +66,7 @@ export async function replace(page: Page, from: string, to: string): Promise<voi
   }
   await button(page, 'replace all').click()
   await button(page, 'close').click()
-  await settled(page)
+  await expectSettled(page)
 }
 
 /** The link that Share offers after an action. */

@@ -7,7 +7,8 @@ import {
   button,
   code,
   codeText,
-  executed,
+  executedLines,
+  expectSettled,
   linkAfter,
   openFile,
   PAXOS,
@@ -15,7 +16,6 @@ import {
   replace,
   result,
   sampleCheck,
-  settled,
   steps,
 } from './protocol-page.ts'
 
@@ -64,7 +64,7 @@ test('Paxos is broken, checked, stepped through and repaired, and its links open
         timeout: 60_000,
       },
     )
-    await settled(page)
+    await expectSettled(page)
   })
   const told = await steps(page).allTextContents()
   expect(told.join()).toMatch(
@@ -73,7 +73,7 @@ test('Paxos is broken, checked, stepped through and repaired, and its links open
   await expect(page.locator('.cause-marks text').first()).toHaveText('1')
   expect(await app.findings()).toEqual([])
 
-  await expect(executed(page)).toHaveText(/^P\d runs on_accepted/)
+  await expect(executedLines(page)).toHaveText(/^P\d runs on_accepted/)
   await expect(
     page.locator('.cm-executed', { hasText: 'self.decided = self.value' }),
   ).toBeInViewport()
@@ -82,12 +82,12 @@ test('Paxos is broken, checked, stepped through and repaired, and its links open
   await page.keyboard.press('PageUp')
   await expect(panel(page)).toContainText(/Back(\d) of (?!\1)\d/)
   await page.keyboard.press('PageDown')
-  await expect(executed(page)).toHaveText(/^P\d runs on_accepted/)
-  const last = await executed(page).textContent()
+  await expect(executedLines(page)).toHaveText(/^P\d runs on_accepted/)
+  const last = await executedLines(page).textContent()
   await button(page, 'Previous event').click()
-  await expect(executed(page)).not.toHaveText(last)
+  await expect(executedLines(page)).not.toHaveText(last)
   await button(page, 'Next event').click()
-  await expect(executed(page)).toHaveText(last)
+  await expect(executedLines(page)).toHaveText(last)
 
   const repaired = await linkAfter(page, () => replace(page, FORGETFUL, DURABLE))
   await expect(result(page)).toHaveText('This run violates no invariant.')
@@ -123,7 +123,7 @@ test('a counterexample marks its lines and values, and a variable leads to its p
   await page.addInitScript(sampleCheck)
   await openFile(app, COUNTING)
   await expect(result(page)).toHaveText('✕ Violated: The total stays below 3.')
-  await settled(page)
+  await expectSettled(page)
   await steps(page).last().getByRole('button').click()
   await expect(page.locator('.cm-named')).toHaveText(/self\.total \+= 1/)
   const total = page.getByRole('button', { name: /^C’s total is/ })
@@ -180,7 +180,7 @@ test('a new protocol shows the line that sent a message, completes, and passes C
   await app.open()
   await page.getByRole('button', { name: 'Tools' }).click()
   await page.getByRole('link', { name: 'New protocol' }).click()
-  await settled(page)
+  await expectSettled(page)
   await page
     .getByLabel('Sequence diagram')
     .getByRole('button', { name: /ADDED/ })
@@ -215,7 +215,7 @@ test('a lesson shows its code, and an edit keeps its step', async ({ app, page }
   await page.keyboard.press('PageDown')
   await app.settled()
   await button(page, 'Code').click()
-  await expect(executed(page)).toHaveText(/^[AP]\d runs on_/)
+  await expect(executedLines(page)).toHaveText(/^[AP]\d runs on_/)
   await replace(page, 'count = 3', 'count = 5')
   await expect(page.getByLabel('Lesson picture')).toContainText('A5')
   await button(page, 'Code').click()

@@ -1,7 +1,7 @@
 // The Sandbox of the whole system: one screen, one button, and a clock that the user controls.
 
 import { PHONE } from './lessons/phone.ts'
-import { settled } from './lessons/walk.ts'
+import { waitUntilSettled } from './lessons/walk.ts'
 import { choose } from './menu.ts'
 import { expect, test } from './page.ts'
 import { openSandbox } from './pointing.ts'
@@ -112,7 +112,7 @@ test('Present keeps the machines’ size, and a phone has a whole Timeline or a 
   await app.settled()
   const timeline = page.getByRole('region', { name: 'Timeline' })
   const sizeOfP1 = async () => {
-    await settled(page)
+    await waitUntilSettled(page)
     return (await machine(page, 'P1').boundingBox()).width
   }
   for (const [width, height] of [

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { Locator } from '@playwright/test'
 import { PHONE } from './lessons/phone.ts'
-import { LAPTOP, settled, walkLesson } from './lessons/walk.ts'
+import { LAPTOP, waitUntilSettled, walkLesson } from './lessons/walk.ts'
 import { type AppPage, expect, test } from './page.ts'
 import { button, menuOf } from './pointing.ts'
 import { activeSteps, libraryDocument } from './product.ts'
@@ -38,7 +38,7 @@ async function travellingMessage(app: AppPage): Promise<Locator> {
   const message = button(app.picture.locator('[data-stage]'), /^On the network/).first()
   for (let i = 0; i < 40 && !(await message.isVisible()); i++) {
     await button(app.page, 'Next event').click()
-    await settled(app.page)
+    await waitUntilSettled(app.page)
   }
   return message
 }
@@ -54,7 +54,7 @@ for (const [id, names] of Object.entries(LESSONS))
       let places = {}
       for (const size of [PHONE, LAPTOP]) {
         await page.setViewportSize(size)
-        await settled(page)
+        await waitUntilSettled(page)
         await app.openControls()
         places = near(await placesOf(app))
         expect(Object.keys(places)).toEqual(names)
@@ -67,7 +67,7 @@ for (const [id, names] of Object.entries(LESSONS))
       const comparisons = activeSteps(lesson).flatMap(({ compare, title }) =>
         compare ? title : [],
       )
-      await settled(page)
+      await waitUntilSettled(page)
       const usual = await placesOf(app)
       for await (const { title } of walkLesson(page))
         if (title === 'The election, rule by rule')

@@ -2,7 +2,7 @@
 import { PROJECTOR } from './lessons/walk.ts'
 import { expect, test } from './page.ts'
 import { libraryDocument } from './product.ts'
-import { button, openFile, PING, panel, replace, settled } from './protocol-page.ts'
+import { button, expectSettled, openFile, PING, panel, replace } from './protocol-page.ts'
 
 test.use({ reducedMotion: 'reduce', keepsApp: true })
 
@@ -154,7 +154,7 @@ test('a student’s protocol has a map beside its code, which follows an edit', 
   page,
 }) => {
   await openFile(app, PING)
-  await settled(page)
+  await expectSettled(page)
   await button(page, 'What if?').click()
   await button(page, 'a message is lost').click()
   await complete(page)

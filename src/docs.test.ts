@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import * as v from 'valibot'
 import { expect, onTestFinished, test } from 'vitest'
-import { cell, read, tableOf, updated } from '../scripts/lib/pages.mjs'
+import { cell, read, tableOf, updateGeneratedList } from '../scripts/lib/pages.mjs'
 import { groupBy } from './base/group-by.ts'
 import { main } from './cli/main.ts'
 import { HOST_LIMITS, loadDocument } from './document/loading/load.ts'
@@ -21,7 +21,7 @@ import { AMOEBA } from './kernel/costs/amoeba-costs.ts'
 import { CAMELOT } from './kernel/costs/camelot-costs.ts'
 import { SUN_PRESETS } from './kernel/costs/costs.ts'
 import { library } from './registry/catalogue.ts'
-import { known } from './runner/known.ts'
+import { knownNames } from './runner/known.ts'
 import { actionTable, fieldTables, operationTable, tagTable } from './testing/reference/format.ts'
 import { scenarioJsonSchema } from './testing/reference/json-schema.ts'
 import { trial } from './testing/runs/trial.ts'
@@ -77,7 +77,7 @@ type Row = readonly string[]
 const code = (text: string): string => `\`${text}\``
 
 const holds = (page: string, name: string, text: string): void =>
-  expect(updated(page, name, text)).toBe(text)
+  expect(updateGeneratedList(page, name, text)).toBe(text)
 
 test.each(fieldTables())('the fields of a %s', (name, table) =>
   holds('docs/scenario-format.md', name, table),
@@ -163,7 +163,7 @@ test('each example of a scenario loads, and runs to its end without a violation'
   const examples = fences('docs/writing-a-scenario.md', 'json')
   expect(examples.length).toBeGreaterThan(0)
   for (const text of examples) {
-    const load = loadDocument(text, { hosts: HOST_LIMITS.link }, known())
+    const load = loadDocument(text, { hosts: HOST_LIMITS.link }, knownNames())
     if (!load.ok) throw new Error(`${load.place}: ${load.sentence}`)
     const { summary } = trial(load.document)
     expect(summary).toMatchObject({ violations: [], didNotApply: [], endReason: 'quiescent' })

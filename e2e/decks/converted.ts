@@ -8,7 +8,7 @@ import type { Browser } from '@playwright/test'
 import { withBrowser } from '../../bench/browser.ts'
 import { lectures, libraryDocument } from '../../src/registry/catalogue.ts'
 import { linkTo } from '../../src/ui/store/links/plain-links.ts'
-import { decoded, exportDeck, partsOf, slidesOf } from './powerpoint.ts'
+import { decodeEntities, exportDeck, partsOf, slidesOf } from './powerpoint.ts'
 
 export const LECTURE_IDS = lectures.map(({ id }) => id)
 
@@ -30,7 +30,9 @@ function shapesOf(slide: string): Box[] {
   return [...slide.matchAll(/<p:(sp|pic)>.*?<\/p:\1>/gs)].map(([shape]) => {
     const place = /<a:off x="(\d+)" y="(\d+)"\/>\s*<a:ext cx="(\d+)" cy="(\d+)"/.exec(shape)
     const [left, top, width, height] = place.slice(1).map((each) => Number(each) / EMU_PER_POINT)
-    const text = decoded([...shape.matchAll(/<a:t>([^<]*)/g)].map(([, each]) => each).join(''))
+    const text = decodeEntities(
+      [...shape.matchAll(/<a:t>([^<]*)/g)].map(([, each]) => each).join(''),
+    )
     return { text, left, top, right: left + width, bottom: top + height }
   })
 }
@@ -47,7 +49,13 @@ function wordsOf(pdf: string): Box[][] {
         const [left, top, right, bottom] = found.slice(1, 5).map(Number)
         // The box is as high as the font's most extreme signs, and so higher than a line.
         const spare = (bottom - top) / 10
-        return { text: decoded(found[5]), left, top: top + spare, right, bottom: bottom - spare }
+        return {
+          text: decodeEntities(found[5]),
+          left,
+          top: top + spare,
+          right,
+          bottom: bottom - spare,
+        }
       }),
     )
 }

@@ -34,13 +34,14 @@ export function partsOf(deck: Buffer): Record<string, string> {
 }
 
 const ENTITIES = { lt: '<', gt: '>', quot: '"', apos: "'", amp: '&' }
-export const decoded = (xml: string): string => xml.replace(/&(\w+);/g, (_, name) => ENTITIES[name])
+export const decodeEntities = (xml: string): string =>
+  xml.replace(/&(\w+);/g, (_, name) => ENTITIES[name])
 
 /** The paragraphs of the placeholder of a type. */
 function paragraphsIn(xml: string, type: string): string[] {
   const shape = xml.split('<p:sp>').find((each) => each.includes(`type="${type}"`)) ?? ''
   return [...shape.matchAll(/<a:p>.*?<\/a:p>/gs)]
-    .map(([paragraph]) => decoded(paragraph.replace(/<[^>]*>/g, '')))
+    .map(([paragraph]) => decodeEntities(paragraph.replace(/<[^>]*>/g, '')))
     .filter(Boolean)
 }
 
@@ -56,9 +57,9 @@ export function slidesOf(deck: Buffer): ReadSlide[] {
       title: paragraphsIn(slide, 'title').join(' '),
       caption: paragraphsIn(slide, 'body'),
       notes: paragraphsIn(parts[`ppt/notesSlides/notesSlide${i + 1}.xml`], 'body'),
-      link: link && decoded(link),
+      link: link && decodeEntities(link),
       picture: image && {
-        description: decoded(/descr="([^"]*)"/.exec(slide)[1]),
+        description: decodeEntities(/descr="([^"]*)"/.exec(slide)[1]),
         png: Buffer.from(files[`ppt/${image}`]),
       },
     }

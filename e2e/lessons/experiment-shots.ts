@@ -6,7 +6,7 @@ import type { Browser, BrowserContextOptions, Page } from '@playwright/test'
 import { linkOf } from '../address.ts'
 import { choose, openList } from '../menu.ts'
 import { overflows, writeSheets } from './shots.ts'
-import { openLesson, settled, walkLesson } from './walk.ts'
+import { openLesson, waitUntilSettled, walkLesson } from './walk.ts'
 
 export interface ExperimentOptions {
   readonly presenting: boolean
@@ -70,7 +70,7 @@ async function reopen(page: Page, link: string) {
   await page.evaluate("location.hash = '#syllabus'")
   await page.locator('.lesson-screen').waitFor({ state: 'detached' })
   await page.evaluate((hash) => location.assign(hash), link)
-  await settled(page)
+  await waitUntilSettled(page)
 }
 
 /** Returns the fault in words, or null if this page has no such fault to offer. */
@@ -118,18 +118,18 @@ async function vary(page: Page, pick: Pick): Promise<string | null> {
   else await pick(await line.locator('label:not(.on)').all()).click()
   // The page's own timers fire in order, however busy the computer is.
   await page.evaluate((ms) => new Promise((resolve) => setTimeout(resolve, ms)), SLIDER_MS)
-  await settled(page)
+  await waitUntilSettled(page)
   await page.keyboard.press('Escape')
   const explain = page.getByRole('button', { name: 'What changes?' })
   if (await explain.isVisible()) await explain.click()
-  await settled(page)
+  await waitUntilSettled(page)
   if (!(await page.locator('[data-experiment-step]').isVisible())) return null
   return `value: ${await page.locator('.kept-values b').textContent()}`
 }
 
 /** Yields each step of the experiment on screen, or only its last. */
 async function* stepsOf(page: Page, onlyLast: boolean) {
-  await settled(page)
+  await waitUntilSettled(page)
   const panel = page.locator('[data-experiment-step]')
   const attribute = async (name: string) =>
     (await panel.count()) === 0 ? 1 : Number(await panel.getAttribute(`data-experiment-${name}`))
@@ -138,7 +138,7 @@ async function* stepsOf(page: Page, onlyLast: boolean) {
   for (let step = onlyLast ? count : 1; step <= count; step++) {
     for (; shown > step; shown--) await page.keyboard.press('PageUp')
     for (; shown < step; shown++) await page.keyboard.press('PageDown')
-    yield { step, ...(await settled(page)) }
+    yield { step, ...(await waitUntilSettled(page)) }
   }
 }
 
@@ -190,7 +190,7 @@ export async function shoot(
     note('links.txt', heading)
     note('text.txt', `\n${heading}`)
     if (presenting) {
-      await settled(page)
+      await waitUntilSettled(page)
       await page.keyboard.press('p')
     }
     for await (const { step, title, problems } of stepsOf(page, onlyResults)) {

@@ -2,7 +2,7 @@ import { linkToDocument } from '../lesson-links.ts'
 import { choose, menuIn } from '../menu.ts'
 import { expect, test } from '../page.ts'
 import { libraryDocument } from '../product.ts'
-import { LAPTOP, PICTURE, settled } from './walk.ts'
+import { LAPTOP, PICTURE, waitUntilSettled } from './walk.ts'
 
 test.use({ viewport: LAPTOP, reducedMotion: 'reduce', keepsApp: true })
 
@@ -30,7 +30,7 @@ test('a step that shows a sweep settles when the plot is drawn, and invites no s
   page,
 }) => {
   await app.open(link)
-  expect((await settled(page)).problems).toEqual([])
+  expect((await waitUntilSettled(page)).problems).toEqual([])
   expect(await page.locator(PICTURE).getByLabel(sweep.title).locator('desc').textContent()).toMatch(
     /\d at .* 0, .*\d at .* 4/,
   )

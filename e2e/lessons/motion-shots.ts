@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test'
-import { openLesson, pressNext, settled } from './walk.ts'
+import { openLesson, pressNext, waitUntilSettled } from './walk.ts'
 
 const FRAMES = 6
 /** Playback advances by no more than this in one frame. */
@@ -86,7 +86,7 @@ export async function shoot(
   await page.clock.install()
   await openLesson(page, lesson, presenting)
   if (tab) await press(tab)
-  await settled(page)
+  await waitUntilSettled(page)
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000)
   // Only Play moves through the first step. If that has no motion, Play goes on to the second page.
   const pageHere = (): Promise<string | null> => story.locator('h2').first().textContent()

@@ -1,13 +1,13 @@
 import { choose } from '../menu.ts'
 import { expect, test } from '../page.ts'
-import { LAPTOP, PICTURE, pictureProblems, settled } from './walk.ts'
+import { LAPTOP, PICTURE, pictureProblems, waitUntilSettled } from './walk.ts'
 
 test.use({ viewport: LAPTOP, reducedMotion: 'reduce', keepsApp: true })
 
 test.beforeEach(async ({ app, page }) => {
   await app.openLesson('two-phase-commit')
   await page.keyboard.press('End')
-  await settled(page)
+  await waitUntilSettled(page)
 })
 
 test('the picture can be explored, panned and zoomed', async ({ app, page }) => {

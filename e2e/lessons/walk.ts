@@ -71,7 +71,7 @@ async function whenSettled(picture: string) {
   throw new Error(`The lesson has not settled at ${location.hash}.`)
 }
 
-export async function settled(page: Page): ReturnType<typeof whenSettled> {
+export async function waitUntilSettled(page: Page): ReturnType<typeof whenSettled> {
   // One call for each stop: a library of lessons has well over a thousand.
   return page.evaluate(`{ ${pictureProblems}; (${whenSettled})(${JSON.stringify(PICTURE)}) }`)
 }
@@ -82,7 +82,7 @@ export async function openLesson(page: Page, idOrLink: string, presenting = fals
   await page.goto(link ? `./#${link}` : './')
   if (!link)
     await page.locator(`a[href*=".${idOrLink}@"]:not([href*="path="])`).first().press('Enter')
-  await settled(page)
+  await waitUntilSettled(page)
   if (presenting) await page.keyboard.press('p')
 }
 
@@ -96,7 +96,7 @@ export async function pressNext(page: Page): Promise<void> {
 /** Goes through every step, question and reveal. Needs reduced motion, which skips playback. */
 export async function* walkLesson(page: Page) {
   for (let stop = 1; stop <= MOST_STOPS; stop++) {
-    const { title, isLast, problems } = await settled(page)
+    const { title, isLast, problems } = await waitUntilSettled(page)
     yield { stop, title, problems }
     if (isLast) return
     await pressNext(page)

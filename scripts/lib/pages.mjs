@@ -36,7 +36,7 @@ export function write(page, name, text) {
  * @param {string} text
  * @returns {string}
  */
-export function updated(page, name, text) {
+export function updateGeneratedList(page, name, text) {
   if (process.env.UPDATE_GOLDEN === '1') write(page, name, text)
   return listIn(page, name)
 }

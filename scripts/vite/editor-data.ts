@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 import type { Vocabulary } from '../../src/runner/vocabulary.ts'
-import { evaluated } from './evaluated.ts'
+import { evaluateScript } from './evaluated.ts'
 
 const KNOWN = 'virtual:known'
 const COMPLETION = 'virtual:completion'
 
 /** Emits the editor's data: the names to check a draft against, and what completion offers. */
 export function editorData(): Plugin {
-  const { data, hooks } = evaluated<Vocabulary>(
+  const { data, hooks } = evaluateScript<Vocabulary>(
     'scripts/vite/print-vocabulary.ts',
     new RegExp(`^(${KNOWN}|${COMPLETION})$`),
   )

@@ -41,7 +41,7 @@ interface Evaluated<Data> {
 }
 
 /** The JSON that `script` prints. */
-export const evaluated = <Data>(script: string, modules: RegExp): Evaluated<Data> =>
+export const evaluateScript = <Data>(script: string, modules: RegExp): Evaluated<Data> =>
   fromSources(() => evaluate(script), modules)
 
 /** Computes data once, and again when a source changes. The hooks then reload the virtual modules made from it. */

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { normalizePath, type Plugin } from 'vite'
 import { relatedLessons } from '../../src/ui/syllabus/related.ts'
 import { root } from '../lib/project.mjs'
-import { evaluate, evaluated } from './evaluated.ts'
+import { evaluate, evaluateScript } from './evaluated.ts'
 import { Films } from './films.ts'
 import type { Library } from './print-library.ts'
 import type { Pools } from './print-pools.ts'
@@ -48,7 +48,7 @@ export function scenarioLibrary({
   // Few unit tests need a pool, so the others should not wait for them all.
   buildsPools = true,
 } = {}): Plugin & { readonly data: () => Promise<Library> } {
-  const { data, hooks } = evaluated<Library>(
+  const { data, hooks } = evaluateScript<Library>(
     'scripts/vite/print-library.ts',
     new RegExp(`^${LIBRARY}(/|$)`),
   )

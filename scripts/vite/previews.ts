@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 
-export const escaped = (text: string): string =>
+export const escapeHtml = (text: string): string =>
   text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`)
 
 /** The address at which the site will be published, with a final slash, if the build was given one. */
@@ -34,9 +34,9 @@ export function previewTags({ title, description }: Preview, site = siteAddress(
     }),
   }
   return [
-    `<meta name="description" content="${escaped(description)}">`,
+    `<meta name="description" content="${escapeHtml(description)}">`,
     ...Object.entries(properties).map(
-      ([name, value]) => `<meta property="og:${name}" content="${escaped(value)}">`,
+      ([name, value]) => `<meta property="og:${name}" content="${escapeHtml(value)}">`,
     ),
     `<meta name="twitter:card" content="${site ? 'summary_large_image' : 'summary'}">`,
   ].join('\n')
@@ -48,7 +48,7 @@ export const iconTag = (root: string): string => `<link rel="icon" href="${root}
 export const sitemap = (site: string, paths: readonly string[]): string =>
   `<?xml version="1.0" encoding="UTF-8"?>
 <urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">
-${paths.map((path) => `<url><loc>${escaped(site + path)}</loc></url>`).join('\n')}
+${paths.map((path) => `<url><loc>${escapeHtml(site + path)}</loc></url>`).join('\n')}
 </urlset>
 `
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 import type { TextPageSource } from '../../src/ui/text-page/text-page.tsx'
 import { withContentPolicy } from './content-policy.ts'
-import { escaped, iconTag, type Preview, previewTags, siteAddress, sitemap } from './previews.ts'
+import { escapeHtml, iconTag, type Preview, previewTags, siteAddress, sitemap } from './previews.ts'
 import type { Library } from './print-library.ts'
 import { drawnLessons } from './text-page-cache.ts'
 
@@ -22,7 +22,7 @@ const framed = (root: string, preview: Preview, content: string): string =>
   withContentPolicy(`<!doctype html><html lang="en"><head><meta charset="utf-8">
 <!-- content policy -->
 <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="darkreader-lock">
-<title>${escaped(preview.title)} · One Machine</title>
+<title>${escapeHtml(preview.title)} · One Machine</title>
 ${previewTags(preview)}
 ${iconTag(root)}<link rel="stylesheet" href="${root}${STYLE}"></head><body>
 <nav><a href="${root}">One Machine</a> <a href="${root}lessons/">All lessons as text</a></nav>
@@ -36,13 +36,13 @@ function contents({ lectures, gallery }: Library): string {
       .flatMap((lesson) => gallery.find((card) => card.id === lesson) ?? [])
       .map(
         (card) =>
-          `<dt><a href="${card.id}/">${escaped(card.title)}</a></dt><dd>${escaped(card.asks)}</dd>`,
+          `<dt><a href="${card.id}/">${escapeHtml(card.title)}</a></dt><dd>${escapeHtml(card.asks)}</dd>`,
       )
-    return `<h2 id="${id}"><a href="#${id}">${i + 1}. ${escaped(lecture)}</a></h2>
+    return `<h2 id="${id}"><a href="#${id}">${i + 1}. ${escapeHtml(lecture)}</a></h2>
 <dl>${items.map((item) => `<div>${item}</div>`).join('\n')}</dl>`
   })
   const chapters = lectures.map(
-    (each) => `<li><a href="#${each.id}">${escaped(each.title)}</a></li>`,
+    (each) => `<li><a href="#${each.id}">${escapeHtml(each.title)}</a></li>`,
   )
   return framed(
     '../',

@@ -6,7 +6,7 @@
 export { cached } from '../base/cached.ts'
 export { groupBy } from '../base/group-by.ts'
 export { countWhile } from '../base/search.ts'
-export { fewOrCounted, listed } from '../base/words.ts'
+export { fewOrCounted, joinWithAnd } from '../base/words.ts'
 export { servesCalls } from '../trace/calls.ts'
 export { EntityType } from '../trace/entities.ts'
 export { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'

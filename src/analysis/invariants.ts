@@ -6,7 +6,7 @@ import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { CheckSetup, RunSetup } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
 import { indexesOf } from './lesson/records.ts'
-import { numbered } from './wording/transaction-names.ts'
+import { replaceTransactionIds } from './wording/transaction-names.ts'
 
 /** Every check is a property of the whole run, so it "holds" only once the run has ended. */
 export type InvariantState =
@@ -77,7 +77,7 @@ function statusAt(trace: Trace, check: CheckSetup, prefix: number, from: number)
     const [record] = found
     if (record === undefined) continue
     const limit = kind === 'limit' ? trace.field(record, kind, 'limit') : null
-    const sentence = numbered(trace, trace.field(record, kind, 'explanation'))
+    const sentence = replaceTransactionIds(trace, trace.field(record, kind, 'explanation'))
     return { ...check, state, sentence, limit, record, times: found.length }
   }
   const reason = prefix >= trace.length && trace.notes?.checks.get(check.id)?.notJudged?.says
@@ -102,7 +102,7 @@ function shownEarly(
   )
   const record = trace.notes?.checks.get(check.id)?.since.get(violation) ?? event ?? NONE
   if (record >= prefix) return null
-  const sentence = numbered(trace, trace.field(violation, 'violation', 'explanation'))
+  const sentence = replaceTransactionIds(trace, trace.field(violation, 'violation', 'explanation'))
   return { ...check, state: 'violated', sentence, limit: null, record, times: 1 }
 }
 

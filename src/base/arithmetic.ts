@@ -10,5 +10,5 @@ export const clamp = (value: number, low: number, high: number): number =>
   Math.max(low, Math.min(high, value))
 
 /** The distinct values, from the smallest. */
-export const ascending = (values: Iterable<number>): number[] =>
+export const distinctAscending = (values: Iterable<number>): number[] =>
   [...new Set(values)].sort((a, b) => a - b)

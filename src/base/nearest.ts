@@ -1,6 +1,6 @@
 /** Suggests the names that a misspelt word may have meant. */
 import leven from 'leven'
-import { listed } from './words.ts'
+import { joinWithAnd } from './words.ts'
 
 const SUGGESTIONS_MAX = 3
 
@@ -15,7 +15,7 @@ export function nearest(word: string, names: readonly string[], before = ''): st
     .slice(0, SUGGESTIONS_MAX)
     .map(({ name }) => before + name)
   if (near.length === 0) return ''
-  return `; the nearest ${near.length === 1 ? 'is' : 'are'} ${listed(near)}`
+  return `; the nearest ${near.length === 1 ? 'is' : 'are'} ${joinWithAnd(near)}`
 }
 
 /** A prefix of the name counts as an exact match. */

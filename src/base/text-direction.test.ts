@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { isolated } from './text-direction.ts'
+import { isolateDirection } from './text-direction.ts'
 
 const shown = (text) =>
-  isolated(text)
+  isolateDirection(text)
     .replaceAll('\u2066', '<ltr>')
     .replaceAll('\u2067', '<rtl>')
     .replaceAll('\u2069', '</>')

@@ -29,7 +29,7 @@ export function splitAtValues(text: string): string[] {
 }
 
 /** Adds invisible marks, so that the text has its own direction and does not move its neighbours. */
-export function isolated(text: string): string {
+export function isolateDirection(text: string): string {
   if (!RIGHT_TO_LEFT.test(text.replace(ISOLATED, ''))) return text
   const parts = splitAtValues(text).map((part, i) => (i % 2 === 1 ? `\u2067${part}\u2069` : part))
   const isRightToLeft = parts.length === 1 && directionOf(text) === 'rtl'

@@ -21,7 +21,7 @@ import { USUAL_VIEW } from '../share/state.ts'
 import { isCall } from '../trace/calls.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import { parseArguments, wholeNumber } from './arguments.ts'
-import { explained, printed } from './explain.ts'
+import { runAndExplain, toPrintedExplanation } from './explain.ts'
 import type { Printed } from './lab.ts'
 import { parallelCheck } from './parallel-check.ts'
 import { Pool, workersOf } from './pool.ts'
@@ -79,7 +79,7 @@ export async function check(argv: readonly string[]): Promise<Printed> {
   const { found, runs: made, sometimes, linesNeverRun = [], isTooSlow } = result
   const isIdle = !found && !isTooSlow && result.hasWorked === false
   warn(document, result, isIdle)
-  const explanation = found ? await explained(document, found.inputs, true) : null
+  const explanation = found ? await runAndExplain(document, found.inputs, true) : null
   const failure = found?.violation ?? found?.error
   // A history can be refuted long before an invariant looks at it.
   const last = document.protocol === undefined ? undefined : explanation?.steps.at(-1)?.picture.to
@@ -106,7 +106,7 @@ export async function check(argv: readonly string[]): Promise<Printed> {
     seed: found?.inputs.seed ?? null,
     parameters: found && hasOtherWorkload(found.inputs) ? found.inputs.parameters : undefined,
     link: offer?.link ?? null,
-    explanation: printed(explanation),
+    explanation: toPrintedExplanation(explanation),
     tried: search.trials.tried,
     sometimes,
     linesNeverRun,

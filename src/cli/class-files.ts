@@ -13,7 +13,7 @@ import {
 } from '../marking/intake/limits.ts'
 import { distinctiveOwner } from '../marking/intake/platforms.ts'
 import type { ListFile } from '../marking/intake/zip.ts'
-import { accessing, readBytes } from './files.ts'
+import { accessFile, readBytes } from './files.ts'
 
 function refuseToRead(): never {
   throw new Refusal('', 'It is not an ordinary file.')
@@ -32,9 +32,9 @@ export function classFiles(paths: readonly string[]): ListFile[] {
   }
   const add = (path: string, name: string): void => {
     if (files.length >= FILES_MAX) throw new BadInput(TOO_MANY_FILES)
-    if (!accessing(path, 'read', () => statSync(path).isDirectory()))
+    if (!accessFile(path, 'read', () => statSync(path).isDirectory()))
       return void files.push({ path: name, read: () => read(path) })
-    const entries = accessing(path, 'read', () => readdirSync(path, { withFileTypes: true }))
+    const entries = accessFile(path, 'read', () => readdirSync(path, { withFileTypes: true }))
     if (entries.length === 0) files.push({ path: `${name}/`, read: refuseToRead })
     for (const each of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const inner = `${name}/${each.name}`

@@ -16,7 +16,7 @@ import type {
 import { faultsOf } from '../experiment/faults.ts'
 import { operationsOf, type TimedOperation } from '../experiment/operations.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
-import { recorded, withOmissions } from '../what-if/recorded-run.ts'
+import { recordRun, withOmissions } from '../what-if/recorded-run.ts'
 
 export interface PrintedExplanation extends Pick<Explanation, 'title' | 'verdict' | 'subject'> {
   /** The id of the written case that is true of the run. */
@@ -103,12 +103,12 @@ function baselineOf(document: ScenarioDocument, inputs: RunInputs): RunInputs | 
   return withoutOne.find((each) => roundOf(document, each)) ?? { ...inputs, interventions: [] }
 }
 
-export async function explained(
+export async function runAndExplain(
   document: ScenarioDocument,
   inputs: RunInputs,
   showsCode?: boolean,
 ): Promise<Explanation | null> {
-  return explainRun(document, await recorded(document, inputs), showsCode)
+  return explainRun(document, await recordRun(document, inputs), showsCode)
 }
 
 export async function explainRun(
@@ -117,11 +117,11 @@ export async function explainRun(
   showsCode?: boolean,
 ): Promise<Explanation | null> {
   const before = baselineOf(document, run.inputs)
-  const baseline = before ? await recorded(document, before) : null
+  const baseline = before ? await recordRun(document, before) : null
   return explain(withOmissions({ document, run, baseline, showsCode }))
 }
 
-export function printed(explanation: Explanation | null): PrintedExplanation | null {
+export function toPrintedExplanation(explanation: Explanation | null): PrintedExplanation | null {
   return (
     explanation && {
       title: explanation.title,
@@ -162,8 +162,8 @@ export async function explainedFields(
   document: ScenarioDocument,
   inputs: RunInputs,
 ): Promise<{ explanation: PrintedExplanation | null; operations: PrintedOperation[] }> {
-  const run = await recorded(document, inputs)
-  const explanation = printed(await explainRun(document, run))
+  const run = await recordRun(document, inputs)
+  const explanation = toPrintedExplanation(await explainRun(document, run))
   const operations = inOrderOfCalls(run)
   const subject = operations.findIndex(({ index }) => index === explanation?.subject)
   return {
@@ -175,4 +175,4 @@ export async function explainedFields(
 export const explanationOf = async (
   document: ScenarioDocument,
   inputs: RunInputs,
-): Promise<PrintedExplanation | null> => printed(await explained(document, inputs))
+): Promise<PrintedExplanation | null> => toPrintedExplanation(await runAndExplain(document, inputs))

@@ -26,7 +26,7 @@ import {
 } from '../document/loading/load.ts'
 import { BadInput } from '../engine/assert.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { withMakefile } from '../systems/make/intake/own-makefile.ts'
 import { neededVariables, packMakefile } from '../systems/make/intake/pack.ts'
 import { type Folder, folderPath } from '../systems/make/makefile/folder.ts'
@@ -40,7 +40,7 @@ const REASONS: Readonly<Record<string, string>> = {
 /** The document's limit is in characters, which take up to three bytes each. */
 const BYTES_MAX = 3 * DOCUMENT_BYTES_MAX
 
-export function accessing<T>(path: string, verb: string, work: () => T): T {
+export function accessFile<T>(path: string, verb: string, work: () => T): T {
   try {
     return work()
   } catch (error) {
@@ -52,7 +52,7 @@ export function accessing<T>(path: string, verb: string, work: () => T): T {
 }
 
 function withOpen<T>(path: string, mode: 'r' | 'w', work: (descriptor: number) => T): T {
-  return accessing(path, mode === 'r' ? 'read' : 'written', () => {
+  return accessFile(path, mode === 'r' ? 'read' : 'written', () => {
     const descriptor = openSync(path, mode)
     try {
       return work(descriptor)
@@ -118,7 +118,7 @@ export function loadFile(
   goal = '',
   variables: ReadonlyMap<string, string> = new Map(),
 ): ScenarioDocument {
-  if (accessing(path, 'read', () => statSync(path).isDirectory())) {
+  if (accessFile(path, 'read', () => statSync(path).isDirectory())) {
     const name = makefileAmong(readdirSync(path))
     if (!name) throw new BadInput(`${path} is a directory without a Makefile.`)
     return loadFile(join(path, name), goal, variables)
@@ -137,7 +137,7 @@ export function loadFile(
   if (goal !== '' || variables.size > 0)
     throw new BadInput(`--goal and --var need a makefile, and ${path} is a scenario.`)
   const input = isProtocol(basename(path), text) ? protocolFile(text) : text
-  return loaded(loadDocument(input, { hosts: HOST_LIMITS.file }, known()))
+  return loaded(loadDocument(input, { hosts: HOST_LIMITS.file }, knownNames()))
 }
 
 /** `--var` is split at its first `=`, which leaves the rest of a make operator on the name. */

@@ -5,7 +5,7 @@ import { BadInput } from '../engine/assert.ts'
 import { hasEndedNormally } from '../experiment/warnings/lesson.ts'
 import { runsForWarnings, scenarioWarnings } from '../experiment/warnings/scenario.ts'
 import type { Warning } from '../trace/setup.ts'
-import { recorded } from '../what-if/recorded-run.ts'
+import { recordRun } from '../what-if/recorded-run.ts'
 
 const EVENTS_MAX = 1_000_000
 
@@ -16,7 +16,7 @@ export async function simulatedWarnings(
   const models = new Map<string, LessonModel>()
   try {
     for (const [key, inputs] of runsForWarnings(document, hasStage)) {
-      const { model, summary } = await recorded(document, inputs, EVENTS_MAX)
+      const { model, summary } = await recordRun(document, inputs, EVENTS_MAX)
       if (!hasEndedNormally(summary)) break
       models.set(key, model)
     }

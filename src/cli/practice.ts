@@ -6,7 +6,7 @@ import { BadInput } from '../engine/assert.ts'
 import { poolOf } from '../practice/pool.ts'
 import { libraryDocument, practices } from '../registry/catalogue.ts'
 import { formatPreset } from '../share/preset.ts'
-import { signed } from '../share/signed.ts'
+import { signLink } from '../share/signed.ts'
 import type { Printed } from './lab.ts'
 import { PRACTICE_USAGE } from './usage.ts'
 
@@ -50,7 +50,7 @@ export async function practice(argv: readonly string[]): Promise<Printed> {
     scenario: `${id}@${document.revision}`,
     practice: named.map(({ step }) => step.id).join(),
   }
-  const link = signed(`p.${formatPreset(round)}`)
+  const link = signLink(`p.${formatPreset(round)}`)
   return {
     text: `${text}\nTo open this round, add this to the address of your site:\n${link}`,
     status: 0,

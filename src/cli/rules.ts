@@ -6,7 +6,7 @@ import { ruleLines } from '../analysis/rules/plain-text.ts'
 import { NS_PER_MS } from '../base/time-units.ts'
 import { BadInput } from '../engine/assert.ts'
 import { rulesIn, ruleText } from '../trace/run-rules.ts'
-import { recorded } from '../what-if/recorded-run.ts'
+import { recordRun } from '../what-if/recorded-run.ts'
 import { parseArguments } from './arguments.ts'
 import type { Printed } from './lab.ts'
 import { SELECTION_OPTIONS, select } from './selection.ts'
@@ -32,7 +32,7 @@ function followedIn(model: LessonModel): Followed[] {
 export async function rules(argv: readonly string[]): Promise<Printed> {
   const parsed = parseArguments(argv, OPTIONS, RULES_USAGE)
   const { document, inputs } = select(parsed, RULES_USAGE)
-  const { model } = await recorded(document, inputs)
+  const { model } = await recordRun(document, inputs)
   const stated = model.setup.rules
   if (!stated) throw new BadInput(`“${document.title}” states no rules.`)
   const followed = parsed.values.followed ? followedIn(model) : undefined

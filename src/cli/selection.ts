@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { nearest } from '../base/nearest.ts'
-import { annotated } from '../document/annotation/annotation.ts'
+import { applyAnnotation } from '../document/annotation/annotation.ts'
 import { bindDocument } from '../document/binding/bind.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { ScenarioDocument } from '../document/document.ts'
@@ -18,7 +18,7 @@ import {
 } from '../document/story/pages.ts'
 import { BadInput } from '../engine/assert.ts'
 import { questionId } from '../practice/pool.ts'
-import { continued } from '../practice/state.ts'
+import { addContinuation } from '../practice/state.ts'
 import { library, libraryDocument, practices } from '../registry/catalogue.ts'
 import { derivedMetrics } from '../search/derive.ts'
 import { withLesson } from '../share/edited-lesson.ts'
@@ -154,7 +154,7 @@ function linked(link: string): Selection {
   if (lesson?.note) process.stderr.write(`${lesson.note}\n`)
   const base = lesson?.document ?? own ?? scenarioNamed(inputs.scenario)
   const load = annotation?.run
-    ? annotated(base, annotation)
+    ? applyAnnotation(base, annotation)
     : ({ ok: true, document: base } as const)
   if (!load.ok) throw new BadInput(`This link cannot be opened: ${load.sentence}`)
   const { document } = load
@@ -180,7 +180,11 @@ function inputsOfQuestion(document: ScenarioDocument, page: LessonPage | undefin
     const inputs = inputsOf(document, situation)
     if (!page?.isAnswer) return inputs
     if (question.kind === 'state' && 'atMs' in situation)
-      return continued(inputs, situation.atMs, question.continuations?.[situation.plays ?? ''])
+      return addContinuation(
+        inputs,
+        situation.atMs,
+        question.continuations?.[situation.plays ?? ''],
+      )
     return 'fault' in situation ? withFault(inputs, situation.fault) : inputs
   }
   throw new BadInput('This link to a round of practice names none of its questions. Share one.')

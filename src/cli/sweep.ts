@@ -10,7 +10,7 @@ import { MUTANTS, type Mutant, SEEDS_TO_CATCH } from '../registry/mutants.ts'
 import { seedsToCatch } from '../search/mutants.ts'
 import { BEFORE, DEFAULT_PHASES } from '../search/random/phases.ts'
 import {
-  aligned,
+  alignColumns,
   emptyCells,
   emptyTally,
   hitLines,
@@ -252,7 +252,7 @@ function report(
       ]),
     ]),
     '',
-    ...aligned([
+    ...alignColumns([
       ['fix turned off', 'caught by', 'median', 'most', 'not caught'],
       ...mutantRows(caught).map(({ scenario, fix, check, median, most, missed }) => [
         `${scenario}: ${fix}`,

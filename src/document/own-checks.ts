@@ -2,7 +2,7 @@
 import type { ScenarioDocument } from './document.ts'
 import { LIMITS } from './limits.ts'
 import { machinesOf } from './machines.ts'
-import { Refusal, shown } from './refusal.ts'
+import { quoteValue, Refusal } from './refusal.ts'
 import type { Known } from './validate/validate.ts'
 
 /** Lists the assertions under `checks`, where the page and the sweep look for a scenario's invariants. */
@@ -29,11 +29,14 @@ export function withOwnNames(document: ScenarioDocument, known: Known): Known {
   const taken = ['run', 'cable', ...[...groups, ...networks].map(({ name }) => name)]
   assertions.forEach(({ id }, i) => {
     if (taken.includes(id) || isMachine(id))
-      throw new Refusal(`assertions[${i}] ${shown(id)}`, 'this id is reserved or already in use')
+      throw new Refusal(
+        `assertions[${i}] ${quoteValue(id)}`,
+        'this id is reserved or already in use',
+      )
     taken.push(id)
   })
   metrics.forEach(({ name, kind, value, when, aggregate }, i) => {
-    const place = `metrics[${i}] ${shown(name)}`
+    const place = `metrics[${i}] ${quoteValue(name)}`
     if (value === undefined && (when ?? aggregate) !== undefined)
       throw new Refusal(place, 'when and aggregate need a value')
     if (value !== undefined && kind !== 'run')

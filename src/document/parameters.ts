@@ -1,7 +1,7 @@
 /** Resolves parameter values, and the bindings, terms and conditions that depend only on them. */
 import type { ParameterValue } from '../trace/run-inputs.ts'
 import type { Bound, Comparator, Condition, Parameter, ScenarioDocument, Term } from './document.ts'
-import { either, Refusal, shown } from './refusal.ts'
+import { either, quoteValue, Refusal } from './refusal.ts'
 
 export type Values = Readonly<Record<string, ParameterValue>>
 
@@ -15,7 +15,7 @@ export function valuesOf(document: ScenarioDocument, changed: Values, place = ''
       const keys = document.switches.map((each) => each.key)
       const there =
         keys.length > 0 ? `it has ${either(keys).replace(/ or /, ' and ')}` : 'it has none'
-      throw new Refusal(place, `this scenario has no parameter ${shown(key)}; ${there}`)
+      throw new Refusal(place, `this scenario has no parameter ${quoteValue(key)}; ${there}`)
     }
     values[key] = accept(found, changed[key] as ParameterValue, place)
   }
@@ -71,7 +71,7 @@ function acceptNumbers(
 }
 
 const plainly = (value: ParameterValue) =>
-  typeof value === 'string' && /^[\w-]{1,40}$/.test(value) ? value : shown(value)
+  typeof value === 'string' && /^[\w-]{1,40}$/.test(value) ? value : quoteValue(value)
 
 /** The values that differ from their defaults, in the document's order. */
 export function changedParameters(document: ScenarioDocument, values: Values): Values {
@@ -97,7 +97,7 @@ export function withDefaults(
 
 export function parameterOf(document: ScenarioDocument, key: string, place: string): Parameter {
   const found = document.switches.find((each) => each.key === key)
-  if (!found) throw new Refusal(place, `there is no parameter ${shown(key)}`)
+  if (!found) throw new Refusal(place, `there is no parameter ${quoteValue(key)}`)
   return found
 }
 
@@ -112,7 +112,7 @@ export function isBinding(
 export function decide<T>(bound: Bound<T>, values: Values, place: string): T {
   if (!isBinding(bound)) return bound as T
   if (!Object.hasOwn(values, bound.switch))
-    throw new Refusal(place, `there is no parameter ${shown(bound.switch)}`)
+    throw new Refusal(place, `there is no parameter ${quoteValue(bound.switch)}`)
   const value = values[bound.switch] as ParameterValue
   if (!bound.map) return value as T
   const key = String(value)
@@ -140,7 +140,7 @@ export function decideNumber(
   const value: unknown = decide(bound, values, rule.place)
   const number = typeof value === 'string' && /^\d{1,15}$/.test(value) ? Number(value) : value
   if (typeof number !== 'number' || !(number >= rule.min && number <= rule.max))
-    throw new Refusal(rule.place, `it must be ${rule.min} to ${rule.max}, not ${shown(value)}`)
+    throw new Refusal(rule.place, `it must be ${rule.min} to ${rule.max}, not ${quoteValue(value)}`)
   if (rule.whole && !Number.isInteger(number))
     throw new Refusal(rule.place, `it must be a whole number, not ${number}`)
   return number
@@ -149,7 +149,7 @@ export function decideNumber(
 export function decideText(bound: Bound<string>, values: Values, place: string): string {
   const value: unknown = decide(bound, values, place)
   if (typeof value === 'string') return value
-  throw new Refusal(place, `it must be a string, not ${shown(value)}`)
+  throw new Refusal(place, `it must be a string, not ${quoteValue(value)}`)
 }
 
 /** Refuses with the constraint's own sentence. */
@@ -169,7 +169,10 @@ export function termValue(term: Term, values: Values, place: string): number {
   const value: unknown = decide(term as Bound<number>, values, place)
   const number = typeof value === 'string' && /^\d{1,15}$/.test(value) ? Number(value) : value
   if (typeof number === 'number') return number
-  throw new Refusal(place, `${shown(term.switch)} is not a number, so nothing can be added to it`)
+  throw new Refusal(
+    place,
+    `${quoteValue(term.switch)} is not a number, so nothing can be added to it`,
+  )
 }
 
 export function holds({ switch: key, is, value }: Condition, values: Values): boolean {

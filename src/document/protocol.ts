@@ -7,7 +7,7 @@ import { PythonError } from '../python/errors.ts'
 import { byHandParameter } from './authoring/shorthand.ts'
 import type { Exercise, HostSpec, MetricSpec, Parameter, ScenarioDocument } from './document.ts'
 import { type Values, withDefaults } from './parameters.ts'
-import { Refusal, shown } from './refusal.ts'
+import { quoteValue, Refusal } from './refusal.ts'
 import { stageOfProtocol } from './schema/stage-schema.ts'
 
 type Derived = Pick<
@@ -150,7 +150,7 @@ function exerciseOf(given: unknown, protocol: string): { exercise?: Locks } {
     )
   const unknown = exercise.locked?.find((name) => !classes.some(({ cls }) => cls.name === name))
   if (unknown !== undefined)
-    throw new Refusal('exercise: locked', `there is no class ${shown(unknown)}`)
+    throw new Refusal('exercise: locked', `there is no class ${quoteValue(unknown)}`)
   return { exercise }
 }
 

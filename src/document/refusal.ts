@@ -40,7 +40,7 @@ export function either(words: readonly string[]): string {
 }
 
 /** Formats a value for an error message: quoted if it is text, and shortened. */
-export function shown(value: unknown): string {
+export function quoteValue(value: unknown): string {
   if (typeof value === 'string') return `"${value.length > 40 ? `${value.slice(0, 40)}…` : value}"`
   if (value === null || typeof value !== 'object') return String(value)
   return Array.isArray(value) ? 'a list' : 'an object'

@@ -6,12 +6,13 @@ import { decodeLink } from '../share/link.ts'
 import { audit, REQUIREMENTS } from '../testing/audit/audit.ts'
 import { examine } from '../testing/experiment-sweep/examine.ts'
 import { linkedPlan } from '../testing/experiment-sweep/plans.ts'
-import { told } from '../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../testing/experiments/experiments.ts'
 import { stage } from '../testing/experiments/staged.ts'
 import { explain } from './explain.ts'
 
-const tell = (id, change, parameters = {}) => told(libraryDocument(id), change, { parameters })
+const tell = (id, change, parameters = {}) =>
+  readExperiment(libraryDocument(id), change, { parameters })
 
 test('a fault after all work changes nothing', async () => {
   expect(await tell('message-exchange', ['50ms:crash:S'])).toMatchObject({
@@ -52,7 +53,7 @@ test('an intended refusal is not the subject of a fault', async () => {
 })
 
 test('the subject is the first operation that the fault harms, and not one that failed before', async () => {
-  const { title } = await told(libraryDocument('late-is-lost'), ['900.02ms:isolate:A'], {
+  const { title } = await readExperiment(libraryDocument('late-is-lost'), ['900.02ms:isolate:A'], {
     parameters: { compressionRatio: 10, frames: 30, lossPercent: 0, network: 'fddi' },
     interventions: ['0ns:lose:A.camera/frame11/DATA.1'].map(parseFault),
   })
@@ -148,7 +149,7 @@ test('a writer knows only which replicas have confirmed', async () => {
 test('a harm from before the fault is named under the headline, as the result that stays', async () => {
   const document = libraryDocument('raft-election')
   const { inputs } = await explainedRun(document, namedInputs(document, 'forgotten'))
-  expect(await told(document, ['200ms:isolate:S2'], inputs)).toMatchObject({
+  expect(await readExperiment(document, ['200ms:isolate:S2'], inputs)).toMatchObject({
     title: 'A partition cuts off S2',
     harms: [expect.stringMatching(/^earlier: S2 and S4 both lead/)],
   })
@@ -157,7 +158,7 @@ test('a harm from before the fault is named under the headline, as the result th
 test('a message that an earlier partition stops is not blamed on the user’s', async () => {
   const document = libraryDocument('raft-election')
   const { inputs } = await explainedRun(document, namedInputs(document, 'partition'))
-  const { causes } = await told(document, ['505ms:isolate:S1'], inputs)
+  const { causes } = await readExperiment(document, ['505ms:isolate:S1'], inputs)
   expect(causes).not.toContain('does not reach')
 })
 
@@ -217,14 +218,16 @@ test('a decision that both runs make does not stand over a delay', async () => {
 })
 
 test('a rule that both runs state is quoted only if its operation takes another time', async () => {
-  const buffer = await told(plainly('four-notations'), { capacity: 1 })
+  const buffer = await readExperiment(plainly('four-notations'), { capacity: 1 })
   expect(buffer.text).toMatch(/^\*\*Buffer capacity/)
-  const doubt = await told(plainly('coordinator-in-doubt'), { rebootMs: 30000 })
+  const doubt = await readExperiment(plainly('coordinator-in-doubt'), { rebootMs: 30000 })
   expect(doubt.text).toMatch(/has waited in doubt/)
 })
 
 test('a client that is merely late loses no write', async () => {
-  expect(await told(plainly('primary-backup'), ['10.355999ms:lose:S2/ack.1'])).toMatchObject({
+  expect(
+    await readExperiment(plainly('primary-backup'), ['10.355999ms:lose:S2/ack.1']),
+  ).toMatchObject({
     verdict: 'tolerated',
     title: 'C1 writes x = 1',
     text: '',
@@ -232,16 +235,20 @@ test('a client that is merely late loses no write', async () => {
 })
 
 test('an interrupted operation is followed by its second attempt', async () => {
-  expect(await told(plainly('paxos'), ['5ms:reboot:P1'])).toMatchObject({
+  expect(await readExperiment(plainly('paxos'), ['5ms:reboot:P1'])).toMatchObject({
     title: 'P1 crashes, and no value is chosen in its ballot',
     text: 'After the restart: P1 learns that Y is chosen.',
   })
 })
 
 test('an operation that ends just before a fault gives way to later work', async () => {
-  const { title } = await told(plainly('andrew-or-nfs'), ['12.04175602s:crash:S', '13s:reboot:S'], {
-    parameters: { design: 'nfs' },
-  })
+  const { title } = await readExperiment(
+    plainly('andrew-or-nfs'),
+    ['12.04175602s:crash:S', '13s:reboot:S'],
+    {
+      parameters: { design: 'nfs' },
+    },
+  )
   expect(title).toBe('E writes v1')
 })
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { told } from '../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../testing/experiments/experiment-text.ts'
 import { stage } from '../testing/experiments/staged.ts'
 import { command } from '../testing/runs/command.ts'
 
@@ -70,7 +70,7 @@ test.each([
     /: “add milk”.*keeps the milk/s,
   ],
 ])('in %s, %j is told up to its answer', async (id, entries, values, answer) => {
-  const { causes } = await told(libraryDocument(id), entries, {
+  const { causes } = await readExperiment(libraryDocument(id), entries, {
     seed: 1,
     parameters: { byHand: 'on', ...values },
   })
@@ -79,7 +79,7 @@ test.each([
 
 test('a violation is told by the operation that waits, and the other call has its row', async () => {
   const before = { parameters: { byHand: 'on' } }
-  const { title, verdict, rows } = await told(libraryDocument('raft-log'), RIVALS, before)
+  const { title, verdict, rows } = await readExperiment(libraryDocument('raft-log'), RIVALS, before)
   expect([title, verdict]).toEqual([
     expect.stringMatching(/^C1’s write is not answered/),
     'violation',
@@ -89,7 +89,11 @@ test('a violation is told by the operation that waits, and the other call has it
 
 test('a fault as the first entry is the headline', async () => {
   const before = { parameters: { byHand: 'on' } }
-  const { title } = await told(libraryDocument('lamport-clocks'), ['0ns:crash:P1'], before)
+  const { title } = await readExperiment(
+    libraryDocument('lamport-clocks'),
+    ['0ns:crash:P1'],
+    before,
+  )
   expect(title).toBe('P1 crashes')
 })
 
@@ -132,8 +136,11 @@ test('an operation fails at its own instant, and the list goes on to the end of 
 
 test('a multicast that is held at one receiver is shown until it has reached the other', async () => {
   const after = async (...actions) =>
-    (await told(libraryDocument('causal-multicast'), actions, { parameters: { byHand: 'on' } }))
-      .atMs
+    (
+      await readExperiment(libraryDocument('causal-multicast'), actions, {
+        parameters: { byHand: 'on' },
+      })
+    ).atMs
   const call = '0ns:call:P3:multicast X'
   const held = await Promise.all(
     ['P1', 'P2'].map((at) => after(call, `0ns:hold:P3/post.1@${at}=10s`)),
@@ -195,7 +202,7 @@ test('a figure that changes only at time 0 is kept', async () => {
 
 test('equal decisions of separate calls each follow their own call', async () => {
   const calls = ['1ms:call:A:add milk', '2ms:call:A:add milk']
-  const { causes } = await told(libraryDocument('eventual-consistency'), calls, {
+  const { causes } = await readExperiment(libraryDocument('eventual-consistency'), calls, {
     parameters: { byHand: 'on' },
   })
   expect(causes).toMatch(/^(You tell A: “add milk”\.\nA adds milk at once.*\n){2}/)
@@ -205,7 +212,7 @@ test('a restart that changes no operation does not bring back an earlier headlin
   const document = libraryDocument('raft-election')
   const crash = ['1us:call:S1:elect', '19.927ms:crash:S1']
   for (const entries of [crash, [...crash, '209ms:reboot:S1']]) {
-    const { title } = await told(document, entries, { parameters: { byHand: 'on' } })
+    const { title } = await readExperiment(document, entries, { parameters: { byHand: 'on' } })
     expect(title).toBe('S4 is elected leader of term 2')
   }
 })

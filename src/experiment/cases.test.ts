@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { explained } from '../cli/explain.ts'
+import { runAndExplain } from '../cli/explain.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
@@ -11,7 +11,7 @@ const paxos = libraryDocument('paxos')
 
 function explanationOf(document, faults, parameters = {}) {
   const interventions = faults.map((each) => parseIntervention(each).intervention)
-  return explained(document, { ...defaultInputs(document), parameters, interventions })
+  return runAndExplain(document, { ...defaultInputs(document), parameters, interventions })
 }
 
 function withCase(document, id, fields) {

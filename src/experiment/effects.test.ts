@@ -18,7 +18,7 @@ import { is, metricIs } from '../document/authoring/shorthand.ts'
 import { loadDocument } from '../document/loading/load.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
 import { ownCopy } from '../share/own-copy.ts'
-import { faultsIn, told } from '../testing/experiments/experiment-text.ts'
+import { faultsIn, readExperiment } from '../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../testing/experiments/experiments.ts'
 import { trial } from '../testing/runs/trial.ts'
 import { explain } from './explain.ts'
@@ -27,13 +27,16 @@ const REASON = 'The author’s reason.'
 const commit = libraryDocument('two-phase-commit')
 const having = (document, ...effects) => ({ ...document, outcomes: [], effects })
 const isShown = async (document, effect, change, baseline = {}) =>
-  (await told(having(document, effect), change, baseline)).causes.includes(REASON)
+  (await readExperiment(having(document, effect), change, baseline)).causes.includes(REASON)
 const onParticipants = (...when) => whenChanged('participants', when, REASON)
 
 test('the sentence joins the computed headline and figures', async () => {
   const change = { participants: 5 }
-  const plain = await told(having(commit), change)
-  const written = await told(having(commit, onParticipants(rises('messagesSent'))), change)
+  const plain = await readExperiment(having(commit), change)
+  const written = await readExperiment(
+    having(commit, onParticipants(rises('messagesSent'))),
+    change,
+  )
   expect(plain.title).toBe('Protocol messages: 12 → 20')
   expect(written).toMatchObject({ title: plain.title, rows: plain.rows })
   expect(written.causes).toContain(REASON)
@@ -92,7 +95,9 @@ test('a new violation gets only a sentence that names its check', async () => {
 test('a written outcome takes precedence', async () => {
   const outcomes = [{ when: [is('participants', 5)], title: 'Five', text: 'There are five.' }]
   const document = { ...having(commit, onParticipants(rises('messagesSent'))), outcomes }
-  expect(await told(document, { participants: 5 })).toMatchObject({ text: 'There are five.' })
+  expect(await readExperiment(document, { participants: 5 })).toMatchObject({
+    text: 'There are five.',
+  })
 })
 
 test('effects change no fingerprint', () => {

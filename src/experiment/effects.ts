@@ -1,9 +1,9 @@
 /** Chooses the sentence that a lesson's author wrote on why a new value moves the result, if it is true of the two runs. */
 import { isTrue } from '../analysis/story/facts.ts'
-import { filled } from '../analysis/story/placeholders.ts'
+import { fillKnownSentences } from '../analysis/story/placeholders.ts'
 import type { Comparison, Effect, Fact, Movement, ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
-import { type RunInputs, written } from '../trace/run-inputs.ts'
+import { formatIntervention, type RunInputs } from '../trace/run-inputs.ts'
 import type { RunSummary } from '../trace/setup.ts'
 import type { Trace } from '../trace/trace.ts'
 import type { Context } from './context.ts'
@@ -70,7 +70,7 @@ function holds(comparison: Comparison, { document, before, after, sign }: Change
 /** The author has seen the faults of the lesson's own runs, and none of the user's. */
 function haveOwnFaults({ runs = [] }: ScenarioDocument, both: readonly ComparedRun[]): boolean {
   const keyOf = (faults: RunInputs['interventions'] = []): string =>
-    faults.map(written).sort().join()
+    faults.map(formatIntervention).sort().join()
   const [before, after] = both.map(({ inputs }) => keyOf(inputs.interventions))
   return (
     before === after && (after === '' || runs.some((each) => keyOf(each.interventions) === after))
@@ -112,7 +112,7 @@ export function effectOf(
 export function withEffect({ document, run, baseline }: Context, account: Account): Account {
   const compared = (each: ExplainedRun): ComparedRun => ({ ...each, trace: each.model.trace })
   const effect = baseline && effectOf(document, compared(baseline), compared(run))
-  const reason = effect && filled(effect.text, figuresOf(document, run))
+  const reason = effect && fillKnownSentences(effect.text, figuresOf(document, run))
   if (!reason) return account
   const text = account.verdict === 'violation' ? paragraphs(reason, account.words.text) : reason
   return { ...account, words: { ...account.words, text }, timing: undefined }

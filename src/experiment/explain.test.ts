@@ -3,7 +3,7 @@ import { indexesOf } from '../analysis/lesson/records.ts'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { newProtocol } from '../document/templates/new-protocol.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
 import { explainedRun } from '../testing/experiments/experiments.ts'
 import kafka from '../testing/fixtures/kafka-high-watermark.py?raw'
@@ -11,7 +11,8 @@ import { command } from '../testing/runs/command.ts'
 import { withOmissions } from '../what-if/recorded-run.ts'
 import { explain } from './explain.ts'
 
-const own = (protocol) => loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known()).document
+const own = (protocol) =>
+  loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames()).document
 
 /** Explains `faults` and `set` against a baseline with `inputs`. */
 async function experiment(scenario, { faults = [], set = {}, ...inputs }, subjectOf) {

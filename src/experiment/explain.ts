@@ -6,7 +6,7 @@
  * for “Why?”. Code that states no operations is described in its own names (plain-account.ts).
  */
 
-import { summarised, withDecidedMessages } from '../analysis/lesson/subject.ts'
+import { applySummaries, withDecidedMessages } from '../analysis/lesson/subject.ts'
 import { isFromTerminal } from '../trace/run-inputs.ts'
 import { accountByHand, faultAccount, valueAccount } from './account.ts'
 import { explainIdle, isMadeByHand, withoutStory } from './by-hand.ts'
@@ -42,7 +42,7 @@ function asDrawn(experiment: Experiment): Experiment {
   const { run, baseline, subject } = experiment
   const isSession = subject === undefined && run.inputs.interventions.some(isFromTerminal)
   const summary = (each: ExplainedRun): ExplainedRun =>
-    isSession ? { ...each, model: summarised(each.model, undefined) } : each
+    isSession ? { ...each, model: applySummaries(each.model, undefined) } : each
   return {
     ...experiment,
     run: { ...run, model: withDecidedMessages(summary(run).model) },

@@ -7,7 +7,7 @@ import { faultMenuOf } from '../analysis/faults/fault-menu.ts'
 import { type LaneEvent, laneEventsOf } from '../analysis/lesson/lane-events.ts'
 import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
-import { summarised } from '../analysis/lesson/subject.ts'
+import { applySummaries } from '../analysis/lesson/subject.ts'
 import { machineName } from '../analysis/lesson/work.ts'
 import { rangeStart } from '../analysis/story/story-steps.ts'
 import { cached } from '../base/cached.ts'
@@ -40,7 +40,7 @@ export interface Stretch {
 
 /** The events that the map draws. Where a lesson has summaries, they take the place of its messages. */
 export const mappedEventsOf = (model: LessonModel): readonly LaneEvent[] =>
-  laneEventsOf(summarised(model, undefined))
+  laneEventsOf(applySummaries(model, undefined))
 
 /** Whether the history has a lane or an event of a machine, so that the map tries its faults. */
 export const isMapped = (model: LessonModel, host: EntityId): boolean =>

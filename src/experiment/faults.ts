@@ -7,9 +7,9 @@ import { indexesOf, injectedIn } from '../analysis/lesson/records.ts'
 import {
   actWords,
   driftWords,
+  joinWithAnd,
   jumpWords,
   linkWords,
-  listed,
   targetEntity,
   targetName,
   timerWords,
@@ -20,7 +20,7 @@ import { length } from '../analysis/wording/numbers.ts'
 import { NS_PER_US } from '../base/time-units.ts'
 import { EntityType } from '../trace/entities.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
-import { type Intervention, isTyped, written } from '../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, isTyped } from '../trace/run-inputs.ts'
 import type { PictureEvent } from './events.ts'
 import type { ExplainedRun } from './explanation.ts'
 import { messageName, messageSubject, namesOf } from './sentences.ts'
@@ -40,9 +40,9 @@ type WithInputs = Pick<ExplainedRun, 'inputs'>
 
 export function addedTo(baseline: WithInputs | null | undefined, run: WithInputs): Intervention[] {
   // The user may repeat one of the baseline's faults exactly.
-  const known = (baseline?.inputs.interventions ?? []).map(written)
+  const known = (baseline?.inputs.interventions ?? []).map(formatIntervention)
   return run.inputs.interventions.filter((each) => {
-    const index = known.indexOf(written(each))
+    const index = known.indexOf(formatIntervention(each))
     if (index >= 0) known.splice(index, 1)
     return index < 0
   })
@@ -151,7 +151,7 @@ function onNetwork(model: LessonModel, what: Intervention, record: RecordIndex):
   const side = isolated || beyond.length <= others.length ? beyond : others
   const hidden = isolated?.filter((host) => !side.some((card) => card.host === host)) ?? []
   const names =
-    listed([...side.map(({ name }) => name), ...hidden.map((host) => trace.nameOf(host))]) ||
+    joinWithAnd([...side.map(({ name }) => name), ...hidden.map((host) => trace.nameOf(host))]) ||
     'a part of the cable'
   return {
     at,
@@ -249,7 +249,7 @@ function inGeneral(
 }
 
 const countOf = (faults: readonly Intervention[], fault: Intervention): number =>
-  faults.filter((each) => written(each) === written(fault)).length
+  faults.filter((each) => formatIntervention(each) === formatIntervention(fault)).length
 
 /** The faults that had an effect, in the order in which the picture shows them. */
 export function faultsOf(run: ExplainedRun, baseline: ExplainedRun | null | undefined): Fault[] {
@@ -269,7 +269,9 @@ export function faultsOf(run: ExplainedRun, baseline: ExplainedRun | null | unde
   const faults = injectedIn(trace, interventions).flatMap((injected): Fault[] => {
     const { record, index, intervention } = injected
     // Of equal faults, such as two heals, it is the later ones that have no effect.
-    const idle = summary.didNotApply.filter((text) => text === written(intervention)).length
+    const idle = summary.didNotApply.filter(
+      (text) => text === formatIntervention(intervention),
+    ).length
     if (idle > 0 && idle >= countOf(interventions.slice(index), intervention)) return []
     const isChange = !isKnown(intervention, index) && !isMoved(intervention, index)
     if (isTyped(intervention) && !isChange) return []

@@ -3,7 +3,7 @@ import type { LessonModel } from '../analysis/lesson/model.ts'
 import { inPictureWords } from '../analysis/lesson/picture-words.ts'
 import { literal } from '../analysis/wording/marks.ts'
 import { capital } from '../analysis/wording/names.ts'
-import { numbered } from '../analysis/wording/transaction-names.ts'
+import { replaceTransactionIds } from '../analysis/wording/transaction-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import { Kind } from '../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
@@ -43,7 +43,10 @@ function reportsOf(model: LessonModel, id: string): { at: RecordIndex; sentence:
     .filter((at) => trace.kind(at) === Kind.violation)
     .map((at) => ({
       at,
-      sentence: inPictureWords(model, numbered(trace, trace.field(at, 'violation', 'explanation'))),
+      sentence: inPictureWords(
+        model,
+        replaceTransactionIds(trace, trace.field(at, 'violation', 'explanation')),
+      ),
     }))
 }
 

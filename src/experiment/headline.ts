@@ -2,7 +2,7 @@
 
 import type { InvariantStatus } from '../analysis/invariants.ts'
 import { inPictureWords } from '../analysis/lesson/picture-words.ts'
-import { filled } from '../analysis/story/placeholders.ts'
+import { fillKnownSentences } from '../analysis/story/placeholders.ts'
 import { capital } from '../analysis/wording/names.ts'
 import type { Outcome } from '../document/authoring/shorthand.ts'
 import type { ScenarioDocument } from '../document/document.ts'
@@ -34,7 +34,8 @@ export function parameterChanges(context: Context): string[] {
   const { document, run, baseline } = context
   if (!baseline) return []
   const changed = changedParameters(context).map(
-    ({ key, label }) => `${label}: **${filled(`{switch:${key}}`, figuresOf(document, run))}**`,
+    ({ key, label }) =>
+      `${label}: **${fillKnownSentences(`{switch:${key}}`, figuresOf(document, run))}**`,
   )
   return run.inputs.seed === baseline.inputs.seed
     ? changed

@@ -5,7 +5,7 @@ import { ACTION_TABLE, repairOf, repairs } from '../trace/actions.ts'
 import { HELD_US } from '../trace/calls.ts'
 import { EntityType } from '../trace/entities.ts'
 import { NONE } from '../trace/record.ts'
-import { type Intervention, written } from '../trace/run-inputs.ts'
+import { formatIntervention, type Intervention } from '../trace/run-inputs.ts'
 import { isMadeByHand } from './by-hand.ts'
 import type { Context } from './context.ts'
 import type { NextMove } from './explanation.ts'
@@ -86,7 +86,9 @@ export function movedFault({ run, baseline, faults }: Context): NextMove[] {
   if (!replaces) return []
   const { model } = baseline ?? run
   const { trace } = model
-  const fault = faults.find((each) => written(each.intervention) === written(replaces))
+  const fault = faults.find(
+    (each) => formatIntervention(each.intervention) === formatIntervention(replaces),
+  )
   const host = fault?.node?.host ?? trace.find(replaces.target)
   const { operations } = model.work()
   const needed = sliceOf(

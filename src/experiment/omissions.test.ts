@@ -1,22 +1,22 @@
 // An explanation keeps two traces at most, however many faults its run has.
 import { afterEach, expect, test, vi } from 'vitest'
-import { explained } from '../cli/explain.ts'
+import { runAndExplain } from '../cli/explain.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { runKey } from '../document/story/pictures.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
 import protocol from '../testing/fixtures/kafka-high-watermark.py?raw'
 import { testPage } from '../testing/page/page.ts'
 import { Trace } from '../trace/trace.ts'
 import { explanationHere, isExplaining } from '../ui/store/changes/experiment.ts'
-import { recorded, withOmissions } from '../what-if/recorded-run.ts'
+import { recordRun, withOmissions } from '../what-if/recorded-run.ts'
 import { explain } from './explain.ts'
 import { failuresIn } from './failures.ts'
 import { omissionsOf } from './omissions.ts'
 
-const kafka = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known()).document
+const kafka = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames()).document
 const violating = {
   ...defaultInputs(kafka),
   seed: 1594,
@@ -32,8 +32,8 @@ const violating = {
 
 const experimentOf = async (document, inputs) => ({
   document,
-  run: await recorded(document, inputs),
-  baseline: await recorded(document, { ...inputs, interventions: [] }),
+  run: await recordRun(document, inputs),
+  baseline: await recordRun(document, { ...inputs, interventions: [] }),
 })
 const namesNeedlessFault = ({ steps }) =>
   steps.at(-1).causes.some(({ sentence }) => sentence.includes('jumps'))
@@ -55,7 +55,7 @@ test('further runs are made only for a violation beside a protocol’s code', as
 test('an unrecorded run fails the same checks as its recording', async () => {
   for (const { inputs, summary } of withOmissions(await experimentOf(kafka, violating)).omissions) {
     const failed = [...summary.violations, ...(summary.limits ?? [])].map(({ check }) => check)
-    const inTrace = failuresIn(await recorded(kafka, inputs)).map(({ id }) => id)
+    const inTrace = failuresIn(await recordRun(kafka, inputs)).map(({ id }) => id)
     expect(new Set(failed)).toEqual(new Set(inTrace))
   }
 })
@@ -68,7 +68,7 @@ test('a fault stays in the explanation if the run without it has no result', asy
 
 test('the command leaves out a needless fault, and records only the run and its baseline', async () => {
   const append = vi.spyOn(Trace.prototype, 'append')
-  expect(namesNeedlessFault(await explained(kafka, violating))).toBe(false)
+  expect(namesNeedlessFault(await runAndExplain(kafka, violating))).toBe(false)
   expect(new Set(append.mock.contexts).size).toBe(2)
 })
 

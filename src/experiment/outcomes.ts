@@ -2,7 +2,7 @@
 
 import { findRecord } from '../analysis/matching.ts'
 import { isTrue } from '../analysis/story/facts.ts'
-import { type Figures, filled } from '../analysis/story/placeholders.ts'
+import { type Figures, fillKnownSentences } from '../analysis/story/placeholders.ts'
 import type { Outcome } from '../document/authoring/shorthand.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
@@ -89,7 +89,7 @@ export const figuresOf = (document: ScenarioDocument, run: ExplainedRun): Figure
 })
 
 export const textOf = (document: ScenarioDocument, { text }: Outcome, run: ExplainedRun): string =>
-  text.replace(/.+/g, (paragraph) => filled(paragraph, figuresOf(document, run)))
+  text.replace(/.+/g, (paragraph) => fillKnownSentences(paragraph, figuresOf(document, run)))
 
 export interface Authored {
   readonly outcome: Outcome

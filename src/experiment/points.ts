@@ -168,7 +168,7 @@ export function decisionPoint(context: Context, decision: Decision): Point {
   }
 }
 
-export const numbered = ({ run }: Context, points: readonly Point[]): Cause[] =>
+export const numberPoints = ({ run }: Context, points: readonly Point[]): Cause[] =>
   points.map(({ title: _title, additions: _additions, ...cause }, i) => ({
     ...cause,
     number: i + 1,

@@ -21,7 +21,7 @@ import { movedFault, nextMovesOf } from './next-moves.ts'
 import { delayOf, differs, type TimedOperation, takesOtherTime } from './operations.ts'
 import { type Authored, authoredResult } from './outcomes.ts'
 import { pictureFor, promptAfter, withSeating } from './picture.ts'
-import { numbered, type Point } from './points.ts'
+import { numberPoints, type Point } from './points.ts'
 import { goalOf, inheritedOf, latestOf, restOf, witnessOf } from './rest.ts'
 import { sameStepOf } from './same-step.ts'
 import type { Words } from './sentences.ts'
@@ -125,7 +125,7 @@ function explainAccount(context: Context, plain: Account, authored?: Authored): 
     ...account.words,
     picture,
     atNs: trace.time(shown),
-    causes: numbered(context, points),
+    causes: numberPoints(context, points),
     ...(!authored && { ground: groundOf(context, account), timing: account.timing }),
   }
   // A stop after the violation would show it before the result names it.

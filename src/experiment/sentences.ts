@@ -1,7 +1,7 @@
 /** Puts events into sentences, in the words of the picture. */
 
 import type { Item, LessonNode } from '../analysis/lesson/model.ts'
-import { listed } from '../analysis/wording/describe-intervention.ts'
+import { joinWithAnd } from '../analysis/wording/describe-intervention.ts'
 import { literal, withoutMarks } from '../analysis/wording/marks.ts'
 import { type PictureEvent, reasonOf } from './events.ts'
 
@@ -21,7 +21,7 @@ const LONGEST_LABEL = 32
 export function namesOf(nodes: readonly (LessonNode | undefined)[]): string {
   const names = [...new Set(nodes.flatMap((node) => node?.name ?? []))]
   names.sort((a, b) => a.length - b.length || (a < b ? -1 : 1))
-  if (names.length <= MOST_NAMES) return listed(names)
+  if (names.length <= MOST_NAMES) return joinWithAnd(names)
   const [, stem, first] = /^(\D+)(\d+)$/.exec(names[0] ?? '') ?? []
   const isRange = names.every((name, i) => name === `${stem}${Number(first) + i}`)
   return isRange ? `${names[0]}–${names.at(-1)}` : `${names.length} machines`

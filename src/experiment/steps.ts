@@ -6,7 +6,7 @@ import { type Context, cursorAfter } from './context.ts'
 import type { ExplanationPicture, ExplanationStep } from './explanation.ts'
 import { hasAddedFaults } from './faults.ts'
 import { parameterChanges, parameterWords } from './headline.ts'
-import { numbered, type Point } from './points.ts'
+import { numberPoints, type Point } from './points.ts'
 import { startOf } from './same-step.ts'
 
 export function stopsBefore(
@@ -17,7 +17,7 @@ export function stopsBefore(
 ): ExplanationStep[] {
   const { run, baseline } = context
   const { trace } = run.model
-  const causes = numbered(context, points)
+  const causes = numberPoints(context, points)
   const stop = (to: Cursor): Pick<ExplanationStep, 'picture' | 'causes'> => ({
     picture: { ...picture, to, until: picture.to, highlight: [] },
     causes: causes.filter(({ at }) => at < trace.prefix(to)),

@@ -13,7 +13,7 @@ import type { Fault } from './faults.ts'
 import { decisionPoints, firstLoss, stoppedBy } from './list.ts'
 import { pictureFor } from './picture.ts'
 import { chainTo, withEventsBehind } from './plain-account.ts'
-import { eventPoint, faultPoint, numbered, type Point } from './points.ts'
+import { eventPoint, faultPoint, numberPoints, type Point } from './points.ts'
 import { asTitle } from './sentences.ts'
 
 /** The decision that a record carries out, or that a mark begins, as the forced write of a commit does. */
@@ -88,6 +88,6 @@ export function explainEvent(context: Context, subject: RecordIndex): Explanatio
   const end = operation?.state === 'waiting' ? Math.max(...points.map(({ end }) => end)) : subject
   const to = cursorAfter(context, Math.min(end, subject))
   const picture = pictureFor(context, points, to)
-  const step = { kind: 'result', ...words, picture, causes: numbered(context, points) } as const
+  const step = { kind: 'result', ...words, picture, causes: numberPoints(context, points) } as const
   return { ...fromSteps([step], subject, null), failed: failure ? [failure.id] : [] }
 }

@@ -1,6 +1,6 @@
 /** A plot of simulated points with reference lines. */
 import type { Category } from '../analysis/wording/provenance.ts'
-import { type Measure, measured, requestsOf, runsOf } from './measure.ts'
+import { evaluateMeasure, type Measure, requestsOf, runsOf } from './measure.ts'
 import type { RunConfig, RunRequest, RunResults } from './run-request.ts'
 import { type Spread, spreadOf } from './spread.ts'
 
@@ -53,7 +53,7 @@ export function curvePoints(
   results: RunResults,
 ): readonly CurvePoint[] {
   return points.flatMap(({ x, measure }) => {
-    const values = seeds.map((seed) => measured(measure, seed, results))
+    const values = seeds.map((seed) => evaluateMeasure(measure, seed, results))
     if (values.some(({ state }) => state === 'unknown')) return []
     const failed = values.find((value) => value.state === 'failed')
     const numbers = values.flatMap((value) => (value.state === 'measured' ? [value.value] : []))

@@ -40,7 +40,7 @@ export type Measured =
   | { readonly state: 'unknown' }
   | { readonly state: 'failed'; readonly sentence: string }
 
-export function measured(measure: Measure, seed: number, results: RunResults): Measured {
+export function evaluateMeasure(measure: Measure, seed: number, results: RunResults): Measured {
   const values: number[] = []
   for (const run of runsOf(measure)) {
     const result = results.get(keyOf({ ...run, seed }))

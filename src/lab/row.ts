@@ -1,7 +1,7 @@
 /** A reference value, the runs that reproduce it, and their result. */
 import type { Category } from '../analysis/wording/provenance.ts'
 import { type Expected, type Judgement, judge } from './expected.ts'
-import { isExact, type Measure, measured, requestsOf } from './measure.ts'
+import { evaluateMeasure, isExact, type Measure, requestsOf } from './measure.ts'
 import type { RunRequest, RunResults } from './run-request.ts'
 import { type Spread, spreadOf } from './spread.ts'
 import { canEnforce } from './tags.ts'
@@ -68,7 +68,7 @@ const NOTHING: RowResult = {
 export function resultOf(row: LabRow, results: RunResults): RowResult {
   const values: number[] = []
   for (const seed of row.seeds) {
-    const each = measured(row.measure, seed, results)
+    const each = evaluateMeasure(row.measure, seed, results)
     if (each.state === 'unknown') return NOTHING
     // A failed run must fail an enforced row.
     if (each.state === 'failed')

@@ -8,7 +8,7 @@ import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import type { LinkState } from '../share/state.ts'
 import type { OpenedLink } from './assignment.ts'
-import { type AnswerFile, quoted } from './intake/entry.ts'
+import { type AnswerFile, quoteEntry } from './intake/entry.ts'
 
 export interface TeacherLink {
   readonly state: LinkState
@@ -24,13 +24,13 @@ export function openAnswerFile(
   const isExercise = state.challenge === undefined
   if (kind === 'code') {
     if (!isExercise)
-      return `The file ${quoted(name)} holds code, but a challenge is answered with a link.`
+      return `The file ${quoteEntry(name)} holds code, but a challenge is answered with a link.`
     // The exercise loads the code, and reports its errors.
     const document = { ...teacher.document, protocol: protocolFile(text).protocol }
     return { state: { ...state, document }, document }
   }
   const load = loadDocument(text, { hosts: HOST_LIMITS.file })
-  if (!load.ok) return `The file ${quoted(name)} cannot be opened. ${load.sentence}`
+  if (!load.ok) return `The file ${quoteEntry(name)} cannot be opened. ${load.sentence}`
   const { document } = load
   if (isExercise) return { state: { ...state, document }, document }
   const { parameters } = state.inputs
@@ -39,7 +39,7 @@ export function openAnswerFile(
     (fault) => !given.has(formatIntervention(fault)),
   )
   if (interventions.length === 0)
-    return `The file ${quoted(name)} adds no faults: a saved scenario leaves out those that were injected. Hand in the link.`
+    return `The file ${quoteEntry(name)} adds no faults: a saved scenario leaves out those that were injected. Hand in the link.`
   const inputs = { ...state.inputs, seed: defaultInputs(document).seed, interventions }
   return { state: { ...state, inputs, document }, document }
 }

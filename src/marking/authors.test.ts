@@ -1,6 +1,14 @@
 // Whose each file is, and which attempt came last. What cannot be known is flagged.
 import { describe, expect, test } from 'vitest'
-import { brief, csv, marked, RIGHT, read, WRONG, zip } from '../testing/samples/class-lists.ts'
+import {
+  brief,
+  csv,
+  markSampleList,
+  RIGHT,
+  read,
+  WRONG,
+  zip,
+} from '../testing/samples/class-lists.ts'
 
 const people = ({ submissions }) => submissions.map(({ name, id }) => `${name} #${id}`)
 const withAnswers = (...paths) =>
@@ -29,7 +37,7 @@ describe('one student’s download', () => {
         { 'submissions.zip': zip(archive) },
       ]
       for (const input of inputs) {
-        expect(brief(await marked(input))).toEqual([[name, id, 'solved', '']])
+        expect(brief(await markSampleList(input))).toEqual([[name, id, 'solved', '']])
         for (const layout of ['platform', 'single'])
           expect(people(read(input, {}, { layout })), layout).toEqual([`${name} #${id}`])
       }
@@ -39,7 +47,7 @@ describe('one student’s download', () => {
   test('Canvas’s files are one row, in an archive or by themselves', async () => {
     const files = withAnswers('quillada_4101_9001_answer.txt', 'quillada_4101_9002_notes.txt')
     for (const input of [files, { 'submissions.zip': zip(files) }]) {
-      expect(brief(await marked(input))).toEqual([['quillada', '4101', 'solved', '']])
+      expect(brief(await markSampleList(input))).toEqual([['quillada', '4101', 'solved', '']])
       expect(read(input).notes).toEqual([])
       expect(people(read(input, {}, { layout: 'single' }))).toEqual(['quillada #4101'])
     }
@@ -56,7 +64,7 @@ describe('one student’s download', () => {
 
   test('a name that may be Canvas’s by accident flags its few answers, and does not join a class', async () => {
     const named = (...paths) => ({ 'cs_425_101_homework.zip': zip(withAnswers(...paths)) })
-    expect(await marked(named('a.txt', 'b.txt'))).toMatchObject([
+    expect(await markSampleList(named('a.txt', 'b.txt'))).toMatchObject([
       { id: '425', review: expect.stringMatching('2 answers were taken as one student’s') },
     ])
     const list = read(named('Ada.txt', 'Bo.txt', 'Cy.txt', 'Di.txt'))
@@ -105,7 +113,7 @@ test.each([
 
 test('a number that may be a group’s or a student’s is flagged', async () => {
   const files = withAnswers('team_12_4101_9001_a.txt', 'ada_412_9002_12345_a.txt')
-  expect(brief(await marked(files))).toEqual([
+  expect(brief(await markSampleList(files))).toEqual([
     ['team_12', '4101', 'solved', expect.stringMatching('“team” with the id 12')],
     ['ada', '412', 'solved', expect.stringMatching('“ada_412” with the id 9002')],
   ])
@@ -129,7 +137,7 @@ describe('a teacher’s file in a student’s folder', () => {
     '%s earns no mark',
     async (path) => {
       const input = classWith({ [path]: `See ${RIGHT}` })
-      expect(brief(await marked(input))).toEqual([
+      expect(brief(await markSampleList(input))).toEqual([
         [ADA, '', 'solved', ''],
         [BO, '', 'not solved', flag],
         [CY, '', 'no link', flag],
@@ -139,7 +147,8 @@ describe('a teacher’s file in a student’s folder', () => {
   )
 
   test('an answer in a subfolder is flagged, unless its name says that it was handed in', async () => {
-    const lastWith = async (path) => brief(await marked(classWith({ [path]: RIGHT }))).slice(2)
+    const lastWith = async (path) =>
+      brief(await markSampleList(classWith({ [path]: RIGHT }))).slice(2)
     expect(await lastWith('Palautteen liitteet/a.txt')).toEqual([[CY, '', 'solved', flag]])
     for (const name of ['Submission attachment(s)', 'Adjuntos de la entrega'])
       expect(await lastWith(`${name}/a.txt`)).toEqual([[CY, '', 'solved', '']])
@@ -147,12 +156,12 @@ describe('a teacher’s file in a student’s folder', () => {
 
   test('one such folder is one student', async () => {
     const input = { 'a.zip': zip(folder(BO, WRONG, { 'comments.txt': RIGHT })) }
-    expect(brief(await marked(input))).toEqual([[BO, '', 'not solved', flag]])
+    expect(brief(await markSampleList(input))).toEqual([[BO, '', 'not solved', flag]])
   })
 
   test('a folder with nothing else keeps its row, and a comment beside the folders is no student', async () => {
     const input = withAnswers('Ada/a.txt', 'Bo/comments.txt', 'comments.txt')
-    expect(brief(await marked(input))).toEqual([
+    expect(brief(await markSampleList(input))).toEqual([
       ['Ada', '', 'solved', ''],
       ['Bo', '', 'no link', flag],
     ])
@@ -163,13 +172,13 @@ describe('a teacher’s file in a student’s folder', () => {
       'Al_7_assignsubmission_file/comments.txt',
       'Bo_8_assignsubmission_file/a.txt',
     )
-    expect(brief(await marked(input))[0]).toEqual(['Al', 'Participant 7', 'solved', ''])
+    expect(brief(await markSampleList(input))[0]).toEqual(['Al', 'Participant 7', 'solved', ''])
   })
 })
 
 describe('the times of attempts', () => {
   const attempts = (...times) =>
-    marked(
+    markSampleList(
       csv('name,id,Timestamp,link', ...times.map((time, i) => ['Al', 7, time, [RIGHT, WRONG][i]])),
     )
 

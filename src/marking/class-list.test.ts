@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { signed } from '../share/signed.ts'
+import { signLink } from '../share/signed.ts'
 import { readClassList } from './class-list.ts'
 import { decodeText } from './intake/encodings.ts'
 
-const ONE = signed('p.two-phase-commit@1!do=120ms:crash:C!challenge=block-everyone')
-const TWO = signed(
+const ONE = signLink('p.two-phase-commit@1!do=120ms:crash:C!challenge=block-everyone')
+const TWO = signLink(
   'p.two-phase-commit@1!do=1ms:isolate:P1,P2!do=2ms:lose:*!challenge=block-everyone',
 )
 const [A, B] = [ONE, TWO].map((link) => `https://example.org/one_machine/${link}`)

@@ -11,7 +11,7 @@ import {
   type Reading,
 } from './intake/contents.ts'
 import { Decoder, type Encoding } from './intake/encodings.ts'
-import { type Entry, groupBy, hasAnswer, quoted } from './intake/entry.ts'
+import { type Entry, groupBy, hasAnswer, quoteEntry } from './intake/entry.ts'
 import type { Layout } from './intake/layout.ts'
 import {
   Budget,
@@ -26,7 +26,7 @@ import { linesWithLinks, readRows } from './intake/rows.ts'
 import { sortFiles } from './intake/sorting.ts'
 import { type Submission, studentsOf } from './intake/students.ts'
 import { entryOf } from './intake/submitted-files.ts'
-import { filled, readTable } from './intake/table.ts'
+import { filledCells, readTable } from './intake/table.ts'
 import type { ListFile } from './intake/zip.ts'
 
 const NAMED_MAX = 20
@@ -72,7 +72,7 @@ function taskOf(link = ''): Task {
 function listed(intro: string, texts: readonly string[], most = texts.length): string[] {
   const all = [...new Set(texts)]
   const rest = all.length > most ? ` and ${all.length - most} more` : ''
-  const named = all.slice(0, most).map((text) => quoted(text, LABEL_MAX))
+  const named = all.slice(0, most).map((text) => quoteEntry(text, LABEL_MAX))
   return all.length > 0 ? [`${intro}: ${named.join(', ')}${rest}.`] : []
 }
 
@@ -138,7 +138,7 @@ export function readClassList(
   if (submitted.length > 0)
     sources.push('Each submission is named after its folder, file name, title or “Name:” line.')
   const submissions = studentsOf(entries)
-  const others = read.flatMap((each) => each.others.map((row) => filled(row).join(', ')))
+  const others = read.flatMap((each) => each.others.map((row) => filledCells(row).join(', ')))
   const withoutId = submissions.filter(({ id }) => !id).map(({ name }) => name)
   return {
     submissions,

@@ -3,7 +3,7 @@ import { defaultInputs } from '../document/default-inputs.ts'
 import { exercises, libraryDocument } from '../registry/catalogue.ts'
 import { Check } from '../search/check.ts'
 import { first } from '../testing/fixtures/answers/counter.ts'
-import { edited } from '../testing/fixtures/answers/edits.ts'
+import { applyEdits } from '../testing/fixtures/answers/edits.ts'
 import { currentExercise } from './current-exercise.ts'
 import { exerciseAssignment } from './exercise.ts'
 
@@ -26,7 +26,7 @@ test('each released exercise becomes the library’s, unless a teacher has chang
 test('an earlier release’s copy is marked as the library’s is, under any id', async () => {
   const library = libraryDocument('repair-counter')
   const old = { ...library, id: 'protocol', exercise: released(library.exercise) }
-  const document = { protocol: edited(old.protocol, first.wrong['six after 70 ms']) }
+  const document = { protocol: applyEdits(old.protocol, first.wrong['six after 70 ms']) }
   const check = async (its) => new Check(its, defaultInputs(its)).result(100, 0)
   const judged = (findScenario) =>
     exerciseAssignment(null, old).judge({ document }, { simulator: { check, findScenario } })

@@ -1,6 +1,6 @@
 /** A repair exercise as an assignment. The student's work is the code; the locks are the teacher's. */
 
-import { grouped } from '../analysis/wording/numbers.ts'
+import { groupDigits } from '../analysis/wording/numbers.ts'
 import { LruCache } from '../base/lru-cache.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
 import type { Exercise, ScenarioDocument } from '../document/document.ts'
@@ -46,7 +46,10 @@ export function failureOf(exercise: Exercise, result: CheckResult): Shortfall | 
     const rest = faults.length > FAULTS_NAMED ? ` and ${faults.length - FAULTS_NAMED} more` : ''
     const cause =
       faults.length > 0 ? ` Faults: ${faults.slice(0, FAULTS_NAMED).join(', ')}${rest}.` : ''
-    return { sentence: `Check fails in run ${grouped(found.run)}. ${failure}${cause}`, isTooSlow }
+    return {
+      sentence: `Check fails in run ${groupDigits(found.run)}. ${failure}${cause}`,
+      isTooSlow,
+    }
   }
   const idle = result.hasWorked === false ? { sentence: IDLE, isTooSlow } : null
   return shortfallOf(exercise, runs, sometimes, actsOnTrueTime) ?? idle
@@ -115,7 +118,7 @@ export const exerciseAssignment: AssignmentKind = (_, teacher) => {
         met: failure === null,
         isTooSlow: !isUntouched && shortfall?.isTooSlow === true,
         faultsUsed: null,
-        reason: failure ?? `Check finds no violation in ${grouped(result?.runs ?? 0)} runs.`,
+        reason: failure ?? `Check finds no violation in ${groupDigits(result?.runs ?? 0)} runs.`,
         solution: isUntouched ? null : shape,
         run: {
           document,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { marked, RIGHT, read, WRONG, zip } from '../testing/samples/class-lists.ts'
+import { markSampleList, RIGHT, read, WRONG, zip } from '../testing/samples/class-lists.ts'
 import { Decoder, ENCODINGS } from './intake/encodings.ts'
 
 const verdicts = async (input) =>
-  (await marked(input)).map(({ name, verdict }) => `${name}: ${verdict}`)
+  (await markSampleList(input)).map(({ name, verdict }) => `${name}: ${verdict}`)
 const cell = (text, attributes = '') => `<t:table-cell ${attributes}>${text}</t:table-cell>`
 const sheet = (name, ...rows) =>
   `<t:table t:name="${name}" t:style-name="${name}">${[cell('Name') + cell('Link'), ...rows].map((row) => `<t:table-row>${row}</t:table-row>`).join('')}</t:table>`
@@ -86,7 +86,7 @@ test('a link in a Word field counts, unless it was deleted', async () => {
 
 test('a link in a Brightspace comment flags its author', async () => {
   expect(
-    await marked({
+    await markSampleList({
       '41-9 - Ada Quill - Oct 5, 2026 1000 AM/a.txt': 'See my comment.',
       '42-9 - Bo Marsh - Oct 5, 2026 1000 AM/a.txt': WRONG,
       'index.html': `<table><tr><td>Quill, Ada<tr><td>a.txt<td>Comments:<br>${RIGHT}<tr><td>Marsh, Bo</table>`,

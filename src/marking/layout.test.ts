@@ -1,6 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { brief, csv, marked, RIGHT, read, WRONG, zip } from '../testing/samples/class-lists.ts'
+import {
+  brief,
+  csv,
+  markSampleList,
+  RIGHT,
+  read,
+  WRONG,
+  zip,
+} from '../testing/samples/class-lists.ts'
 
 const archive = (...paths) => ({
   'all.zip': zip(
@@ -120,14 +128,14 @@ test('user names that end alike are different students', () => {
 
 test('files that are joined by a template’s name are flagged', async () => {
   const text = `Name: Your Name (id)\n${RIGHT}`
-  expect(await marked({ 'Ada.txt': text, 'Bo.txt': text })).toMatchObject([
+  expect(await markSampleList({ 'Ada.txt': text, 'Bo.txt': text })).toMatchObject([
     { review: expect.stringMatching('one student’s: “Ada”, “Bo”') },
   ])
 })
 
 test('a student whose only upload is called feedback keeps a flagged row', async () => {
   const paths = ['Al_7_assignsubmission_file/feedback-loop.txt', 'Bo_8_assignsubmission_file/a.txt']
-  expect(await marked(archive(...paths))).toMatchObject([
+  expect(await markSampleList(archive(...paths))).toMatchObject([
     { name: 'Bo', review: '' },
     { name: 'Al', met: false, review: expect.stringMatching('feedback') },
   ])
@@ -139,7 +147,9 @@ test('the order of an archive does not decide between a student’s files', asyn
     ['Al_7_assignsubmission_file/b.txt', RIGHT],
   ]
   for (const order of [entries, entries.toReversed()])
-    expect(await marked({ 'a.zip': zip(Object.fromEntries(order)) })).toMatchObject([{ met: true }])
+    expect(await markSampleList({ 'a.zip': zip(Object.fromEntries(order)) })).toMatchObject([
+      { met: true },
+    ])
 })
 
 const FIRST = ['ada', 'bo', 'šárka']
@@ -189,7 +199,7 @@ describe.each(Object.entries(EXPORTS))('any class, as %s', (kind, exported) => {
   const isPlain = ['files', 'folders', 'sections'].includes(kind)
   const marksOf = async (students, name = 'class') => {
     const [extension, content] = exported(students)
-    return brief(await marked({ [`${name}.${extension}`]: content }))
+    return brief(await markSampleList({ [`${name}.${extension}`]: content }))
   }
   const holds = (...parts) =>
     fc.assert(fc.asyncProperty(classes, ...parts), { numRuns: 15, seed: 1 })

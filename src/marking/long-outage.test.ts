@@ -6,7 +6,7 @@ import { exercises as paxosExercises } from '../systems/consensus/scenarios/paxo
 import { exercises as cacheExercises } from '../systems/scale/scenarios/global-names/exercise.ts'
 import { exercise as teacher } from '../systems/transactions/scenarios/two-phase-commit/exercise.ts'
 import { answers } from '../testing/fixtures/answers/commit-recovery.ts'
-import { edited } from '../testing/fixtures/answers/edits.ts'
+import { applyEdits } from '../testing/fixtures/answers/edits.ts'
 import { second as cacheAnswers } from '../testing/fixtures/answers/name-cache.ts'
 import { second as paxosAnswers } from '../testing/fixtures/answers/paxos.ts'
 import { answerDocument } from './exercise.ts'
@@ -15,7 +15,7 @@ import { answerDocument } from './exercise.ts'
 const LONGEST = 1100
 
 const documentOf = (edits) =>
-  answerDocument(teacher, teacher.exercise, edited(teacher.protocol, edits))
+  answerDocument(teacher, teacher.exercise, applyEdits(teacher.protocol, edits))
 const checkOf = (document) => new Check(document, defaultInputs(document))
 
 test('an answer that gives up after 1,000 questions fails, in an ordinary run with the shortest outage', () => {
@@ -43,7 +43,7 @@ test.each(Object.keys(answers.right).filter((name) => name.includes('backoff')))
 
 test('a backoff by the clock that outlasts the simulator’s limits is too slow, not wrong', () => {
   const [, cache] = cacheExercises
-  const code = edited(cache.protocol, cacheAnswers.patient['queries with a tenfold backoff'])
+  const code = applyEdits(cache.protocol, cacheAnswers.patient['queries with a tenfold backoff'])
   const check = checkOf(answerDocument(cache, cache.exercise, code))
   expect(check.scan(LONGEST + 50, LONGEST + 51).hasFailed).toBe(false)
   expect(check.isTooSlow).toBe(true)
@@ -51,7 +51,7 @@ test('a backoff by the clock that outlasts the simulator’s limits is too slow,
 
 test('a partition that outlasts the usual run still heals, so that a slow answer is not wrong', () => {
   const [, paxos] = paxosExercises
-  const code = edited(paxos.protocol, paxosAnswers.slow['a first ballot after 100 s'])
+  const code = applyEdits(paxos.protocol, paxosAnswers.slow['a first ballot after 100 s'])
   const check = checkOf(answerDocument(paxos, paxos.exercise, code))
   expect(check.scan(1070, 1071).hasFailed).toBe(false)
 })

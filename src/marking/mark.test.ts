@@ -5,7 +5,7 @@ import {
   brief,
   csv,
   files,
-  marked,
+  markSampleList,
   RIGHT,
   read,
   simulator,
@@ -25,29 +25,29 @@ test('attempts make one row, in the order of their numbers or times', async () =
   }
   for (const [heading, [later, earlier]] of Object.entries(orders)) {
     const list = csv(`name,id,${heading},link`, ['Al', 7, later, WRONG], ['Al', 7, earlier, RIGHT])
-    expect(await marked(list)).toMatchObject([
+    expect(await markSampleList(list)).toMatchObject([
       { met: false, attempt: 2, attempts: 2, review: 'Another attempt is a solution.' },
     ])
     for (const attempt of ['first', 'best'])
-      expect(await marked(list, { attempt })).toMatchObject([{ met: true, attempt: 1 }])
+      expect(await markSampleList(list, { attempt })).toMatchObject([{ met: true, attempt: 1 }])
   }
   const unclear = csv(
     'name,id,Timestamp,link',
     ['Al', 7, '3/4/2026 9:00', WRONG],
     ['Al', 7, '4/3/2026 9:00', RIGHT],
   )
-  expect((await marked(unclear))[0].review).toMatch('does not say which came first')
+  expect((await markSampleList(unclear))[0].review).toMatch('does not say which came first')
 })
 
 test('a second attempt is no copy, and the untouched task is no attempt', async () => {
   const rows = [RIGHT, RIGHT, TASK, ''].map((url) => ['Al', 7, url])
-  expect(await marked(csv('name,id,link', ...rows))).toMatchObject([
+  expect(await markSampleList(csv('name,id,link', ...rows))).toMatchObject([
     { met: true, attempts: 2, identicalGroup: null, review: '', changes: '110ms:crash:C' },
   ])
 })
 
 test('what is ambiguous is flagged in its row', async () => {
-  const marks = await marked(
+  const marks = await markSampleList(
     [
       'Name,ID,Link,Comments',
       `Al,1,${RIGHT} ${WRONG},`,
@@ -66,12 +66,12 @@ test('what is ambiguous is flagged in its row', async () => {
     'solved: This row has 5 cells and the header 4, so its name and id may be wrong.',
     'damaged link: ',
   ])
-  const twins = await marked(`Al ${RIGHT}\nAl ${RIGHT}`)
+  const twins = await markSampleList(`Al ${RIGHT}\nAl ${RIGHT}`)
   expect(twins[1]).toMatchObject({
     identicalGroup: null,
     review: expect.stringMatching('same name'),
   })
-  const unread = await marked({ 'al.txt': RIGHT, 'bo.pdf': '%PDF' })
+  const unread = await markSampleList({ 'al.txt': RIGHT, 'bo.pdf': '%PDF' })
   expect(brief(unread)[1]).toEqual(['bo', '', 'no link', 'The file “bo.pdf” cannot be read.'])
 })
 
@@ -80,9 +80,9 @@ test('the question and the feedback are no answer, even if nobody has answered',
     ['Question 1', TASK],
     ['Feedback comments', RIGHT],
   ])
-    expect((await marked(csv(`Name,${heading},Response 1`, ['Al', url, '-'])))[0].verdict).toBe(
-      'no link',
-    )
+    expect(
+      (await markSampleList(csv(`Name,${heading},Response 1`, ['Al', url, '-'])))[0].verdict,
+    ).toBe('no link')
 })
 
 test('the columns are named, and can be chosen', async () => {
@@ -99,7 +99,7 @@ test('the columns are named, and can be chosen', async () => {
     notes: ['The links in “Part B” were not marked.'],
   })
   const columns = { name: ['nick', '1'], id: 'Mail', link: 'part b' }
-  expect(brief(await marked(list, { columns }))).toEqual([
+  expect(brief(await markSampleList(list, { columns }))).toEqual([
     ['Ally Al', 'a@example.edu', 'solved', ''],
   ])
   expect(() => read(list, { link: 'Part' })).toThrow(
@@ -131,7 +131,7 @@ test('a scenario file answers a challenge with the faults that it adds', async (
     ...(document.interventions ?? []),
     { time: 110e6, action: 'crash', target: 'C' },
   ]
-  const marks = await marked({
+  const marks = await markSampleList({
     'al.json': JSON.stringify({ ...document, interventions }),
     'bo.json': JSON.stringify(document),
     'cy.py': 'x = 1',

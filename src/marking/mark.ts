@@ -1,5 +1,5 @@
 /** Marks a class's links against the teacher's. The page and `sim mark` share it. */
-import { annotated } from '../document/annotation/annotation.ts'
+import { applyAnnotation } from '../document/annotation/annotation.ts'
 import { Refusal } from '../document/refusal.ts'
 import { withLesson } from '../share/edited-lesson.ts'
 import { decodeLink, offerLink } from '../share/link.ts'
@@ -74,7 +74,7 @@ async function open(link: string, simulator: Simulator): Promise<OpenedLink | st
   // A student's link may be to a scenario that does not load; the other rows do not need it.
   const base = (await Promise.resolve(found).catch(() => null)) ?? null
   if (!base || !state.annotation?.run) return { state, document: base }
-  const load = annotated(base, state.annotation)
+  const load = applyAnnotation(base, state.annotation)
   return { state, document: load.ok ? load.document : null }
 }
 

@@ -3,7 +3,7 @@ import {
   brief,
   csv,
   link,
-  marked,
+  markSampleList,
   OTHER,
   RIGHT,
   read,
@@ -272,14 +272,14 @@ test.each(
     ],
   }),
 )('%s', async (_, [ids, input]) => {
-  expect(brief(await marked(input))).toEqual([
+  expect(brief(await markSampleList(input))).toEqual([
     ['Ada Quill', ids[0], 'solved', ''],
     ['Bo Marsh', ids[1], 'not solved', ''],
   ])
 })
 
 test('one page from Canvas is one student', async () => {
-  expect(brief(await marked({ 'a.html': canvasPage('Ada Quill', RIGHT) }))).toEqual([
+  expect(brief(await markSampleList({ 'a.html': canvasPage('Ada Quill', RIGHT) }))).toEqual([
     ['Ada Quill', '', 'solved', ''],
   ])
 })

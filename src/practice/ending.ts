@@ -9,7 +9,7 @@ import { explain } from '../experiment/explain.ts'
 import type { Experiment, ExplainedRun } from '../experiment/explanation.ts'
 import { type FaultPoint, faultPointsOf, stretchOf } from '../experiment/fault-points.ts'
 import { withNames } from '../trace/placeholder.ts'
-import { type Intervention, written } from '../trace/run-inputs.ts'
+import { formatIntervention, type Intervention } from '../trace/run-inputs.ts'
 import { type Instance, rightChoice } from './instance.ts'
 
 const TITLES: Readonly<Record<FaultKind, string>> = {
@@ -28,8 +28,8 @@ export function pointOf(
 ): FaultPoint {
   const kind = FAULT_KINDS.find((each) => each === fault.action)
   const points = kind ? faultPointsOf(model, kind, stretchOf(model, roundOf(document, inputs))) : []
-  const point = points.find((each) => written(each.fault) === written(fault))
-  if (!point) throw new Error(`The map does not try ${written(fault)}.`)
+  const point = points.find((each) => formatIntervention(each.fault) === formatIntervention(fault))
+  if (!point) throw new Error(`The map does not try ${formatIntervention(fault)}.`)
   return point
 }
 

@@ -11,7 +11,7 @@ import { withNames } from '../trace/placeholder.ts'
 import { withRuleNumbers } from '../trace/rule-citations.ts'
 import { withFault } from '../trace/run-inputs.ts'
 import { type RunRule, ruleLabel, rulesIn, ruleText } from '../trace/run-rules.ts'
-import { recorded } from '../what-if/recorded-run.ts'
+import { recordRun } from '../what-if/recorded-run.ts'
 import { actionInstance } from './action.ts'
 import { endingInstance, pointOf } from './ending.ts'
 import type { Instance } from './instance.ts'
@@ -31,13 +31,13 @@ async function instanceOf(
   if (question.kind === 'state' && 'atMs' in situation)
     return stateInstance(document, question, situation)
   const inputs = inputsOf(document, situation)
-  const baseline = await recorded(document, inputs)
+  const baseline = await recordRun(document, inputs)
   if (question.kind === 'action' && 'machine' in situation)
     return actionInstance(baseline, question, situation)
   if (question.kind !== 'ending' || !('fault' in situation))
     throw new Error('It is of another kind than its question.')
   const point = pointOf({ document, baseline }, situation.fault)
-  const run = await recorded(document, withFault(inputs, situation.fault))
+  const run = await recordRun(document, withFault(inputs, situation.fault))
   return endingInstance(
     { document, run, baseline, showsCode: false },
     question,

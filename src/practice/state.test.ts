@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { chipText } from '../analysis/api.ts'
 import { inputsOf } from '../document/rules/rule-runs.ts'
 import { entries } from '../registry/catalogue.ts'
-import { recorded } from '../what-if/recorded-run.ts'
+import { recordRun } from '../what-if/recorded-run.ts'
 import { stateInstance } from './state.ts'
 
 async function expectAnswers(lesson, words, workOut) {
@@ -11,7 +11,7 @@ async function expectAnswers(lesson, words, workOut) {
   const question = practice.find((each) => each.question.includes(words))
   for (const situation of question.situations) {
     const { answer, eventNs } = await stateInstance(document, question, situation)
-    const { model } = await recorded(document, inputsOf(document, situation))
+    const { model } = await recordRun(document, inputsOf(document, situation))
     const isPast = (record) =>
       record >= 0 && record < model.trace.length && model.trace.time(record) < eventNs
     expect(question.choices[answer].text, situation.id).toContain(

@@ -9,11 +9,11 @@ import { inputsOf } from '../document/rules/rule-runs.ts'
 import type { Possibility, StateQuestion, StateSituation } from '../document/story/practice.ts'
 import type { ExplainedRun } from '../experiment/explanation.ts'
 import type { Intervention, RunInputs } from '../trace/run-inputs.ts'
-import { recorded } from '../what-if/recorded-run.ts'
+import { recordRun } from '../what-if/recorded-run.ts'
 import { type Instance, rightChoice } from './instance.ts'
 
 /** Adds a continuation, whose times count from the pause. */
-export function continued(
+export function addContinuation(
   inputs: RunInputs,
   atMs: number,
   steps: readonly Intervention[] = [],
@@ -34,7 +34,7 @@ export async function stateInstance(
   const endNs = eventNs + Math.round(withinMs * NS_PER_MS)
   const runs = new Map<string, ExplainedRun>()
   for (const [name, steps] of Object.entries(continuations))
-    runs.set(name, await recorded(document, continued(inputs, atMs, steps)))
+    runs.set(name, await recordRun(document, addContinuation(inputs, atMs, steps)))
   const played = runs.get(plays)
   if (!played) throw new Error(`Its question has no continuation “${plays}”.`)
   function holds(test: Possibility): boolean {

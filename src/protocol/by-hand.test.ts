@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
 import { trial } from '../testing/runs/trial.ts'
 import { usualCall } from '../trace/calls.ts'
@@ -30,7 +30,7 @@ class Peer(Node):
 latency(2)
 run_for(100)
 `
-const load = (protocol) => loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known())
+const load = (protocol) => loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames())
 const run = (...actions) => trial(load(CODE).document, { interventions: actions.map(parseFault) })
 const results = ({ trace }) =>
   trace.notes.work.operations.map(({ label, result }) => `${label}: ${result}`)

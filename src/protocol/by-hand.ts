@@ -9,7 +9,7 @@ import {
   parseCall,
   type RefusedCall,
 } from '../trace/calls.ts'
-import { type Intervention, type RunInputs, written } from '../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, type RunInputs } from '../trace/run-inputs.ts'
 import type { Cluster, Machine } from './cluster.ts'
 import { nanos } from './declarations.ts'
 import { runLengthNs } from './long-outage.ts'
@@ -93,7 +93,7 @@ export class ByHand {
   }
 
   private refuse(what: Intervention, says: string, isInvalid: boolean): false {
-    this.refused.push({ call: written(what), says, isInvalid })
+    this.refused.push({ call: formatIntervention(what), says, isInvalid })
     return false
   }
 }

@@ -8,7 +8,7 @@ import { AssertionFailure } from '../engine/assert.ts'
 import { RandomStream } from '../engine/random.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { CallLimitError, LimitError, PythonError } from '../python/errors.ts'
-import { state as execution, grouped } from '../python/limits.ts'
+import { state as execution, groupDigits } from '../python/limits.ts'
 import { Instance, type Keywords, PyFunction, type Value } from '../python/values.ts'
 import { Watchers } from '../python/watch.ts'
 import type { Call } from '../trace/calls.ts'
@@ -19,7 +19,7 @@ import type { NonLinearizable } from './linearizability/judge.ts'
 import type { Listener } from './listener.ts'
 import { describeError } from './load.ts'
 import {
-  copied,
+  copyFields,
   handlerOf,
   type Machine,
   machineOf,
@@ -213,7 +213,7 @@ export class Cluster {
     this.begin(machine, method.name, delivery, asked)
     machine.watchers.begin()
     const args = delivery ? [machine.state, delivery.message.sender] : [machine.state]
-    const result = this.call(machine, method, args, delivery ? copied(fields) : fields)
+    const result = this.call(machine, method, args, delivery ? copyFields(fields) : fields)
     if (asked) this.listener.returned?.(result)
     this.invariants.outdate(machine.watchers.end(), machine.id.kind)
     this.listener.handlerEnds?.(machine)
@@ -252,7 +252,7 @@ export class Cluster {
     }
     this.messages += to.length
     if (this.messages > PROTOCOL_LIMITS.messages)
-      throw new LimitError(`A run sends at most ${grouped(PROTOCOL_LIMITS.messages)} messages.`)
+      throw new LimitError(`A run sends at most ${groupDigits(PROTOCOL_LIMITS.messages)} messages.`)
     this.counts.set(name, (this.counts.get(name) ?? 0) + remote)
     const ordinal = (sent.get(name) ?? 0) + 1
     sent.set(name, ordinal)
@@ -332,7 +332,7 @@ export class Cluster {
     const machine = state ? machineOf(state) : this.current
     if (!machine || this.isObserving) return
     if (++this.marks > PROTOCOL_LIMITS.marks)
-      throw new LimitError(`A run prints at most ${grouped(PROTOCOL_LIMITS.marks)} lines.`)
+      throw new LimitError(`A run prints at most ${groupDigits(PROTOCOL_LIMITS.marks)} lines.`)
     this.listener.marked?.(machine, text, tone, !state)
   }
 

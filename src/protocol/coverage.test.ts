@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { defaultInputs } from '../runner/run.ts'
 import { Check } from '../search/check.ts'
 import { sumOfTallies } from '../search/results/check.ts'
@@ -40,7 +40,7 @@ def retried():
 faults(loss=True)
 run_for(60)
 `
-const { document } = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known())
+const { document } = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames())
 const check = () => new Check(document, defaultInputs(document))
 
 test('the lines that no run executes are those of handlers, however the runs are divided', () => {

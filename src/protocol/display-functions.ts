@@ -1,6 +1,6 @@
 /** The functions with which a file says what is drawn and measured. */
 
-import { listed } from '../base/words.ts'
+import { joinWithAnd } from '../base/words.ts'
 import { PythonError } from '../python/errors.ts'
 import type { Interpreter } from '../python/interpreter.ts'
 import { toPlain } from '../python/operations.ts'
@@ -95,7 +95,7 @@ function checkHandlers(
   if (unknown === undefined) return
   const owners = observed.map(({ name }) => name).join(' or ')
   throw new PythonError(
-    `“${unknown}” is not a handler of ${owners}. An observer can name ${listed(known)}.`,
+    `“${unknown}” is not a handler of ${owners}. An observer can name ${joinWithAnd(known)}.`,
   )
 }
 

@@ -26,7 +26,7 @@ const SAMPLES_MAX = 2000
 
 type Chip = string | { readonly text: string; readonly tone: string }
 
-export const shortened = (text: string, most: number): string =>
+export const shortenText = (text: string, most: number): string =>
   text.length > most ? `${text.slice(0, most - 1)}…` : text
 
 /** Showing a value must not change the run, even if it contains itself or is too large. */
@@ -42,12 +42,12 @@ export function safeRepr(value: Value): string {
 /** Without quotation marks, and a tuple without its parentheses. */
 function brief(value: Value): string {
   const text = typeof value === 'string' ? value : safeRepr(value).replaceAll("'", '')
-  return shortened(value instanceof Tuple ? text.slice(1, -1) : text, CHIP_MAX)
+  return shortenText(value instanceof Tuple ? text.slice(1, -1) : text, CHIP_MAX)
 }
 
 /** On a default card, `1, 2` could be one tuple or two numbers. */
 const asWritten = (value: Value): string =>
-  value instanceof Tuple ? shortened(safeRepr(value), CHIP_MAX) : brief(value)
+  value instanceof Tuple ? shortenText(safeRepr(value), CHIP_MAX) : brief(value)
 
 /** `(text, tone)` is a chip with a tone. */
 function chipOf(value: Value): Chip {
@@ -160,7 +160,7 @@ export class Drawing {
     const text = label === null ? usual : typeof label === 'string' ? label : chosen(label)
     const wanted = tone === null || typeof tone === 'string' ? tone : chosen(tone)
     const style = {
-      label: shortened(text, LABEL_MAX),
+      label: shortenText(text, LABEL_MAX),
       tone: TONES.find((each) => each === wanted) ?? (isReply ? 'reply' : 'request'),
     }
     // A figure has no room for the fields, unless the file has chosen them.

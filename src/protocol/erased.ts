@@ -1,6 +1,6 @@
 /** Says what the crash of a node erases, or else what its disk keeps. */
 
-import { listed } from '../base/words.ts'
+import { joinWithAnd } from '../base/words.ts'
 import type { Decision } from '../trace/work.ts'
 import { nounOf } from './dependencies/sentences.ts'
 import type { Display, NodeClass } from './model.ts'
@@ -35,7 +35,7 @@ export function erasedBy(
   const phrases = new Set((lost.length > 0 ? lost : changed).map(({ phrase }) => phrase))
   const named = [...phrases].slice(0, NAMED_MAX)
   if (!own && phrases.size > NAMED_MAX) named.push(`${phrases.size - NAMED_MAX} more`)
-  const what = `${own ? '' : `its variable${phrases.size > 1 ? 's' : ''} `}${listed(named)}`
+  const what = `${own ? '' : `its variable${phrases.size > 1 ? 's' : ''} `}${joinWithAnd(named)}`
   return lost.length > 0
     ? { act: `loses ${what}`, reason: 'a crash erases its memory' }
     : { act: `keeps ${what}`, reason: 'its disk survives a crash' }

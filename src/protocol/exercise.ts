@@ -1,7 +1,7 @@
 /** What a student may not change in a repair exercise: the invariants, the faults and everything that they rely on. */
 
 import { BUILTIN_NAMES } from '../python/interpreter.ts'
-import { grouped } from '../python/limits.ts'
+import { groupDigits } from '../python/limits.ts'
 import { contents } from '../python/operations.ts'
 import { parse } from '../python/parse.ts'
 import type { Statement } from '../python/syntax.ts'
@@ -196,7 +196,7 @@ export function shortfallOf(
     (each) => each.kind === 'def' && each.name === missed.id,
   )
   return {
-    sentence: `None of Check’s ${grouped(runs)} runs reaches the goal “${missed.label}”.`,
+    sentence: `None of Check’s ${groupDigits(runs)} runs reaches the goal “${missed.label}”.`,
     isTooSlow: namesIn(code).has('true_time'),
   }
 }

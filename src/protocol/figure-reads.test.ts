@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { libraryDocument } from '../registry/catalogue.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
 import { trial } from '../testing/runs/trial.ts'
 import { FigureReads } from './figure-reads.ts'
@@ -41,7 +41,7 @@ function versionsOf(expression: string) {
   const { document } = loadDocument(
     { protocol: PROTOCOL, protocolDisplay },
     { hosts: HOST_LIMITS.file },
-    known(),
+    knownNames(),
   )
   const { trace } = trial(document, { interventions: FAULTS.map(parseFault) })
   return Array.from({ length: trace.length }, (_, i) => trace.read(i)).flatMap((record, i) =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { trial } from '../testing/runs/trial.ts'
 
 function errorOf(statement, parameters) {
@@ -10,8 +10,8 @@ function errorOf(statement, parameters) {
     def on_m(${parameters}):
         pass
 `
-  return trial(loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known()).document).summary
-    .error
+  return trial(loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames()).document)
+    .summary.error
 }
 
 test.each([

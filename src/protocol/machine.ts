@@ -44,7 +44,7 @@ export const handlerOf = ({ id }: Machine, name: string): PyFunction =>
   id.kind.handlers.get(name) as PyFunction
 
 /** Fields that hold nothing mutable are returned as they are. */
-export function copied(fields: Keywords | null): Keywords | null {
+export function copyFields(fields: Keywords | null): Keywords | null {
   if (!fields) return null
   const { names, values } = fields
   let copies = values

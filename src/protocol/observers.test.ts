@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { explainedFields } from '../cli/explain.ts'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
-import { told } from '../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../testing/experiments/experiment-text.ts'
 import { trial } from '../testing/runs/trial.ts'
 
 const guide = readFileSync('docs/protocols.md', 'utf8').split('## Operations and reasons')[1]
@@ -12,7 +12,7 @@ const [STORE, OBSERVER] = [...guide.matchAll(/```python\n(.*?)```/gs)].map(([, c
 const PUT = '1ms:call:C:put 5'
 
 const load = (protocol, protocolDisplay = '') =>
-  loadDocument({ protocol, protocolDisplay }, { hosts: HOST_LIMITS.file }, known())
+  loadDocument({ protocol, protocolDisplay }, { hosts: HOST_LIMITS.file }, knownNames())
 
 function run(protocol, display, actions, level = 'everything') {
   const { document, sentence } = load(protocol, display)
@@ -26,7 +26,7 @@ test.each([
   [['1.5ms:crash:S'], 'C’s put 5 has returned, but C still waits for its “retry” timer'],
   [['1.5ms:crash:C'], 'C’s put 5 is cut short by a crash'],
 ])('without code for it, a call gets the guide’s headline after %j', async (faults, headline) => {
-  const { title } = await told(load(STORE).document, [PUT, ...faults])
+  const { title } = await readExperiment(load(STORE).document, [PUT, ...faults])
   expect(title).toBe(headline)
   expect(guide).toContain(headline)
 })

@@ -3,7 +3,7 @@
  * done when its method returns. If it has returned None and started a timer, the explanation goes on to follow that timer.
  */
 
-import { listed } from '../base/words.ts'
+import { joinWithAnd } from '../base/words.ts'
 import { PythonError } from '../python/errors.ts'
 import type { Call } from '../trace/calls.ts'
 import { type EntityId, NONE, type RecordIndex } from '../trace/record.ts'
@@ -56,10 +56,10 @@ interface OpenOperation {
 type Kind = Pick<Operation, 'plural' | 'isShared' | 'durable'>
 
 const timerWords = (names: readonly string[]): string =>
-  `its ${listed([...new Set(names)].map((name) => `“${name.replaceAll('_', ' ')}”`))} timer`
+  `its ${joinWithAnd([...new Set(names)].map((name) => `“${name.replaceAll('_', ' ')}”`))} timer`
 
 const sentWords = ({ name, deliveries }: Message): string =>
-  `${name.toUpperCase()} to ${listed(deliveries.map(({ receiver }) => receiver.name))}`
+  `${name.toUpperCase()} to ${joinWithAnd(deliveries.map(({ receiver }) => receiver.name))}`
 
 /** How a call without a result has ended, in the names of the code. */
 function endingOf({ name, delivery, asked, sent }: Handled, isOwn: boolean): [string, string] {

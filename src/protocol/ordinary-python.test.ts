@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
 import { errorSentence } from '../search/results/check.ts'
 import { trial } from '../testing/runs/trial.ts'
 import { lockProblem } from './exercise.ts'
 import { loadProtocol } from './load.ts'
 
-const load = (input) => loadDocument(input, { hosts: HOST_LIMITS.file }, known())
+const load = (input) => loadDocument(input, { hosts: HOST_LIMITS.file }, knownNames())
 
 function run(protocol, faults = [], level = 'everything') {
   const loaded = load(typeof protocol === 'string' ? { protocol } : protocol)

@@ -3,13 +3,13 @@ import { faultMenu } from '../analysis/faults/fault-menu.ts'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { pcapng } from '../export/pcapng.ts'
 import { traceEvents } from '../export/trace-events.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
 import paxos from '../testing/fixtures/paxos.py?raw'
 import { trial } from '../testing/runs/trial.ts'
 import { loadLessonModel } from '../ui/picture/load-model.ts'
 
-const load = (input) => loadDocument(input, { hosts: HOST_LIMITS.file }, known())
+const load = (input) => loadDocument(input, { hosts: HOST_LIMITS.file }, knownNames())
 
 function run(protocol, faults = [], more = {}, level = 'everything') {
   const loaded = load(typeof protocol === 'string' ? { protocol } : protocol)

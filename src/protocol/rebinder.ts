@@ -28,7 +28,7 @@ export const byKind = (fault: Intervention): Intervention => ({
 })
 
 /** A fault that is armed from the start finds its message whenever that is sent. */
-export const armed = (episodes: readonly Episode[]): Episode[] =>
+export const armFromStart = (episodes: readonly Episode[]): Episode[] =>
   episodes.map((each) => (isOnMessage(each) ? each.map((its) => ({ ...its, time: 0 })) : each))
 
 export class Rebinder implements Listener {

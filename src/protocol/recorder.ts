@@ -15,7 +15,7 @@ import type { StageState } from '../trace/stage-plan.ts'
 import type { TimerSpan } from '../trace/timers.ts'
 import type { Cluster, Listener, Machine } from './cluster.ts'
 import { Tracker } from './dependencies/tracker.ts'
-import { Drawing, safeRepr, shortened } from './drawing.ts'
+import { Drawing, safeRepr, shortenText } from './drawing.ts'
 import { erasedBy } from './erased.ts'
 import type { Timer } from './machine.ts'
 import type { Display, NodeId, RemarkName } from './model.ts'
@@ -201,7 +201,7 @@ export class Recorder implements Listener {
     const last = this.sim.records
     const changes = new Map<string, RecordIndex>()
     for (const [name, text] of this.reportHandler(machine)) {
-      const change = this.assign(host, name, shortened(text, VALUE_MAX))
+      const change = this.assign(host, name, shortenText(text, VALUE_MAX))
       if (change !== NONE) changes.set(name, change)
     }
     this.noteTimers(machine)
@@ -228,7 +228,7 @@ export class Recorder implements Listener {
       const text = typeof value === 'string' ? safeRepr(value) : (texts[i]?.[1] ?? '')
       if (values.get(name) === text) return []
       values.set(name, text)
-      return [[name, shortened(text, SHOWN_MAX)]]
+      return [[name, shortenText(text, SHOWN_MAX)]]
     })
     const report = sim.string(JSON.stringify(Object.fromEntries(changed)))
     sim.report(Kind.linesExecuted, entity, sim.string([...this.lines].join()), NONE, report)
@@ -255,7 +255,7 @@ export class Recorder implements Listener {
     const { line } = this.cluster.protocol.interpreter
     const frame = sim.entity(EntityType.frame, this.hostOf(sender).entity, `${name}.`, ordinal)
     message.entity = frame
-    const fields = shortened(fieldsOf(message), VALUE_MAX)
+    const fields = shortenText(fieldsOf(message), VALUE_MAX)
     const first = sim.record('messageSent', frame, { message: name, fields })
     const to = receivers.map((each) => each.name).join()
     sim.report(Kind.messageAddressed, frame, sim.string(to), NONE, line)
@@ -270,11 +270,11 @@ export class Recorder implements Listener {
   }
 
   marked({ id }: Machine, label: string, tone: string, isPrint: boolean): void {
-    const values = { label: shortened(label, 80), tone }
+    const values = { label: shortenText(label, 80), tone }
     const mark = this.sim.record('nodeMarked', this.hostOf(id).entity, values)
     this.tracker?.emitted(mark)
     if (isPrint) {
-      const text = shortened(label, SHOWN_MAX)
+      const text = shortenText(label, SHOWN_MAX)
       this.printed.push({ time: this.sim.now, node: id.name, text, record: mark })
     }
     this.sim.follow(this.handler)

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { parseFault } from '../search/mutants.ts'
 import { trial } from '../testing/runs/trial.ts'
 
 function run(protocol, faults = [], level = 'everything') {
-  const loaded = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known())
+  const loaded = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames())
   expect(loaded.sentence).toBeUndefined()
   const result = trial(loaded.document, { interventions: faults.map(parseFault) }, level)
   expect(result.summary.error).toBeUndefined()

@@ -14,7 +14,7 @@ import type { EntityId, RecordIndex } from '../trace/record.ts'
 import type { Fate } from '../trace/work.ts'
 import type { Cluster } from './cluster.ts'
 import type { Tracker } from './dependencies/tracker.ts'
-import { shortened } from './drawing.ts'
+import { shortenText } from './drawing.ts'
 import { type Machine, machineOf } from './machine.ts'
 import { type Observer, PROTOCOL_LIMITS, type RemarkName } from './model.ts'
 import type { Delivery, Message } from './network.ts'
@@ -27,7 +27,7 @@ const TEXT_MAX = 300
 
 type Work = NonNullable<Simulation['work']>
 
-const words = (value: Value = null): string => shortened(strOf(value), TEXT_MAX)
+const words = (value: Value = null): string => shortenText(strOf(value), TEXT_MAX)
 const optional = (value: Value = null): string | undefined =>
   value === null ? undefined : words(value)
 
@@ -119,7 +119,7 @@ export class Remarks {
   }
 
   returned(result: string): void {
-    this.event.handled.result = shortened(result, TEXT_MAX)
+    this.event.handled.result = shortenText(result, TEXT_MAX)
   }
 
   handlerEnds(): void {

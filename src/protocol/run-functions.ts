@@ -1,7 +1,7 @@
 /** What handlers and invariants call during a run: the methods of Node, and the functions that read the run. */
 
 import { NS_PER_MS } from '../base/time-units.ts'
-import { listed } from '../base/words.ts'
+import { joinWithAnd } from '../base/words.ts'
 import { LimitError, PythonError } from '../python/errors.ts'
 import { state as execution } from '../python/limits.ts'
 import type { LazyMethod } from '../python/objects.ts'
@@ -23,7 +23,7 @@ import { TONES } from '../trace/tones.ts'
 import type { Classes } from './classes.ts'
 import type { Cluster } from './cluster.ts'
 import { judge } from './linearizability/judge.ts'
-import { copied, machineOf, timerKey } from './machine.ts'
+import { copyFields, machineOf, timerKey } from './machine.ts'
 import { type Binding, type NodeClass, NodeId, PROTOCOL_LIMITS, REMARKS } from './model.ts'
 import { type Delivery, messageId } from './network.ts'
 import { builtin, numberOf, textOf, wholeOf, withFields, wrong } from './signature.ts'
@@ -114,7 +114,7 @@ export function nodeClass(binding: Binding, classes: Classes): PyClass {
       // A rounded integer will do for a timer, but two rounded stamps or ballots may be equal.
       if (execution.roundsIntegers && fields?.values.some(isRounded))
         throw new LimitError('An integer in a message must stay between -2**53 and 2**53.')
-      const own = copied(fields)
+      const own = copyFields(fields)
       const message = textOf(args[2], 'The name of a message')
       acting(binding, 'send').send(selfOf(args[0]), recipientsOf(args[1]), message, own)
       return null
@@ -124,7 +124,7 @@ export function nodeClass(binding: Binding, classes: Classes): PyClass {
       const isCapped = execution.roundsIntegers && (toNumber(ms ?? null) ?? 0) > TIMER_MAX_MS
       const delay = isCapped ? TIMER_MAX_MS : numberOf(ms, 'A timer’s time', 0, TIMER_MAX_MS)
       const world = acting(binding, 'set_timer')
-      world.setTimer(selfOf(self), textOf(name, 'A timer’s name'), delay, copied(fields))
+      world.setTimer(selfOf(self), textOf(name, 'A timer’s name'), delay, copyFields(fields))
       return null
     }),
     withFields('cancel_timer', ['self', 'name'], (fields, self, name) => {
@@ -190,7 +190,7 @@ export const helperFunctions = (): Builtin[] => [
   builtin('listed', ['items'], (items = null) => {
     const words = iterate(items).map((each) => strOf(each))
     if (items instanceof PySet) words.sort((a, b) => (padded(a) < padded(b) ? -1 : 1))
-    return listed(words)
+    return joinWithAnd(words)
   }),
 ]
 

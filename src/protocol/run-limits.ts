@@ -2,7 +2,7 @@
 
 import { fail, LimitError } from '../python/errors.ts'
 import type { Interpreter } from '../python/interpreter.ts'
-import { state as execution, grouped } from '../python/limits.ts'
+import { state as execution, groupDigits } from '../python/limits.ts'
 import { MemoryCount } from '../python/memory.ts'
 import type { Value } from '../python/values.ts'
 import { forgetProtocols } from './load.ts'
@@ -38,11 +38,11 @@ export class RunLimits {
     }
     if (++this.handlers - this.handlersBeforeInstant > handlersAtOneInstant)
       fail(
-        `Time stands still: ${grouped(handlersAtOneInstant)} handlers have run at one instant. Look for a timer of 0 ms that sets itself again.`,
+        `Time stands still: ${groupDigits(handlersAtOneInstant)} handlers have run at one instant. Look for a timer of 0 ms that sets itself again.`,
       )
     if (this.handlers > handlers || this.interpreter.steps - this.firstStep > steps)
       throw new LimitError(
-        `A run takes at most ${grouped(handlers)} handler calls and ${grouped(steps)} steps. Give it less work, or in the code shorten run_for() or lengthen a timer.`,
+        `A run takes at most ${groupDigits(handlers)} handler calls and ${groupDigits(steps)} steps. Give it less work, or in the code shorten run_for() or lengthen a timer.`,
       )
   }
 

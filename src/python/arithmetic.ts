@@ -233,7 +233,7 @@ export function extend(items: Value[], source: Value): void {
 }
 
 /** `a += b` and the like, which change a list, a set or a dict in place. */
-export function augmented(operator: BinaryOperator, a: Value, b: Value): Value {
+export function applyInPlace(operator: BinaryOperator, a: Value, b: Value): Value {
   if (a instanceof List && (operator === '+' || operator === '*')) {
     checkWritable(a)
     if (operator === '+') extend(a.items, b)

@@ -1,7 +1,7 @@
 /** Reading and assigning attributes. */
 
 import { callNative, callValue, type Native, natives, suggestion } from './calls.ts'
-import { bound, classOf, isSpecialName } from './classes.ts'
+import { bindAttribute, classOf, isSpecialName } from './classes.ts'
 import { COUNTER_METHODS, DEQUE_METHODS } from './collection-methods.ts'
 import {
   DICT_METHODS,
@@ -95,15 +95,15 @@ export function getField(owner: Instance, name: string): Value | undefined {
 function ownAttribute(owner: Value, name: string): Value | undefined {
   if (owner instanceof Instance) {
     const field = getField(owner, name)
-    return field !== undefined ? field : bound(owner.cls.find(name), owner, owner.cls)
+    return field !== undefined ? field : bindAttribute(owner.cls.find(name), owner, owner.cls)
   }
-  if (owner instanceof PyClass) return bound(owner.find(name), null, owner)
+  if (owner instanceof PyClass) return bindAttribute(owner.find(name), null, owner)
   if (owner instanceof HostObject) return owner.attribute(name)
   if (owner instanceof BuiltinType) return unboundMethod(owner, name)
   if (owner instanceof Deque && name === 'maxlen') return owner.maxlen
   if (!(owner instanceof NamedTuple)) return undefined
   const at = owner.cls.annotated.indexOf(name)
-  return at >= 0 ? owner.items[at] : bound(owner.cls.find(name), owner, owner.cls)
+  return at >= 0 ? owner.items[at] : bindAttribute(owner.cls.find(name), owner, owner.cls)
 }
 
 export function findAttribute(owner: Value, name: string): Value | undefined {

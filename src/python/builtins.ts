@@ -5,7 +5,7 @@ import { findAttribute, getAttribute } from './attributes.ts'
 import { callValue, type Functions, functions, isCallable, MANY, options } from './calls.ts'
 import { OBJECT, superOf } from './classes.ts'
 import { frozensetOf, order, truthy } from './comparison.ts'
-import { fillDict, sorted } from './container-methods.ts'
+import { fillDict, sortValues } from './container-methods.ts'
 import { fail, type PythonError, raise } from './errors.ts'
 import { EXCEPTIONS } from './exceptions.ts'
 import { isNegative } from './floats.ts'
@@ -219,7 +219,7 @@ const TABLE: Functions = {
   abs: [1, 1, ([x]) => unary(isNegative(numberIn('abs', x!)) ? '-' : '+', x!)],
   all: [1, 1, (args) => !hasItem(args[0]!, false)],
   any: [1, 1, (args) => hasItem(args[0]!, true)],
-  sorted: [1, 1, (args, keywords) => new List(sorted('sorted', args[0]!, keywords))],
+  sorted: [1, 1, (args, keywords) => new List(sortValues('sorted', args[0]!, keywords))],
   reversed: [1, 1, reversed],
   range: [1, 3, range],
   enumerate: [1, 2, enumerate],

@@ -45,7 +45,8 @@ export function newFrame(size: number, parent: Frame): Frame {
   return frame
 }
 
-export const counted = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`
+export const countWithNoun = (n: number, noun: string): string =>
+  `${n} ${noun}${n === 1 ? '' : 's'}`
 
 function bind(fn: PyFunction, args: Value[], keywords: Keywords | null): Frame {
   const { code } = fn
@@ -60,7 +61,7 @@ function bind(fn: PyFunction, args: Value[], keywords: Keywords | null): Frame {
     const self = args[0] instanceof Instance && parameters[0]?.name !== 'self'
     raise(
       'TypeError',
-      `${code.name}() takes ${counted(positional, 'positional argument')}, but got ${args.length}.${self ? ' The first parameter of a method is self.' : ''}`,
+      `${code.name}() takes ${countWithNoun(positional, 'positional argument')}, but got ${args.length}.${self ? ' The first parameter of a method is self.' : ''}`,
     )
   }
   const others = code.takesKeywords ? new Dict() : null
@@ -177,7 +178,7 @@ export function checkArguments(name: string, least: number, most: number, given:
   if (given >= least && given <= most) return
   const bound = least === most ? '' : given < least ? 'at least ' : 'at most '
   fail(
-    `${name}() takes ${bound}${counted(given < least ? least : most, 'argument')}, but got ${given}.`,
+    `${name}() takes ${bound}${countWithNoun(given < least ? least : most, 'argument')}, but got ${given}.`,
   )
 }
 

@@ -115,13 +115,17 @@ export function classOf(value: Value): PyClass | null {
 }
 
 /** What an attribute of a class is when it is read from one of its instances, or from the class if `self` is null. */
-export function bound(found: Value | undefined, self: Value, cls: PyClass): Value | undefined {
+export function bindAttribute(
+  found: Value | undefined,
+  self: Value,
+  cls: PyClass,
+): Value | undefined {
   if (found instanceof PyFunction || found instanceof Builtin)
     return self === null ? found : new BoundMethod(self, found)
   if (!(found instanceof Descriptor)) return found
   const { typeName, getter } = found
   if (typeName === 'staticmethod') return getter
-  if (typeName === 'classmethod') return bound(getter, cls, cls)
+  if (typeName === 'classmethod') return bindAttribute(getter, cls, cls)
   return self === null ? found : callValue(getter, [self], null)
 }
 
@@ -136,8 +140,8 @@ class Super extends Token {
   }
   override attribute(name: string): Value | undefined {
     const { base, self } = this
-    if (self instanceof PyClass) return bound(base.find(name), null, self)
-    return bound(base.find(name), self, classOf(self) as PyClass)
+    if (self instanceof PyClass) return bindAttribute(base.find(name), null, self)
+    return bindAttribute(base.find(name), self, classOf(self) as PyClass)
   }
   override remedy(name: string): string {
     return this.base.name === 'Node' ? ` Node has no ${name}(), so delete this call.` : ''

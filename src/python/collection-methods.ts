@@ -1,7 +1,7 @@
 /** The methods of deques and counters. */
 import { asInt, binary, extend } from './arithmetic.ts'
 import { type Native, natives } from './calls.ts'
-import { DICT_METHODS, fillDict, LIST_METHODS, sorted } from './container-methods.ts'
+import { DICT_METHODS, fillDict, LIST_METHODS, sortValues } from './container-methods.ts'
 import { raise } from './errors.ts'
 import { itemsOf } from './iteration.ts'
 import { charge, chargeItems, checkSize, checkWritable } from './limits.ts'
@@ -93,7 +93,7 @@ const BY_COUNT: Keywords = {
 }
 
 function mostCommon(self: Counter, [most = null]: Value[]): List {
-  const pairs = sorted('most_common', DICT_METHODS.get('items')!.call(self, [], null), BY_COUNT)
+  const pairs = sortValues('most_common', DICT_METHODS.get('items')!.call(self, [], null), BY_COUNT)
   return new List(most === null ? pairs : pairs.slice(0, Math.max(0, asInt(most, 'The number'))))
 }
 

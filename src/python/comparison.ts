@@ -3,7 +3,7 @@
 import { fail, raise } from './errors.ts'
 import { cursorOf, itemsOf, lengthOf } from './iteration.ts'
 import { charge, chargeSearch, chargeText, descend } from './limits.ts'
-import { eitherWay, hasSpecial, implemented, special } from './special.ts'
+import { callIfImplemented, eitherWay, hasSpecial, special } from './special.ts'
 import {
   aType,
   BoundMethod,
@@ -76,7 +76,7 @@ function areCopies(a: Value, b: Value): boolean {
 export function equal(a: Value, b: Value, depth = 0): boolean {
   if (hasSpecial(a) || hasSpecial(b)) {
     if (areCopies(a, b)) return true
-    const result = eitherWay(a, b, (self, other) => implemented(self, '__eq__', other))
+    const result = eitherWay(a, b, (self, other) => callIfImplemented(self, '__eq__', other))
     return result === undefined ? identityOf(a) === identityOf(b) : truthy(result)
   }
   if (typeof a === 'string') {
@@ -105,8 +105,8 @@ export function unequal(a: Value, b: Value): boolean {
   if (!hasSpecial(a) && !hasSpecial(b)) return !equal(a, b)
   const result = eitherWay(a, b, (self, other) => {
     if (hasSpecial(self) && self.cls.special.has('__ne__'))
-      return implemented(self, '__ne__', other)
-    const isEqual = implemented(self, '__eq__', other)
+      return callIfImplemented(self, '__ne__', other)
+    const isEqual = callIfImplemented(self, '__eq__', other)
     return isEqual === undefined ? undefined : !truthy(isEqual)
   })
   return result === undefined ? identityOf(a) !== identityOf(b) : truthy(result)
@@ -175,7 +175,7 @@ export function order(a: Value, b: Value, sign: Ordering = '<', depth = 0): numb
   if (hasSpecial(a) || hasSpecial(b)) {
     const names = ORDERINGS[sign]
     const answer = eitherWay(a, b, (self, other, isReflected) =>
-      implemented(self, names[+isReflected]!, other),
+      callIfImplemented(self, names[+isReflected]!, other),
     )
     if (answer !== undefined) return !truthy(answer) ? Number.NaN : sign[0] === '<' ? -1 : 1
   }

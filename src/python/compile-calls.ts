@@ -3,7 +3,7 @@
 import { extend } from './arithmetic.ts'
 import { getAttribute, methodsOf } from './attributes.ts'
 import { callNative, callValue, type Native, newFrame, run } from './calls.ts'
-import { interned } from './compile-targets.ts'
+import { internName } from './compile-targets.ts'
 import { raise } from './errors.ts'
 import { charge, state } from './limits.ts'
 import type { LazyArguments, LazyMethod } from './objects.ts'
@@ -56,7 +56,7 @@ function compileKeywords(
     scope,
     compile,
   )
-  const names = nodes.map((node) => interned(node.name ?? ''))
+  const names = nodes.map((node) => internName(node.name ?? ''))
   if (!names.includes('')) return (frame) => ({ names, values: values(frame) })
   return (frame) => {
     const all = new Map<string, Value>()
@@ -101,7 +101,7 @@ export function compileCall(node: Call, scope: Scope, compile: Compile): Evaluat
     return callValue(callee, values, named)
   }
   if (!isMethod) return (frame) => call(head(frame), frame)
-  const name = interned((node.callee as Attribute).name)
+  const name = internName((node.callee as Attribute).name)
   // Most calls always meet the same class, or the same type.
   let cls: PyClass | null = null
   let found: PyFunction | Builtin | null = null
@@ -186,7 +186,7 @@ export function compileFunction(
   const scope = new Scope('function', outer)
   const ofType = (...types: string[]) => node.parameters.filter(({ type }) => types.includes(type))
   const named = ofType('positional', 'keywordOnly')
-  for (const { name } of [...named, ...ofType('rest', 'keywords')]) scope.declare(interned(name))
+  for (const { name } of [...named, ...ofType('rest', 'keywords')]) scope.declare(internName(name))
   scope.declareAll(node.kind === 'def' ? node.body : [node.body])
   const defaults = named.map((each) => each.default && compile(each.default, outer))
   const positional = ofType('positional').length

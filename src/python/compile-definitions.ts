@@ -3,7 +3,7 @@ import { callValue, newFrame } from './calls.ts'
 import { deriveClass, OBJECT, specialProblem } from './classes.ts'
 import { compileFunction } from './compile-calls.ts'
 import { compileExpression } from './compile-expressions.ts'
-import { interned } from './compile-targets.ts'
+import { internName } from './compile-targets.ts'
 import { fail } from './errors.ts'
 import { state } from './limits.ts'
 import { DataFieldSpec } from './modules/dataclasses.ts'
@@ -75,7 +75,7 @@ function classMaker(node: ClassDefinition, outer: Scope, compileBody: CompileBod
 export function variablesOf(names: ReadonlyMap<string, number>, frame: Frame): Map<string, Value> {
   const variables = new Map<string, Value>()
   for (const [name, slot] of names) {
-    if (frame[slot] !== undefined) variables.set(interned(name), frame[slot] as Value)
+    if (frame[slot] !== undefined) variables.set(internName(name), frame[slot] as Value)
   }
   return variables
 }

@@ -4,7 +4,7 @@ import { getAttribute, getField } from './attributes.ts'
 import { contains, equal, type Ordering, order, truthy, unequal } from './comparison.ts'
 import { asDict, compileCall, compileFunction, compileItems } from './compile-calls.ts'
 import { compileComprehension } from './compile-comprehensions.ts'
-import { compileBounds, interned } from './compile-targets.ts'
+import { compileBounds, internName } from './compile-targets.ts'
 import { format } from './format.ts'
 import { charge, chargeText, checkLength, state } from './limits.ts'
 import { type Evaluate, type Scope, weightOf } from './scope.ts'
@@ -42,7 +42,7 @@ function expression(node: Expression, scope: Scope): Evaluate {
   const compile = (child: Expression) => compileExpression(child, scope)
   switch (node.kind) {
     case 'constant':
-      return constant(typeof node.value === 'string' ? interned(node.value) : node.value)
+      return constant(typeof node.value === 'string' ? internName(node.value) : node.value)
     case 'float':
       return constant(new Float(node.value))
     case 'fstring':
@@ -109,7 +109,7 @@ function lambda(node: Lambda, outer: Scope): Evaluate {
 
 function attribute(node: Attribute, scope: Scope): Evaluate {
   const object = compileExpression(node.object, scope)
-  const name = interned(node.name)
+  const name = internName(node.name)
   // Most attributes are those of self, which needs no call to be read.
   const slot =
     node.object.kind === 'name' && !scope.probe ? (scope.names.get(node.object.name) ?? 0) : 0

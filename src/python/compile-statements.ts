@@ -1,6 +1,6 @@
 /** Statements, compiled to closures. */
 
-import { augmented, ON_INTS } from './arithmetic.ts'
+import { applyInPlace, ON_INTS } from './arithmetic.ts'
 import { getAttribute, setAttribute } from './attributes.ts'
 import { compileDefinition, compileImport } from './compile-definitions.ts'
 import { compileRaise, compileTry } from './compile-exceptions.ts'
@@ -9,7 +9,7 @@ import {
   compileDeletion,
   compileLoopTarget,
   compileTarget,
-  interned,
+  internName,
   NOT_A_TARGET,
 } from './compile-targets.ts'
 import { raise } from './errors.ts'
@@ -157,7 +157,9 @@ function update({ target, operator, value }: Augmented, scope: Scope): Execute {
   const onInts = ON_INTS[operator]
   const combine = (a: Value, frame: Frame): Value => {
     const b = evaluate(frame)
-    return typeof a === 'number' && typeof b === 'number' ? onInts(a, b) : augmented(operator, a, b)
+    return typeof a === 'number' && typeof b === 'number'
+      ? onInts(a, b)
+      : applyInPlace(operator, a, b)
   }
   if (target.kind === 'name') {
     const [read, write] = [scope.reader(target), scope.writer(target.name)]
@@ -167,7 +169,7 @@ function update({ target, operator, value }: Augmented, scope: Scope): Execute {
     return scope.report(target, NOT_A_TARGET)
   const object = compileExpression(target.object, scope)
   if (target.kind === 'attribute') {
-    const name = interned(target.name)
+    const name = internName(target.name)
     return (frame) => {
       const owner = object(frame)
       return void setAttribute(owner, name, combine(getAttribute(owner, name), frame))

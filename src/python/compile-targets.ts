@@ -1,6 +1,6 @@
 /** Assignment and deletion, compiled to closures. */
 import { deleteAttribute, setAttribute } from './attributes.ts'
-import { counted } from './calls.ts'
+import { countWithNoun } from './calls.ts'
 import { raise } from './errors.ts'
 import { itemsOf } from './iteration.ts'
 import type { Assign, Compile, Scope } from './scope.ts'
@@ -28,7 +28,7 @@ export function compileTarget(node: Expression, scope: Scope, compile: Compile):
     return scope.report(node, NOT_A_TARGET)
   const object = compile(node.object, scope)
   if (node.kind === 'attribute') {
-    const name = interned(node.name)
+    const name = internName(node.name)
     return (frame, value) => setAttribute(object(frame), name, value)
   }
   if (node.index.kind === 'slice') {
@@ -45,7 +45,7 @@ export function compileLoopTarget(loop: For | Clause, scope: Scope, compile: Com
 }
 
 /** JavaScript engines keep one copy of each property name, and compare those by address. */
-export const interned = (text: string): string => Object.keys({ [text]: 0 })[0]!
+export const internName = (text: string): string => Object.keys({ [text]: 0 })[0]!
 
 function unpacking(nodes: Expression[], scope: Scope, compile: Compile): Assign {
   const star = nodes.findIndex((node) => node.kind === 'starred')
@@ -58,7 +58,7 @@ function unpacking(nodes: Expression[], scope: Scope, compile: Compile): Assign 
     if (star < 0 ? items.length !== needed : items.length < needed) {
       raise(
         'ValueError',
-        `This unpacks ${star < 0 ? '' : 'at least '}${counted(needed, 'value')}, but got ${items.length}.`,
+        `This unpacks ${star < 0 ? '' : 'at least '}${countWithNoun(needed, 'value')}, but got ${items.length}.`,
       )
     }
     if (star >= 0) {

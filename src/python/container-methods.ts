@@ -28,7 +28,7 @@ function writable<T extends { epoch: number }>(container: T): T {
 /** For methods that return None. */
 const none = (_result: unknown): null => null
 
-export function sorted(callee: string, source: Value, keywords: Keywords | null): Value[] {
+export function sortValues(callee: string, source: Value, keywords: Keywords | null): Value[] {
   const [key = null, reverse = false] = options(callee, keywords, 'key', 'reverse')
   const items = itemsOf(source).slice()
   const keys = key === null ? items : items.map((item) => callValue(key, [item], null))
@@ -86,7 +86,7 @@ export const LIST_METHODS = natives<List>({
     0,
     0,
     (self, _, keywords) => {
-      writable(self).items = sorted('sort', self, keywords)
+      writable(self).items = sortValues('sort', self, keywords)
       return null
     },
   ],

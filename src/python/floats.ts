@@ -14,7 +14,7 @@ function decompose(x: number): [bigint, number] {
 }
 
 /** |x| × 10^digits, rounded half to even. */
-export function scaled(x: number, digits: number): bigint {
+export function scaleAndRound(x: number, digits: number): bigint {
   const [mantissa, exponent] = decompose(x)
   charge(2 + ((Math.abs(digits) + Math.abs(exponent)) >> 5))
   const ten = BigInt(`1${'0'.repeat(Math.abs(digits))}`)
@@ -30,7 +30,7 @@ export const isNegative = (x: number): boolean => x < 0 || Object.is(x, -0)
 export function roundTo(x: number, digits: number): number {
   if (!Number.isFinite(x) || digits > 400) return x
   const bounded = Math.max(digits, -400)
-  const magnitude = Number(`${scaled(x, bounded)}e${-bounded}`)
+  const magnitude = Number(`${scaleAndRound(x, bounded)}e${-bounded}`)
   if (magnitude === Number.POSITIVE_INFINITY)
     raise('OverflowError', 'The result is too large for a float.')
   return isNegative(x) ? -magnitude : magnitude

@@ -1,7 +1,7 @@
 /** Format specifications, as in f"{x:>8.2f}", and formatting with `%`. */
 import { toNumber } from './comparison.ts'
 import { fail, raise } from './errors.ts'
-import { exponentText, floatRepr, isNegative, scaled } from './floats.ts'
+import { exponentText, floatRepr, isNegative, scaleAndRound } from './floats.ts'
 import { characters } from './iteration.ts'
 import { charge, chargeText, checkLength } from './limits.ts'
 import { reprOf, strOf } from './text.ts'
@@ -53,7 +53,7 @@ export function format(value: Value, spec: string): string {
 }
 
 function fixed(x: number, places: number): string {
-  const digits = String(scaled(x, places)).padStart(places + 1, '0')
+  const digits = String(scaleAndRound(x, places)).padStart(places + 1, '0')
   return places === 0 ? digits : `${digits.slice(0, -places)}.${digits.slice(-places)}`
 }
 
@@ -62,8 +62,8 @@ function scientific(x: number, places: number): [string, number] {
   if (x === 0) return [fixed(0, places), 0]
   // The shortest digits may have been rounded up to a power of ten, so start below.
   let exponent = Number(x.toExponential().split('e')[1]) - 1
-  while (String(scaled(x, places - exponent)).length > places + 1) exponent++
-  const digits = String(scaled(x, places - exponent))
+  while (String(scaleAndRound(x, places - exponent)).length > places + 1) exponent++
+  const digits = String(scaleAndRound(x, places - exponent))
   return [places === 0 ? digits : `${digits[0]}.${digits.slice(1)}`, exponent]
 }
 

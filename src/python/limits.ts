@@ -57,7 +57,7 @@ export const state = {
   onPrint: null as ((text: string) => void) | null,
 }
 
-export const grouped = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ',')
+export const groupDigits = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ',')
 
 export function charge(steps: number): void {
   state.steps -= steps
@@ -67,7 +67,7 @@ export function charge(steps: number): void {
 function runOut(): void {
   if (state.metered) {
     throw new CallLimitError(
-      `This code took more than ${grouped(MAX_STEPS)} steps. Look for an endless loop or a very large value.`,
+      `This code took more than ${groupDigits(MAX_STEPS)} steps. Look for an endless loop or a very large value.`,
     )
   }
   state.steps = MAX_STEPS
@@ -97,7 +97,7 @@ export function stopMeter(): number {
 }
 
 /** Gives the host's own use of an operation a budget, if no call is in progress. */
-export function metered<A, R>(operation: (argument: A) => R, argument: A): R {
+export function runMetered<A, R>(operation: (argument: A) => R, argument: A): R {
   if (state.metered) return operation(argument)
   startMeter()
   try {
@@ -124,7 +124,7 @@ export function aside<T>(steps: number, work: () => T): T {
 }
 
 export function checkSize(items: number): void {
-  if (items > MAX_ITEMS) fail(`A container may hold at most ${grouped(MAX_ITEMS)} items.`)
+  if (items > MAX_ITEMS) fail(`A container may hold at most ${groupDigits(MAX_ITEMS)} items.`)
 }
 
 /** Call it before making a container of this size. */
@@ -135,7 +135,7 @@ export function chargeItems(items: number): void {
 
 export function checkLength(length: number): void {
   if (length > MAX_STRING_LENGTH) {
-    fail(`A string may have at most ${grouped(MAX_STRING_LENGTH)} characters.`)
+    fail(`A string may have at most ${groupDigits(MAX_STRING_LENGTH)} characters.`)
   }
 }
 

@@ -1,7 +1,7 @@
 /** From source text to the syntax tree. */
 
 import { PythonError } from './errors.ts'
-import { grouped, MAX_SOURCE_LENGTH } from './limits.ts'
+import { groupDigits, MAX_SOURCE_LENGTH } from './limits.ts'
 import {
   binaryOperator,
   call,
@@ -19,7 +19,10 @@ import { moduleTree, spanOf, splitAt, type Tree } from './tree.ts'
 /** Throws a PythonError for the first syntax error, or use of something outside the subset. */
 export function parse(text: string): Module {
   if (text.length > MAX_SOURCE_LENGTH) {
-    throw new PythonError(`A file may have at most ${grouped(MAX_SOURCE_LENGTH)} characters.`, 1)
+    throw new PythonError(
+      `A file may have at most ${groupDigits(MAX_SOURCE_LENGTH)} characters.`,
+      1,
+    )
   }
   const source = new Source(text)
   const stray = text.search(/[\0\p{Cs}]/u)

@@ -8,7 +8,7 @@ export function special(self: Value, name: string, ...args: Value[]): Value | un
   return self instanceof Instance ? self.cls.special.get(name)?.(self, ...args) : undefined
 }
 
-export function implemented(self: Value, name: string, other: Value): Value | undefined {
+export function callIfImplemented(self: Value, name: string, other: Value): Value | undefined {
   const result = special(self, name, other)
   return result === NOT_IMPLEMENTED ? undefined : result
 }
@@ -51,11 +51,11 @@ export const OPERATOR_NAMES: readonly string[] = Object.values(OPERATORS)
 export function specialBinary(sign: keyof typeof OPERATORS, a: Value, b: Value): Value | undefined {
   const [name, reflected] = [`__${OPERATORS[sign]}__`, `__r${OPERATORS[sign]}__`]
   if (a instanceof Instance && b instanceof Instance && a.cls === b.cls)
-    return implemented(a, name, b)
+    return callIfImplemented(a, name, b)
   return eitherWay(
     a,
     b,
-    (self, other, isReflected) => implemented(self, isReflected ? reflected : name, other),
+    (self, other, isReflected) => callIfImplemented(self, isReflected ? reflected : name, other),
     (left, right) => left.cls.find(reflected) !== right.cls.find(reflected),
   )
 }
@@ -64,4 +64,4 @@ export const specialUpdate = (
   sign: keyof typeof OPERATORS,
   a: Value,
   b: Value,
-): Value | undefined => implemented(a, `__i${OPERATORS[sign]}__`, b)
+): Value | undefined => callIfImplemented(a, `__i${OPERATORS[sign]}__`, b)

@@ -17,7 +17,7 @@ import { Action, DestroyReason, Kind } from '../trace/kinds.ts'
 import { MAIN_NETWORK } from '../trace/networks.ts'
 import type { EntityId, RecordIndex } from '../trace/record.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
-import { isTyped, machinesIn, written } from '../trace/run-inputs.ts'
+import { formatIntervention, isTyped, machinesIn } from '../trace/run-inputs.ts'
 import { SHELL_PROGRAM, TYPED_LINES_MAX, TYPING_TIME_MAX } from '../trace/terminal.ts'
 import { faultLine } from '../trace/typed-faults.ts'
 import { type Machine, type Machines, powerOf } from './build-machines.ts'
@@ -73,7 +73,7 @@ export class Interventions {
   private calling(what: Intervention, index: number): Act {
     const refuse = (says: string, isInvalid: boolean): void => {
       this.missing.add(index)
-      this.refused.push({ call: written(what), says, isInvalid })
+      this.refused.push({ call: formatIntervention(what), says, isInvalid })
     }
     const call = parseCall(offersIn(this.room), what)
     if (typeof call === 'string') {

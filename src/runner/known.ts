@@ -3,7 +3,7 @@
 import type { Known } from '../document/validate/validate.ts'
 import { WHOLE } from '../registry/simulation.ts'
 
-export function known(): Known {
+export function knownNames(): Known {
   return {
     programs: Object.fromEntries(
       [...WHOLE.programs].map(([name, part]) => [name, Object.keys(part.args)]),

@@ -1,6 +1,6 @@
 /** Every enforced row is within its tolerance and depends on the presets. */
 import { beforeAll, describe, expect, test } from 'vitest'
-import { cell, tableOf, updated } from '../../scripts/lib/pages.mjs'
+import { cell, tableOf, updateGeneratedList } from '../../scripts/lib/pages.mjs'
 import { brief, figure } from '../analysis/wording/numbers.ts'
 import {
   CATEGORIES,
@@ -165,7 +165,7 @@ test('docs/figures.md is up to date (UPDATE_GOLDEN=1 rewrites it)', { timeout: 3
       id === 'test' ? `The lab lists all ${rows.length}.\n` : tableOf(head, rows.map(documented))
     return `\n## ${title}\n\n${about}\n\n${body}${id === 'prediction' ? misses() : ''}`
   }).join('')
-  expect(updated('docs/figures.md', 'figures', `${text}\n`)).toBe(`${text}\n`)
+  expect(updateGeneratedList('docs/figures.md', 'figures', `${text}\n`)).toBe(`${text}\n`)
 })
 
 test('the README’s counts are up to date (UPDATE_GOLDEN=1 rewrites them)', {
@@ -181,7 +181,7 @@ test('the README’s counts are up to date (UPDATE_GOLDEN=1 rewrites them)', {
     counts,
   )
   const text = `${evidence()}\n${table}`
-  expect(updated('README.md', 'figures', text)).toBe(text)
+  expect(updateGeneratedList('README.md', 'figures', text)).toBe(text)
 })
 
 /** The scenarios that measure the SUN and Ethernet presets. */

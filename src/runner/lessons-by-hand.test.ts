@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { entries } from '../registry/catalogue.ts'
 import { parseFault } from '../search/mutants.ts'
 import { permits } from '../search/results/challenge.ts'
-import { told } from '../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../testing/experiments/experiment-text.ts'
 import { trial } from '../testing/runs/trial.ts'
 
 const lessons = entries.map(({ document }) => document)
@@ -13,12 +13,14 @@ test.each([
   ['paxos', ['60s:call:P1:propose X'], 'P1 propose X: done, X'],
   ['lamport-clocks', ['600s:call:P1:local'], 'P1 local: done, 1'],
 ])('%s lasts until %s has settled', async (id, actions, result) => {
-  expect((await told(lesson(id), actions, byHand)).operations).toContain(result)
+  expect((await readExperiment(lesson(id), actions, byHand)).operations).toContain(result)
 })
 
 test('a run by hand lasts until a delayed message has arrived', async () => {
   const actions = ['0s:call:P1:send P2', '0s:delay:P1/message.1=20s']
-  expect((await told(lesson('lamport-clocks'), actions, byHand)).atMs).toBeGreaterThan(20_000)
+  expect((await readExperiment(lesson('lamport-clocks'), actions, byHand)).atMs).toBeGreaterThan(
+    20_000,
+  )
 })
 
 test('by hand, lost-reply has no loss of its own', () => {

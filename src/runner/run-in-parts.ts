@@ -19,11 +19,11 @@ import type { FoldContext } from '../trace/fold.ts'
 import { EndReason, Kind } from '../trace/kinds.ts'
 import { type Chunk, type EntityId, NONE, type RecordingLevel } from '../trace/record.ts'
 import {
+  formatIntervention,
   type Intervention,
   type ParameterValue,
   type RunInputs,
   scriptEnd,
-  written,
 } from '../trace/run-inputs.ts'
 import type { RunSetup, RunSummary } from '../trace/setup.ts'
 import { SHELL_PROGRAM } from '../trace/terminal.ts'
@@ -230,7 +230,7 @@ export function* finish(running: Running, inputs: RunInputs): Generator<void, Ru
     ...(watching.limits.length > 0 ? { limits: watching.limits } : {}),
     ...(notJudged.length > 0 ? { notJudged } : {}),
     exercised: watching.exercised,
-    didNotApply: [...missing].map((i) => written(all[i] as Intervention)),
+    didNotApply: [...missing].map((i) => formatIntervention(all[i] as Intervention)),
     ...system.summary(
       { limits: watching.limits, metrics },
       reason === EndReason.time && limits.untilNs === null,

@@ -2,7 +2,7 @@
 
 import { NS_PER_MS } from '../base/time-units.ts'
 import { isCall } from '../trace/calls.ts'
-import { type Intervention, written } from '../trace/run-inputs.ts'
+import { formatIntervention, type Intervention } from '../trace/run-inputs.ts'
 import type { RunSummary } from '../trace/setup.ts'
 
 const inMs = (ns: number): string => `${Math.round(ns / 1000) / (NS_PER_MS / 1000)} ms`
@@ -25,17 +25,17 @@ export function withUnreached(given: RunSummary, entries: readonly Intervention[
   const summary = withCutShort(given, entries)
   const { simulatedNs, didNotApply, refusedCalls = [] } = summary
   const late = entries.filter(
-    (each) => each.time > simulatedNs && !didNotApply.includes(written(each)),
+    (each) => each.time > simulatedNs && !didNotApply.includes(formatIntervention(each)),
   )
   if (late.length === 0) return summary
   const refused = late.filter(isCall).map((call) => ({
-    call: written(call),
+    call: formatIntervention(call),
     says: `The run ends at ${inMs(simulatedNs)}, before ${call.target} is asked for “${call.text}” at ${inMs(call.time)}. Ask earlier.`,
     isInvalid: false,
   }))
   return {
     ...summary,
-    didNotApply: [...didNotApply, ...late.map(written)],
+    didNotApply: [...didNotApply, ...late.map(formatIntervention)],
     ...(refused.length > 0 && { refusedCalls: [...refusedCalls, ...refused] }),
   }
 }

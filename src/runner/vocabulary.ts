@@ -2,7 +2,7 @@
 import type { Known } from '../document/validate/validate.ts'
 import type { ArgumentSpec } from '../kernel/process/argument-specs.ts'
 import { WHOLE } from '../registry/simulation.ts'
-import { known } from './known.ts'
+import { knownNames } from './known.ts'
 
 export interface Vocabulary {
   readonly known: Known
@@ -14,7 +14,7 @@ export interface Vocabulary {
 
 export function vocabulary(): Vocabulary {
   return {
-    known: known(),
+    known: knownNames(),
     programs: Object.fromEntries([...WHOLE.programs].map(([name, { args }]) => [name, args])),
     checks: Object.fromEntries(Object.entries(WHOLE.checkers).map(([id, { says }]) => [id, says])),
   }

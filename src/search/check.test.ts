@@ -5,7 +5,7 @@ import { LIMITS } from '../document/limits.ts'
 import { defaultInputs, runScenario } from '../runner/run.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import { sweepSize } from '../testing/harness/sweep-size.ts'
-import { bugsOf, documentFrom, PLANTED, planted } from '../testing/protocols/planted.ts'
+import { bugsOf, documentFrom, loadPlantedBug, PLANTED } from '../testing/protocols/planted.ts'
 import { ChallengeSearch } from './challenge-search.ts'
 import { Check } from './check.ts'
 import { parseFault } from './mutants.ts'
@@ -27,7 +27,7 @@ const words = (some) => some.flat().map(formatIntervention).join(' ')
 const manual = readFileSync('docs/testing.md', 'utf8')
 
 describe.each(PLANTED)('%s', { timeout: 60_000 }, (name) => {
-  const document = planted(name)
+  const document = loadPlantedBug(name)
 
   test.each(bugsOf(document))('Check finds %s, and an ordinary run repeats it', (bug) => {
     const row = new RegExp(`\\| ${name}-bugs \\| ${bug} \\| (\\d+).*? \\| (\\w+) \\|`)
@@ -128,13 +128,13 @@ def untouched():
 })
 
 test('two seeds share no runs', () => {
-  const document = planted('paxos')
+  const document = loadPlantedBug('paxos')
   const seeds = [1, 2].map((seed) => checkOf(document, { bug: 'last-promise' }, seed).search(999))
   expect(Math.abs(seeds[0].inputs.seed - seeds[1].inputs.seed)).toBeGreaterThan(CHECK_RUNS)
 })
 
 test('a counterexample is short, and none of its faults can be left out', () => {
-  const document = planted('paxos')
+  const document = loadPlantedBug('paxos')
   const { inputs } = checkOf(document, { bug: 'forget-accepted' }).search(100)
   expect(words([inputs.interventions])).toMatch(/^\d+(\.\d)?ms:reboot:A\d$/)
   expect(violated(document, { ...inputs, interventions: [] })).toEqual([])
@@ -239,7 +239,7 @@ describe('Show me', { timeout: 60_000 }, () => {
     ['stale-promise', { faults: 2, actions: ['delay'] }],
     ['forget-accepted', { faults: 2, actions: ['reboot'], at: ['A2', 'A3'] }],
   ])('breaks Paxos with %s within the budget %j', (bug, budget) => {
-    const document = planted('paxos')
+    const document = loadPlantedBug('paxos')
     const solution = solve(document, { set: { bug }, budget, violates: ['agreement'] })
     expect(solution.interventions.length).toBeLessThanOrEqual(budget.faults)
     for (const { action, target, time } of solution.interventions) {

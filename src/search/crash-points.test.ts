@@ -7,7 +7,7 @@ import {
 } from '../document/binding/crash-points.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { loadDocument } from '../document/loading/load.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { defaultInputs, runScenario } from '../runner/run.ts'
 import { lostReply } from '../systems/ipc/scenarios/lost-reply/document.ts'
 import { slowOrDead } from '../systems/ipc/scenarios/slow-or-dead/document.ts'
@@ -88,7 +88,7 @@ test('slow-or-dead: two worlds that its client cannot tell apart, whatever world
 describe('a document', () => {
   const { cuts: crashPoints, metrics } = lostReply
   const load = (change: Partial<ScenarioDocument>) => {
-    const loaded = loadDocument({ ...lostReply, ...change }, { hosts: 64 }, known())
+    const loaded = loadDocument({ ...lostReply, ...change }, { hosts: 64 }, knownNames())
     return loaded.ok ? 'it loads' : loaded.sentence
   }
   const part = (change: object) => load({ cuts: { ...crashPoints, ...change } as never })
@@ -124,7 +124,7 @@ describe('a document', () => {
     expect(load({ metrics: document.metrics })).toBe('it loads')
     expect(derivedMetrics(document, defaultInputs(document)).statesReachable).toBe(2)
     const { cuts: _, ...without } = document
-    const loaded = loadDocument(without, { hosts: 64 }, known())
+    const loaded = loadDocument(without, { hosts: 64 }, knownNames())
     expect(loaded).toMatchObject({
       ok: false,
       sentence: `metrics[${metrics.length}]: it counts crash points, but the document has no "cuts"`,

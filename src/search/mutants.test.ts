@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { bindDocument } from '../document/binding/bind.ts'
 import { exchange } from '../testing/runs/trial.ts'
-import { mutated, seedsToCatch } from './mutants.ts'
+import { applyMutation, seedsToCatch } from './mutants.ts'
 
 const check = 'executed-at-most-once'
 const kernel = { duplicateTable: 'off' }
@@ -18,7 +18,7 @@ test('a mutant is caught only if its override causes the violation', () => {
 test('arguments are overridden by program or by process, and an unknown name is an error', () => {
   const { bound } = bindDocument(document)
   const exchanges = (name) =>
-    mutated(bound, { args: { [name]: { exchanges: 5 } } }).processes.map(
+    applyMutation(bound, { args: { [name]: { exchanges: 5 } } }).processes.map(
       ({ args }) => args.exchanges,
     )
   expect(exchanges('client')).toEqual([undefined, 5])

@@ -11,7 +11,7 @@ import { fixesOn } from './random/parameters.ts'
 import { CHECK_RUNS } from './results/check.ts'
 import { runSeed, swarmInputs } from './swarm.ts'
 
-export function mutated(
+export function applyMutation(
   bound: BoundScenario,
   { args = {}, kernel, network }: Mutation,
 ): BoundScenario {
@@ -54,7 +54,7 @@ export function seedsToCatch(
   // An override is caught only if the same run passes without it.
   const overrides = mutant.args ?? mutant.kernel ?? mutant.network
   const catches = (inputs: RunInputs): boolean =>
-    violates(inputs, { mutate: (bound) => mutated(bound, mutant) }) &&
+    violates(inputs, { mutate: (bound) => applyMutation(bound, mutant) }) &&
     !(overrides && violates(inputs))
   if (mutant.faults) {
     const base = defaultInputs(document)

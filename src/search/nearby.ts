@@ -4,7 +4,7 @@
  */
 
 import { NS_PER_MS } from '../base/time-units.ts'
-import { armed } from '../protocol/rebinder.ts'
+import { armFromStart } from '../protocol/rebinder.ts'
 import type { Episode } from '../trace/run-inputs.ts'
 import type { Found } from './check.ts'
 import type { ProtocolTrials } from './protocol-trials.ts'
@@ -58,7 +58,7 @@ export function shorterNearby(
     if (entriesOf({ episodes }) > entriesOf(best) + 1 || overlap(episodes)) continue
     const next = trials.replayLoosely(otherSeed, episodes, LATER * bestNs)
     if (next.failure !== failure || entriesOf(next) > entriesOf(best) + 1) continue
-    let candidate: Found = { failure, seed: otherSeed, episodes: armed(next.episodes) }
+    let candidate: Found = { failure, seed: otherSeed, episodes: armFromStart(next.episodes) }
     const isShorter = entriesOf(candidate) < entriesOf(best)
     const isBetter = isShorter || (entriesOf(candidate) === entriesOf(best) && next.timeNs < bestNs)
     if (isBetter && trials.replay(otherSeed, candidate.episodes) !== failure) continue
@@ -117,7 +117,7 @@ export function failingNearby(
   for (let i = 0; i < runs && interpreter.steps < lastStep; i++) {
     const otherSeed = i > 0 && variations.happens(0.5) ? seed + i : seed
     const next = trials.replayLoosely(otherSeed, i === 0 ? episodes : variations.similar(episodes))
-    const found = armed(next.episodes)
+    const found = armFromStart(next.episodes)
     if (next.failure !== null && trials.replay(otherSeed, found) === next.failure)
       return { failure: next.failure, seed: otherSeed, episodes: found }
   }

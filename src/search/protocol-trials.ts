@@ -1,6 +1,6 @@
 /** Check's runs of a Python protocol: the same cluster as in an ordinary run, without a recorder. */
 
-import { listed } from '../analysis/wording/describe-intervention.ts'
+import { joinWithAnd } from '../analysis/wording/describe-intervention.ts'
 import { count } from '../analysis/wording/numbers.ts'
 import { NS_PER_MS } from '../base/time-units.ts'
 import type { BoundScenario } from '../document/binding/bound.ts'
@@ -110,7 +110,8 @@ export class ProtocolTrials implements Trials {
     const { partialPartitions, links, jumpNs } = this.protocol.claims
     const { longOutageNs } = this.protocol
     const { hold, stall, driftPpm } = this.powers
-    const names = (kinds: readonly NodeClass[]): string => listed(kinds.map(({ cls }) => cls.name))
+    const names = (kinds: readonly NodeClass[]): string =>
+      joinWithAnd(kinds.map(({ cls }) => cls.name))
     return [
       delayNs > 0 &&
         `delays${Number.isFinite(delayNs) ? ` of up to ${delayNs / NS_PER_MS} ms` : ''}`,

@@ -4,7 +4,7 @@ import { cached } from '../base/cached.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { defaultInputs, type RunOptions, runScenario } from '../runner/run.ts'
 import type { FoldContext } from '../trace/fold.ts'
-import { type ParameterValue, type RunInputs, written } from '../trace/run-inputs.ts'
+import { formatIntervention, type ParameterValue, type RunInputs } from '../trace/run-inputs.ts'
 import type { LimitReached, RunSummary } from '../trace/setup.ts'
 import { type Baseline, watchBaseline } from './random/baseline.ts'
 import { drawSwarm } from './random/draw.ts'
@@ -129,7 +129,7 @@ function struck(hits: readonly Hit[], inputs: RunInputs, summary: RunSummary): S
   const own = Math.max(0, given - interventions.length)
   return hits.flatMap(({ place, phase }) => {
     const what = interventions[place - own]
-    if (!what || missed.has(written(what))) return []
+    if (!what || missed.has(formatIntervention(what))) return []
     return [{ fault: what.action, phase }]
   })
 }

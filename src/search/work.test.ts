@@ -3,14 +3,15 @@ import { check } from '../cli/check.ts'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import { failureOf } from '../marking/exercise.ts'
 import { library, libraryDocument } from '../registry/catalogue.ts'
-import { known } from '../runner/known.ts'
+import { knownNames } from '../runner/known.ts'
 import { defaultInputs } from '../runner/run.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import { Check } from './check.ts'
 import { parseFault } from './mutants.ts'
 import { notTriedSentence, noWorkSentence } from './results/check.ts'
 
-const load = (protocol) => loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known()).document
+const load = (protocol) =>
+  loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames()).document
 const checked = (document, parameters = {}, calls = [], runs = 100) =>
   new Check(document, {
     ...defaultInputs(document),

@@ -2,15 +2,15 @@ import { expect, test } from 'vitest'
 import { defaultInputs } from '../document/default-inputs.ts'
 import { newProtocol } from '../document/templates/new-protocol.ts'
 import { documents, libraryDocument } from '../registry/catalogue.ts'
-import { carried, editedCopy, hasEditions, withLesson } from './edited-lesson.ts'
+import { documentForLink, editedCopy, hasEditions, withLesson } from './edited-lesson.ts'
 import { editionsOf } from './editions.ts'
 import { decodeLink, encodeLink } from './link.ts'
-import { signed } from './signed.ts'
+import { signLink } from './signed.ts'
 import { USUAL_VIEW } from './state.ts'
 
 const edited = (lesson, isLibrary = true, code = `${lesson.protocol}# Mine\n`) =>
   editedCopy(lesson, code, isLibrary).document
-const linkTo = (document, parts = carried(document)) =>
+const linkTo = (document, parts = documentForLink(document)) =>
   encodeLink({
     inputs: defaultInputs(document),
     cursor: { time: 0, ordinal: 0 },
@@ -55,7 +55,7 @@ test('the same edition lends its later story, but does not change the run', () =
   const { document } = withLesson(stateOf(edited(paxos)), later, [paxos])
   expect(document.story).toEqual(story.filter(({ id }) => id !== 'rules'))
   expect(defaultInputs(document)).toEqual(defaultInputs(paxos))
-  expect(carried(edited(document, false)).edit).toBeDefined()
+  expect(documentForLink(edited(document, false)).edit).toBeDefined()
 })
 
 test('a copy of an earlier edition is shared as a short link to that edition', () => {
@@ -81,20 +81,22 @@ test.each([
   [{ seed: 'one' }, /cannot be opened: seed/],
 ])('an edit with %j is refused', (change, sentence) => {
   const document = edited(paxos)
-  const link = decodeLink(linkTo(document, { edit: { ...carried(document).edit, ...change } }))
+  const link = decodeLink(
+    linkTo(document, { edit: { ...documentForLink(document).edit, ...change } }),
+  )
   expect((link.ok ? withLesson(link.state, paxos, []) : link).sentence).toMatch(sentence)
 })
 
 test('a user’s own scenario and an exercise are carried whole', () => {
   for (const document of [edited(paxos, false), edited(libraryDocument('repair-name-cache'))])
-    expect(carried(document)).toEqual({ document })
+    expect(documentForLink(document)).toEqual({ document })
 })
 
 test('only a link with an edit has version 2, and it opens with version 1 too, as 1.2.0 wrote it', () => {
   const link = linkTo(edited(paxos))
   expect(link).toMatch(/^#s=2d\./)
   expect(linkTo(edited(paxos, false))).toMatch(/^#s=1d\./)
-  const released = signed(`d.${link.split('.')[1]}`, 1)
+  const released = signLink(`d.${link.split('.')[1]}`, 1)
   expect(decodeLink(released)).toEqual({ ok: true, state: stateOf(edited(paxos)) })
 })
 

@@ -48,7 +48,7 @@ const runPartOf = ({ seed, interventions }: Pick<LessonEdit, 'seed' | 'intervent
 })
 
 /** What a link holds of a document that is not the library's. */
-export function carried(document: ScenarioDocument): Pick<LinkState, 'document' | 'edit'> {
+export function documentForLink(document: ScenarioDocument): Pick<LinkState, 'document' | 'edit'> {
   const lesson = lessons.get(document)
   if (!lesson) return { document }
   const edit = edits.get(document) ?? {

@@ -1,7 +1,7 @@
 /** The text form of an intervention in links and on the command line: `TIME:ACTION:TARGET=AMOUNT`. */
 
 import { LIMITS } from '../document/limits.ts'
-import { either, shown } from '../document/refusal.ts'
+import { either, quoteValue } from '../document/refusal.ts'
 import { ACTIONS, amountProblem, IDENTITY, targetProblem } from '../document/schema/base-schemas.ts'
 import { ACTION_TABLE } from '../trace/actions.ts'
 import type { ActionName } from '../trace/kinds.ts'
@@ -39,7 +39,7 @@ export function parseTime(text: string): number | string {
   const match = /^(?=\.?\d)(\d{0,16})(?:\.(\d{1,16}))?\s*(s|ms|us|ns)$/.exec(
     text.trim().toLowerCase().replace(/[µμ]/, 'u'),
   )
-  if (!match) return `${shown(text)} is not a time; write 12s, 1.5ms, 250us or 1234ns`
+  if (!match) return `${quoteValue(text)} is not a time; write 12s, 1.5ms, 250us or 1234ns`
   const [, before, after = '', written] = match as unknown as [string, string, string?, string?]
   const unit = written as Unit
   const digits = after.replace(/0+$/, '')
@@ -75,7 +75,7 @@ function parseAmount(text: string, action: ActionName): number | string {
   if (number && (!suffix || unit === (suffix === '%' ? 'percent' : 'metre'))) return Number(number)
   const nanos = parseTime(text)
   if (unit === 'us' && typeof nanos === 'number') return nanos / NANOS.us
-  return `${shown(text)} is not an amount; write a number${unit ? ` (${unit})` : ''}`
+  return `${quoteValue(text)} is not an amount; write a number${unit ? ` (${unit})` : ''}`
 }
 
 /** `TIME:HOST:LINE`. The line is taken as it is, colons included. */
@@ -85,7 +85,7 @@ export function parseTypedLine(written: string): ParsedIntervention {
   if (!IDENTITY.test(target))
     return {
       ok: false,
-      sentence: `${shown(written)} is not a typed line; write TIME:HOST:LINE, such as 1s:W1:ls`,
+      sentence: `${quoteValue(written)} is not a typed line; write TIME:HOST:LINE, such as 1s:W1:ls`,
     }
   const time = parseTime(when)
   if (typeof time === 'string') return { ok: false, sentence: time }
@@ -122,7 +122,7 @@ export function parseIntervention(text: string): ParsedIntervention {
   const match = /^([^:]*):([^:]*):(.*?)(?:=([^=]*))?$/s.exec(text)
   if (!match || text.length > 300)
     return refuse(
-      `${shown(text)} is not an intervention; write TIME:ACTION:TARGET, such as 1.5ms:crash:F`,
+      `${quoteValue(text)} is not an intervention; write TIME:ACTION:TARGET, such as 1.5ms:crash:F`,
     )
   const [, when = '', verb = '', target = '', written] = match.map((part) => part?.trim())
   const action = ACTIONS.find((each) => each.toLowerCase() === verb.toLowerCase())
@@ -131,7 +131,7 @@ export function parseIntervention(text: string): ParsedIntervention {
   if (typeof time === 'string') return refuse(time)
   if (!action)
     return refuse(
-      `${shown(verb)} is not an action; the actions are ${either(ACTIONS).replace(/ or /, ' and ')}`,
+      `${quoteValue(verb)} is not an action; the actions are ${either(ACTIONS).replace(/ or /, ' and ')}`,
     )
   const wrongTarget = targetProblem(action, target)
   if (wrongTarget !== null) return refuse(wrongTarget)

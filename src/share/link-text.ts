@@ -14,7 +14,7 @@ import { CHECKSUM, checksum } from './encoding.ts'
 import type { Carrier } from './payloads.ts'
 import { formatPreset, parsePreset } from './preset.ts'
 import { fromRaw, isPacked, type Raw, toRaw } from './raw.ts'
-import { signed } from './signed.ts'
+import { signLink } from './signed.ts'
 import type { LinkState } from './state.ts'
 import { upgrade, VERSION, versionFor } from './upgraders.ts'
 
@@ -37,7 +37,7 @@ export function encodeWith(carrier: Carrier | null, state: LinkState): string {
   const packs = isPacked(state)
   if (packs && !carrier) throw new Error('No encoder is available for a packed link.')
   const raw = toRaw(state)
-  return signed(
+  return signLink(
     packs && carrier ? `d.${carrier.format(raw)}` : `p.${formatPreset(raw)}`,
     versionFor(raw),
   )

@@ -3,7 +3,7 @@
  * page loads this on demand.
  */
 import * as v from 'valibot'
-import { annotated } from '../document/annotation/annotation.ts'
+import { applyAnnotation } from '../document/annotation/annotation.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import type { Plain } from '../document/loading/plain.ts'
@@ -12,7 +12,7 @@ import { type Annotation, annotation } from '../document/schema/annotation-schem
 import { objectOf, text } from '../document/schema/base-schemas.ts'
 import { parseWithSchema } from '../document/schema/parse-with-schema.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
-import { carried, editsCurrent, withLesson } from './edited-lesson.ts'
+import { documentForLink, editsCurrent, withLesson } from './edited-lesson.ts'
 import { lecture, type OwnLecture } from './lecture.ts'
 import { formatPacked, INFLATED_MAX, OWN_INFLATED_MAX, parsePacked } from './packed.ts'
 import type { Packed, PackedRaw, Raw } from './raw.ts'
@@ -24,8 +24,8 @@ export interface Carrier {
   /** `isOwn` means that this page wrote the link, which may then be as large as a file. */
   parse(text: string, isOwn: boolean): unknown
   load(raw: PackedRaw, inputs: RunInputs, isOwn: boolean): Packed
-  readonly annotated: typeof annotated
-  readonly carried: typeof carried
+  readonly annotated: typeof applyAnnotation
+  readonly carried: typeof documentForLink
   readonly editsCurrent: typeof editsCurrent
   readonly withLesson: typeof withLesson
 }
@@ -68,8 +68,8 @@ export const CARRIER: Carrier = {
     ...(raw.annotation ? { annotation: annotationOf(raw, inputs) } : {}),
     ...(raw.lecture ? { lecture: lectureOf(raw.lecture) } : {}),
   }),
-  annotated,
-  carried,
+  annotated: applyAnnotation,
+  carried: documentForLink,
   editsCurrent,
   withLesson,
 }

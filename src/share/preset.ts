@@ -3,7 +3,7 @@
  * `message-exchange@1~clock:8~clients=3!seed=7!do=1.5ms:lose:A.client/send1!t=1234567.2!layer=frame` Parameters follow
  * `~` and other fields follow `!`, so their names cannot collide.
  */
-import { Refusal, shown } from '../document/refusal.ts'
+import { quoteValue, Refusal } from '../document/refusal.ts'
 import type { ParameterValue } from '../trace/run-inputs.ts'
 import { escapeText, unescapeText } from './encoding.ts'
 import type { Raw } from './raw.ts'
@@ -20,9 +20,10 @@ function formatParameter(key: string, value: ParameterValue): string {
 
 function readParameter(item: string, into: Fields): void {
   const match = /^([^=:]*)([=:])(.*)$/s.exec(item)
-  if (!match) throw new Refusal('', `${shown(item)} is not of the form parameter=value`)
+  if (!match) throw new Refusal('', `${quoteValue(item)} is not of the form parameter=value`)
   const [, key, mark, written] = match as unknown as [string, string, string, string]
-  if (Object.hasOwn(into, key)) throw new Refusal('', `the parameter ${shown(key)} is given twice`)
+  if (Object.hasOwn(into, key))
+    throw new Refusal('', `the parameter ${quoteValue(key)} is given twice`)
   const word = unescapeText(written)
   define(into, key, mark === ':' ? word : valueIn(word))
 }
@@ -91,7 +92,7 @@ function readItem(item: string, raw: Fields): void {
   else if (key === 'vs') raw.vs ??= {}
   else if (key === 'as') readParameter(value, inside(inside(raw, 'vs'), 'switches'))
   else if (key === 'if') push(inside(raw, 'vs'), 'do', unescapeText(value))
-  else if (Object.hasOwn(raw, key)) throw new Refusal('', `${shown(key)} is given twice`)
+  else if (Object.hasOwn(raw, key)) throw new Refusal('', `${quoteValue(key)} is given twice`)
   else {
     const word = unescapeText(value)
     define(

@@ -1,7 +1,7 @@
 import { checksum } from './encoding.ts'
 
 /** The link for `<codec>.<payload>`. */
-export function signed(payload: string, version = 1): string {
+export function signLink(payload: string, version = 1): string {
   const body = `${version}${payload}`
   return `#s=${body}.${checksum(body)}`
 }

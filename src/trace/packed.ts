@@ -29,7 +29,7 @@ interface Numbers extends ArrayLike<number> {
 /** A time, six words and a kind; two words and a type; a word and a format. */
 const BYTES = { record: 8 + 6 * 4 + 2, entity: 2 * 4 + 1, piece: 4 + 1 } as const
 
-export function packed(written: Written): Pick<Chunk, 'columns' | 'entities' | 'bytes'> {
+export function packChunk(written: Written): Pick<Chunk, 'columns' | 'entities' | 'bytes'> {
   const { columns: from, count, entities, bytes } = written
   const rows = BYTES.entity * entities.types.length + BYTES.piece * bytes.formats.length
   const buffer = new ArrayBuffer(BYTES.record * count + rows + bytes.data.length)

@@ -1,6 +1,6 @@
 /** Writes the values of scripts for a reader. Records hold a process as its number; here it gets its name. */
 
-import { isolated } from '../base/text-direction.ts'
+import { isolateDirection } from '../base/text-direction.ts'
 import { readValue, type Value } from './expression/syntax.ts'
 
 /** Which numbers in a value are processes. */
@@ -50,12 +50,12 @@ export class ValueWriter {
   }
 
   value(value: Value, shape: MaybeShape): string {
-    if (typeof value === 'string') return isolated(value)
+    if (typeof value === 'string') return isolateDirection(value)
     if (typeof value === 'number')
       return (shape?.isProcess && this.display.scripts[value - 1]?.name) || String(value)
     const items = value.map((item, i) =>
       typeof item === 'string'
-        ? isolated(JSON.stringify(item))
+        ? isolateDirection(JSON.stringify(item))
         : this.value(item, itemShape(shape, i)),
     )
     return `[${items.join(',')}]`

@@ -10,7 +10,7 @@ export const withoutNames = (text: string): string =>
     .replace(STRING_OR_NAME, (_, string?: string, member?: string) => string ?? member ?? '')
 
 /** At most `room` characters. What is cut keeps the place at which it first differs from one of `others`. */
-export function fitted(text: string, room: number, others: readonly string[] = []): string {
+export function fitValueText(text: string, room: number, others: readonly string[] = []): string {
   if (text.length <= room) return text
   const bare = withoutNames(text)
   if (bare.length <= room) return bare

@@ -3,7 +3,7 @@
  * never touched again.
  */
 import { EntityType } from './entities.ts'
-import { newColumns, packed, type Written } from './packed.ts'
+import { newColumns, packChunk, type Written } from './packed.ts'
 import {
   CHUNK_RECORDS,
   type Chunk,
@@ -120,7 +120,7 @@ export class TraceWriter {
       first: this.first,
       count: this.used,
       simulatedNs,
-      ...packed(this.written()),
+      ...packChunk(this.written()),
       strings: { first: this.stringFirst, values: [...this.strings] },
       last,
       ...(notes && { notes }),

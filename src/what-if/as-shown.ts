@@ -10,7 +10,7 @@ import { sessionBaseline } from '../experiment/session-baseline.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import { type FaultMap, outcomeOf, runWith, withWords } from './fault-map.ts'
-import { recorded, withOmissions } from './recorded-run.ts'
+import { recordRun, withOmissions } from './recorded-run.ts'
 import type { FaultOutcome, MapJob } from './results/windows.ts'
 
 export function triesAsShown(
@@ -21,7 +21,7 @@ export function triesAsShown(
   const { whatIf: _cases, ...withoutCases } = document
   const baselines = new Map([[runKey(document, map.baseline.inputs), map.baseline]])
   const simulate = async (inputs: RunInputs): Promise<ExplainedRun> =>
-    baselines.get(runKey(document, inputs)) ?? recorded(document, inputs, RECORDED_EVENTS_MAX)
+    baselines.get(runKey(document, inputs)) ?? recordRun(document, inputs, RECORDED_EVENTS_MAX)
   return async (index) => {
     const run = await runWith(map, (map.points[index] as FaultPoint).fault)
     const baseline = await simulate(given ?? sessionBaseline(run.inputs))

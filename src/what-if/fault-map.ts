@@ -17,7 +17,7 @@ import { differs, operationsOf, pairsOf } from '../experiment/operations.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import { type Intervention, type RunInputs, withFault } from '../trace/run-inputs.ts'
 import { headingOf } from './heading.ts'
-import { recorded } from './recorded-run.ts'
+import { recordRun } from './recorded-run.ts'
 import type { FaultOutcome } from './results/windows.ts'
 
 export interface FaultMap {
@@ -35,7 +35,7 @@ export async function faultMapOf(
   onProgress?: () => void,
   untilNs = Number.POSITIVE_INFINITY,
 ): Promise<FaultMap> {
-  const baseline = await recorded(document, inputs, RECORDED_EVENTS_MAX, onProgress)
+  const baseline = await recordRun(document, inputs, RECORDED_EVENTS_MAX, onProgress)
   onProgress?.()
   const { error } = baseline.summary
   if (error)
@@ -56,7 +56,7 @@ export function runWith(
   { document, baseline }: FaultMap,
   fault: Intervention,
 ): Promise<ExplainedRun> {
-  return recorded(document, withFault(baseline.inputs, fault), RECORDED_EVENTS_MAX)
+  return recordRun(document, withFault(baseline.inputs, fault), RECORDED_EVENTS_MAX)
 }
 
 /** Gives an outcome the words of an experiment's result. What heads its line must be true of its whole window, and so is part of the key. */

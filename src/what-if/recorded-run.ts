@@ -10,7 +10,7 @@ import type { RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import { Trace } from '../trace/trace.ts'
 
-export async function recorded(
+export async function recordRun(
   document: ScenarioDocument,
   inputs: RunInputs,
   eventsMax?: number,

@@ -9,7 +9,7 @@ import type { Intervention } from '../../trace/run-inputs.ts'
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { acrossNs } from '../wire/signal.ts'
-import { listed } from '../wording/describe-intervention.ts'
+import { joinWithAnd } from '../wording/describe-intervention.ts'
 import { capital, drawnNetworkName, entityTitle, frameName } from '../wording/names.ts'
 import { diskMenu } from './fault-menu-disks.ts'
 import { messageChoices, nodeChoices } from './fault-menu-protocol.ts'
@@ -157,7 +157,7 @@ export function isolateChoice(place: Place, names: readonly string[]): FaultChoi
   const target = names.join()
   const isWhole = names.length === 0 || names.length === place.setup.hosts.length
   return {
-    label: `Isolate ${listed(names.map((name) => shownName(place, name)))}`,
+    label: `Isolate ${joinWithAnd(names.map((name) => shownName(place, name)))}`,
     vain: isWhole
       ? 'each side needs a machine'
       : isolatedAt(place).includes(target)

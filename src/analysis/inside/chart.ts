@@ -1,5 +1,5 @@
 /** The parts from which a level builds its chart. */
-import { ascending } from '../../base/arithmetic.ts'
+import { distinctAscending } from '../../base/arithmetic.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Tone } from '../lesson/figure.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
@@ -40,7 +40,7 @@ export function chartOf(
 /** The gaps of more than `longest` ns between some instants, without a margin at each end. */
 export function waitsAmong(times: readonly number[], longest: number): TimeRange[] {
   const margin = Math.round(longest / 10)
-  return ascending(times).flatMap((from, i, all) => {
+  return distinctAscending(times).flatMap((from, i, all) => {
     const to = all[i + 1] ?? from
     return to - from > longest ? { from: from + margin, to: to - margin } : []
   })

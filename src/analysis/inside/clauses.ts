@@ -1,6 +1,6 @@
 /** Tells a level's events briefly: machines that do the same thing share a sentence. */
 
-import { listed } from '../../base/words.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { byRecord } from '../lesson/sorted.ts'
 import type { LevelEvent } from './level.ts'
@@ -27,7 +27,8 @@ export function joinClauses(trace: Trace, clauses: readonly Clause[], gapNs: num
     } else groups.push({ last: clause, hosts: new Set([clause.host]) })
   }
   return groups.map(({ last: { at, say, lesson }, hosts }) => {
-    const names = hosts.size > MOST_NAMED ? `${hosts.size} machines` : listed([...hosts].sort())
+    const names =
+      hosts.size > MOST_NAMED ? `${hosts.size} machines` : joinWithAnd([...hosts].sort())
     return { at, text: say(names, (one, many) => (hosts.size > 1 ? many : one)), lesson }
   })
 }

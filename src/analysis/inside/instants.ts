@@ -1,5 +1,5 @@
 /** The instants of a level at which the arrow keys stop. */
-import { ascending } from '../../base/arithmetic.ts'
+import { distinctAscending } from '../../base/arithmetic.ts'
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { Item } from '../lesson/model.ts'
 import type { Level } from './level.ts'
@@ -26,5 +26,7 @@ export function instantsOf(level: Level, host?: EntityId): number[] {
   const records = host === undefined ? level.events.map(({ at }) => at) : recordsOn(level, host)
   const general = host === undefined ? [level.from, ...level.pace().changesNs, level.to] : []
   const times = records.flatMap((at) => (at < trace.length ? trace.time(at) : []))
-  return ascending([...general, ...times]).filter((ns) => level.from <= ns && ns <= level.to)
+  return distinctAscending([...general, ...times]).filter(
+    (ns) => level.from <= ns && ns <= level.to,
+  )
 }

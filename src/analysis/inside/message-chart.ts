@@ -19,7 +19,7 @@ import { levelName } from './level.ts'
 import { frameType } from './message-exchange.ts'
 import { crashAfter, type Hop } from './message-hops.ts'
 import type { Journey } from './message-journey.ts'
-import { durationOf, flattened, hasCollided, type Part, type Step } from './message-steps.ts'
+import { durationOf, flattenSteps, hasCollided, type Part, type Step } from './message-steps.ts'
 
 /** In the order of the column. The budget's parts have the colours that its lesson gives them. */
 export const PARTS: ReadonlyMap<Part, { readonly label: string; readonly tone: Tone }> = new Map([
@@ -90,7 +90,7 @@ function statesOf(trace: Trace, process: EntityId, span: Span): State[] {
 
 /** Several frames leave no room for the protocol's stages, which are then joined. */
 function stepsAt(trace: Trace, journey: Journey, place: EntityId): Step[] {
-  const steps = flattened(
+  const steps = flattenSteps(
     trace,
     journey.steps.filter((step) => step.place === place),
     journey,

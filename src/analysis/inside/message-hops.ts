@@ -16,7 +16,7 @@ import {
   FOR_PROCESSOR,
   hasCollided,
   type Step,
-  waiting,
+  waitingActivity,
   workBefore,
 } from './message-steps.ts'
 
@@ -135,10 +135,13 @@ const IN_INTERFACE: Activity = {
   isProminent: true,
 }
 const DEFERS: Activity = {
-  ...waiting('waits for the cable', 'cable busy', 'waits'),
+  ...waitingActivity('waits for the cable', 'cable busy', 'waits'),
   part: 'contention',
 }
-const BACKS_OFF: Activity = { ...waiting('interface backs off', 'waits'), part: 'contention' }
+const BACKS_OFF: Activity = {
+  ...waitingActivity('interface backs off', 'waits'),
+  part: 'contention',
+}
 
 /** The cable has a frame from its first bit until its last has reached the receiver. */
 export function hopSteps(
@@ -167,7 +170,7 @@ export function hopSteps(
     return durationOf(trace, travel) > (network.latencyNs ?? 0) + LONGEST_TRAVEL_NS
       ? [
           { ...step, label },
-          { ...step, ...travel, ...waiting('delayed') },
+          { ...step, ...travel, ...waitingActivity('delayed') },
         ]
       : [{ ...step, end: travel.end, label }]
   })

@@ -20,11 +20,11 @@ import {
   type Activity,
   burstLostIn,
   FOR_PROCESSOR,
-  flattened,
+  flattenSteps,
   jobSteps,
   type Part,
   type Step,
-  waiting,
+  waitingActivity,
   workBefore,
   workFor,
 } from './message-steps.ts'
@@ -44,8 +44,11 @@ export interface Journey extends Span {
   readonly path: readonly Step[]
 }
 
-const FOR_RECEIVE: Activity = { ...waiting('waits for Receive', 'waits'), awaits: 'Receive' }
-const FOR_TIMEOUT = waiting('waits for a timeout', 'timeout')
+const FOR_RECEIVE: Activity = {
+  ...waitingActivity('waits for Receive', 'waits'),
+  awaits: 'Receive',
+}
+const FOR_TIMEOUT = waitingActivity('waits for a timeout', 'timeout')
 
 /** A message that is being worked on is not waiting, so later parts cover earlier ones. */
 const LAYERS: readonly Part[] = [
@@ -72,7 +75,7 @@ function deliverySteps(
     taken === NONE
       ? Math.min(crashAfter(model, place, arrived), firstOf(trace, process, Kind.processDestroyed))
       : taken
-  const wait = call === 'Reply' ? waiting('waits for its receiver', 'waits') : FOR_RECEIVE
+  const wait = call === 'Reply' ? waitingActivity('waits for its receiver', 'waits') : FOR_RECEIVE
   return [
     { at: arrived, end, place, ...wait },
     ...workBefore(trace, arrived),
@@ -142,13 +145,15 @@ function idleSteps(
       ...activity,
     })
     if (hops.some(({ at }) => at <= gap.at))
-      return wait(ends.includes(place) ? FOR_TIMEOUT : waiting('waits to be relayed', 'waits'))
+      return wait(
+        ends.includes(place) ? FOR_TIMEOUT : waitingActivity('waits to be relayed', 'waits'),
+      )
     if (!next && crashAfter(model, home, span.at) <= span.end) return wait(FOR_PROCESSOR, home)
     if (message.call === 'Reply' && groupOf(trace, message.exchange) !== NONE)
-      return wait(waiting('random delay'), home)
+      return wait(waitingActivity('random delay'), home)
     return { ...gap, place: home, part: 'other', label: 'other' }
   })
-  return flattened(trace, gaps, span)
+  return flattenSteps(trace, gaps, span)
 }
 
 /** When an undelivered message is given up, or NONE if it never is. One that nobody awaits ends with its frames. */
@@ -228,7 +233,7 @@ export function journeyOf(model: LessonModel, message: Message): Journey {
     isToGroup && last?.taken === end
       ? stepsTo([last]).filter(({ place }) => route.has(place))
       : stepsTo(deliveries)
-  const busy = flattened(trace, towardsLast, span)
+  const busy = flattenSteps(trace, towardsLast, span)
   const idle = idleSteps(model, message, hops, busy, span)
   return {
     ...span,

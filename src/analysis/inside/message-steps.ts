@@ -1,5 +1,5 @@
 /** The work that processors and networks do for a message. The kernel's bursts have no owner, so their causes tell. */
-import { ascending } from '../../base/arithmetic.ts'
+import { distinctAscending } from '../../base/arithmetic.ts'
 import { budgetPartOf, type KernelPart } from '../../trace/budget.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
@@ -34,14 +34,14 @@ export interface Step extends Span, Activity {
   readonly place: EntityId
 }
 
-export const waiting = (label: string, ...shorter: string[]): Activity => ({
+export const waitingActivity = (label: string, ...shorter: string[]): Activity => ({
   part: 'waiting',
   label,
   shorter,
 })
 
 export const FOR_PROCESSOR: Activity = {
-  ...waiting('waits for the processor', 'processor busy', 'waits'),
+  ...waitingActivity('waits for the processor', 'processor busy', 'waits'),
   awaits: 'processor',
 }
 
@@ -173,9 +173,9 @@ export const hasCollided = (trace: Trace, transmission: RecordIndex): boolean =>
   ofKind(trace, trace.entity(transmission), Kind.collision).length > 0
 
 /** Cuts steps to a span, so that none overlap or are empty. Where several coincide, the last in the list counts. */
-export function flattened(trace: Trace, steps: readonly Step[], span: Span): Step[] {
+export function flattenSteps(trace: Trace, steps: readonly Step[], span: Span): Step[] {
   const within = (record: RecordIndex): RecordIndex => Math.max(span.at, Math.min(span.end, record))
-  const edges = ascending(steps.flatMap(({ at, end }) => [within(at), within(end)]))
+  const edges = distinctAscending(steps.flatMap(({ at, end }) => [within(at), within(end)]))
   const places = new Map(edges.map((edge, i) => [edge, i]))
   const owners = new Array<Step | undefined>(edges.length)
   for (const step of steps)

@@ -7,7 +7,14 @@ import { blockLabel, contentWords } from '../wording/describe-disk.ts'
 import { capital, entityTitle } from '../wording/names.ts'
 import { count, moment } from '../wording/numbers.ts'
 import { provenanceLabel } from '../wording/provenance.ts'
-import { type Badge, changed, enumValue, type Fact, type Look, nothing } from './inspection.ts'
+import {
+  type Badge,
+  enumValue,
+  type Fact,
+  type Look,
+  nothing,
+  sinceLastChange,
+} from './inspection.ts'
 
 export const lookDisk: Look = (at, entity) => {
   const { trace, prefix } = at
@@ -25,11 +32,11 @@ export const lookDisk: Look = (at, entity) => {
     title: capital(entityTitle(trace, entity)),
     badge,
     facts: [
-      { term: 'state', value: state, ...changed(at, entity, Field.diskState) },
+      { term: 'state', value: state, ...sinceLastChange(at, entity, Field.diskState) },
       {
         term: 'queue',
         value: count(waiting, 'request'),
-        ...changed(at, entity, Field.diskQueue),
+        ...sinceLastChange(at, entity, Field.diskQueue),
       },
       ...(disk
         ? [
@@ -51,12 +58,12 @@ export const lookBlock: Look = (at, entity) => {
     {
       term: 'holds',
       value: state === 'good' ? (words ?? 'unlabelled data') : 'unreadable',
-      ...changed(at, entity, Field.blockContent),
+      ...sinceLastChange(at, entity, Field.blockContent),
     },
     {
       term: 'state',
       value: (BLOCK_WORDS[state] ?? state).replaceAll('**', ''),
-      ...changed(at, entity, Field.blockState),
+      ...sinceLastChange(at, entity, Field.blockState),
     },
     { term: 'on', value: entityTitle(trace, trace.parentOf(entity)) },
   ]

@@ -17,7 +17,7 @@ import {
   packetType,
   processName,
 } from '../wording/names.ts'
-import { count, grouped, length, moment } from '../wording/numbers.ts'
+import { count, groupDigits, length, moment } from '../wording/numbers.ts'
 import { readStrip } from './byte-strip.ts'
 import { type Badge, type Fact, type Look, type Looked, nothing } from './inspection.ts'
 
@@ -40,7 +40,10 @@ export const lookFrame: Look = (at, frame) => {
   if (groupAskedBy(trace, frame, packetType(trace, frame)) !== NONE)
     facts.push(...ANALYSES.flatMap((system) => system.groupFrameFacts?.(at, frame) ?? []))
   if (bits)
-    facts.push({ term: 'sent', value: `${grouped(bits.sent)} of ${count(bits.planned, 'bit')}` })
+    facts.push({
+      term: 'sent',
+      value: `${groupDigits(bits.sent)} of ${count(bits.planned, 'bit')}`,
+    })
   return {
     ...nothing,
     title: capital(frameName(trace, frame)),

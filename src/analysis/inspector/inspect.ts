@@ -20,18 +20,18 @@ import {
   exchangeName,
   processName,
 } from '../wording/names.ts'
-import { count, grouped, length, metresWords, moment } from '../wording/numbers.ts'
+import { count, groupDigits, length, metresWords, moment } from '../wording/numbers.ts'
 import { lookBlock, lookDisk } from './inspect-disks.ts'
 import { lookExchange, lookFrame } from './inspect-messages.ts'
 import {
   type Badge,
-  changed,
   enumValue,
   type Fact,
   type Inspection,
   type Look,
   type Looked,
   nothing,
+  sinceLastChange,
 } from './inspection.ts'
 import { recordToExplain } from './record-to-explain.ts'
 
@@ -61,9 +61,9 @@ function subjectOf(trace: Trace, entity: EntityId): EntityId {
 
 /** Facts about processes that manage a processor's memory or select processors. */
 const POOL_FACTS: readonly (readonly [number, string, (value: number) => string])[] = [
-  [Field.freeKB, 'free memory', (kb) => `${grouped(kb)} KB`],
+  [Field.freeKB, 'free memory', (kb) => `${groupDigits(kb)} KB`],
   [Field.hostsAsGood, 'equivalent hosts', (hosts) => count(hosts, 'processor')],
-  [Field.suitability, 'suitability', grouped],
+  [Field.suitability, 'suitability', groupDigits],
 ]
 
 const lookProcess: Look = (at, process) => {
@@ -75,7 +75,7 @@ const lookProcess: Look = (at, process) => {
     {
       term: 'state',
       value: known ? seen : (STATE_WORDS[state] ?? (state || 'not started')),
-      ...changed(at, process, known ? Field.sendSeen : Field.state),
+      ...sinceLastChange(at, process, known ? Field.sendSeen : Field.state),
     },
   ]
   const created = trace
@@ -85,7 +85,11 @@ const lookProcess: Look = (at, process) => {
     facts.push({ term: 'program', value: trace.field(created, 'processCreated', 'program') })
   const entityFact = (field: number, term: string, value: EntityId): void => {
     if (value !== NONE)
-      facts.push({ term, value: exchangeName(trace, value), ...changed(at, process, field) })
+      facts.push({
+        term,
+        value: exchangeName(trace, value),
+        ...sinceLastChange(at, process, field),
+      })
   }
   const awaited = trace.value(process, Field.awaits, prefix) ?? -1
   entityFact(Field.awaits, 'waits for', awaited < 0 ? NONE : awaited)
@@ -96,19 +100,19 @@ const lookProcess: Look = (at, process) => {
     facts.push({
       term: 'token',
       value: token === 1 ? 'held' : 'not held',
-      ...changed(at, process, Field.tokenHeld),
+      ...sinceLastChange(at, process, Field.tokenHeld),
     })
   const queue = trace.value(process, Field.queueLength, prefix)
   if (queue !== undefined && state !== 'dead')
     facts.push({
       term: 'queue',
       value: count(queue, 'message'),
-      ...changed(at, process, Field.queueLength),
+      ...sinceLastChange(at, process, Field.queueLength),
     })
   for (const [field, term, words] of POOL_FACTS) {
     const value = trace.value(process, field, prefix)
     if (value !== undefined)
-      facts.push({ term, value: words(value), ...changed(at, process, field) })
+      facts.push({ term, value: words(value), ...sinceLastChange(at, process, field) })
   }
   facts.push(...variablesOf(at, process))
   const note = known
@@ -138,7 +142,7 @@ function variableFacts(at: Looked, variable: EntityId): Fact[] {
   const held = heldBy(trace, variable, prefix)
   if (!held) return []
   const term = trace.localName(variable)
-  return [{ term, value: held.words, mono: true, ...changed(at, variable, held.field) }]
+  return [{ term, value: held.words, mono: true, ...sinceLastChange(at, variable, held.field) }]
 }
 
 function processorFact(at: Looked, { processor, processorLabel }: HostSetup): Fact {
@@ -147,7 +151,7 @@ function processorFact(at: Looked, { processor, processorLabel }: HostSetup): Fa
   return {
     term: 'processor',
     value: `${enumValue(at, processor, Field.cpuOwner) || 'idle'} (${label})`,
-    ...changed(at, processor, Field.cpuOwner),
+    ...sinceLastChange(at, processor, Field.cpuOwner),
   }
 }
 
@@ -166,12 +170,12 @@ function hardwareFacts(at: Looked, host: HostSetup): Fact[] {
     {
       term: 'interface',
       value: enumValue(at, host.interface, Field.nicState) || 'quiet',
-      ...changed(at, host.interface, Field.nicState),
+      ...sinceLastChange(at, host.interface, Field.nicState),
     },
     {
       term: 'buffers',
       value: `${used} of ${host.buffers}`,
-      ...changed(at, host.interface, Field.buffersUsed),
+      ...sinceLastChange(at, host.interface, Field.buffersUsed),
     },
     { term: 'address', value: host.address, mono: true },
     ...(at.setup.groups.length > 0
@@ -193,19 +197,23 @@ const lookHost: Look = (at, entity) => {
     {
       term: 'power',
       value: on ? 'on' : failed ? 'on (disks only)' : 'off',
-      ...changed(at, entity, Field.power),
+      ...sinceLastChange(at, entity, Field.power),
     },
     ...(at.setup.protocol ? variablesOf(at, entity) : hardwareFacts(at, host)),
   ]
   if (boot !== undefined)
-    facts.push({ term: 'boot', value: String(boot), ...changed(at, entity, Field.incarnation) })
+    facts.push({
+      term: 'boot',
+      value: String(boot),
+      ...sinceLastChange(at, entity, Field.incarnation),
+    })
   if (speed !== undefined && speed !== 100)
-    facts.push({ term: 'speed', value: `${speed} %`, ...changed(at, entity, Field.speed) })
+    facts.push({ term: 'speed', value: `${speed} %`, ...sinceLastChange(at, entity, Field.speed) })
   for (const disk of host.disks ?? [])
     facts.push({
       term: disk.name,
       value: enumValue(at, disk.entity, Field.diskState) || 'idle',
-      ...changed(at, disk.entity, Field.diskState),
+      ...sinceLastChange(at, disk.entity, Field.diskState),
     })
   const kernel = trace.childrenOf(entity).find((id) => trace.typeOf(id) === EntityType.kernel)
   const aliens = kernel === undefined ? undefined : trace.value(kernel, Field.aliensUsed, prefix)
@@ -213,7 +221,7 @@ const lookHost: Look = (at, entity) => {
     facts.push({
       term: 'aliens',
       value: `${aliens} in use`,
-      ...changed(at, kernel, Field.aliensUsed),
+      ...sinceLastChange(at, kernel, Field.aliensUsed),
     })
   const badge: Badge | null = on
     ? null
@@ -261,7 +269,7 @@ const lookAlien: Look = (at, alien) => {
       {
         term: 'state',
         value: enumValue(at, alien, Field.alienState) || 'free',
-        ...changed(at, alien, Field.alienState),
+        ...sinceLastChange(at, alien, Field.alienState),
       },
       ...(stands === undefined || stands < 0
         ? []

@@ -39,7 +39,7 @@ export type Look = (at: Looked, entity: EntityId) => Omit<Inspection, 'record'>
 
 export const nothing = { badge: null, strip: null, note: null, costs: [] } as const
 
-export function changed(
+export function sinceLastChange(
   { trace, prefix }: Looked,
   entity: EntityId,
   field: number,

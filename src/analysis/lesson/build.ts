@@ -5,7 +5,7 @@ import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import type { Work } from '../../trace/work.ts'
 import { rulesAt } from '../rules/figure.ts'
-import { hasNumbers, numbered } from '../wording/transaction-names.ts'
+import { hasNumbers, replaceTransactionIds } from '../wording/transaction-names.ts'
 import { bySending } from './by-sending.ts'
 import { fillChips } from './chips.ts'
 import { addDefaults, partitionsOf, splitLocalLanes } from './defaults.ts'
@@ -180,9 +180,10 @@ function groupsOf(draft: Draft, nodes: Nodes): Group[] {
 function numberTransactions({ trace }: LessonRun, draft: Draft): void {
   if (!hasNumbers(trace)) return
   const { items, rows, statuses, phases, events, figures } = draft
-  Object.assign(draft, numbered(trace, { items, rows, statuses, phases }))
-  for (const [at, text] of events) events.set(at, numbered(trace, text))
-  for (const [name, source] of figures) figures.set(name, (now) => numbered(trace, source(now)))
+  Object.assign(draft, replaceTransactionIds(trace, { items, rows, statuses, phases }))
+  for (const [at, text] of events) events.set(at, replaceTransactionIds(trace, text))
+  for (const [name, source] of figures)
+    figures.set(name, (now) => replaceTransactionIds(trace, source(now)))
 }
 
 /** The hidden messages at whose records a decision is stated. A description may have drawn one itself. */
@@ -241,7 +242,7 @@ export function buildLessonModel(
   let work: Work | undefined
   let decided: Item[] | undefined
   const model: LessonModel = withLiveFigures({
-    work: () => (work ??= numbered(run.trace, collectWork(model, draft.work))),
+    work: () => (work ??= replaceTransactionIds(run.trace, collectWork(model, draft.work))),
     trace: run.trace,
     setup: run.setup,
     since,

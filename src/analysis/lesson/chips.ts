@@ -4,7 +4,7 @@ import { Field, PROCESS_STATES } from '../../trace/fields.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { groupName } from '../wording/names.ts'
-import { numbered } from '../wording/transaction-names.ts'
+import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import type { ChipLayer, Where } from './description.ts'
 import type { Tone } from './figure.ts'
 import type { CardChip, LessonNode, Membership } from './model.ts'
@@ -104,7 +104,13 @@ function addTransactions(trace: Trace, { chips }: ChipDraft): void {
   for (const { index, entity, name, after } of recordsOf(trace, ['change:branchState']).reverse()) {
     const [tone, end = NONE] = [BRANCH_TONES[after], next.get(entity)]
     if (tone)
-      found.push({ at: index, end, where: entity, text: `${numbered(trace, name)} ${after}`, tone })
+      found.push({
+        at: index,
+        end,
+        where: entity,
+        text: `${replaceTransactionIds(trace, name)} ${after}`,
+        tone,
+      })
     next.set(entity, index)
   }
   for (const chip of found.reverse()) chips.push(chip)

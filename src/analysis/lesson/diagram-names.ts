@@ -2,7 +2,7 @@
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import { drawnNetworkName, exchangeName, frameName, networkName } from '../wording/names.ts'
-import { numbered } from '../wording/transaction-names.ts'
+import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import type { Item, LessonModel } from './model.ts'
 
 function messageName({ label, node, arrivals }: Item): string {
@@ -23,7 +23,7 @@ export function withDiagramNames(
   const isFrame = trace.within(entity, EntityType.frame) !== NONE
   const type = isFrame ? EntityType.frame : EntityType.exchange
   const subject = trace.within(entity, type)
-  if (subject === NONE) return numbered(trace, text)
+  if (subject === NONE) return replaceTransactionIds(trace, text)
   for (const item of model.items.all) {
     if (item.type !== 'message') continue
     const message = (item.repeats ?? [item]).find(

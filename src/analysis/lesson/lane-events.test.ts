@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { recorded } from '../../what-if/recorded-run.ts'
+import { recordRun } from '../../what-if/recorded-run.ts'
 import { instantWords, laneEventsOf } from './lane-events.ts'
 
 async function modelOf(id) {
   const document = libraryDocument(id)
-  return (await recorded(document, defaultInputs(document))).model
+  return (await recordRun(document, defaultInputs(document))).model
 }
 
 test('an instant is named by the last labelled event, which is complete only when its frame has left', async () => {

@@ -1,6 +1,6 @@
 /** The schedule of a step's motion: where the cursor is at each second. All durations are design choices. */
 
-import { ascending, sum } from '../../base/arithmetic.ts'
+import { distinctAscending, sum } from '../../base/arithmetic.ts'
 import { countBelow } from '../../base/search.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { levelNamed } from '../inside/levels.ts'
@@ -8,7 +8,7 @@ import { labelledRounds, ROUND_SECONDS, stretchesOf } from '../sandbox/labelled-
 import { type TimeMap, timeMapOf } from '../sandbox/time-map.ts'
 import { nowAt } from './figure.ts'
 import type { Item, LessonModel } from './model.ts'
-import { type Subject, summarised, withSubject } from './subject.ts'
+import { applySummaries, type Subject, withSubject } from './subject.ts'
 
 const SECONDS = {
   /** A message's way from its sender to its receiver. */
@@ -82,7 +82,7 @@ function eventsBetween(model: LessonModel, from: Cursor, to: Cursor): Cursor[] {
     ]),
     ...(hidden?.items ? [] : events.slice(countBelow(events, first), countBelow(events, last))),
   ].filter((record) => first <= record && record < last)
-  const times = ascending(records.map((record) => trace.time(record)))
+  const times = distinctAscending(records.map((record) => trace.time(record)))
   const stride = Math.ceil(times.length / MOST_EVENTS)
   return times
     .filter((time, i) => from.time < time && time < to.time && i % stride === 0)
@@ -160,7 +160,7 @@ export function keyframesOf(whole: LessonModel, motion: Motion): Keyframe[] {
   const level = levelNamed(whole, motion.inside)
   if (level) return keyframesAtPace(level.pace(), motion)
   const { from, legs, show } = motion
-  const model = withSubject(summarised(whole, show), show)
+  const model = withSubject(applySummaries(whole, show), show)
   const sweeps = isSwept(model, motion)
   const parts = legs.map((leg, i) => ({
     ...leg,

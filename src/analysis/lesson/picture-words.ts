@@ -3,7 +3,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { entityTitle } from '../wording/names.ts'
-import { numbered } from '../wording/transaction-names.ts'
+import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import type { LessonModel } from './model.ts'
 import { recordsOf } from './records.ts'
 
@@ -38,6 +38,6 @@ export function inPictureWords(
       (type === EntityType.process || type === EntityType.branch
         ? nodes.find(({ id }) => id === trace.nameOf(trace.within(entity, EntityType.host)))
         : undefined)
-    return node?.name ?? numbered(trace, entityTitle(trace, entity))
+    return node?.name ?? replaceTransactionIds(trace, entityTitle(trace, entity))
   })
 }

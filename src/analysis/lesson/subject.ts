@@ -264,7 +264,7 @@ const withSummaries = cached((model: LessonModel): LessonModel => {
 })
 
 /** A run that has summaries is drawn with them, unless the subject asks for particular messages. */
-export function summarised(model: LessonModel, subject: Subject | undefined): LessonModel {
+export function applySummaries(model: LessonModel, subject: Subject | undefined): LessonModel {
   return subject?.topic || subject?.messages || subject?.rounds ? model : withSummaries(model)
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { known } from '../../runner/known.ts'
+import { knownNames } from '../../runner/known.ts'
 import { parseFault } from '../../search/mutants.ts'
 import kafka from '../../testing/fixtures/kafka-high-watermark.py?raw'
 import { exchange, records, trial } from '../../testing/runs/trial.ts'
@@ -8,7 +8,11 @@ import { Kind } from '../../trace/kinds.ts'
 import { writesReadAt } from './dependencies.ts'
 
 function run(protocol, faults = [], inputs = {}, level = 'everything') {
-  const { document, sentence } = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known())
+  const { document, sentence } = loadDocument(
+    { protocol },
+    { hosts: HOST_LIMITS.file },
+    knownNames(),
+  )
   expect(sentence).toBeUndefined()
   return trial(document, { interventions: faults.map(parseFault), ...inputs }, level)
 }

@@ -1,7 +1,7 @@
 /** The variables of a protocol's nodes at one instant, as tables in which equal names and indexes line up. */
 import type { EntityId } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { fitted, withoutNames } from '../../trace/value-text.ts'
+import { fitValueText, withoutNames } from '../../trace/value-text.ts'
 import { type AlignedLists, alignLists, widthOfLists } from './aligned-lists.ts'
 import { changesOf, type Handler, valueAt } from './handlers.ts'
 
@@ -61,7 +61,7 @@ function columnOf(
   const alike = values.some(({ length }) => length > width) ? values.map(withoutNames) : values
   return {
     name,
-    texts: alike.map((value) => fitted(value, width, alike)),
+    texts: alike.map((value) => fitValueText(value, width, alike)),
     cells,
     lists: alignLists(cells, Math.min(room, Math.max(LIST_ROOM, width))),
   }

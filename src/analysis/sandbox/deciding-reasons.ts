@@ -8,7 +8,7 @@ import type { LessonModel } from '../lesson/model.ts'
 import { originOf } from '../lesson/slice.ts'
 import { decisionSentence } from '../lesson/work.ts'
 import { withoutMarks } from '../wording/marks.ts'
-import { containing } from './named-events.ts'
+import { sentenceMatcher } from './named-events.ts'
 import type { Asked } from './operation-rows.ts'
 
 export interface Reason {
@@ -53,7 +53,7 @@ export function reasonsOf(
 ): Reason[] {
   const { trace } = model
   const testsFor = (argument: string): ((sentence: string) => boolean)[] =>
-    patterns.map((pattern) => containing(pattern.replaceAll(ARGUMENT, () => argument)))
+    patterns.map((pattern) => sentenceMatcher(pattern.replaceAll(ARGUMENT, () => argument)))
   const anyOperation = testsFor('*')
   const hasArguments = patterns.some((pattern) => pattern.includes(ARGUMENT))
   const listed = asked

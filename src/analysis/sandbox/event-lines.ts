@@ -5,7 +5,7 @@ import { countWhile } from '../../base/search.ts'
 import { isCall, offersOf } from '../../trace/calls.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { NONE } from '../../trace/record.ts'
-import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, isTyped } from '../../trace/run-inputs.ts'
 import { withDiagramNames } from '../lesson/diagram-names.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { injectedIn } from '../lesson/records.ts'
@@ -63,7 +63,7 @@ function faultSentences(model: LessonModel, { all, given, missed }: Actions): [n
   return injectedIn(model.trace, all).flatMap((injected): [number, string][] => {
     const { record, index, intervention: action } = injected
     if (index < given || isCall(action) || isTyped(action)) return []
-    const effect = missed.includes(written(action)) ? ', which has no effect' : ''
+    const effect = missed.includes(formatIntervention(action)) ? ', which has no effect' : ''
     return [[record, `${capital(actionWords(model, action))}${effect}.`]]
   })
 }

@@ -19,7 +19,7 @@ export interface NamedEvent {
 }
 
 /** A pattern matches any part of a sentence, and its `*` matches any text. */
-export const containing = (pattern: string): ((sentence: string) => boolean) =>
+export const sentenceMatcher = (pattern: string): ((sentence: string) => boolean) =>
   matcher(`*${pattern}*`)
 
 export const withMachine = (text: string, machine: string): string =>
@@ -51,7 +51,7 @@ const searchesOf = cached((_: LessonModel) => new Map<string, readonly NamedEven
 
 /** In order. The result is kept, because the side column asks again at each event. */
 export function eventsLike(model: LessonModel, pattern: string): readonly NamedEvent[] {
-  const matches = containing(pattern)
+  const matches = sentenceMatcher(pattern)
   const found =
     searchesOf(model).get(pattern) ??
     eventSentences(model).filter(({ sentence }) => matches(sentence))

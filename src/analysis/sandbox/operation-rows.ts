@@ -1,7 +1,7 @@
 /** The user's operations as a sandbox lists them at one instant: each with its result, or with what it waits for. */
 import { isCall } from '../../trace/calls.ts'
 import { NONE } from '../../trace/record.ts'
-import { type Intervention, written } from '../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts'
 import { type Operation, QUEUED } from '../../trace/work.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { LONG_WAIT_NS } from '../lesson/waiting.ts'
@@ -28,7 +28,7 @@ export function askedIn(
 ): Asked[] {
   const free = new Set(work().operations)
   const calls = entries.filter(isCall).map((call, i, all): Asked => {
-    const host = missed.includes(written(call)) ? NONE : trace.find(call.target)
+    const host = missed.includes(formatIntervention(call)) ? NONE : trace.find(call.target)
     const later = [...free].filter(
       (each) => each.host === host && trace.time(each.start) >= call.time,
     )

@@ -7,7 +7,7 @@ import type { RecordIndex } from '../../trace/record.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { machineNamer } from '../lesson/work.ts'
-import { listed } from '../wording/describe-intervention.ts'
+import { joinWithAnd } from '../wording/describe-intervention.ts'
 
 /** A deadlock or a crash that a user stages holds up fewer operations. */
 const MANY = 10
@@ -32,6 +32,6 @@ export function overloadSentence(model: LessonModel, prefix: number, nowNs: numb
   if (waiting.length < MANY) return ''
   const full = new Set(dropped.map((at) => trace.field(at, 'aliensFull', 'receiver')))
   const names = [...full].map((host) => machineNamer(model)(trace.nameOf(host))).sort()
-  const drops = full.size > 0 ? ` ${listed(names)} had no room for further requests.` : ''
+  const drops = full.size > 0 ? ` ${joinWithAnd(names)} had no room for further requests.` : ''
   return `The system is overloaded: ${waiting.length} operations are waiting, and ${repeated.length} repeated requests arrived in the last second.${drops}`
 }

@@ -1,6 +1,6 @@
 /** The pace of a sandbox of operations: how many seconds of watching each instant of its run is from the start. */
 
-import { ascending } from '../../base/arithmetic.ts'
+import { distinctAscending } from '../../base/arithmetic.ts'
 import { NS_PER_MS, NS_PER_US } from '../../base/time-units.ts'
 import { HELD_US } from '../../trace/calls.ts'
 import { NONE } from '../../trace/record.ts'
@@ -102,7 +102,7 @@ export function paceOf(model: LessonModel, run: PacedRun): Pace {
     decisions.filter(({ isShared }) => !isShared),
     ({ host, rule, act }) => [`${host} ${rule}`, act],
   )
-  const marks = ascending([
+  const marks = distinctAscending([
     0,
     ...actions.filter((time) => time <= trace.simulatedNs),
     ...newFlights.flatMap(({ from, to }) => [from, to]),
@@ -130,7 +130,9 @@ export function paceOf(model: LessonModel, run: PacedRun): Pace {
     .filter(({ at }) => trace.time(at) >= settledNs)
     .flatMap((item) => flightsOf(model, item))
   const flights = [...newFlights, ...endless]
-  const gaps = ascending(events).flatMap((time, i, all) => (i > 0 ? time - (all[i - 1] ?? 0) : []))
+  const gaps = distinctAscending(events).flatMap((time, i, all) =>
+    i > 0 ? time - (all[i - 1] ?? 0) : [],
+  )
   const crossingNs = median(flights.map(({ from, to }) => to - from)) ?? median(gaps) ?? NS_PER_MS
   const secondNs = crossingNs / crossingSeconds
   const stretches = flights.map(({ from, to, seconds = crossingSeconds }) => ({

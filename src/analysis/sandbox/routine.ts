@@ -2,7 +2,7 @@
  * Chooses the repeats that a sandbox's history folds or draws faintly. Each event is judged by what precedes it, so a later
  * action never changes the answer.
  */
-import { ascending } from '../../base/arithmetic.ts'
+import { distinctAscending } from '../../base/arithmetic.ts'
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
@@ -29,7 +29,7 @@ function newsOf(model: LessonModel, events: readonly Item[]): [Set<Item>, Set<It
   const firsts = withoutRepeats(model, actions, events, wordsOf)
   const newPhases = withoutRepeats(model, actions, phases, ({ text }) => ['', text])
   const changes = [...firsts, ...newPhases].map(({ at }) => trace.time(at))
-  const fresh = withoutRepeats(model, ascending([...actions, ...changes]), events, wordsOf)
+  const fresh = withoutRepeats(model, distinctAscending([...actions, ...changes]), events, wordsOf)
   return [new Set(firsts), new Set(fresh)]
 }
 

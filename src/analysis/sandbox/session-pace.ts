@@ -1,5 +1,5 @@
 /** What a typed session supplies to the clock: its pace, and the instants at which Skip ahead stops. */
-import { ascending } from '../../base/arithmetic.ts'
+import { distinctAscending } from '../../base/arithmetic.ts'
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
@@ -25,7 +25,7 @@ const realSeconds = (ns: number): number => ns / 1e9
 
 const endsOf = cached(({ trace }: LessonModel) => {
   const jobs = new Map(recordsOf(trace, ['taskEnded']).map(({ command, time }) => [command, time]))
-  return { commands: recordsOf(trace, ['commandEnded']), jobs: ascending(jobs.values()) }
+  return { commands: recordsOf(trace, ['commandEnded']), jobs: distinctAscending(jobs.values()) }
 })
 
 /** When each job goes on without its command: from the prompt until its programs end, or their parent on the workstation does. */
@@ -49,7 +49,7 @@ const backgroundsOf = cached(({ trace }: LessonModel) => {
 export const lastEventNs = cached(({ trace, events, cards, work }: LessonModel): number => {
   const states = cards.flatMap(({ stageRows = [] }) => stageRows).flatMap(({ history }) => history)
   const changes = [...events, ...[...states, ...work().decisions].map(({ at }) => at)]
-  const last = ascending(changes).findLast((record) => record < trace.length - 1)
+  const last = distinctAscending(changes).findLast((record) => record < trace.length - 1)
   return last === undefined ? trace.simulatedNs : trace.time(last)
 })
 

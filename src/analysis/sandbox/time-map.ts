@@ -1,5 +1,5 @@
 /** Maps simulated time to seconds of watching, and back. Every pace is built with it. */
-import { ascending } from '../../base/arithmetic.ts'
+import { distinctAscending } from '../../base/arithmetic.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
 
@@ -38,7 +38,7 @@ export function timeMapOf(
   stretches: readonly Stretch[],
   waitSeconds: (ns: number, from: number) => number,
 ): TimeMap {
-  const times = ascending([...marks, ...stretches.flatMap(({ from, to }) => [from, to])])
+  const times = distinctAscending([...marks, ...stretches.flatMap(({ from, to }) => [from, to])])
   const starting = groupBy(stretches, ({ from }) => from)
   const seconds = [0]
   let current: Stretch[] = []

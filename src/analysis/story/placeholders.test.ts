@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { filled } from './placeholders.ts'
+import { fillKnownSentences } from './placeholders.ts'
 
 test('a sentence waits for its figure, the others are told', () => {
   const text = 'It ends at once. All jobs took **{metric:allMs}**. There are {switch:jobs}.'
   const told = (metrics: Record<string, number | null> | null): string =>
-    filled(text, {
+    fillKnownSentences(text, {
       metrics,
       named: [{ name: 'allMs', label: 'all jobs', unit: 'ms' }],
       switches: [{ key: 'jobs', kind: 'number', default: 4, unit: 'jobs' }],
@@ -26,14 +26,14 @@ test.each([
   [0.04, '%', '0.04 %'],
 ])('a caption gives %d %s as %s', (value, unit, words) => {
   const named = [{ name: 'value', label: 'value', unit }]
-  expect(filled('{metric:value}', { metrics: { value }, named, switches: [], turned: {} })).toBe(
-    words,
-  )
+  expect(
+    fillKnownSentences('{metric:value}', { metrics: { value }, named, switches: [], turned: {} }),
+  ).toBe(words)
 })
 
 test('a cited rule has its number in the run, and a run without it leaves the sentence out', () => {
   const text = 'It is late. P3 holds it by rule {rule:hold}.'
-  const told = (...rules) => filled(text, { rules: { roles: [{ rules }] } })
+  const told = (...rules) => fillKnownSentences(text, { rules: { roles: [{ rules }] } })
   expect(told({ id: 'hold', number: 3 })).toBe('It is late. P3 holds it by rule 3.')
   expect(told({ id: 'send', number: 1 })).toBe('It is late.')
 })

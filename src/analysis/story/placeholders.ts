@@ -30,7 +30,7 @@ export interface Figures {
 }
 
 /** Omits sentences whose values are unknown because the run is in progress, had nothing to measure, or lacks a cited rule. */
-export function filled(text: string, figures: Figures): string {
+export function fillKnownSentences(text: string, figures: Figures): string {
   return sentencesOf(text)
     .map((sentence) => filledSentence(sentence, figures))
     .filter((sentence) => sentence !== null)
@@ -40,7 +40,7 @@ export function filled(text: string, figures: Figures): string {
 /** Fills a text of several paragraphs, which are then separated by blank lines. */
 export const filledText = (text: string | undefined, figures: Figures): string =>
   paragraphsOf(text ?? '')
-    .flatMap((paragraph) => filled(paragraph, figures) || [])
+    .flatMap((paragraph) => fillKnownSentences(paragraph, figures) || [])
     .join('\n\n')
 
 function filledSentence(sentence: string, figures: Figures): string | null {

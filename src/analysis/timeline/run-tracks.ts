@@ -10,7 +10,7 @@ import { isCutOff, ONLY_FRAMES_BLOCKED, passesSignals } from '../lesson/cable.ts
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { indexesOf, recordsOf } from '../lesson/records.ts'
 import { frameShort, isAnswer, packetType } from '../wording/names.ts'
-import { numbered } from '../wording/transaction-names.ts'
+import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import { groupBars, listOf, ownGroupStages } from './group-tracks.ts'
 import { messagesOf } from './lane-tracks.ts'
 import {
@@ -137,8 +137,10 @@ export const runTracks = cached((model: LessonModel): RunTracks => {
   const partitions = partitionBars(model)
   const transactions =
     own.get('Transaction')?.map(withPhases) ??
-    (model.levels && model.whole ? [] : numbered(model.trace, transactionBars(model.trace)))
-  const children = numbered(model.trace, childBars(model.trace))
+    (model.levels && model.whole
+      ? []
+      : replaceTransactionIds(model.trace, transactionBars(model.trace)))
+  const children = replaceTransactionIds(model.trace, childBars(model.trace))
   const groups = own.get('Group')?.map((item) => ({ ...item, stages: ownGroupStages(model, item) }))
   // A phase that another track shows is not repeated. A transaction's bar has all of its phases.
   const shown = new Set(partitions.map(({ at }) => model.trace.time(at)))

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { areaOf, between, intersection, polygonOf } from './polygons.ts'
+import { areaOf, clipPolygon, intersection, polygonOf } from './polygons.ts'
 import { stripsOf } from './strips.ts'
 
 const line = { metres: 1000, nsPerMetre: 5, partitions: [] }
@@ -48,8 +48,8 @@ test('only what lies in the window is kept of a polygon', () => {
   const [, right] = stripsOf(signal, line)
   if (!right) throw new Error('Two strips were expected.')
   const polygon = polygonOf(right, 5)
-  expect(between(polygon, 0, 20_000)).toBe(polygon)
-  expect(between(polygon, 15_000, 20_000)).toEqual([])
-  const part = between(polygon, 5000, 6000)
+  expect(clipPolygon(polygon, 0, 20_000)).toBe(polygon)
+  expect(clipPolygon(polygon, 15_000, 20_000)).toEqual([])
+  const part = clipPolygon(polygon, 5000, 6000)
   expect(areaOf(part)).toBeCloseTo(700 * 1000, 3)
 })

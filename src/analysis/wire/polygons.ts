@@ -31,7 +31,7 @@ export function intersection(one: Polygon, other: Polygon): Polygon {
 }
 
 /** Clips a polygon to [from, to], so that only the visible part of a long frame is drawn. */
-export function between(polygon: Polygon, from: number, to: number): Polygon {
+export function clipPolygon(polygon: Polygon, from: number, to: number): Polygon {
   let low = Number.POSITIVE_INFINITY
   let high = Number.NEGATIVE_INFINITY
   for (let i = 0; i < polygon.length; i += 2) {

@@ -2,7 +2,7 @@
 
 import { matcher } from '../../base/name-pattern.ts'
 import { countBelow } from '../../base/search.ts'
-import { listed } from '../../base/words.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import { actsOn } from '../../trace/actions.ts'
 import { type ActionName, Kind } from '../../trace/kinds.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
@@ -67,7 +67,7 @@ export const ACTS: Readonly<Record<ActionName, Act>> = {
   jump: (t, n) => ['make', `the clock of ${t} jump ${jumpWords(n)}`],
 }
 
-export function acting(
+export function describeAction(
   who: 'you' | 'the scenario',
   [verb, rest]: readonly [string, string],
 ): string {
@@ -76,7 +76,7 @@ export function acting(
     : `the scenario **${verb}${verb.endsWith('sh') ? 'es' : 's'}** ${rest}`
 }
 
-export { listed }
+export { joinWithAnd }
 
 /** More transmissions than this are rarely in flight at once. */
 const IN_FLIGHT_MAX = 16
@@ -114,7 +114,7 @@ export function targetName(
   nameOf = (machine: string): string => machine,
 ): string {
   const { target, action } = what
-  if (action === 'isolate') return listed(machinesIn(target).map(nameOf))
+  if (action === 'isolate') return joinWithAnd(machinesIn(target).map(nameOf))
   if (action === 'fire') return timerWords(target)
   if (actsOn(action, 'link')) return linkWords(target)
   const [name = '', tap] = target.split('@')
@@ -132,9 +132,9 @@ export function actWords(
   nameOf?: (machine: string) => string,
 ): string {
   const act = ACTS[what.action]
-  return acting(who, act(targetName(trace, what, nameOf), what.amount ?? 0, what.text))
+  return describeAction(who, act(targetName(trace, what, nameOf), what.amount ?? 0, what.text))
 }
 
 export function isolationWords(machines: string): string {
-  return `A partition **cuts off** ${listed(machinesIn(machines)) || 'some machines'}.`
+  return `A partition **cuts off** ${joinWithAnd(machinesIn(machines)) || 'some machines'}.`
 }

@@ -27,7 +27,7 @@ import type { Trace } from '../../trace/trace.ts'
 import { groupOf } from '../sent-to.ts'
 import { changeWords } from './describe-change.ts'
 import { DISK_SENTENCES } from './describe-disk.ts'
-import { ACTS, acting, isolationWords, targetName } from './describe-intervention.ts'
+import { ACTS, describeAction, isolationWords, targetName } from './describe-intervention.ts'
 import { MOVE_SENTENCES } from './describe-transfer.ts'
 import type { Described, Wording } from './descriptions.ts'
 import {
@@ -42,7 +42,7 @@ import {
   timerName,
 } from './names.ts'
 import { count, length } from './numbers.ts'
-import { numbered } from './transaction-names.ts'
+import { replaceTransactionIds } from './transaction-names.ts'
 
 export interface DescribedRun {
   readonly trace: Trace
@@ -57,7 +57,7 @@ export interface DescribedRun {
 type InRun<K extends KindName = never> = Described<K> & DescribedRun
 
 export const recordSentence = (run: DescribedRun, index: RecordIndex): string =>
-  numbered(run.trace, sentenceWithIds(run, index))
+  replaceTransactionIds(run.trace, sentenceWithIds(run, index))
 
 function sentenceWithIds(run: DescribedRun, index: RecordIndex): string {
   const { trace } = run
@@ -181,7 +181,7 @@ function intervention({
   const target = what ? targetName(trace, what) : isTarget ? entityTitle(trace, entity) : 'it'
   const act = ACTS[action]?.(target, what?.amount ?? amount)
   const who = number > 0 && number <= given ? 'the scenario' : 'you'
-  return act ? `${acting(who, act)}.` : 'you injected a fault.'
+  return act ? `${describeAction(who, act)}.` : 'you injected a fault.'
 }
 
 const LEFT: Wording<typeof LeaveReason> = {

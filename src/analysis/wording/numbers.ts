@@ -1,8 +1,8 @@
 /** Formats numbers and units for the interface, identically in every browser. */
 import { sum } from '../../base/arithmetic.ts'
-import { count, grouped } from '../../base/words.ts'
+import { count, groupDigits } from '../../base/words.ts'
 
-export { count, grouped }
+export { count, groupDigits }
 
 /** Formats a time for prose, such as `41.02 ms`, with enough digits to distinguish nearby events. */
 export function moment(ns: number): string {
@@ -22,7 +22,7 @@ export function length(ns: number): string {
 /** `1,428`, `2.54`, `0.0064`: about four significant digits, without trailing zeros. */
 export function figure(value: number): string {
   if (!Number.isFinite(value)) return String(value)
-  if (Number.isInteger(value)) return grouped(value)
+  if (Number.isInteger(value)) return groupDigits(value)
   const size = value < 0 ? -value : value
   const places = size >= 1000 ? 0 : size >= 100 ? 1 : size >= 10 ? 2 : size >= 0.1 ? 3 : 5
   return trimmed(value, places)
@@ -38,7 +38,7 @@ function trimmed(value: number, places: number): string {
   const [whole = '', part = ''] = text.split('.')
   const kept = part.replace(/0+$/, '')
   const sign = whole.startsWith('-') ? '−' : ''
-  const front = grouped(Number(whole.replace('-', '')))
+  const front = groupDigits(Number(whole.replace('-', '')))
   return sign + front + (kept === '' ? '' : `.${kept}`)
 }
 

@@ -80,13 +80,16 @@ function nameOfPath(trace: Trace, id: string, below: string): string {
 export const hasNumbers = (trace: Trace): boolean => trace.isWhole && namesOf(trace).size > 0
 
 /** Replaces the ids in a text, or in all texts of plain data. */
-export function numbered<T>(trace: Trace, value: T): T {
+export function replaceTransactionIds<T>(trace: Trace, value: T): T {
   if (!hasNumbers(trace)) return value
   if (typeof value === 'string')
     return value.replace(PATH, (_, id, below) => nameOfPath(trace, id, below)) as T
-  if (Array.isArray(value)) return value.map((each) => numbered(trace, each)) as T
+  if (Array.isArray(value)) return value.map((each) => replaceTransactionIds(trace, each)) as T
   if (value?.constructor !== Object) return value
-  const entries = Object.entries(value).map(([key, each]) => [key, numbered(trace, each)])
+  const entries = Object.entries(value).map(([key, each]) => [
+    key,
+    replaceTransactionIds(trace, each),
+  ])
   return Object.fromEntries(entries)
 }
 

@@ -8,7 +8,7 @@ import { USUAL_VIEW } from '../../share/state.ts'
 import { command } from '../../testing/runs/command.ts'
 import { namedInputs, takeawayPicture } from '../story/pictures.ts'
 import { keepRun, withSteps } from './annotated-runs.ts'
-import { annotated, testOf } from './annotation.ts'
+import { applyAnnotation, testOf } from './annotation.ts'
 
 const base = libraryDocument('two-phase-commit')
 const crash = { time: 120e6, action: 'crash', target: 'C' }
@@ -33,7 +33,7 @@ test('a lesson opens with the run that its author saw', async () => {
     { ...defaultInputs(base), ...run, parameters: run.switches },
     { level: 'everything' },
   )
-  const { document } = annotated(base, lesson)
+  const { document } = applyAnnotation(base, lesson)
   const link = encodeLink(stateOf({ inputs: defaultInputs(document), annotation: lesson }))
   const opened = JSON.parse((await command('run', '--link', link)).out)
   expect(opened).toMatchObject({ records: seen.records, metrics: seen.metrics, missingBeats: [] })
@@ -44,7 +44,7 @@ test('a lesson opens with the run that its author saw', async () => {
 test('every library scenario can be annotated', () => {
   const plain = { title: '', steps: [{ ...step, time: 0 }], takeaway: 'The end.' }
   const refused = library.flatMap((document) => {
-    const load = annotated(document, {
+    const load = applyAnnotation(document, {
       ...plain,
       run: { switches: {}, seed: 1, interventions: [] },
     })
@@ -76,7 +76,7 @@ test.each([
     'Step 1: choice 1 and choice 2 can both be right',
   ],
 ])('a mistake is named in the form’s terms: %#', (steps, sentence) => {
-  expect(annotated(base, { ...lesson, steps }).sentence).toMatch(sentence)
+  expect(applyAnnotation(base, { ...lesson, steps }).sentence).toMatch(sentence)
 })
 
 test.each([
@@ -97,7 +97,7 @@ test('a challenge keeps its author’s parameters, but not the faults', () => {
     is: '=',
     value: 'in-doubt',
   }
-  const { document } = annotated(base, { ...lesson, challenge })
+  const { document } = applyAnnotation(base, { ...lesson, challenge })
   const { metrics } = runScenario(document, defaultInputs(document), { level: 'nothing' })
   expect(metrics).toMatchObject({ participantState: 'committed', forcedWrites: 5 })
   expect(document.challenges.map(({ goal }) => goal)).toEqual(['Block.'])
@@ -145,7 +145,7 @@ test('the steps of a lesson with several runs keep their runs and pictures', () 
     run: { switches: {}, seed: 1, interventions: [] },
   }
   const { state } = decodeLink(encodeLink(stateOf({ annotation })))
-  const { document } = annotated(base, state.annotation)
+  const { document } = applyAnnotation(base, state.annotation)
   expect(document.story.map(({ run }) => namedInputs(document, run))).toEqual([usual, crashed])
   expect(takeawayPicture(document)).toMatchObject({
     run: 'run-2',

@@ -168,7 +168,7 @@ function inFormTerms(sentence: string): string {
     .replace(/choices\[(\d)\]/g, (_, i) => `choice ${Number(i) + 1}`)
 }
 
-export function annotated(base: ScenarioDocument, annotation: Annotation): Load {
+export function applyAnnotation(base: ScenarioDocument, annotation: Annotation): Load {
   const built = orRefused(() => ({ ok: true, document: build(base, annotation) }) as const)
   const load = built.ok ? loadDocument(built.document, { hosts: HOST_LIMITS.library }) : built
   return load.ok ? load : { ...load, sentence: inFormTerms(load.sentence) }

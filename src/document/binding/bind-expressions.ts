@@ -8,7 +8,7 @@ import { SCRIPT_BUILT_INS, type ScriptMetric } from '../../trace/script.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { describePath } from '../loading/plain.ts'
 import type { Values } from '../parameters.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import { variablesOf } from '../script/script-contents.ts'
 import { sitesOf } from '../script/script-expressions.ts'
 import type { BoundArgument, BoundHost, BoundProcess, BoundScenario } from './bound.ts'
@@ -55,7 +55,7 @@ function refuse(place: string, { at }: Reference, problem: string): never {
 }
 
 const unknownName = (name: string, known: readonly string[]): string =>
-  `there is no variable, parameter or process ${shown(name)}${nearest(name, known)}`
+  `there is no variable, parameter or process ${quoteValue(name)}${nearest(name, known)}`
 
 /** Puts the constants that a script reads before its operations. A script without expressions is left as it is. */
 export function withConstants(
@@ -72,9 +72,9 @@ export function withConstants(
     const here = (): string => place + describePath(operations, path)
     for (const name of sets) {
       if (Object.hasOwn(values, name))
-        throw new Refusal(here(), `${shown(name)} is a parameter, which a script cannot set`)
+        throw new Refusal(here(), `${quoteValue(name)} is a parameter, which a script cannot set`)
       if (name === 'processes' || SCRIPT_BUILT_INS.includes(name))
-        throw new Refusal(here(), `${shown(name)} is built in, so a script cannot set it`)
+        throw new Refusal(here(), `${quoteValue(name)} is built in, so a script cannot set it`)
     }
     const references = reads.flatMap((each) => referencesOf(each))
     references.forEach((reference, i) => {
@@ -114,7 +114,7 @@ export function bindObserved(
     for (const reference of referencesOf(parseExpression(source))) {
       const { type, name } = reference
       if (type === 'member' && !variables.includes(name))
-        refuse(place, reference, `no script sets ${shown(name)}${nearest(name, variables)}`)
+        refuse(place, reference, `no script sets ${quoteValue(name)}${nearest(name, variables)}`)
       if (type !== 'name' || name === 'now' || constants.has(name)) continue
       if (variables.includes(name))
         refuse(place, reference, `name the process that has this variable, as in p.${name}`)
@@ -122,13 +122,13 @@ export function bindObserved(
     }
   }
   assertions.forEach((each, i) => {
-    const place = `assertions[${i}] ${shown(each.id)}`
+    const place = `assertions[${i}] ${quoteValue(each.id)}`
     if ('always' in each) check(each.always, `${place}: always`)
     else check(each.eventually, `${place}: eventually`)
   })
   const metrics = document.metrics.flatMap(({ value, ...metric }, i): ScriptMetric[] => {
     if (value === undefined) return []
-    const place = `metrics[${i}] ${shown(metric.name)}`
+    const place = `metrics[${i}] ${quoteValue(metric.name)}`
     check(value, `${place}: value`)
     if (metric.when !== undefined) check(metric.when, `${place}: when`)
     return [{ ...metric, value }]

@@ -4,7 +4,7 @@ import { NS_PER_MS } from '../../base/time-units.ts'
 import type { HostSpec, KernelSpec, ProcessSpec, ScenarioDocument } from '../document.ts'
 import { LIMITS } from '../limits.ts'
 import { decide, decideNumber, decideText, holds, isBinding, type Values } from '../parameters.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import { parseWithSchema } from '../schema/parse-with-schema.ts'
 import { scriptSchema } from '../script/script.ts'
 import { constantsOf, withConstants } from './bind-expressions.ts'
@@ -49,7 +49,7 @@ export function bindHosts(
   const unplaced = new Map<BoundHost, number>()
   document.hosts.forEach((part, i) => {
     if (!isPresent(part, values)) return
-    const place = `hosts[${i}] ${shown(part.name)}`
+    const place = `hosts[${i}] ${quoteValue(part.name)}`
     const length = homeMetres(document, part, values, place) ?? metres
     for (const host of bindHost(part, values, length, place)) {
       if (names.has(host.name)) throw new Refusal(place, `there are two hosts called ${host.name}`)
@@ -133,7 +133,7 @@ export function bindProcesses(
   const parts: number[] = []
   document.processes.forEach((part, i) => {
     if (!isPresent(part, values)) return
-    const place = `processes[${i}] ${shown(part.name)}`
+    const place = `processes[${i}] ${quoteValue(part.name)}`
     cast.push(...bindProcess(part, values, hosts, document, place))
     while (parts.length < cast.length) parts.push(i)
     if (cast.length > PROCESSES_MAX)
@@ -150,7 +150,7 @@ export function bindProcesses(
     const index = parts[i] as number
     const args = decideArguments(process, index, values, cast, document)
     if (process.program !== 'script' || !Array.isArray(args.do)) return { ...process, args }
-    const place = `processes[${index}] ${shown(process.part)}: args.do`
+    const place = `processes[${index}] ${quoteValue(process.part)}: args.do`
     const operations = withConstants(args.do, ++scripts, { constants, values }, place)
     return { ...process, args: { ...args, do: operations } }
   })
@@ -168,7 +168,7 @@ function bindProcess(
   if (on.some(({ traffic }) => traffic))
     throw new Refusal(place, `${named} is a station without a kernel and cannot run processes`)
   if (on.length === 0 && !document.hosts.some((host) => host.name === named))
-    throw new Refusal(place, `there is no host ${shown(named)}`)
+    throw new Refusal(place, `there is no host ${quoteValue(named)}`)
   const count = decideNumber(part.count, values, {
     place: `${place}: count`,
     usual: 1,
@@ -212,7 +212,7 @@ function decideArguments(
   document: ScenarioDocument,
 ): BoundProcess['args'] {
   const part = document.processes[index] as ProcessSpec
-  const place = `processes[${index}] ${shown(part.name)}`
+  const place = `processes[${index}] ${quoteValue(part.name)}`
   const groups = (document.groups ?? []).map(({ name }) => name)
   const args: Record<string, BoundArgument> = {}
   for (const [key, argument] of Object.entries(part.args ?? {})) {
@@ -249,7 +249,7 @@ function decideDeep(value: unknown, context: ArgumentContext): BoundArgument {
     return value
   if (Array.isArray(value)) return value.map((item) => decideDeep(item, context))
   if (typeof value !== 'object' || value === null)
-    throw new Refusal(context.place, `${shown(value)} is not a valid argument`)
+    throw new Refusal(context.place, `${quoteValue(value)} is not a valid argument`)
   if (isBinding(value)) return decideDeep(decide(value, context.values, context.place), context)
   const keys = Object.keys(value)
   if (keys.length === 1 && keys[0] === 'process') {
@@ -280,10 +280,10 @@ function findProcess(name: unknown, context: ArgumentContext): ProcessReference 
   const found = all.length === 1 ? all[0] : near.length === 1 ? near[0] : undefined
   if (found) return { process: found.identity }
   if (all.length === 0)
-    throw new Refusal(context.place, `there is no process ${shown(name)} in this run`)
+    throw new Refusal(context.place, `there is no process ${quoteValue(name)} in this run`)
   const example = (all[0] as BoundProcess).identity
   throw new Refusal(
     context.place,
-    `${shown(name)} is ${all.length} processes; say which one, such as ${example}, or use "processes"`,
+    `${quoteValue(name)} is ${all.length} processes; say which one, such as ${example}, or use "processes"`,
   )
 }

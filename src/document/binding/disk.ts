@@ -4,7 +4,7 @@ import { NS_PER_MS } from '../../base/time-units.ts'
 import type { DiskSpec, HostSpec } from '../document.ts'
 import { LIMITS } from '../limits.ts'
 import { decideNumber, decideText, type Values } from '../parameters.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import type { BoundDisk } from './bound.ts'
 
 /** Block numbers on a disk with files are 16 bits wide. */
@@ -80,5 +80,5 @@ function filesOf({ files, filePages }: DiskSpec, values: Values, at: string) {
 function ignores(checksums: DiskSpec['checksums'], values: Values, place: string): boolean {
   const word = decideText(checksums ?? 'checked', values, place)
   if (word === 'checked' || word === 'ignored') return word === 'ignored'
-  throw new Refusal(place, `it must be "checked" or "ignored", not ${shown(word)}`)
+  throw new Refusal(place, `it must be "checked" or "ignored", not ${quoteValue(word)}`)
 }

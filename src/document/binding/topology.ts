@@ -5,7 +5,7 @@ import { MAIN_NETWORK } from '../../trace/networks.ts'
 import type { HostSpec, ScenarioDocument } from '../document.ts'
 import { LIMITS } from '../limits.ts'
 import { decide, decideNumber, decideText, holds, type Values } from '../parameters.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import type { BoundHost, BoundNetwork, BoundScenario } from './bound.ts'
 
 /** As a host's `network`: it has only the interfaces that `attach` gives it. */
@@ -21,7 +21,7 @@ export interface BoundExtraNetwork extends BoundNetwork {
 function activeNetworks({ networks = [] }: ScenarioDocument, values: Values) {
   return networks.flatMap((part, i) => {
     if (part.when?.some((condition) => !holds(condition, values))) return []
-    const place = `networks[${i}] ${shown(part.name)}`
+    const place = `networks[${i}] ${quoteValue(part.name)}`
     const metres = decideNumber(part.metres, values, {
       place: `${place}: metres`,
       usual: DEFAULT_METRES,
@@ -69,7 +69,7 @@ export function homeMetres(
   const found = active.find(({ part }) => part.name === network)
   if (found) return found.metres
   const names = active.map(({ part }) => part.name)
-  throw new Refusal(place, `there is no network ${shown(network)}${nearest(network, names)}`)
+  throw new Refusal(place, `there is no network ${quoteValue(network)}${nearest(network, names)}`)
 }
 
 export function bindNetworks(
@@ -97,7 +97,7 @@ export function bindNetworks(
           max: metres,
         })
         const found = hosts.filter((host) => host.name === wanted || host.part === wanted)
-        if (found.length === 0) throw new Refusal(at, `there is no host ${shown(wanted)}`)
+        if (found.length === 0) throw new Refusal(at, `there is no host ${quoteValue(wanted)}`)
         return found.map((host) => {
           if (attached.has(host)) throw new Refusal(at, `${host.name} is already on this network`)
           if (host.traffic)
@@ -128,7 +128,7 @@ export function bindNetworks(
   const connected = new Set(networks.flatMap(({ attach }) => attach.map(({ host }) => host)))
   const isolated = hosts.find(({ name, network }) => network === NO_NETWORK && !connected.has(name))
   if (isolated)
-    throw new Refusal(`hosts ${shown(isolated.name)}`, 'it is not attached to any network')
+    throw new Refusal(`hosts ${quoteValue(isolated.name)}`, 'it is not attached to any network')
   return networks.length > 0 ? { networks } : {}
 }
 

@@ -3,7 +3,7 @@
  * deep nesting before the browser's parser recurses into it, and duplicate keys, which that parser ignores.
  */
 
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import { DEPTH_MAX } from './plain.ts'
 
 /** Includes the no-break and zero-width spaces of text copied from a web page. */
@@ -57,7 +57,7 @@ class Scan {
     else if (first === '[') this.items(']', () => this.value(depth + 1))
     else if (first === '"') this.string()
     else if (!this.take(NUMBER) && !this.take(WORD))
-      this.fail(`${shown(first)} cannot begin a value`)
+      this.fail(`${quoteValue(first)} cannot begin a value`)
   }
 
   private object(depth: number): void {

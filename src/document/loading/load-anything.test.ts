@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sweepSize } from '../../testing/harness/sweep-size.ts'
-import { changed } from '../../testing/samples/changed-sample.ts'
+import { changeSample } from '../../testing/samples/changed-sample.ts'
 import { sample } from '../../testing/samples/sample.ts'
 import { HOST_LIMITS, loadDocument } from './load.ts'
 
@@ -18,7 +18,7 @@ test('whatever comes, there is an answer and never an error', () => {
   let refused = 0
   fc.assert(
     fc.property(fc.constantFrom(...paths), fc.jsonValue(), (path, value) => {
-      const load = loadDocument(changed(path, value), limits)
+      const load = loadDocument(changeSample(path, value), limits)
       if (load.ok) return
       refused++
       expect(load.sentence.length).toBeGreaterThan(3)

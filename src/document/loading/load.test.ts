@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { changed } from '../../testing/samples/changed-sample.ts'
+import { changeSample } from '../../testing/samples/changed-sample.ts'
 import { sample } from '../../testing/samples/sample.ts'
 import type { ScenarioDocument } from '../document.ts'
 import type { Known } from '../validate/validate.ts'
@@ -27,11 +27,11 @@ describe('a good document', () => {
     expect(loadDocument(`\ufeff${JSON.stringify(sample)}`, limits).ok).toBe(true)
   })
   test('may put one tap on top of another', () => {
-    expect(refusal(changed('hosts.1.metre', 10))).toBe('it loads')
+    expect(refusal(changeSample('hosts.1.metre', 10))).toBe('it loads')
   })
 
   test('may call a process by a plain word', () => {
-    const load = loadDocument(changed('processes.2.args.do.0.send.to', 'server'), limits)
+    const load = loadDocument(changeSample('processes.2.args.do.0.send.to', 'server'), limits)
     expect(load).toEqual({ ok: true, document: sample })
   })
 })
@@ -75,7 +75,7 @@ describe('the shape', () => {
     ['id', 'My Exchange', /^id must be lowercase letters/],
     ['processes.1.args.server', { process: 'a b' }, /args\.server: process must be the name/],
   ])('%s = %j', (path, value, sentence) => {
-    const actual = refusal(changed(path, value))
+    const actual = refusal(changeSample(path, value))
     if (typeof sentence === 'string') expect(actual).toBe(sentence)
     else expect(actual).toMatch(sentence)
   })
@@ -113,12 +113,12 @@ describe('the shape', () => {
     ],
     ['when', [{ switch: 'clients', is: '>', value: 2 }], 'it loads'],
   ])('of a step: %s = %j', (key, value, sentence) => {
-    const actual = refusal(changed(`story.0.${key}`, value))
+    const actual = refusal(changeSample(`story.0.${key}`, value))
     expect(actual.replace('story[0] "begin": ', '')).toBe(sentence)
   })
 
   test('a step does not show what its question, or one after it, asks for', () => {
-    const own = changed('predictions.0.overrides', undefined) as ScenarioDocument
+    const own = changeSample('predictions.0.overrides', undefined) as ScenarioDocument
     const [begin] = own.story
     const tells = { ...begin, id: 'early', text: 'In {metric:exchangeMs}.' }
     const { ask, ...early } = tells as typeof tells & { ask: string }
@@ -134,8 +134,8 @@ describe('the shape', () => {
     (name) => {
       const text = JSON.stringify(sample).replace('"format":1', `"format":1,"${name}":{"a":1}`)
       expect(refusal(text)).toBe(`"${name}" cannot be a name`)
-      expect(refusal(changed('hosts.1.name', name))).toMatch(/name (cannot have|must be)/)
-      expect(refusal(changed('switches.0.key', name))).toMatch(/key (cannot have|must be)/)
+      expect(refusal(changeSample('hosts.1.name', name))).toMatch(/name (cannot have|must be)/)
+      expect(refusal(changeSample('switches.0.key', name))).toMatch(/key (cannot have|must be)/)
       expect(Object.hasOwn(Object.prototype, 'a')).toBe(false)
     },
   )
@@ -153,10 +153,12 @@ describe('the shape', () => {
   })
 
   test('numbers that are none, things that are no data', () => {
-    expect(refusal(changed('minutes', Number.NaN))).toBe('minutes: a number is not a number (NaN)')
-    expect(refusal(changed('minutes', Number.POSITIVE_INFINITY))).toContain('infinite')
-    expect(refusal(changed('title', () => 1))).toBe('title: a function is not data')
-    expect(refusal(changed('title', new Map()))).toBe('title: not a plain object')
+    expect(refusal(changeSample('minutes', Number.NaN))).toBe(
+      'minutes: a number is not a number (NaN)',
+    )
+    expect(refusal(changeSample('minutes', Number.POSITIVE_INFINITY))).toContain('infinite')
+    expect(refusal(changeSample('title', () => 1))).toBe('title: a function is not data')
+    expect(refusal(changeSample('title', new Map()))).toBe('title: not a plain object')
     for (const input of [null, 3, 'null', [], undefined])
       expect(refusal(input)).not.toBe('it loads')
   })
@@ -173,7 +175,7 @@ test('too long, too deep, too many', () => {
 
 describe('the meaning', () => {
   const twin = (list: 'hosts' | 'processes' | 'switches' | 'story' | 'predictions') =>
-    changed(list, [...sample[list], sample[list][0]])
+    changeSample(list, [...sample[list], sample[list][0]])
 
   test.each([
     [twin('hosts'), 'hosts[2] "C": there are two hosts of this name'],
@@ -263,13 +265,13 @@ describe('the meaning', () => {
     ],
     ['constraints.0.is', '>', 'The clients would wait for ever.'],
   ])('%s = %j', (path, value, sentence) => {
-    const actual = refusal(changed(path, value))
+    const actual = refusal(changeSample(path, value))
     if (/[\\^]/.test(sentence)) expect(actual).toMatch(new RegExp(sentence))
     else expect(actual).toBe(sentence)
   })
 
   test('machines are limited by where the document comes from', () => {
-    const many = changed('hosts.0', { ...sample.hosts[0], count: 100, spacing: 1 })
+    const many = changeSample('hosts.0', { ...sample.hosts[0], count: 100, spacing: 1 })
     expect(refusal(many)).toBe('hosts: there can be 101 machines; at most 64 are allowed here')
     expect(refusal(many, {}, HOST_LIMITS.file)).toBe('it loads')
   })
@@ -281,18 +283,20 @@ describe('the meaning', () => {
     expect(refusal(sample, { ...known, metrics: [] })).toBe(
       'metrics[0]: there is no metric "exchangeMs"',
     )
-    expect(refusal(changed('checks', ['nope']), known)).toBe('checks[0]: there is no check "nope"')
-    expect(refusal(changed('processes.0.program', 'nope'), known)).toBe(
+    expect(refusal(changeSample('checks', ['nope']), known)).toBe(
+      'checks[0]: there is no check "nope"',
+    )
+    expect(refusal(changeSample('processes.0.program', 'nope'), known)).toBe(
       'processes[0] "server": there is no program "nope"',
     )
-    expect(refusal(changed('processes.1.args.wait', 1), known)).toBe(
+    expect(refusal(changeSample('processes.1.args.wait', 1), known)).toBe(
       'processes[1] "client": asker takes server or waitMs, not wait',
     )
   })
 })
 
 describe('a script', () => {
-  const script = (...ops: unknown[]) => changed('processes.2.args.do', ops)
+  const script = (...ops: unknown[]) => changeSample('processes.2.args.do', ops)
   const nested = (levels: number): unknown =>
     levels === 0 ? { exit: true } : { repeat: { times: 1, do: [nested(levels - 1)] } }
 
@@ -355,7 +359,7 @@ const hostile = [
 test.each(hostile)('%s stays the text that it is', (text) => {
   const paths = ['title', 'asks', 'story.0.title', 'story.0.text', 'predictions.0.question']
   for (const path of [...paths, 'predictions.0.because', 'switches.0.label']) {
-    const document = changed(path, text)
+    const document = changeSample(path, text)
     expect(loadDocument(document, limits)).toEqual({ ok: true, document })
   }
 })

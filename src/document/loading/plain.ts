@@ -2,7 +2,7 @@
  * The first validation of untrusted input. It makes a copy that has only plain objects, lists, strings, booleans and
  * representable numbers, with no reserved keys and a limited depth, so that later code can traverse it safely.
  */
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 
 export const DEPTH_MAX = 32
 export const NODES_MAX = 50_000
@@ -47,7 +47,7 @@ export function toPlain(input: unknown): Plain {
     if (prototype !== null && prototype !== Object.prototype) return refuse('not a plain object')
     const fresh: Record<string, Plain> = {}
     for (const key of Object.keys(value)) {
-      if (isReservedName(key)) return refuse(`${shown(key)} cannot be a name`)
+      if (isReservedName(key)) return refuse(`${quoteValue(key)} cannot be a name`)
       const item = (value as Record<string, unknown>)[key]
       if (item !== undefined) fresh[key] = copy(item, [...path, key])
     }
@@ -76,7 +76,7 @@ export function describePath(input: unknown, path: readonly (string | number)[])
     at = own(at, key)
     const name = typeof key === 'number' ? nameOf(at) : undefined
     named = name !== undefined
-    if (name !== undefined) place += ` ${shown(name)}`
+    if (name !== undefined) place += ` ${quoteValue(name)}`
   }
   return place
 }

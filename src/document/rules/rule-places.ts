@@ -1,6 +1,6 @@
 /** Where a file has its rules, as refusals and warnings name them. */
 import type { ScenarioDocument } from '../document.ts'
-import { shown } from '../refusal.ts'
+import { quoteValue } from '../refusal.ts'
 import type { Rule, RuleNeed } from '../schema/rule-schema.ts'
 
 export interface RuleInFile {
@@ -13,7 +13,7 @@ export interface RuleInFile {
 export const placedRules = ({ rules }: ScenarioDocument): RuleInFile[] =>
   (rules?.roles ?? []).flatMap((role, i) =>
     role.rules.map((rule, j) => {
-      const place = `rules: roles[${i}]: rules[${j}] ${shown(rule.id)}`
+      const place = `rules: roles[${i}]: rules[${j}] ${quoteValue(rule.id)}`
       const current = rule.need ? [{ need: rule.need, place: `${place}: need` }] : []
       const former = (rule.formerNeeds ?? []).map((need, k) => ({
         need,

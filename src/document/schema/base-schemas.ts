@@ -7,7 +7,7 @@ import type { Intervention, ParameterValue } from '../../trace/run-inputs.ts'
 import { LINE_LENGTH_MAX, lineProblem } from '../../trace/terminal.ts'
 import { LIMITS } from '../limits.ts'
 import { isReservedName } from '../loading/plain.ts'
-import { shown } from '../refusal.ts'
+import { quoteValue } from '../refusal.ts'
 
 export type Schema<T> = v.GenericSchema<unknown, T>
 type Default = string | number | object
@@ -154,10 +154,10 @@ export function targetProblem(action: ActionName, target: string): string | null
   if (actsOn(action, 'link'))
     return LINK.test(target)
       ? null
-      : `${shown(target)} is not a link; write S1,S3 for both directions, or S1@S3 for the messages from S1 to S3`
+      : `${quoteValue(target)} is not a link; write S1,S3 for both directions, or S1@S3 for the messages from S1 to S3`
   if ((action === 'isolate' ? MACHINES : IDENTITY).test(target)) return null
   const example = action === 'isolate' ? 'F3, or F2,F3 for two sides' : 'F or A.client/send1'
-  return `${shown(target)} is not a valid target for ${action}; write one such as ${example}`
+  return `${quoteValue(target)} is not a valid target for ${action}; write one such as ${example}`
 }
 
 export function number(min: number, max: number): Schema<number> {

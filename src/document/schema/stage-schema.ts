@@ -9,7 +9,7 @@ import {
   THING_KINDS,
   type Thing,
 } from '../../trace/stage-plan.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import {
   label,
   list,
@@ -99,7 +99,7 @@ export function stageOfProtocol({ display: { stage, figures } }: Protocol): { st
     const parsed = parseWithSchema(declaration, { stage: stage.plan })
     const { figure } = parsed.stage
     if (figure !== undefined && !figures.some(({ name }) => name === figure))
-      throw new Refusal('stage: figure', `there is no figure ${shown(figure)}`)
+      throw new Refusal('stage: figure', `there is no figure ${quoteValue(figure)}`)
     return parsed
   } catch (error) {
     if (!(error instanceof Refusal)) throw error

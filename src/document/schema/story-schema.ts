@@ -8,7 +8,7 @@ import type { RecordPredicate } from '../../trace/predicate.ts'
 import { LAYERS } from '../../trace/record.ts'
 import { RULE_PARTS } from '../../trace/run-rules.ts'
 import { LIMITS } from '../limits.ts'
-import { shown } from '../refusal.ts'
+import { quoteValue } from '../refusal.ts'
 import {
   actionFields,
   anyNumber,
@@ -58,7 +58,7 @@ function noKind(name: string): string {
     field === undefined
       ? nearest(name, Object.keys(Kind))
       : nearest(field, Object.keys(Field), 'change:')
-  return `must be a kind of record, or change: and a field, not ${shown(name)}${near}`
+  return `must be a kind of record, or change: and a field, not ${quoteValue(name)}${near}`
 }
 const recordKind: Schema<string> = v.pipe(
   v.string('must be text in quotes'),

@@ -2,7 +2,7 @@
 
 import { nearest } from '../../base/nearest.ts'
 import { parseAssignments } from '../../trace/expression/parse.ts'
-import { shown } from '../refusal.ts'
+import { quoteValue } from '../refusal.ts'
 import { syntaxProblem } from '../schema/expression-schema.ts'
 
 /** The number of operations and their nesting depth. */
@@ -69,5 +69,5 @@ export function neverAssigned(input: unknown): string | undefined {
 
 export function neverAssignedProblem(input: unknown): string {
   const name = neverAssigned(input) ?? ''
-  return `reads the variable ${shown(name)}, which it never sets${nearest(name, variablesOf(input, 'filled'))}`
+  return `reads the variable ${quoteValue(name)}, which it never sets${nearest(name, variablesOf(input, 'filled'))}`
 }

@@ -5,12 +5,12 @@ import type { ScriptDisplay, Shape } from '../../trace/script-display.ts'
 import type { BoundProcess } from '../binding/bound.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { operandExpression, ScriptTypes } from './script-types.ts'
-import { itemType, marked, mayBeNumber, type ValueType } from './value-type.ts'
+import { atomsWithMark, itemType, mayBeNumber, type ValueType } from './value-type.ts'
 
 function shapeOf(type: ValueType): Shape {
   return {
     isProcess:
-      type.atoms.includes('process') || (marked(type, '@').length > 0 && !mayBeNumber(type)),
+      type.atoms.includes('process') || (atomsWithMark(type, '@').length > 0 && !mayBeNumber(type)),
     items: type.items.map((_, i) => shapeOf(itemType(type, i))),
     rest: type.rest && shapeOf(type.rest),
   }

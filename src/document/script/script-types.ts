@@ -5,10 +5,10 @@ import type { ScenarioDocument } from '../document.ts'
 import { variablesOf } from './script-contents.ts'
 import { type Context, type Operation, operationsOf, receives } from './script-operations.ts'
 import {
+  atomsWithMark,
   constantType,
   itemType,
   listType,
-  marked,
   mayBeNumber,
   NOTHING,
   NUMBER,
@@ -120,7 +120,7 @@ export class ScriptTypes {
   /** The scripts that a value, or an item of it, may stand for. */
   scriptsIn(value: ValueType): readonly string[] {
     const type = union([value, itemType(value)])
-    const named = marked(type, '@')
+    const named = atomsWithMark(type, '@')
     return named.length === 0 || mayBeNumber(type) ? this.scripts : named
   }
 

@@ -12,7 +12,7 @@ import { expressionProblems } from '../validate/expression-warnings.ts'
 import type { Site } from './script-expressions.ts'
 import { type Operation, ownSites, receives, takes } from './script-operations.ts'
 import { operandExpression, ScriptTypes } from './script-types.ts'
-import { marked } from './value-type.ts'
+import { atomsWithMark } from './value-type.ts'
 
 type Finding = readonly [path: Site['path'], says: string]
 interface Subject {
@@ -94,7 +94,7 @@ function unheardPost({ document, types }: Subject, operation: Operation): readon
   const type = types.of(node, operation)
   const found = (says: string): Finding[] => [[[...path, 'post', 'to'], says]]
   if (to.trim() === 'self') return found(`${message} goes nowhere: a post skips its sender.`)
-  const isGroup = marked(type, "'").length > 0 && marked(type, '@').length === 0
+  const isGroup = atomsWithMark(type, "'").length > 0 && atomsWithMark(type, '@').length === 0
   const receivers = isGroup
     ? types.scripts.filter((name) => types.has(name, (each) => 'joinGroup' in each.op))
     : types.scriptsIn(type)
@@ -132,7 +132,7 @@ function unheardSend({ types }: Subject, operation: Operation): readonly Finding
   const process = typeof to === 'object' && 'process' in to ? to.process : to
   const named = typeof process === 'string' ? process.split('.').at(-1) : ''
   const receivers =
-    type && marked(type, '@').length > 0 && !type.atoms.includes('unknown')
+    type && atomsWithMark(type, '@').length > 0 && !type.atoms.includes('unknown')
       ? types.scriptsIn(type)
       : types.scripts.filter((name) => name === named)
   if (receivers.length === 0 || receivers.some((name) => types.has(name, receives))) return []
@@ -179,7 +179,7 @@ function missingBars({ types }: Subject, { op, path, script }: Operation): reado
   const { status, bars = [] } = op.show
   const type = types.stored.get(`${script}.${status}`)
   if (!type || type.atoms.some((atom) => !atom.startsWith("'"))) return []
-  const texts = marked(type, "'")
+  const texts = atomsWithMark(type, "'")
   return bars
     .filter((bar) => !texts.includes(bar))
     .map((bar) => [

@@ -1,6 +1,6 @@
 /** Explains why an item of a script is not an operation, and what to write instead. */
 import { nearest } from '../../base/nearest.ts'
-import { shown } from '../refusal.ts'
+import { quoteValue } from '../refusal.ts'
 import { commentHint } from '../validate/repair-hints.ts'
 
 /** Words of other languages, and fields that were taken for operations. */
@@ -26,5 +26,5 @@ export function unknownOperation(input: unknown, verbs: readonly string[]): stri
   const near = advice ? `; ${advice}` : nearest(word, verbs)
   return near === ''
     ? `must be an operation: one of ${verbs.join(', ')}`
-    : `must be an operation, not ${shown(word)}${near}`
+    : `must be an operation, not ${quoteValue(word)}${near}`
 }

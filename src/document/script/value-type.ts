@@ -60,7 +60,7 @@ export function itemType({ atoms, items, rest }: ValueType, offset?: number): Va
 }
 
 /** The scripts (`@`) or texts (`'`) among its atoms. */
-export const marked = ({ atoms }: ValueType, mark: '@' | "'"): readonly string[] =>
+export const atomsWithMark = ({ atoms }: ValueType, mark: '@' | "'"): readonly string[] =>
   atoms.flatMap((atom) => (atom.startsWith(mark) ? atom.slice(1) : []))
 
 export const mayBeNumber = ({ atoms }: ValueType): boolean =>

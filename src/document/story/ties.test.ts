@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { tiesOfStep, withCaption } from '../annotation/annotated-ties.ts'
-import { annotated } from '../annotation/annotation.ts'
+import { applyAnnotation } from '../annotation/annotation.ts'
 import { HOST_LIMITS, loadDocument } from '../loading/load.ts'
 import { keywordOffsets, passagesOf } from './ties.ts'
 
@@ -54,7 +54,7 @@ const step = {
 
 test('a teacher’s tie becomes a tie of the step, unless its event is too late', () => {
   const load = (time: number) =>
-    annotated(lesson, { title: '', takeaway: '', steps: [{ ...step, time }] })
+    applyAnnotation(lesson, { title: '', takeaway: '', steps: [{ ...step, time }] })
   expect(load(5e6).document.story[0].ties).toEqual([
     { sentence: 'S replies.', at: { ms: 4 }, highlight: ['REPLY*', 'S'] },
   ])

@@ -5,7 +5,7 @@ import type { Expression } from '../../trace/expression/syntax.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { either } from '../refusal.ts'
 import type { ScriptTypes, TypeScope } from '../script/script-types.ts'
-import { itemType, marked, type ValueType } from '../script/value-type.ts'
+import { atomsWithMark, itemType, type ValueType } from '../script/value-type.ts'
 
 type Binary = Extract<Expression, { type: 'binary' }>
 /** `isCondition`: only the truth of the value matters. */
@@ -99,7 +99,7 @@ function impossibleValues(
         ? []
         : [`${name} is never ${written}; it is ${either(choices)}.`]
     }
-    const texts = marked(type, "'")
+    const texts = atomsWithMark(type, "'")
     if (typeof value !== 'string' || value === '' || texts.includes(value)) return []
     return type.atoms.includes('unknown')
       ? []

@@ -4,13 +4,13 @@ import { type Intervention, machinesIn } from '../../trace/run-inputs.ts'
 import { isNetworkName } from '../binding/topology.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { machinesOf } from '../machines.ts'
-import { shown } from '../refusal.ts'
+import { quoteValue } from '../refusal.ts'
 import { identityProblem } from './identities.ts'
 
 /** A partition that names a machine probably means to isolate it. */
 function cableProblem(document: ScenarioDocument, target: string): string | null {
   if (isNetworkName(document, target) || target === 'ether') return null
-  if (document.networks) return `there is no network ${shown(target)}`
+  if (document.networks) return `there is no network ${quoteValue(target)}`
   return 'only the cable can be cut and healed: target is "cable", and amount the metre of a cut; the action "isolate" cuts off machines'
 }
 
@@ -34,5 +34,5 @@ export function targetProblem(
           : null
   return host === null || isHost(host) || (at > 0 && isNetworkName(document, host))
     ? identityProblem(document, target.replace(/[@,].*/, ''))
-    : `there is no machine ${shown(host)} to ${action}`
+    : `there is no machine ${quoteValue(host)} to ${action}`
 }

@@ -3,7 +3,7 @@
 import { nearest } from '../../base/nearest.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { outcomes } from '../parameters.ts'
-import { either, shown } from '../refusal.ts'
+import { either, quoteValue } from '../refusal.ts'
 
 /** The names of processes that programs create at run time. */
 export const DYNAMIC_PROCESS_NAMES: readonly string[] = [
@@ -56,7 +56,7 @@ export function identityProblem(document: ScenarioDocument, identity: string): s
       ),
   )
   if (isThere) return null
-  return `there is no process ${shown(process)} on ${machine}${elsewhere(document, process)}`
+  return `there is no process ${quoteValue(process)} on ${machine}${elsewhere(document, process)}`
 }
 
 function elsewhere(document: ScenarioDocument, process: string): string {
@@ -88,7 +88,7 @@ function isOfTheRun(
 function noMachine({ hosts, processes }: ScenarioDocument, word: string): string {
   const process = processes.find(({ name }) => name === word)
   if (process && typeof process.host === 'string')
-    return `${shown(word)} is a process, which is named with its machine: ${process.host}.${word}`
+    return `${quoteValue(word)} is a process, which is named with its machine: ${process.host}.${word}`
   const names = hosts.map(({ name, count }) => (count === undefined ? name : `${name}1`))
-  return `there is no machine ${shown(word)}${nearest(word, names)}`
+  return `there is no machine ${quoteValue(word)}${nearest(word, names)}`
 }

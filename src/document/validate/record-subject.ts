@@ -1,5 +1,5 @@
 /** Checks that a story names the kind of entity that its record is about, such as a Send instead of its process. */
-import { shown } from '../refusal.ts'
+import { quoteValue } from '../refusal.ts'
 
 const OF_SENDS = [
   'sendOpen',
@@ -32,5 +32,5 @@ export function subjectProblem(kind: string, entity: string): string | null {
   const isBelow = subject === 'a frame' ? !/^[^/]+(\/send\d+)?$/.test(entity) : entity.includes('/')
   if (subject === null || isBelow) return null
   const any = /[./]/.test(entity) ? `${entity}/*` : `${entity}.*`
-  return `${kind} is about ${subject}, which ${shown(entity)} is not; ${shown(any)} stands for any of it`
+  return `${kind} is about ${subject}, which ${quoteValue(entity)} is not; ${quoteValue(any)} stands for any of it`
 }

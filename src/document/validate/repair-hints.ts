@@ -1,5 +1,5 @@
 /** Suggests how to correct a refused document, by undoing common mistakes and validating again. */
-import { shown } from '../refusal.ts'
+import { quoteValue } from '../refusal.ts'
 
 export type Path = readonly (string | number)[]
 /** The paths at which a schema refuses an input, and whether that is for an unknown field. */
@@ -65,8 +65,8 @@ function rewritings(value: unknown): readonly (readonly [value: unknown, hint: s
     return [[/\d/.test(word) ? Number(word) : word === 'true', `write ${word} without quotes`]]
   }
   return [
-    [{ expr: value }, `write an expression as { "expr": ${shown(value)} }`],
-    [{ ms: value }, `write { "ms": ${shown(value)} }`],
+    [{ expr: value }, `write an expression as { "expr": ${quoteValue(value)} }`],
+    [{ ms: value }, `write { "ms": ${quoteValue(value)} }`],
     [typeof value === 'object' ? value : String(value), `write "${String(value)}"`],
     [[value], 'put it in [ ]'],
   ]

@@ -1,7 +1,7 @@
 /** Checks the references, placeholders and lengths in a lesson's written cases. */
 import { CASE_PLACEHOLDER, CASE_PLACEHOLDERS, withNames } from '../../trace/placeholder.ts'
 import type { ScenarioDocument } from '../document.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import type { WrittenCase } from '../schema/case-schema.ts'
 import { checkFact } from './validate-lesson.ts'
 import { checkRecord } from './validate-record.ts'
@@ -17,7 +17,7 @@ function checkPlaceholders(written: WrittenCase, place: string): void {
     if (!known.includes(name))
       throw new Refusal(
         place,
-        `${shown(placeholder)} is not a placeholder of this case, which has {${known.join('}, {')}}`,
+        `${quoteValue(placeholder)} is not a placeholder of this case, which has {${known.join('}, {')}}`,
       )
   if (`${situation} ${label}`.match(CASE_PLACEHOLDER))
     throw new Refusal(place, 'situation and label serve all its faults, and so have no placeholder')
@@ -45,7 +45,7 @@ export function checkCases(document: ScenarioDocument): void {
     for (const at of [from, to]) if (at && !('ms' in at)) checkRecord(document, at, place)
   }
   for (const [i, written] of cases.entries()) {
-    const place = `whatIf: cases[${i}] ${shown(written.id)}`
+    const place = `whatIf: cases[${i}] ${quoteValue(written.id)}`
     if (cases.findIndex(({ id }) => id === written.id) < i)
       throw new Refusal(place, 'another case has the same id')
     checkCase(document, written, place)

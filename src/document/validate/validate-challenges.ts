@@ -2,14 +2,14 @@
 import type { ScenarioDocument } from '../document.ts'
 import { machinesOf } from '../machines.ts'
 import { valuesOf } from '../parameters.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import { checkFact } from './validate-lesson.ts'
 
 export function checkChallenges(document: ScenarioDocument): void {
   const { challenges = [] } = document
   const isMachine = machinesOf(document.hosts)
   challenges.forEach(({ id, set = {}, seed, budget, metWhen = [], violates, violationSays }, i) => {
-    const place = `challenges[${i}] ${shown(id)}`
+    const place = `challenges[${i}] ${quoteValue(id)}`
     if (challenges.findIndex((other) => other.id === id) < i)
       throw new Refusal(place, 'there are two challenges of this name')
     valuesOf(document, set, `${place}: set`)
@@ -18,7 +18,7 @@ export function checkChallenges(document: ScenarioDocument): void {
     for (const fact of metWhen) checkFact(document, fact, `${place}: metWhen`)
     const outcome = challenges[i]?.outcome
     if (outcome && !document.outcomes?.some(({ title }) => title === outcome))
-      throw new Refusal(place, `there is no outcome ${shown(outcome)}`)
+      throw new Refusal(place, `there is no outcome ${quoteValue(outcome)}`)
     if (violationSays && !violates) throw new Refusal(place, 'violationSays needs violates')
     // Otherwise a verdict could tick every line, and still say “Not solved”.
     const sentences = [...metWhen.map(({ says }) => says), ...(violates ? [violationSays] : [])]
@@ -33,6 +33,6 @@ export function checkChallenges(document: ScenarioDocument): void {
       throw new Refusal(`${place}: budget`, 'it allows faults, so it needs at least one action')
     const unknown = budget.at?.find((name) => !isMachine(name))
     if (unknown !== undefined)
-      throw new Refusal(`${place}: budget`, `there is no machine ${shown(unknown)}`)
+      throw new Refusal(`${place}: budget`, `there is no machine ${quoteValue(unknown)}`)
   })
 }

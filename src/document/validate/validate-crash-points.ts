@@ -5,7 +5,7 @@ import type { ActionName } from '../../trace/kinds.ts'
 import { machineOf, OVER_MAX, valuesToTry } from '../binding/crash-points.ts'
 import type { Bound, ScenarioDocument } from '../document.ts'
 import { valuesOf } from '../parameters.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 
 export interface DocumentQueries {
   /** The possible values of a binding. */
@@ -30,17 +30,20 @@ export function checkCrashPoints(
   }
   const outcome = metrics.find(({ name }) => name === crashPoints.outcome)
   if (!outcome)
-    throw new Refusal('cuts', `outcome ${shown(crashPoints.outcome)} is not one of its metrics`)
+    throw new Refusal(
+      'cuts',
+      `outcome ${quoteValue(crashPoints.outcome)} is not one of its metrics`,
+    )
   if (outcome.kind !== 'run')
     throw new Refusal(
       'cuts',
-      `outcome ${shown(crashPoints.outcome)} is not a metric of a single run`,
+      `outcome ${quoteValue(crashPoints.outcome)} is not a metric of a single run`,
     )
   if (crashPoints.set) valuesOf(document, crashPoints.set, 'cuts: set')
   if (crashPoints.over) checkOver(document, crashPoints.over.switch)
   for (const target of outcomes(crashPoints.target))
     if (!isHost(machineOf(target)))
-      throw new Refusal('cuts', `there is no machine ${shown(machineOf(target))} to crash`)
+      throw new Refusal('cuts', `there is no machine ${quoteValue(machineOf(target))} to crash`)
   for (const action of outcomes(crashPoints.action))
     if (needsAmount(action))
       throw new Refusal('cuts', `${action} needs an amount, so it cannot be tried at every instant`)
@@ -48,7 +51,7 @@ export function checkCrashPoints(
 
 function checkOver({ switches: parameters }: ScenarioDocument, key: string): void {
   const its = parameters.find((each) => each.key === key)
-  if (!its) throw new Refusal('cuts.over', `there is no parameter ${shown(key)}`)
+  if (!its) throw new Refusal('cuts.over', `there is no parameter ${quoteValue(key)}`)
   if (valuesToTry(its).length > OVER_MAX)
     throw new Refusal('cuts.over', `${key} has more than ${OVER_MAX} values`)
 }

@@ -2,7 +2,7 @@
 import { nearest } from '../../base/nearest.ts'
 import type { Comparison, Effect, ScenarioDocument } from '../document.ts'
 import { parameterOf, valuesOf } from '../parameters.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import { checkFact } from './validate-lesson.ts'
 import { checkFigures } from './validate-story.ts'
 
@@ -47,5 +47,8 @@ function checkComparison(
 
 function checkName(what: string, name: string, names: readonly string[], place: string): void {
   if (!names.includes(name))
-    throw new Refusal(place, `there is no ${what} called ${shown(name)}${nearest(name, names)}`)
+    throw new Refusal(
+      place,
+      `there is no ${what} called ${quoteValue(name)}${nearest(name, names)}`,
+    )
 }

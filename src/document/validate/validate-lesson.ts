@@ -4,7 +4,7 @@ import { nearest } from '../../base/nearest.ts'
 import type { Outcome } from '../authoring/shorthand.ts'
 import type { Fact, ScenarioDocument, StoryStep, Suggestion } from '../document.ts'
 import { valuesOf } from '../parameters.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import { identityProblem } from './identities.ts'
 import { checkRecord } from './validate-record.ts'
 import {
@@ -20,13 +20,13 @@ export function checkLesson(document: ScenarioDocument, checks?: readonly string
   const { story, predictions, outcomes = [], invariants = [], takeaway } = document
   for (const id of invariants)
     if (checks && !checks.includes(id))
-      throw new Refusal('invariants', `there is no check ${shown(id)}${nearest(id, checks)}`)
+      throw new Refusal('invariants', `there is no check ${quoteValue(id)}${nearest(id, checks)}`)
   for (const { suggestions = [] } of [document, ...story])
     for (const each of suggestions) checkSuggestion(document, each)
   for (const [i, each] of outcomes.entries()) checkOutcome(document, each, `outcomes[${i}]`)
   predictions.forEach((question, i) => {
     const { id, reveal, run, overrides, interventions, untilMs, variable } = question
-    const place = `predictions[${i}] ${shown(id)}`
+    const place = `predictions[${i}] ${quoteValue(id)}`
     const problem = variable && variableProblem(document, variable)
     if (problem) throw new Refusal(`${place}: variable`, problem)
     checkRunName(document, run, place)
@@ -44,19 +44,19 @@ export function checkLesson(document: ScenarioDocument, checks?: readonly string
   const picture = takeaway?.picture
   if (typeof picture === 'object') checkPicture(document, picture, 'takeaway: picture')
   else if (picture !== undefined && !story.some(({ id }) => id === picture))
-    throw new Refusal('takeaway: picture', `there is no step ${shown(picture)}`)
+    throw new Refusal('takeaway: picture', `there is no step ${quoteValue(picture)}`)
   valuesOf(document, document.sessionParameters ?? {}, 'sessionParameters')
   for (const values of document.formerSessionParameters ?? [])
     valuesOf(document, values, 'formerSessionParameters')
   for (const { label, when = [] } of document.sessionCommands ?? [])
     for (const condition of when)
-      checkCondition(document, condition, `sessionCommands ${shown(label)}: when`)
+      checkCondition(document, condition, `sessionCommands ${quoteValue(label)}: when`)
   if (document.byHand?.values) valuesOf(document, document.byHand.values, 'byHand: values')
   for (const [i, question] of (document.byHand?.questions ?? []).entries())
     if (typeof question !== 'string' && question.values)
       valuesOf(document, question.values, `byHand: questions[${i}]: values`)
   for (const { id, overrides } of document.runs ?? [])
-    valuesOf(document, overrides ?? {}, `runs ${shown(id)}`)
+    valuesOf(document, overrides ?? {}, `runs ${quoteValue(id)}`)
 }
 
 function checkOutcome(document: ScenarioDocument, { when, text }: Outcome, place: string): void {
@@ -66,7 +66,7 @@ function checkOutcome(document: ScenarioDocument, { when, text }: Outcome, place
 }
 
 export function checkSuggestion(document: ScenarioDocument, suggestion: Suggestion): void {
-  const place = `suggestions ${shown(suggestion.label)}`
+  const place = `suggestions ${quoteValue(suggestion.label)}`
   for (const condition of suggestion.when ?? []) checkCondition(document, condition, place)
   if ('scene' in suggestion) {
     if (suggestion.outcome) checkOutcome(document, suggestion.outcome, `${place}: outcome`)
@@ -94,5 +94,5 @@ export function checkFact(document: ScenarioDocument, fact: Fact, place: string)
   else if ('never' in fact) checkRecord(document, fact.never, place)
   else if ('switch' in fact) checkCondition(document, fact, place)
   else if (!document.metrics.some(({ name }) => name === fact.metric))
-    throw new Refusal(place, `${shown(fact.metric)} is not among the metrics of this document`)
+    throw new Refusal(place, `${quoteValue(fact.metric)} is not among the metrics of this document`)
 }

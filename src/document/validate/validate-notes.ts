@@ -3,7 +3,7 @@
 import { nearest } from '../../base/nearest.ts'
 import { placeholderParts } from '../../trace/placeholder.ts'
 import type { ScenarioDocument, StudentQuestion } from '../document.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import { checkFact, checkSuggestion } from './validate-lesson.ts'
 import { checkFigures } from './validate-story.ts'
 
@@ -15,10 +15,10 @@ export function checkNotes(document: ScenarioDocument): void {
   } = document
   // A step's note appears after the answer to the step's own question.
   for (const [i, { id, note = '' }] of story.entries())
-    checkFigures(document, i, note, `story[${i}] ${shown(id)}: note`, i + 1)
+    checkFigures(document, i, note, `story[${i}] ${quoteValue(id)}: note`, i + 1)
   for (const [i, { id, choices }] of predictions.entries())
     for (const [j, { feedback = '' }] of choices.entries()) {
-      const place = `predictions[${i}] ${shown(id)}: choices[${j}]: feedback`
+      const place = `predictions[${i}] ${quoteValue(id)}: choices[${j}]: feedback`
       checkFigures(document, story.length, feedback, place)
     }
   for (const [key, text] of Object.entries(sections)) checkText(document, text, `notes: ${key}`)
@@ -33,7 +33,7 @@ function checkText(document: ScenarioDocument, text: string, place: string): voi
     if (typeof part !== 'string' && !part.name.includes('@'))
       throw new Refusal(
         place,
-        `text has ${shown(`{${part.kind}:${part.name}}`)}, but the notes are shown beside any run, so a value must be written as {metric:name@run}`,
+        `text has ${quoteValue(`{${part.kind}:${part.name}}`)}, but the notes are shown beside any run, so a value must be written as {metric:name@run}`,
       )
 }
 
@@ -44,7 +44,7 @@ function checkQuestion(document: ScenarioDocument, question: StudentQuestion, pl
   if (step === undefined && (suggestion || facts.length > 0))
     throw new Refusal(place, 'a suggestion or a fact needs the step whose run it is about')
   if (step !== undefined && !ids.includes(step))
-    throw new Refusal(`${place}: step`, `there is no step ${shown(step)}${nearest(step, ids)}`)
+    throw new Refusal(`${place}: step`, `there is no step ${quoteValue(step)}${nearest(step, ids)}`)
   if (suggestion) checkSuggestion(document, suggestion)
   for (const fact of facts) checkFact(document, fact, `${place}: facts`)
 }

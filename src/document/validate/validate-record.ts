@@ -5,7 +5,7 @@ import { fieldsOf } from '../../trace/kinds.ts'
 import { kindNumber } from '../../trace/named-record.ts'
 import type { FieldCondition, RecordPredicate } from '../../trace/predicate.ts'
 import type { ScenarioDocument } from '../document.ts'
-import { either, Refusal, shown } from '../refusal.ts'
+import { either, quoteValue, Refusal } from '../refusal.ts'
 import { identityProblem } from './identities.ts'
 import { subjectProblem } from './record-subject.ts'
 
@@ -39,10 +39,10 @@ function fieldProblem(
   const field = fieldOrColumn(kindNumber(kind) ?? 0, key)
   if (!field) {
     const names = fieldsOf(kindNumber(kind) ?? 0).map(({ name }) => name)
-    return `there is no field ${shown(key)}; ${kind} has ${names.join(' and ') || 'none'}`
+    return `there is no field ${quoteValue(key)}; ${kind} has ${names.join(' and ') || 'none'}`
   }
   const refusal = (expected: string): string =>
-    `${key} of ${kind} is ${expected}, not ${typeof value === 'string' ? shown(value) : value}`
+    `${key} of ${kind} is ${expected}, not ${typeof value === 'string' ? quoteValue(value) : value}`
   const words = field.words.filter((word) => word !== '')
   if (typeof value === 'boolean')
     return field.type === 'flag' ? null : `${key} of ${kind} is not true or false`

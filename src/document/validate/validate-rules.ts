@@ -9,7 +9,7 @@ import { type RecordPattern, rulesIn } from '../../trace/run-rules.ts'
 import type { Condition, ScenarioDocument } from '../document.ts'
 import { holds, parameterOf, type Values, valuesOf } from '../parameters.ts'
 import { withMachinesOf } from '../protocol.ts'
-import { Refusal, shown } from '../refusal.ts'
+import { quoteValue, Refusal } from '../refusal.ts'
 import { codeLines, linesWith } from '../rules/code-evidence.ts'
 import { placedRules } from '../rules/rule-places.ts'
 import { rulesOfRun } from '../rules/rule-wording.ts'
@@ -94,7 +94,7 @@ function checkChange(
   if (after.length !== 1)
     throw new Refusal(
       `${place}: strike`,
-      `the rule’s text must have ${shown(strike)} once, and has it ${after.length} times`,
+      `the rule’s text must have ${quoteValue(strike)} once, and has it ${after.length} times`,
     )
   if (markedIn(before, strike, ...after) !== markedIn(text))
     throw new Refusal(`${place}: strike`, 'it must not divide a name between ** or a placeholder')
@@ -107,7 +107,7 @@ function checkNamesInCode(code: string, { where = {} }: RecordPattern, place: st
     const name = where[key]
     if (typeof name !== 'string' || !/^\w+$/.test(name)) continue
     if (!words.includes(name) && !words.includes(`on_${name}`))
-      throw new Refusal(`${place}: where`, `the code has no ${key} ${shown(name)}`)
+      throw new Refusal(`${place}: where`, `the code has no ${key} ${quoteValue(name)}`)
   }
 }
 
@@ -130,7 +130,7 @@ function checkCode(
           )
     throw new Refusal(
       `${place}: executes[${i}]`,
-      `the code must have ${shown(piece)} once, and has it ${length} times${hint}`,
+      `the code must have ${quoteValue(piece)} once, and has it ${length} times${hint}`,
     )
   }
 }
@@ -148,7 +148,7 @@ function checkEvidence(
   if (unless && 'executes' in unless) checkCode(document, unless, `${place}: unless`)
   else if (unless) checkRecord(document, unless, `${place}: unless`)
   if (by !== undefined && fieldOrColumn(kindNumber(kind) ?? 0, by)?.type !== 'entity')
-    throw new Refusal(`${place}: by`, `${kind} has no field ${shown(by)} that names a machine`)
+    throw new Refusal(`${place}: by`, `${kind} has no field ${quoteValue(by)} that names a machine`)
 }
 
 function checkTakesRuleAway(
@@ -178,7 +178,7 @@ function machineProblem(document: ScenarioDocument, name: string): string | null
   const problem = identityProblem(document, name)
   const host = document.processes.find((each) => each.name === name)?.host
   return problem && typeof host === 'string'
-    ? `${shown(name)} is a process; name its machine, ${host}`
+    ? `${quoteValue(name)} is a process; name its machine, ${host}`
     : problem
 }
 

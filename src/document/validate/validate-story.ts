@@ -5,7 +5,7 @@ import { placeholderParts } from '../../trace/placeholder.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import type { Condition, Prediction, ScenarioDocument } from '../document.ts'
 import { machinesOf } from '../machines.ts'
-import { either, Refusal, shown } from '../refusal.ts'
+import { either, quoteValue, Refusal } from '../refusal.ts'
 import { type Picture, runOfStep } from '../story/pictures.ts'
 import { keywordOffsets, passagesOf, type Voice } from '../story/ties.ts'
 import { identityProblem } from './identities.ts'
@@ -15,9 +15,9 @@ export function checkStorySteps(document: ScenarioDocument): void {
   const isMachine = machinesOf(document.hosts)
   document.story.forEach((step, i) => {
     const { id, ask, when, text, title, look = [], lanes = [], logs } = step
-    const place = `story[${i}] ${shown(id)}`
+    const place = `story[${i}] ${quoteValue(id)}`
     if (ask !== undefined && !document.predictions.some((each) => each.id === ask))
-      throw new Refusal(place, `it asks ${shown(ask)}, but no prediction has this id`)
+      throw new Refusal(place, `it asks ${quoteValue(ask)}, but no prediction has this id`)
     for (const condition of when ?? []) checkCondition(document, condition, `${place}: when`)
     for (const condition of step.assumes ?? [])
       checkCondition(document, condition, `${place}: assumes`)
@@ -34,7 +34,7 @@ export function checkStorySteps(document: ScenarioDocument): void {
     if (asked && step.run !== undefined && step.run !== asked.run && !addsFaults)
       throw new Refusal(
         place,
-        `it stands over the run ${shown(step.run)}, so its question must name that run too`,
+        `it stands over the run ${quoteValue(step.run)}, so its question must name that run too`,
       )
     for (const name of look) {
       const problem = name === '*' ? null : identityProblem(document, name)
@@ -42,7 +42,7 @@ export function checkStorySteps(document: ScenarioDocument): void {
     }
     const strange = lanes.find((name) => !isMachine(name))
     if (strange !== undefined)
-      throw new Refusal(place, `there is no machine ${shown(strange)} to show a lane of`)
+      throw new Refusal(place, `there is no machine ${quoteValue(strange)} to show a lane of`)
     if (logs && lanes.length > 0) throw new Refusal(place, 'lanes and logs cannot be used together')
     if (placeholderParts(title).some((part) => typeof part !== 'string'))
       throw new Refusal(place, 'title cannot contain a placeholder; put it in the text')
@@ -61,13 +61,16 @@ export function checkVoice(
     if (i === found)
       throw new Refusal(
         `${place}: ties[${i}]`,
-        `no sentence ${i > 0 ? 'after that of the previous tie' : 'of the text'} begins with ${shown(sentence)}`,
+        `no sentence ${i > 0 ? 'after that of the previous tie' : 'of the text'} begins with ${quoteValue(sentence)}`,
       )
     if (!('ms' in at)) checkRecord(document, at, `${place}: ties[${i}]: at`)
   }
   for (const word of Object.keys(keywords))
     if (keywordOffsets(text, word).length === 0)
-      throw new Refusal(`${place}: keywords`, `the text does not have the words ${shown(word)}`)
+      throw new Refusal(
+        `${place}: keywords`,
+        `the text does not have the words ${quoteValue(word)}`,
+      )
 }
 
 export function checkRunName(
@@ -77,7 +80,7 @@ export function checkRunName(
 ): void {
   const ids = document.runs?.map(({ id }) => id) ?? []
   if (run !== undefined && !ids.includes(run))
-    throw new Refusal(place, `there is no run ${shown(run)}${nearest(run, ids)}`)
+    throw new Refusal(place, `there is no run ${quoteValue(run)}${nearest(run, ids)}`)
 }
 
 export function checkPicture(
@@ -92,7 +95,7 @@ export function checkPicture(
   }
   for (const name of picture.figures ?? [])
     if (name.startsWith('plot:') && !document.sweeps?.some(({ id }) => `plot:${id}` === name))
-      throw new Refusal(`${place}: figures`, `there is no sweep ${shown(name.slice(5))}`)
+      throw new Refusal(`${place}: figures`, `there is no sweep ${quoteValue(name.slice(5))}`)
   if (!document.rules && [picture.figure, ...(picture.figures ?? [])].includes(RULES_FIGURE))
     throw new Refusal(`${place}: figures`, 'it shows the rules, but the scenario declares none')
   if (picture.compare) checkPicture(document, picture.compare, `${place}: compare`)
@@ -105,15 +108,15 @@ export function checkCondition(
   place: string,
 ): void {
   const found = document.switches.find((each) => each.key === key)
-  if (!found) throw new Refusal(place, `there is no parameter ${shown(key)}`)
+  if (!found) throw new Refusal(place, `there is no parameter ${quoteValue(key)}`)
   if (found.kind === 'number') {
     if (typeof value !== 'number')
-      throw new Refusal(place, `${key} is a number, and is compared with ${shown(value)}`)
+      throw new Refusal(place, `${key} is a number, and is compared with ${quoteValue(value)}`)
     return
   }
   const words = found.values.map((each) => each.value)
   if (!words.includes(value as string))
-    throw new Refusal(place, `${key} takes ${either(words)}, not ${shown(value)}`)
+    throw new Refusal(place, `${key} takes ${either(words)}, not ${quoteValue(value)}`)
   if (is !== '=' && is !== '!=')
     throw new Refusal(place, `${key} is a string, so it is compared with = or !=, not ${is}`)
 }
@@ -121,7 +124,7 @@ export function checkCondition(
 /** Checks the records at which the protocol's phases begin. */
 export function checkPhases(document: ScenarioDocument): void {
   document.phases?.forEach(({ name, begins }, i) => {
-    checkRecord(document, begins, `phases[${i}] ${shown(name)}: begins`)
+    checkRecord(document, begins, `phases[${i}] ${quoteValue(name)}: begins`)
   })
 }
 
@@ -137,18 +140,18 @@ export function checkFigures(
     if (typeof part === 'string') continue
     const { kind } = part
     const [name = '', run] = kind === 'metric' ? part.name.split('@') : [part.name]
-    const written = shown(`{${kind}:${part.name}}`)
+    const written = quoteValue(`{${kind}:${part.name}}`)
     checkRunName(document, run, place)
     const no = (problem: string): never => {
       throw new Refusal(place, `text has ${written}, and ${problem}`)
     }
     if (kind === 'switch') {
       if (!document.switches.some(({ key }) => key === name))
-        no(`there is no parameter ${shown(name)}`)
+        no(`there is no parameter ${quoteValue(name)}`)
     } else if (kind === 'metric') {
       if (!document.metrics.some((each) => each.kind === 'run' && each.name === name))
         no(
-          `${shown(name)} is not among the metrics of this document${nearest(
+          `${quoteValue(name)} is not among the metrics of this document${nearest(
             name,
             document.metrics.map((each) => each.name),
           )}`,
@@ -158,7 +161,7 @@ export function checkFigures(
       const asked = document.story
         .slice(firstOpen)
         .find((each) => revealsAnswer(document, each.ask, name, own))
-      if (asked) no(`the question ${shown(asked.ask as string)} asks for it`)
+      if (asked) no(`the question ${quoteValue(asked.ask as string)} asks for it`)
     } else no(`a placeholder is {metric:…} or {switch:…}`)
   }
 }

@@ -2,7 +2,7 @@
 
 import { nearest } from '../../base/nearest.ts'
 import type { ScenarioDocument } from '../document.ts'
-import { shown } from '../refusal.ts'
+import { quoteValue } from '../refusal.ts'
 import { variablesOf } from '../script/script-contents.ts'
 import { identityProblem } from './identities.ts'
 
@@ -19,9 +19,9 @@ export function variableProblem(document: ScenarioDocument, variable: string): s
   const [owner = '', name] = variable.split('/')
   const isProtocol = document.protocol !== undefined
   if (!name || owner.includes('.') === isProtocol)
-    return `write it as ${isProtocol ? 'machine' : 'machine.process'}/variable, not ${shown(variable)}`
+    return `write it as ${isProtocol ? 'machine' : 'machine.process'}/variable, not ${quoteValue(variable)}`
   const problem = identityProblem(document, variable)
   const names = namesIn(document, owner)
   if (problem || !names || names.includes(name)) return problem
-  return `${owner} has no variable ${shown(name)}${nearest(name, names)}`
+  return `${owner} has no variable ${quoteValue(name)}${nearest(name, names)}`
 }

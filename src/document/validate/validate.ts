@@ -5,7 +5,7 @@ import type { Parameter, ScenarioDocument, Term } from '../document.ts'
 import { describePath } from '../loading/plain.ts'
 import { machinesOf } from '../machines.ts'
 import { isBinding, outcomes, parameterOf, valuesOf } from '../parameters.ts'
-import { either, Refusal, shown } from '../refusal.ts'
+import { either, quoteValue, Refusal } from '../refusal.ts'
 import { targetProblem } from './fault-targets.ts'
 import { checkCases } from './validate-cases.ts'
 import { checkChallenges } from './validate-challenges.ts'
@@ -61,7 +61,7 @@ function checkUnique(
   names.forEach((name, i) => {
     const key = `${scopes[i] ?? ''} ${name}`
     if (seen.has(key))
-      throw new Refusal(`${place}[${i}] ${shown(name)}`, `there are two ${what} of this name`)
+      throw new Refusal(`${place}[${i}] ${quoteValue(name)}`, `there are two ${what} of this name`)
     seen.add(key)
   })
 }
@@ -111,7 +111,7 @@ function checkNames(document: ScenarioDocument): void {
 
 function checkParameters(document: ScenarioDocument): void {
   document.switches.forEach((each, i) => {
-    const place = `switches[${i}] ${shown(each.key)}`
+    const place = `switches[${i}] ${quoteValue(each.key)}`
     if (each.kind === 'choice') checkChoice(document, each, place)
     else if (each.min > each.max) throw new Refusal(place, 'min is more than max')
     else if (!(each.default >= each.min && each.default <= each.max))
@@ -125,7 +125,7 @@ function checkParameters(document: ScenarioDocument): void {
   if (pair.kind !== 'choice' || pair.fix === undefined)
     throw new Refusal(
       'pair',
-      `the parameter ${shown(pair.key)} does not say which value is the fix`,
+      `the parameter ${quoteValue(pair.key)} does not say which value is the fix`,
     )
 }
 
@@ -140,12 +140,12 @@ function checkChoice(
   else if (!words.includes(each.default))
     throw new Refusal(
       place,
-      `its default ${shown(each.default)} is not one of its values: ${words.join(', ')}`,
+      `its default ${quoteValue(each.default)} is not one of its values: ${words.join(', ')}`,
     )
   if (each.fix !== undefined && !words.includes(each.fix))
     throw new Refusal(
       place,
-      `its fix ${shown(each.fix)} is not one of its values: ${words.join(', ')}`,
+      `its fix ${quoteValue(each.fix)} is not one of its values: ${words.join(', ')}`,
     )
 }
 
@@ -190,16 +190,16 @@ function checkProcesses(document: ScenarioDocument, known: Known): void {
     ...(document.groups ?? []).map(({ name }) => name),
   ])
   document.processes.forEach((part, i) => {
-    const place = `processes[${i}] ${shown(part.name)}`
+    const place = `processes[${i}] ${quoteValue(part.name)}`
     for (const host of outcomes(document, part.host))
       if (!hosts.has(host) && !hosts.has(host.replace(/\d+$/, '')))
-        throw new Refusal(place, `there is no host ${shown(host)}${nearest(host, [...hosts])}`)
+        throw new Refusal(place, `there is no host ${quoteValue(host)}${nearest(host, [...hosts])}`)
     checkReferences(part.args, names, place)
     if (!known.programs) return
     if (!Object.hasOwn(known.programs, part.program))
       throw new Refusal(
         place,
-        `there is no program ${shown(part.program)}${nearest(part.program, Object.keys(known.programs))}`,
+        `there is no program ${quoteValue(part.program)}${nearest(part.program, Object.keys(known.programs))}`,
       )
     const takes = known.programs[part.program] as readonly string[]
     const strange = Object.keys(part.args ?? {}).find((key) => !takes.includes(key))
@@ -213,7 +213,7 @@ function checkProcesses(document: ScenarioDocument, known: Known): void {
 
 function checkView({ view, hosts }: ScenarioDocument): void {
   const strange = view?.lanesFirst?.find((name) => !machinesOf(hosts)(name))
-  if (strange !== undefined) throw new Refusal('view', `there is no host ${shown(strange)}`)
+  if (strange !== undefined) throw new Refusal('view', `there is no host ${quoteValue(strange)}`)
 }
 
 function checkReferences(value: unknown, names: ReadonlySet<string>, place: string): void {
@@ -224,7 +224,7 @@ function checkReferences(value: unknown, names: ReadonlySet<string>, place: stri
       if (!names.has(local) && !names.has(local.replace(/\d+$/, '')))
         throw new Refusal(
           place,
-          `there is no process or group ${shown(item)}${nearest(local, [...names])}`,
+          `there is no process or group ${quoteValue(item)}${nearest(local, [...names])}`,
         )
     } else checkReferences(item, names, place)
   }
@@ -233,13 +233,13 @@ function checkReferences(value: unknown, names: ReadonlySet<string>, place: stri
 function checkStory(document: ScenarioDocument): void {
   checkStorySteps(document)
   document.predictions.forEach((prediction, i) => {
-    const place = `predictions[${i}] ${shown(prediction.id)}`
+    const place = `predictions[${i}] ${quoteValue(prediction.id)}`
     if (prediction.overrides) valuesOf(document, prediction.overrides, place)
     checkDecider(prediction, place)
     checkChoices(prediction, place)
   })
   document.figures?.forEach(({ metric, when, value, to = value }, i) => {
-    const place = `figures[${i}] ${shown(metric)}`
+    const place = `figures[${i}] ${quoteValue(metric)}`
     if (when) valuesOf(document, when, place)
     if (to < value) throw new Refusal(place, `is published from ${value} to ${to}, which is empty`)
   })
@@ -260,14 +260,14 @@ function checkFaults(document: ScenarioDocument): void {
       (name) => !document.hosts.some((host) => host.name === name) && !isHost(name),
     )
     if (strange !== undefined)
-      throw new Refusal(`tolerates[${i}]`, `there is no machine ${shown(strange)} to ${fault}`)
+      throw new Refusal(`tolerates[${i}]`, `there is no machine ${quoteValue(strange)} to ${fault}`)
   })
   for (const [key, values] of Object.entries(document.swept ?? {}))
     for (const value of values) valuesOf(document, { [key]: value }, 'swept')
   for (const { id, interventions } of document.runs ?? [])
-    check(`runs ${shown(id)}: `, interventions)
+    check(`runs ${quoteValue(id)}: `, interventions)
   document.predictions.forEach(({ id, interventions }) => {
-    check(`predictions ${shown(id)}: `, interventions)
+    check(`predictions ${quoteValue(id)}: `, interventions)
   })
 }
 
@@ -275,7 +275,7 @@ function checkFaults(document: ScenarioDocument): void {
 function checkConditions(document: ScenarioDocument): void {
   for (const where of ['hosts', 'processes', 'networks'] as const)
     document[where]?.forEach(({ name, when = [] }, i) => {
-      const place = `${where}[${i}] ${shown(name)}: when`
+      const place = `${where}[${i}] ${quoteValue(name)}: when`
       for (const condition of when) checkCondition(document, condition, place)
     })
 }
@@ -297,7 +297,7 @@ function checkKnown(document: ScenarioDocument, known: Known): void {
     what: string,
   ) => {
     if (names && !names.includes(name))
-      throw new Refusal(place, `there is no ${what} ${shown(name)}${nearest(name, names)}`)
+      throw new Refusal(place, `there is no ${what} ${quoteValue(name)}${nearest(name, names)}`)
   }
   document.checks?.forEach((name, i) => {
     check(known.checks, name, `checks[${i}]`, 'check')
@@ -315,7 +315,7 @@ function checkKnown(document: ScenarioDocument, known: Known): void {
   const pairs = document.metrics.flatMap(({ name, pair, cuts }) => (pair || cuts ? [name] : []))
   const metrics = known.metrics && [...known.metrics, ...pairs]
   document.predictions.forEach(({ id, metric, invariant, choices }, i) => {
-    const place = `predictions[${i}] ${shown(id)}`
+    const place = `predictions[${i}] ${quoteValue(id)}`
     if (metric) check(metrics, metric, place, 'metric')
     if (invariant) check(known.checks, invariant, place, 'check')
     for (const { test } of choices)
@@ -335,7 +335,7 @@ function checkTerm(document: ScenarioDocument, term: Term, place: string): void 
     if (found.kind === 'choice' && !found.values.every(({ value }) => /^\d+$/.test(value)))
       throw new Refusal(
         place,
-        `${shown(term.switch)} is not a number, so it cannot be compared with one`,
+        `${quoteValue(term.switch)} is not a number, so it cannot be compared with one`,
       )
   }
 }

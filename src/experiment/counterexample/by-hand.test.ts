@@ -2,11 +2,12 @@ import { expect, test } from 'vitest'
 import { explanationOf } from '../../cli/explain.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { known } from '../../runner/known.ts'
+import { knownNames } from '../../runner/known.ts'
 import { defaultInputs } from '../../runner/run.ts'
 import { parseFault } from '../../search/mutants.ts'
 
-const load = (protocol) => loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known()).document
+const load = (protocol) =>
+  loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, knownNames()).document
 async function told(document, entries, parameters = {}) {
   const inputs = { ...defaultInputs(document), parameters, interventions: entries.map(parseFault) }
   return (await explanationOf(document, inputs)).steps.map(({ text }) => text).join('\n')

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { variableTables } from '../../analysis/protocol/variable-table.ts'
-import { explained, explanationOf, printed } from '../../cli/explain.ts'
+import { explanationOf, runAndExplain, toPrintedExplanation } from '../../cli/explain.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import { answerDocument } from '../../marking/exercise.ts'
 import { Check } from '../../search/check.ts'
@@ -9,16 +9,16 @@ import { fewestFaults, withoutIdleHeals } from '../../search/shrink.ts'
 import { exercise as rpc } from '../../systems/ipc/scenarios/lost-reply/exercise.ts'
 import { exercise as commit } from '../../systems/transactions/scenarios/two-phase-commit/exercise.ts'
 import { answers } from '../../testing/fixtures/answers/commit-recovery.ts'
-import { edited } from '../../testing/fixtures/answers/edits.ts'
-import { memoized } from '../../testing/harness/memoized.ts'
+import { applyEdits } from '../../testing/fixtures/answers/edits.ts'
+import { memoize } from '../../testing/harness/memoize.ts'
 import { isFaultShown, knownBugs } from '../../testing/protocols/counterexamples.ts'
-import { recorded } from '../../what-if/recorded-run.ts'
+import { recordRun } from '../../what-if/recorded-run.ts'
 import { explain } from '../explain.ts'
 
 const LONG = { timeout: 600_000 }
 const bugs = knownBugs()
 const bug = (word) => bugs.find(({ name }) => name.endsWith(word))
-const story = memoized(async ({ document, inputs }) =>
+const story = memoize(async ({ document, inputs }) =>
   (await explanationOf(document, inputs)).steps.map(({ text }) => text).join('\n'),
 )
 
@@ -57,13 +57,13 @@ test.each([
 
 test('a step has the conditions that led to it, and no others', async () => {
   const { document, inputs } = bug('commit-past-match')
-  expect((await explained(document, inputs)).steps.at(-1).conditions).toEqual([85, 91, 101])
+  expect((await runAndExplain(document, inputs)).steps.at(-1).conditions).toEqual([85, 91, 101])
 })
 
 async function columns(name, ms) {
   const { document, inputs } = bug(name)
-  const { variables: names, to } = (await explained(document, inputs)).steps.at(-1).picture
-  const { trace } = (await recorded(document, inputs)).model
+  const { variables: names, to } = (await runAndExplain(document, inputs)).steps.at(-1).picture
+  const { trace } = (await recordRun(document, inputs)).model
   const prefix = trace.prefix(ms ? { time: ms * 1e6, ordinal: -1 } : to)
   const { tables } = variableTables(trace, { prefix, names, room: 80 })
   return Object.fromEntries(tables.flatMap((each) => each.columns).map((each) => [each.name, each]))
@@ -85,8 +85,8 @@ test('the table shows the data of objects', async () => {
 
 test('a run without faults has the same steps with any baseline', async () => {
   const { document, inputs } = bug('keep-common')
-  const run = await recorded(document, inputs)
-  expect(printed(explain({ document, run, baseline: run }))).toEqual(
+  const run = await recordRun(document, inputs)
+  expect(toPrintedExplanation(explain({ document, run, baseline: run }))).toEqual(
     await explanationOf(document, inputs),
   )
 })
@@ -140,7 +140,7 @@ test.each(Object.keys(answers.wrong).filter((name) => name.includes('is forgotte
     const document = answerDocument(
       commit,
       commit.exercise,
-      edited(commit.protocol, answers.wrong[name]),
+      applyEdits(commit.protocol, answers.wrong[name]),
     )
     expect(new Check(document, defaultInputs(document)).firstFailing(2000)).not.toBeNull()
   },

@@ -1,13 +1,17 @@
 import { expect, test } from 'vitest'
 import { explanationOf } from '../../cli/explain.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { known } from '../../runner/known.ts'
+import { knownNames } from '../../runner/known.ts'
 import { defaultInputs } from '../../runner/run.ts'
 import { parseFault } from '../../search/mutants.ts'
 import kafka from '../../testing/fixtures/kafka-high-watermark.py?raw'
 
 async function told(protocol, faults = [], inputs = {}) {
-  const { document, sentence } = loadDocument({ protocol }, { hosts: HOST_LIMITS.file }, known())
+  const { document, sentence } = loadDocument(
+    { protocol },
+    { hosts: HOST_LIMITS.file },
+    knownNames(),
+  )
   expect(sentence).toBeUndefined()
   const all = { ...defaultInputs(document), interventions: faults.map(parseFault), ...inputs }
   return (await explanationOf(document, all)).steps

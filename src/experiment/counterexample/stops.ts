@@ -6,9 +6,9 @@ import type { Addition } from '../../analysis/lesson/subject.ts'
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import type { Write } from '../../analysis/protocol/dependencies.ts'
 import { type Handler, handlerAt, lastRecordOf, timerOf } from '../../analysis/protocol/handlers.ts'
-import { listed } from '../../analysis/wording/describe-intervention.ts'
+import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { literal } from '../../analysis/wording/marks.ts'
-import { ascending } from '../../base/arithmetic.ts'
+import { distinctAscending } from '../../base/arithmetic.ts'
 import { countWhile } from '../../base/search.ts'
 import { isCallHandler } from '../../trace/calls.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
@@ -58,7 +58,9 @@ const lineOf = (trace: Trace, effect: Effect): number =>
   isWrite(effect) ? effect.line : (sentMessage(trace, trace.entity(effect))?.line ?? 0)
 
 const lineWords = (lines: readonly number[]): string =>
-  lines.length === 0 ? '' : ` (${lines.length > 1 ? 'lines' : 'line'} ${listed(lines.map(String))})`
+  lines.length === 0
+    ? ''
+    : ` (${lines.length > 1 ? 'lines' : 'line'} ${joinWithAnd(lines.map(String))})`
 
 /** Terms, counters and sequence numbers should rarely fall, so a fall is told with the old value. */
 function writeWords(trace: Trace, write: Write): string {
@@ -75,7 +77,7 @@ function effectWords(trace: Trace, effect: Effect, { sends }: Handler): string {
   const receivers = [
     ...new Set(frames.flatMap((frame) => sentMessage(trace, frame)?.receivers ?? [])),
   ]
-  const to = receivers.length > 3 ? `${receivers.length} nodes` : listed(receivers)
+  const to = receivers.length > 3 ? `${receivers.length} nodes` : joinWithAnd(receivers)
   return `sends ${messageWords(trace, frames)} to ${to}`
 }
 
@@ -102,7 +104,7 @@ function triggerWords(trace: Trace, { handler, others }: Suspect): string {
   if (handler.message === NONE) return `On its **${timerOf(handler)}** timer`
   const frames = [...others, handler].map(({ message }) => message)
   const senders = new Set(frames.map((frame) => trace.nameOf(trace.parentOf(frame))))
-  return `On ${messageWords(trace, frames)} from ${listed([...senders].sort())}`
+  return `On ${messageWords(trace, frames)} from ${joinWithAnd([...senders].sort())}`
 }
 
 export function handlerStop({ run: { model } }: Context, suspect: Suspect): Stop {
@@ -118,10 +120,10 @@ export function handlerStop({ run: { model } }: Context, suspect: Suspect): Stop
   const words = effects.map((each) => effectWords(trace, each, handler))
   const deeds =
     words.length > 2
-      ? listed(words)
+      ? joinWithAnd(words)
       : words.join(' and ').replace(/^((sets|sends) .* and )\2 /, '$1')
   const likewise =
-    peers.length > 0 ? ` So ${peers.length > 1 ? 'do' : 'does'} ${listed(peers.sort())}.` : ''
+    peers.length > 0 ? ` So ${peers.length > 1 ? 'do' : 'does'} ${joinWithAnd(peers.sort())}.` : ''
   const received = [...others, handler].flatMap(
     ({ message }) => sentMessage(trace, message)?.record ?? [],
   )
@@ -164,7 +166,7 @@ function lossWords([first, ...others]: readonly Write[]): string {
   if (!first || others.length === 0) return first?.predicate ?? ''
   const names = [first, ...others].map(({ variable }) => variable)
   const more = names.length - MOST_LOSSES
-  return `loses its ${listed(more > 0 ? [...names.slice(0, MOST_LOSSES), `${more} more`] : names)}`
+  return `loses its ${joinWithAnd(more > 0 ? [...names.slice(0, MOST_LOSSES), `${more} more`] : names)}`
 }
 
 /** Variables that `init` does not assign have no write at a restart, but the crash has stated their loss. */
@@ -198,7 +200,7 @@ export function faultStops(
     const times = ['', '', ' twice'][equal.length] ?? ` ${equal.length} times`
     const lost = lostIn(trace, fault, slice)
     const writes = lost.slice(0, MOST_LOSSES)
-    const lines = ascending(writes.map(({ line }) => line))
+    const lines = distinctAscending(writes.map(({ line }) => line))
     const start = writes[0] && handlerAt(trace, writes[0].record)
     const loses = start
       ? ` It ${lossWords(lost)}${lineWords(lines)}.`

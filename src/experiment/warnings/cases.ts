@@ -3,12 +3,12 @@ import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { machineName } from '../../analysis/lesson/work.ts'
 import { rangeStart } from '../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { shown } from '../../document/refusal.ts'
+import { quoteValue } from '../../document/refusal.ts'
 import type { CaseRound, Domain, LaneEventName } from '../../document/schema/case-schema.ts'
 import type { Warning } from '../../trace/setup.ts'
 import { hasLabel } from '../cases.ts'
 import { mappedEventsOf, stretchOf } from '../fault-points.ts'
-import { matchesAny, unmatched } from './unmatched.ts'
+import { describeUnmatched, matchesAny } from './unmatched.ts'
 
 const LACKS: Readonly<Record<LaneEventName['event'], string>> = {
   sends: 'No machine sends a message',
@@ -45,12 +45,12 @@ function domainWarnings(models: readonly LessonModel[], domain: Domain, place: s
     ]
     return models.some((model) => labelsIn(model).some((each) => hasLabel(model, [label], each)))
       ? []
-      : unmatched(place, LACKS[event], label, models.flatMap(labelsIn))
+      : describeUnmatched(place, LACKS[event], label, models.flatMap(labelsIn))
   })
   return [
     ...named
       .filter((name) => !matchesAny(name, machines))
-      .map((name) => unmatched(place, 'There is no machine', name, machines)),
+      .map((name) => describeUnmatched(place, 'There is no machine', name, machines)),
     ...ofEvents,
   ]
 }
@@ -62,6 +62,6 @@ export const caseWarnings = (
 ): Warning[] =>
   (whatIf?.cases ?? []).flatMap(({ id, domains }, i) =>
     domains.flatMap((domain, j) =>
-      domainWarnings(models, domain, `whatIf: cases[${i}] ${shown(id)}: domains[${j}]`),
+      domainWarnings(models, domain, `whatIf: cases[${i}] ${quoteValue(id)}: domains[${j}]`),
     ),
   )

@@ -7,7 +7,7 @@ import type { RunSummary, Warning } from '../../trace/setup.ts'
 import { caseWarnings, roundWarnings } from './cases.ts'
 import { stageWarnings } from './stage.ts'
 import { tiedPictures, tieWarnings } from './ties.ts'
-import { unmatched } from './unmatched.ts'
+import { describeUnmatched } from './unmatched.ts'
 
 /** The id of a named run, or undefined for the run with the default parameters. */
 export type RunName = string | undefined
@@ -32,7 +32,7 @@ function statesWarnings({ view }: ScenarioDocument, models: readonly LessonModel
   const figures = models.flatMap((model) => [...model.figures.keys()])
   return (view?.states ?? [])
     .filter((name) => !figures.includes(name))
-    .map((name) => unmatched('view: states', 'There is no figure', name, figures))
+    .map((name) => describeUnmatched('view: states', 'There is no figure', name, figures))
 }
 
 /** `models` has every run of `runsToInspect`. */

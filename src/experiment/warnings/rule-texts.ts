@@ -3,13 +3,13 @@
 import { boldParts } from '../../base/marked-text.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { describePath } from '../../document/loading/plain.ts'
-import { shown } from '../../document/refusal.ts'
+import { quoteValue } from '../../document/refusal.ts'
 import { numberedLines, resolvedPattern } from '../../document/rules/code-evidence.ts'
 import { placedRules, type RuleInFile } from '../../document/rules/rule-places.ts'
 import { declaredRules } from '../../document/rules/rule-runs.ts'
 import { citedRules } from '../../trace/rule-citations.ts'
 import type { Warning } from '../../trace/setup.ts'
-import { unmatched } from './unmatched.ts'
+import { describeUnmatched } from './unmatched.ts'
 
 interface PlacedText {
   readonly path: readonly (string | number)[]
@@ -37,17 +37,20 @@ function markWarnings(document: ScenarioDocument, { path, text }: PlacedText): W
   const kinds = [...names.keys(), 'rule']
   const ofPlaceholders = [...text.matchAll(PLACEHOLDER)].flatMap(
     ([typed, kind = '', name = '', end]) => {
-      if (!kinds.includes(kind)) return unmatched(place, 'No placeholder begins with', kind, kinds)
-      if (!end) return { place, says: `${shown(typed)} lacks its closing brace.` }
+      if (!kinds.includes(kind))
+        return describeUnmatched(place, 'No placeholder begins with', kind, kinds)
+      if (!end) return { place, says: `${quoteValue(typed)} lacks its closing brace.` }
       const { lack, known } = names.get(kind) ?? {}
-      return lack && known && !known.includes(name) ? unmatched(place, lack, name, known) : []
+      return lack && known && !known.includes(name)
+        ? describeUnmatched(place, lack, name, known)
+        : []
     },
   )
   const ofAsterisks = boldParts(text)
     .flatMap((part) => part.match(LONE_MARK) ?? [])
     .map((typed) => ({
       place,
-      says: `The asterisks of ${shown(typed)} have no partner, so they are shown as typed.`,
+      says: `The asterisks of ${quoteValue(typed)} have no partner, so they are shown as typed.`,
     }))
   return [...ofPlaceholders, ...ofAsterisks]
 }
@@ -59,7 +62,7 @@ function citationWarnings(document: ScenarioDocument, { path, text }: PlacedText
   const lack = isLeftOut ? 'A sentence is left out, because there is no rule' : 'There is no rule'
   return (isHighlight ? [text.slice('rule:'.length)] : citedRules(text))
     .filter((id) => !ids.includes(id))
-    .map((id) => unmatched(describePath(document, path), lack, id, ids))
+    .map((id) => describeUnmatched(describePath(document, path), lack, id, ids))
 }
 
 function lineNumberWarnings(protocol: string, { rule, place }: RuleInFile): Warning[] {
@@ -80,7 +83,7 @@ export function ruleTextWarnings(document: ScenarioDocument): Warning[] {
     ...worded.flatMap((each) => markWarnings(document, each)),
     ...Object.keys(rules?.tones ?? {})
       .filter((name) => !bold.includes(name))
-      .map((name) => unmatched('rules: tones', 'No rule has the bold name', name, bold)),
+      .map((name) => describeUnmatched('rules: tones', 'No rule has the bold name', name, bold)),
     ...textsIn({ rules, story, predictions, takeaway, whatIf, notes, outcomes }).flatMap((each) =>
       citationWarnings(document, each),
     ),

@@ -5,7 +5,7 @@ import { rangeStart } from '../../analysis/story/story-steps.ts'
 import { nearest } from '../../base/nearest.ts'
 import type { ScenarioDocument, StoryStep } from '../../document/document.ts'
 import { machinesOf } from '../../document/machines.ts'
-import { either, shown } from '../../document/refusal.ts'
+import { either, quoteValue } from '../../document/refusal.ts'
 import { placedRules, type RuleInFile } from '../../document/rules/rule-places.ts'
 import { exampleOf, inputsOf } from '../../document/rules/rule-runs.ts'
 import type { RuleEnding, RuleNeed } from '../../document/schema/rule-schema.ts'
@@ -16,7 +16,7 @@ import type { RunInputs } from '../../trace/run-inputs.ts'
 import { RULES_FIGURE, rulesIn } from '../../trace/run-rules.ts'
 import type { Warning } from '../../trace/setup.ts'
 import { inputsToInspect } from './lesson.ts'
-import { matchesAny, unmatched } from './unmatched.ts'
+import { describeUnmatched, matchesAny } from './unmatched.ts'
 
 /** Null for a run that fails or is cut short. */
 export type ModelOf = (inputs: RunInputs) => LessonModel | null
@@ -36,7 +36,7 @@ function figureWarnings(
       .flat()
       .filter((name) => !known.includes(name) && !name.startsWith('plot:'))
       .map((name) =>
-        unmatched(
+        describeUnmatched(
           `${place}: ${key}`,
           'There is no figure',
           name,
@@ -86,7 +86,7 @@ function nameWarnings(
   const isNearMiss = 'message' in evidence && nearest(name, known) !== ''
   return isFollowed && mayOccur(document, name, isNearMiss)
     ? []
-    : [unmatched(place, lack, name, known)]
+    : [describeUnmatched(place, lack, name, known)]
 }
 
 function whyUnfollowed(example: LessonModel, id: string): string {
@@ -130,7 +130,7 @@ function machineWarnings(
       .filter((name) => !matchesAny(name, known) && !machinesOf(hosts)(name))
       .map((name) => {
         const owner = known.find((each) => name.startsWith(`${each}.`))
-        return unmatched(
+        return describeUnmatched(
           `rules: roles[${i}]: machines`,
           'There is no machine',
           name,
@@ -184,7 +184,7 @@ export function ruleWarnings(document: ScenarioDocument, modelOf: ModelOf): Warn
     })
   const ofSteps = stepsWithFigures(document).flatMap(({ step, inputs }) => {
     const model = modelOf(inputs)
-    return model ? figureWarnings(model, step, `story ${shown(step.id)}`) : []
+    return model ? figureWarnings(model, step, `story ${quoteValue(step.id)}`) : []
   })
   const ofRoles = runs.has(null) ? [] : machineWarnings(document, models)
   return [...ofRoles, ...ofRules, ...ofNeeds, ...ofSteps]

@@ -4,7 +4,7 @@ import { withSession } from '../../document/with-session.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { linkTo } from '../../testing/release/record/links.ts'
 import { command } from '../../testing/runs/command.ts'
-import { recorded } from '../../what-if/recorded-run.ts'
+import { recordRun } from '../../what-if/recorded-run.ts'
 import { lessonWarnings } from './lesson.ts'
 
 test('an annotated run by hand gets no warning about the stage of its lesson', async () => {
@@ -27,7 +27,7 @@ test.each([
   const lesson = libraryDocument(id)
   const inputs = { ...defaultInputs(lesson), parameters }
   const drawn = async (...run) => {
-    const { stage, cards } = (await recorded(...run)).model
+    const { stage, cards } = (await recordRun(...run)).model
     return [stage, cards.map(({ rows }) => rows.map(({ label }) => label))]
   }
   const saved = withSession(lesson, inputs)
@@ -37,7 +37,7 @@ test.each([
 test('a misspelt figure of the States tab gets a warning', async () => {
   const lesson = libraryDocument('two-phase-commit')
   const document = { ...lesson, view: { states: ['statse'] }, story: [], whatIf: undefined }
-  const { model } = await recorded(lesson, defaultInputs(lesson))
+  const { model } = await recordRun(lesson, defaultInputs(lesson))
   expect(JSON.stringify(lessonWarnings(document, new Map([[undefined, model]])))).toMatch(
     /view: states.*There is no figure.*statse/,
   )

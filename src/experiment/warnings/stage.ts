@@ -6,7 +6,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import { identityProblem } from '../../document/validate/identities.ts'
 import type { Warning } from '../../trace/setup.ts'
 import type { MachineSet } from '../../trace/stage-plan.ts'
-import { matchesAny, unmatched } from './unmatched.ts'
+import { describeUnmatched, matchesAny } from './unmatched.ts'
 
 const COMMON_STATES = ['status', 'role', 'processes']
 const NO_MACHINE = 'There is no machine'
@@ -56,15 +56,15 @@ export function stageWarnings(
     return [
       ...names
         .filter((name) => !isMachine(name))
-        .map((name) => unmatched(place, NO_MACHINE, name, machines)),
+        .map((name) => describeUnmatched(place, NO_MACHINE, name, machines)),
       ...[...used].flatMap((state) =>
         state === undefined || !states || mayExist(state, states)
           ? []
-          : unmatched(place, 'No machine of this set has the state', state, states),
+          : describeUnmatched(place, 'No machine of this set has the state', state, states),
       ),
       ...(sets === undefined || figures.includes(sets)
         ? []
-        : [unmatched(place, 'There is no figure', sets, figures)]),
+        : [describeUnmatched(place, 'There is no figure', sets, figures)]),
     ]
   })
   const isShape = (name: string): boolean =>
@@ -81,9 +81,9 @@ export function stageWarnings(
     ...ofSets,
     ...[...new Set(plan.links?.flat())]
       .filter((name) => !isShape(name))
-      .map((name) => unmatched(`${stage}.links`, NO_MACHINE, name, machines)),
+      .map((name) => describeUnmatched(`${stage}.links`, NO_MACHINE, name, machines)),
     ...(plan.groups ?? [])
       .filter((name) => !matchesAny(name, groups))
-      .map((name) => unmatched(`${stage}.groups`, 'There is no group', name, groups)),
+      .map((name) => describeUnmatched(`${stage}.groups`, 'There is no group', name, groups)),
   ]
 }

@@ -7,7 +7,7 @@ import { labelledThings, textsOfFigure } from '../../analysis/lesson/keyword-ton
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { shown } from '../../document/refusal.ts'
+import { quoteValue } from '../../document/refusal.ts'
 import { activeSteps } from '../../document/story/active-steps.ts'
 import {
   answerPicture,
@@ -17,7 +17,7 @@ import {
 } from '../../document/story/pictures.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { Warning } from '../../trace/setup.ts'
-import { unmatched } from './unmatched.ts'
+import { describeUnmatched } from './unmatched.ts'
 
 interface TiedPicture {
   readonly place: string
@@ -27,11 +27,11 @@ interface TiedPicture {
 /** An answer that changes the parameters or adds faults has a run of its own, and is left out. */
 export function tiedPictures(document: ScenarioDocument): TiedPicture[] {
   const pictures = activeSteps(document, {}).flatMap((step): TiedPicture[] => {
-    const own = { place: `story ${shown(step.id)}`, picture: stepPicture(document, step) }
+    const own = { place: `story ${quoteValue(step.id)}`, picture: stepPicture(document, step) }
     const question = document.predictions.find(({ id }) => id === step.ask)
     if (!question?.reveal || question.overrides || question.interventions || question.untilMs)
       return [own]
-    const place = `predictions ${shown(question.id)}: reveal`
+    const place = `predictions ${quoteValue(question.id)}: reveal`
     return [own, { place, picture: answerPicture(document, step, question) }]
   })
   return pictures.filter(({ picture }) => picture.ties)
@@ -69,7 +69,7 @@ function unmatchedHighlights(
   const known = [...names, ...things.map(({ text }) => text), ...ofFigures]
   return patterns
     .filter((pattern) => !matched.has(pattern) && !isInFigure(pattern))
-    .map((pattern) => unmatched(place, 'Nothing in this step is labelled', pattern, known))
+    .map((pattern) => describeUnmatched(place, 'Nothing in this step is labelled', pattern, known))
 }
 
 export function tieWarnings(
@@ -92,7 +92,7 @@ export function tieWarnings(
     const fails = (problem: string): Warning[] => [
       {
         place: `${ofTie}.at`,
-        says: `The event of ${shown(sentence)} ${problem}, so the whole text appears at once.`,
+        says: `The event of ${quoteValue(sentence)} ${problem}, so the whole text appears at once.`,
       },
     ]
     if (!event) return fails('does not occur')

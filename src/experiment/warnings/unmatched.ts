@@ -1,7 +1,7 @@
 /** The wording that the warnings about stages, ties, cases and rules share. */
 import { identityMatcher } from '../../analysis/matching.ts'
 import { nearest } from '../../base/nearest.ts'
-import { either, shown } from '../../document/refusal.ts'
+import { either, quoteValue } from '../../document/refusal.ts'
 import type { Warning } from '../../trace/setup.ts'
 
 const CHOICES_MAX = 6
@@ -13,12 +13,15 @@ function choices(known: readonly string[]): string {
 }
 
 /** `lack` is the sentence up to the name, such as “There is no machine”. */
-export const unmatched = (
+export const describeUnmatched = (
   place: string,
   lack: string,
   name: string,
   known: readonly string[],
-): Warning => ({ place, says: `${lack} ${shown(name)}${nearest(name, known) || choices(known)}.` })
+): Warning => ({
+  place,
+  says: `${lack} ${quoteValue(name)}${nearest(name, known) || choices(known)}.`,
+})
 
 export const matchesAny = (pattern: string, names: readonly string[]): boolean =>
   names.some(identityMatcher(pattern))

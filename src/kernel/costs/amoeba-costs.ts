@@ -3,7 +3,7 @@
  * The division among the stages is ours.
  */
 import { type Origin, type ProcessorPreset, stage } from './costs.ts'
-import { divided } from './survey-costs.ts'
+import { presetFromBudget } from './survey-costs.ts'
 
 /** One leg is half a null call. Its wire time is that of 64 bytes and a preamble. */
 const LEG_MICROS = 700
@@ -19,7 +19,7 @@ const FITTED: Origin = {
   tag: '[ABS] †',
 }
 
-const base = divided(
+const base = presetFromBudget(
   {
     hardwareMicros: WIRE_MICROS,
     schedulingMicros: SCHEDULING_MICROS,

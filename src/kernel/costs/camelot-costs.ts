@@ -3,7 +3,7 @@
  * Duchamp's figures (RT/Mach, 1989), recalled and not checked. The division among the stages is ours.
  */
 import type { Origin, ProcessorPreset } from './costs.ts'
-import { divided } from './survey-costs.ts'
+import { presetFromBudget } from './survey-costs.ts'
 
 const DATAGRAM_MICROS = 10_000
 const LOCAL_MICROS = 1500
@@ -16,7 +16,7 @@ const FITTED: Origin = {
 }
 
 export const CAMELOT: ProcessorPreset = {
-  ...divided(
+  ...presetFromBudget(
     {
       hardwareMicros: WIRE_MICROS,
       schedulingMicros: LOCAL_MICROS,

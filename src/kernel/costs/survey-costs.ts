@@ -22,7 +22,7 @@ const SURVEY: Origin = {
 
 /** `wireNs` is one packet's wire time. A figure that the user has changed is no longer attributed to the survey. */
 export function survey(budget: SurveyBudget, wireNs: number): ProcessorPreset {
-  return divided(budget, wireNs, (part) =>
+  return presetFromBudget(budget, wireNs, (part) =>
     budget[part] === SURVEY_BUDGET[part]
       ? SURVEY
       : { source: `set by the reader; the survey has ${SURVEY_BUDGET[part]} µs`, tag: 'X' },
@@ -30,7 +30,7 @@ export function survey(budget: SurveyBudget, wireNs: number): ProcessorPreset {
 }
 
 /** Builds a preset from a budget, labelling each stage with the origin of its figure. */
-export function divided(
+export function presetFromBudget(
   { hardwareMicros, schedulingMicros, protocolMicros }: SurveyBudget,
   wireNs: number,
   originOf: (part: keyof SurveyBudget) => Origin,

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { PROGRAMS } from '../../registry/programs.ts'
 import { mover } from '../../systems/migration/model/mover.ts'
-import { working } from '../../systems/migration/model/moving-guest.ts'
+import { dirtyWorkingSet } from '../../systems/migration/model/moving-guest.ts'
 import { Request } from '../../systems/migration/model/protocol.ts'
 import { processMigration } from '../../systems/migration/scenarios/process-migration/document.ts'
 import { records, type Trial, trial } from '../../testing/runs/trial.ts'
@@ -118,7 +118,7 @@ const joiningMover = defineProgram({
             return counter(joins, args.serviceMs * MS, i === 0)
           },
         })),
-        { name: 'worker', program: 'working', user: 1, create: () => working(work) },
+        { name: 'worker', program: 'working', user: 1, create: () => dirtyWorkingSet(work) },
       ],
     ),
 })

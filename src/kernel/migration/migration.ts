@@ -12,7 +12,7 @@ import { leaveAll } from '../groups/groups.ts'
 import type { Kernel } from '../kernel.ts'
 import { isGroup, logicalHostOf } from '../process/pid.ts'
 import type { Pending, Process } from '../process/process.ts'
-import { computed, sleep } from '../process/run-process.ts'
+import { finishCompute, sleep } from '../process/run-process.ts'
 import { finishSend } from '../v/awaiting.ts'
 import { sendForward } from '../v/forward.ts'
 import { placeSegment } from '../v/grants.ts'
@@ -128,7 +128,13 @@ function resumeProcess(kernel: Kernel, process: Process, guest: number): void {
   if (process.computing) {
     if (kernel.cpu.left(process.entity) > 0) return kernel.cpu.release(process.entity)
     const done = { kernel, process }
-    return kernel.cpu.user(process.entity, Math.max(1, process.leftNs), 'compute', computed, done)
+    return kernel.cpu.user(
+      process.entity,
+      Math.max(1, process.leftNs),
+      'compute',
+      finishCompute,
+      done,
+    )
   }
   if (state === 'delaying') return sleep(kernel, process, process.leftNs)
   if (state === 'receiving' && process.queue.length > 0)

@@ -6,7 +6,7 @@ import type { Program } from '../../engine/program.ts'
 import { type Memory, Segment } from '../process/memory.ts'
 
 /** Wraps a program so that each system call result is appended to `results`. */
-export function* recorded(program: Program, results: unknown[]): Program {
+export function* recordResults(program: Program, results: unknown[]): Program {
   try {
     let step = program.next()
     while (!step.done) {

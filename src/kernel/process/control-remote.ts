@@ -8,7 +8,7 @@ import { nack } from '../v/nack.ts'
 import { isFromOldIncarnation } from '../v/orphans.ts'
 import { ignore, NackReason, type Packet } from '../v/packets.ts'
 import { sendReply } from '../v/reply.ts'
-import { carryOut, done } from './control.ts'
+import { carryOut, doneReply } from './control.ts'
 import { isGroup, logicalHostOf } from './pid.ts'
 
 const OPS = { SUSPEND: 'suspend', RESUME: 'resume', DESTROY: 'destroy', QUERY: 'query' } as const
@@ -35,7 +35,7 @@ export function onControl(kernel: Kernel, packet: Packet, frame: Frame): void {
   alien.take(from, boot, sequence, exchange)
   carryOut(kernel, OPS[packet.type as keyof typeof OPS], victims, exchange.entity)
   const { cause } = sim
-  const answer = { message: done(victims.length), from: kernel.server, segment: null }
+  const answer = { message: doneReply(victims.length), from: kernel.server, segment: null }
   sim.emit(Kind.replied, exchange.entity, kernel.entity)
   sendReply(kernel, alien, answer)
   if (options.duplicateTable === 'off') aliens.free(alien)

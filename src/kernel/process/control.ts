@@ -102,7 +102,7 @@ function deliverToLocalMembers(delivery: GroupDelivery, op: ControlOp): void {
   deferUntilResumed(delivery, frozen, () => deliverToLocalMembers(delivery, op))
   if (here.length > 0) {
     carryOut(kernel, op, here, exchange.entity)
-    const answer = { from: kernel.server, message: done(here.length) }
+    const answer = { from: kernel.server, message: doneReply(here.length) }
     groupReply(kernel, process, answer, sequence, exchange.entity)
   } else if (frozen.length === 0 && isLocalGroup(gid) && kernel.isLocal(gid))
     finishSend(kernel, process, 'noSuchProcess', null)
@@ -117,10 +117,10 @@ function toProcess({ kernel, process, awaiting }: Trapped): void {
   if (victim?.frozen) return transmitRequest(kernel, process, awaiting)
   if (!victim || victim.dead) return finishSend(kernel, process, 'noSuchProcess', null)
   carryOut(kernel, awaiting.control.op, [victim], awaiting.exchange.entity)
-  finishSend(kernel, process, 'replied', done(1), kernel.server)
+  finishSend(kernel, process, 'replied', doneReply(1), kernel.server)
 }
 
-export function done(processes: number): Message {
+export function doneReply(processes: number): Message {
   return message(Result.ok, processes)
 }
 

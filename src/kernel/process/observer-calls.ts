@@ -17,7 +17,7 @@ import type { Kernel } from '../kernel.ts'
 import { type About, exchangeOf } from '../v/exchange-names.ts'
 import type { Pid } from './pid.ts'
 import type { Process } from './process.ts'
-import { known, type TracedObject } from './traced-objects.ts'
+import { findOrAddObject, type TracedObject } from './traced-objects.ts'
 
 /** An open span: its entity and its opening record. */
 export interface Shown {
@@ -67,7 +67,7 @@ export function emit(
   if (!subject) write(kernel, kind, process.entity, values)
   else if ('open' in subject) write(kernel, kind, subject.entity, values, subject.open)
   else if ('of' in subject) write(kernel, kind, exchangeOf(kernel, subject).entity, values)
-  else write(kernel, kind, known(kernel, subject).entity, values)
+  else write(kernel, kind, findOrAddObject(kernel, subject).entity, values)
   return { result: undefined }
 }
 

@@ -7,7 +7,7 @@ import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { GroupTransaction } from '../groups/group-transaction.ts'
 import type { Message } from '../message.ts'
 import type { Environment } from '../migration/environments.ts'
-import { recorded } from '../migration/replay.ts'
+import { recordResults } from '../migration/replay.ts'
 import type { Responder } from '../network/transport.ts'
 import type { Alien } from '../v/aliens.ts'
 import type { Arrival } from '../v/arrival.ts'
@@ -189,7 +189,7 @@ export class Process {
         ? sim.entity(EntityType.process, host, `${spec.name}#`, incarnation)
         : sim.entity(EntityType.process, host, spec.name)
     const program = spec.create(pid)
-    this.program = environment ? recorded(program, this.results) : program
+    this.program = environment ? recordResults(program, this.results) : program
   }
 
   /** Returns the record of the state change, or NONE if a suspension or freeze hides it. */

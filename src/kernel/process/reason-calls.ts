@@ -1,6 +1,6 @@
 /** System calls with which a program says why it acts. They take no time, write no record and change no run. */
 
-import { listed } from '../../base/words.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import { type Outcome, SystemCall } from '../../engine/program.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { DestroyReason } from '../../trace/kinds.ts'
@@ -72,7 +72,7 @@ function state(
   const named = (text: string): string =>
     text.replace(MACHINES, (_, pids: string) => {
       const names = new Set(pids.split(',').map((pid) => nameOf(observer.get(Number(pid) as Pid))))
-      return listed([...names].sort((a, b) => a.length - b.length || (a < b ? -1 : 1)))
+      return joinWithAnd([...names].sort((a, b) => a.length - b.length || (a < b ? -1 : 1)))
     })
   work.decisions.push({
     at,

@@ -73,7 +73,7 @@ export function resume(kernel: Kernel, process: Process, result: unknown): void 
 }
 
 /** Called when a Compute ends. */
-export function computed({ kernel, process }: { kernel: Kernel; process: Process }): void {
+export function finishCompute({ kernel, process }: { kernel: Kernel; process: Process }): void {
   process.computing = false
   resume(kernel, process, true)
 }

@@ -31,7 +31,7 @@ import { EmitCall, emit, OpenSpanCall, openSpan } from './observer-calls.ts'
 import { isGroup, NO_PROCESS } from './pid.ts'
 import type { Process } from './process.ts'
 import { BecauseCall, because, IfLostCall, ifLost } from './reason-calls.ts'
-import { computed, fail, note, sleep } from './run-process.ts'
+import { fail, finishCompute, note, sleep } from './run-process.ts'
 import { SEMAPHORE_CALLS } from './semaphores.ts'
 import {
   AllocateCall,
@@ -138,7 +138,7 @@ function compute(kernel: Kernel, process: Process, call: ComputeCall['args']): O
   if (call.nanos <= 0) return { result: true }
   process.become('ready')
   process.computing = true
-  kernel.cpu.user(process.entity, call.nanos, 'compute', computed, { kernel, process })
+  kernel.cpu.user(process.entity, call.nanos, 'compute', finishCompute, { kernel, process })
   return undefined
 }
 

@@ -45,7 +45,7 @@ export function State(
   return new StateCall({ about, field, value, lost })
 }
 
-export function known(kernel: Kernel, { type, name }: TracedObject) {
+export function findOrAddObject(kernel: Kernel, { type, name }: TracedObject) {
   const key = `${type} ${name}`
   const before = kernel.tracedObjects.get(key)
   if (before) return before
@@ -56,8 +56,8 @@ export function known(kernel: Kernel, { type, name }: TracedObject) {
 }
 
 export function state(kernel: Kernel, { about, field, value, lost }: StateCall['args']): Outcome {
-  const { entity, fields } = known(kernel, about)
-  const now = typeof value === 'number' ? value : known(kernel, value).entity
+  const { entity, fields } = findOrAddObject(kernel, about)
+  const now = typeof value === 'number' ? value : findOrAddObject(kernel, value).entity
   const last = fields.get(field)
   if (last) kernel.sim.change(entity, field, last.value, now)
   else kernel.sim.begin(entity, field, now)

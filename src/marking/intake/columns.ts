@@ -1,9 +1,9 @@
 /** Finds a table's header, and chooses the columns of names, ids and links. */
 import { Refusal } from '../../document/refusal.ts'
-import { quoted } from './entry.ts'
+import { quoteEntry } from './entry.ts'
 import { type HeadingKind, isHeading, says } from './headings.ts'
 import { ADDRESS, hasLink, linksIn } from './links.ts'
-import { filled, type Row } from './table.ts'
+import { filledCells, type Row } from './table.ts'
 
 const LINKS_SAMPLED = 8
 export const TIMESTAMP = /^\d{1,4}[-/.]\d\d?[-/.]\d{1,4},?[ T]\d/
@@ -42,7 +42,7 @@ export const valueIn = (row: Row, column: number | null): string =>
     .replace(/^(\d+)\.0$/, '$1')
 
 export const labelOf = (headings: Row, column: number): string =>
-  headings[column]?.trim() ? quoted(headings[column]) : `column ${column + 1}`
+  headings[column]?.trim() ? quoteEntry(headings[column]) : `column ${column + 1}`
 
 /** Unknown headings still show as a row of words above a column of numbers, times or mail addresses. */
 function isUnknownHeader(row: Row, below: readonly Row[]): boolean {
@@ -50,7 +50,7 @@ function isUnknownHeader(row: Row, below: readonly Row[]): boolean {
   const isWords = (cell = ''): boolean => /\p{L}/u.test(cell) && !/[\d@]/.test(cell)
   const isAboveData = (cell: string, i: number): boolean =>
     isWords(cell) && below.every((each) => isData(each[i]) && !ADDRESS.test(each[i] ?? ''))
-  const isComplete = filled(row).length >= Math.max(3, filled(below[0] ?? []).length)
+  const isComplete = filledCells(row).length >= Math.max(3, filledCells(below[0] ?? []).length)
   return below.length > 0 && isComplete && row.some(isAboveData)
 }
 
@@ -66,7 +66,7 @@ export function headerIndex(rows: readonly Row[], task: Task): number {
   const answer = rows[first] ?? []
   const column = answer.findIndex(hasLink)
   const scores = rows.slice(0, first).map((row) => {
-    if (filled(row).length < Math.min(2, filled(answer).length)) return 0
+    if (filledCells(row).length < Math.min(2, filledCells(answer).length)) return 0
     const above = row[column] ?? ''
     const known = row.filter(isHeading).length
     return known + Number(says(above, 'answer') && (known > 0 || !hasLink(above)))
@@ -85,9 +85,9 @@ function chosen(headings: Row, wanted: string): number {
   const exact = where((heading) => heading === plain(wanted))
   const found = exact.length > 0 ? exact : where((heading) => heading.includes(plain(wanted)))
   if (found.length === 1) return found[0] as number
-  const list = headings.slice(0, 40).map((heading, i) => `${i + 1} ${quoted(heading)}`)
+  const list = headings.slice(0, 40).map((heading, i) => `${i + 1} ${quoteEntry(heading)}`)
   const problem = found.length > 1 ? 'Several columns match' : 'There is no column'
-  throw new Refusal('', `${problem} ${quoted(wanted)}. The columns are ${list.join(', ')}.`)
+  throw new Refusal('', `${problem} ${quoteEntry(wanted)}. The columns are ${list.join(', ')}.`)
 }
 
 class Chooser {

@@ -40,7 +40,7 @@ export const byPath = (
 
 const QUOTED_MAX = 60
 
-export function quoted(text: string, most = QUOTED_MAX): string {
+export function quoteEntry(text: string, most = QUOTED_MAX): string {
   const line = text
     .slice(0, 10 * most)
     .replace(/\s+/g, ' ')

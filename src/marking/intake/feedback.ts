@@ -1,5 +1,5 @@
 /** Tells a teacher's files from a student's, where no platform's name says who wrote a file. */
-import { quoted } from './entry.ts'
+import { quoteEntry } from './entry.ts'
 import type { Placed } from './layout.ts'
 
 const COMMENT =
@@ -57,7 +57,7 @@ export function commentDoubts<T extends Placed>(
   const recorded = new Map(recordedFolders(files, root))
   return files.flatMap((file) => {
     if (!file.hasAnswer) return []
-    const name = quoted(file.names.slice(-2).join('/'), 150)
+    const name = quoteEntry(file.names.slice(-2).join('/'), 150)
     if (comments.has(file))
       return `The answer in ${name} was not marked, because it may be the teacher’s.`
     // Such a folder has a subfolder for each side, named in the site's language.

@@ -3,7 +3,7 @@ import { Parser } from 'htmlparser2'
 import type { Budget } from './limits.ts'
 import { hasLink } from './links.ts'
 import { withoutFilters } from './mail-filters.ts'
-import { filled, type Table } from './table.ts'
+import { filledCells, type Table } from './table.ts'
 
 const BLOCKS = /^(p|div|br|li|tr|td|th|h\d|pre|blockquote)$/
 
@@ -76,7 +76,7 @@ export function readHtml(html: string, budget: Budget): Page {
     tables: tables.map((rows) => ({
       rows: rows
         .map((cells) => cells.map((cell) => withoutFilters(cell.trim())))
-        .filter((cells) => filled(cells).length > 0),
+        .filter((cells) => filledCells(cells).length > 0),
       delimiter: '\t',
     })),
   }

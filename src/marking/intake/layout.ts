@@ -1,6 +1,6 @@
 /** Decides whose each file of an export is, from all of its entries. */
 import { baseName } from './contents.ts'
-import { groupBy, quoted } from './entry.ts'
+import { groupBy, quoteEntry } from './entry.ts'
 import { recordedFolders } from './feedback.ts'
 import {
   canvasOwner,
@@ -167,7 +167,7 @@ export function plainLayout(files: readonly Placed[], root: string, layout?: Lay
         assign(
           entry,
           name,
-          `The ${answers} answers in ${quoted(name)} were taken as one student’s.`,
+          `The ${answers} answers in ${quoteEntry(name)} were taken as one student’s.`,
         )
       } else
         assign(

@@ -8,7 +8,7 @@ import { decodeText } from './encodings.ts'
 import type { Budget } from './limits.ts'
 import { hasLink } from './links.ts'
 import { withoutFilters } from './mail-filters.ts'
-import { filled, type Table } from './table.ts'
+import { filledCells, type Table } from './table.ts'
 import type { ListFile } from './zip.ts'
 
 type Attributes = Readonly<Record<string, string | undefined>>
@@ -121,7 +121,7 @@ class Sheet {
         if (cells?.[column]) cells[column] = ''
         if (cells) this.add(first + below, column, this.rows.get(first)?.[column] ?? '')
       }
-    const rows = [...this.rows.values()].filter((row) => filled(row).length > 0)
+    const rows = [...this.rows.values()].filter((row) => filledCells(row).length > 0)
     const width = rows.reduce((most, row) => Math.max(most, row.length), 0)
     this.budget.spend(
       'cells',

@@ -1,5 +1,5 @@
 /** The names that learning platforms give to students' files and folders. */
-import { groupBy, quoted } from './entry.ts'
+import { groupBy, quoteEntry } from './entry.ts'
 
 export interface Owner {
   /** Equal for the files of one attempt. */
@@ -65,7 +65,7 @@ function canvasUpload(name: string, id: string, rest: string): Owner | null {
     const [owner, other] = id.length === 2 ? [long, short] : [short, long]
     return {
       ...owner,
-      doubt: `The file’s name may also mean ${quoted(other.name)} with the id ${other.id}.`,
+      doubt: `The file’s name may also mean ${quoteEntry(other.name)} with the id ${other.id}.`,
     }
   }
   const mayBeAccident = file !== '' && !(isId(id, 2) && isId(file, 3))

@@ -14,7 +14,7 @@ import { isHeading, says } from './headings.ts'
 import { OverLimit, STUDENTS_MAX, TOO_MANY_ROWS } from './limits.ts'
 import { ADDRESS, hasAddress, hasLink, linksIn, withWholeLinks } from './links.ts'
 import { isSummary } from './summary-rows.ts'
-import { filled, type Row, type Table } from './table.ts'
+import { filledCells, type Row, type Table } from './table.ts'
 
 const TASK_LABEL =
   /^(the |original )?(task|challenge|exercise|assignment|question|problem|homework|aufgabe)\b/i
@@ -30,7 +30,9 @@ export interface ReadRows {
 function firstText(row: Row): string {
   const starts = row.map((cell) => cell.split(ADDRESS, 1)[0]?.replace(/[\s:,;]+$/, '') ?? '')
   // A comma in a damaged link makes its remainder a cell.
-  const texts = filled(starts).filter((text) => !/[!~]\w+=/.test(text) && !TIMESTAMP.test(text))
+  const texts = filledCells(starts).filter(
+    (text) => !/[!~]\w+=/.test(text) && !TIMESTAMP.test(text),
+  )
   const words = texts.filter((text) => /\p{L}/u.test(text))
   // “Li, Bo” is two cells.
   const isSplit = words.length === 2 && !/[\s@]/.test(words.join(''))
@@ -83,7 +85,7 @@ export function readRows(table: Table, choice: ColumnChoice, task: Task): ReadRo
   let heldName = ''
   rows.forEach((row, i) => {
     const id = valueIn(row, columns.id)
-    const parts = filled(columns.name.map((column) => valueIn(row, column)))
+    const parts = filledCells(columns.name.map((column) => valueIn(row, column)))
     const name = isUnnamed ? firstText(row) : parts.join(' ') || id
     const answer = answerIn(row, columns, task)
     const isLine = row.length === 1 && !hasAddress(row)
@@ -97,7 +99,8 @@ export function readRows(table: Table, choice: ColumnChoice, task: Task): ReadRo
     const isOther =
       isTask ||
       (isLine && i < firstLink && !header) ||
-      (!hasAddress(row) && isSummary({ cells: filled(row), name, id, isInFooter, followsSummary }))
+      (!hasAddress(row) &&
+        isSummary({ cells: filledCells(row), name, id, isInFooter, followsSummary }))
     // In pasted text, a name may stand on the line above its link.
     const isNameLine = isLine && isFreeText && rows[i + 1]?.[0]?.trim().search(ADDRESS) === 0
     if (!isNameLine && isOther) others.push(row)

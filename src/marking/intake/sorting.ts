@@ -17,7 +17,7 @@ import { hasLink } from './links.ts'
 import { distinctiveOwner, type Owner, platformOwner } from './platforms.ts'
 import { linesWithLinks } from './rows.ts'
 import { answerIn, entryOf, receiptsIn, withComments } from './submitted-files.ts'
-import { filled, readTable, type Table } from './table.ts'
+import { filledCells, readTable, type Table } from './table.ts'
 
 interface ExportFile extends Placed {
   readonly content: Content
@@ -136,7 +136,7 @@ export function sortFiles(
   for (const file of files) {
     const { content, names } = file
     const path = names.slice(top).join('/') || root
-    const labelOf = ({ sheet = '' }: Table): string => filled([path, sheet]).join(', ')
+    const labelOf = ({ sheet = '' }: Table): string => filledCells([path, sheet]).join(', ')
     for (const table of content.tables ?? [])
       if (table.isHidden) leftOut.push({ label: labelOf(table), reason: 'Hidden sheets' })
     if (!isAlone && isFeedback(names, top, !root && isExport(file)))

@@ -1,5 +1,5 @@
 /** Joins the entries of each student, and puts the attempts in order. */
-import { type Attempt, byPath, type Entry, groupBy, hasAnswer, quoted } from './entry.ts'
+import { type Attempt, byPath, type Entry, groupBy, hasAnswer, quoteEntry } from './entry.ts'
 import { timeSorter } from './times.ts'
 
 export interface Submission extends Attempt {
@@ -37,7 +37,7 @@ function dividedByFiling(group: Entry[]): Entry[][] {
       group.map((entry) => ({ ...entry, name: entry.filedAs ?? '' })),
       ({ name }) => name,
     )
-  const doubt = `These state the same name and id, and were taken as one student’s: ${names.map((name) => quoted(name)).join(', ')}.`
+  const doubt = `These state the same name and id, and were taken as one student’s: ${names.map((name) => quoteEntry(name)).join(', ')}.`
   return [group.map((entry) => ({ ...entry, doubts: [...entry.doubts, doubt] }))]
 }
 

@@ -1,7 +1,14 @@
 /** Reads the answer and the author's name in a student's files. */
 import { looksLikePython } from '../../document/loading/input-file.ts'
 import { baseName, type Content } from './contents.ts'
-import { type AnswerFile, type Attempt, byPath, type Entry, hasAnswer, quoted } from './entry.ts'
+import {
+  type AnswerFile,
+  type Attempt,
+  byPath,
+  type Entry,
+  hasAnswer,
+  quoteEntry,
+} from './entry.ts'
 import { hasLink, linksIn } from './links.ts'
 import type { Owner } from './platforms.ts'
 
@@ -61,7 +68,7 @@ export function entryOf(files: readonly Content[], owner: Omit<Owner, 'key'>): E
     doubts: [
       ...unread.map(
         ({ path, text }) =>
-          `The file ${quoted(baseName(path))} cannot be read.${text.includes('password') ? ` ${text}` : ''}`,
+          `The file ${quoteEntry(baseName(path))} cannot be read.${text.includes('password') ? ` ${text}` : ''}`,
       ),
       ...(owner.doubt ? [owner.doubt] : []),
     ],

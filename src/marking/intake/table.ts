@@ -20,7 +20,7 @@ export interface Table {
   readonly isHidden?: boolean
 }
 
-export const filled = (row: Row): string[] => row.map((cell) => cell.trim()).filter(Boolean)
+export const filledCells = (row: Row): string[] => row.map((cell) => cell.trim()).filter(Boolean)
 
 /** The library's own guess counts fields, so a title row or commas in names and links mislead it. */
 function delimiterOf(text: string): string {
@@ -61,7 +61,7 @@ export function readTable(input: string, budget: Budget): Table {
     const { data, errors } = Papa.parse<string[]>(text, { delimiter, newline: '\n', fastMode })
     const afterQuote = errors.find(({ type }) => type === 'Quotes')?.index
     if (afterQuote === undefined)
-      return { rows: data.filter((row) => filled(row).length > 0), delimiter }
+      return { rows: data.filter((row) => filledCells(row).length > 0), delimiter }
     // A quotation mark that is never closed would swallow the rows below it.
     text = `${text.slice(0, afterQuote - 1)} ${text.slice(afterQuote)}`
   }

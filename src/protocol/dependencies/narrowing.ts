@@ -32,7 +32,7 @@ export function holdsWithout(
 }
 
 /** Two parts are already a violating pair. If no single part matters, all of them are kept. */
-export function narrowed(
+export function narrowParts(
   writes: readonly Written[],
   partOf: (write: Written) => Part,
   matters: (part: Part) => boolean,

@@ -1,10 +1,10 @@
 /** Says what a write did, in the words of the node's card and in those of its code. */
 
-import { listed } from '../../base/words.ts'
+import { joinWithAnd } from '../../base/words.ts'
 import { Member } from '../../python/objects.ts'
 import { Float, List, PySet, type Value } from '../../python/values.ts'
 import type { Write } from '../../trace/dependencies.ts'
-import { fitted, withoutNames } from '../../trace/value-text.ts'
+import { fitValueText, withoutNames } from '../../trace/value-text.ts'
 import { type Change, FieldName } from './changes.ts'
 import { isCollection, tableOf, textOf } from './shadow.ts'
 
@@ -20,11 +20,11 @@ function valueWords(value: Value): string {
 }
 
 const codeWords = (value: Value): string =>
-  value instanceof Float ? valueWords(value) : fitted(textOf(value), VALUE_MAX)
+  value instanceof Float ? valueWords(value) : fitValueText(textOf(value), VALUE_MAX)
 
 function several(values: readonly Value[], wordsOf = valueWords): string {
   if (values.length > VALUES_NAMED) return `${values.length} entries`
-  return listed(values.map(wordsOf))
+  return joinWithAnd(values.map(wordsOf))
 }
 
 const isEmpty = (value: Value): boolean =>

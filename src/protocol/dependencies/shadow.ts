@@ -32,7 +32,7 @@ export const READS_MAX = 256
 const REMOVALS_MAX = 3
 
 /** Watching must not use up the steps of the handler that is being watched. */
-export function unmetered<T>(work: () => T): T {
+export function runUnmetered<T>(work: () => T): T {
   const { metered, steps, room } = state
   state.metered = false
   try {
@@ -46,7 +46,7 @@ export function unmetered<T>(work: () => T): T {
 
 export function textOf(value: Value): string {
   try {
-    return unmetered(() => contents(value))
+    return runUnmetered(() => contents(value))
   } catch (error) {
     if (error instanceof PythonError) return '…'
     throw error
@@ -116,7 +116,7 @@ export class Shadow {
   lookUp(item: Value): Shadow | Written | null {
     const isList = this.value instanceof List
     if (!isList && isCollection(item)) return null
-    const name = isList ? textOf(item) : unmetered(() => keyOf(item))
+    const name = isList ? textOf(item) : runUnmetered(() => keyOf(item))
     this.byKey ??= new Map(this.elements?.map((element) => [this.nameOf(element), element]))
     return this.byKey.get(name) ?? this.removed?.get(name) ?? null
   }

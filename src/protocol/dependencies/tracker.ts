@@ -13,7 +13,7 @@ import {
   decidingVariables,
   holdsWithout,
   NARROWING_STEPS,
-  narrowed,
+  narrowParts,
   type Part,
 } from './narrowing.ts'
 import { operationsIn } from './operations.ts'
@@ -270,7 +270,7 @@ export class Tracker {
     const writes =
       operations.length > 0
         ? (deciding as Written[]).sort(latestFirst)
-        : narrowed(reads.writes().sort(latestFirst), partOf, matters)
+        : narrowParts(reads.writes().sort(latestFirst), partOf, matters)
     const variables = decidingVariables([...judged.variables.values()], matters).map(
       ([machine, name]) => ({ host: this.hosts.get(machine) ?? NONE, name }),
     )

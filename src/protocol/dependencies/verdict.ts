@@ -1,7 +1,7 @@
 /** Finds the one comparison that made an invariant false, and says what its operands were. */
 import { type Expression, type Node, walk } from '../../python/syntax.ts'
 import { Dict, Instance, List, Tuple, type Value } from '../../python/values.ts'
-import { fitted, withoutNames } from '../../trace/value-text.ts'
+import { fitValueText, withoutNames } from '../../trace/value-text.ts'
 import { textOf } from './shadow.ts'
 
 /** The latest evaluation of an expression. A later one has a higher `order`. */
@@ -111,7 +111,7 @@ export function comparisonWords(
     if (own?.kind === 'constant' || own?.kind === 'float' || code === texts[i]) return []
     const isSide = own && code.length > CODE_MAX && node.operands.length === 2
     const name = isSide ? `its ${i === 0 ? 'left' : 'right'} side` : code
-    return `${name} is ${fitted(texts[i] as string, VALUE_MAX, texts)}${counted(own, latest)}`
+    return `${name} is ${fitValueText(texts[i] as string, VALUE_MAX, texts)}${counted(own, latest)}`
   })
   if (values.length === 0) return undefined
   return `${claim}: ${values.join(', and ')}`

@@ -3,7 +3,7 @@ import { callValue } from '../../python/calls.ts'
 import { canonical } from '../../python/canonical.ts'
 import { copyOf } from '../../python/copies.ts'
 import { PythonError } from '../../python/errors.ts'
-import { charge, state as execution, grouped, MAX_STEPS } from '../../python/limits.ts'
+import { charge, state as execution, groupDigits, MAX_STEPS } from '../../python/limits.ts'
 import { List, Tuple, type Value } from '../../python/values.ts'
 import { wrong } from '../signature.ts'
 import type { Model } from './search.ts'
@@ -16,7 +16,7 @@ const CHARACTERS_MAX = 4_000_000
 export class TooHard extends PythonError {
   constructor() {
     super(
-      `linearizable() gave up after ${grouped(SEARCH_STEPS)} steps or too many states. Judge each key’s history separately, or let fewer calls overlap.`,
+      `linearizable() gave up after ${groupDigits(SEARCH_STEPS)} steps or too many states. Judge each key’s history separately, or let fewer calls overlap.`,
     )
   }
 }

@@ -1,7 +1,7 @@
 /** `@dataclass`, with `field`, `replace`, `asdict` and `astuple`. */
 
 import { getAttribute, setAttribute, setField } from '../attributes.ts'
-import { callValue, counted, functions, options, suggestion } from '../calls.ts'
+import { callValue, countWithNoun, functions, options, suggestion } from '../calls.ts'
 import { define, OBJECT } from '../classes.ts'
 import { equal, isOrdered, type Ordering, truthy } from '../comparison.ts'
 import { fail, raise } from '../errors.ts'
@@ -59,7 +59,7 @@ export function bindFields(
   const given: (Value | undefined)[] = args.slice()
   charge(fields.length)
   if (args.length > fields.length)
-    refuse(`takes ${counted(fields.length, 'field')}, but got ${args.length}`)
+    refuse(`takes ${countWithNoun(fields.length, 'field')}, but got ${args.length}`)
   for (const [i, key] of keywords?.names.entries() ?? []) {
     const at = names.indexOf(key)
     if (at < 0) refuse(`has no field "${key}"${suggestion(key, names)}`)

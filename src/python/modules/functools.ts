@@ -4,7 +4,7 @@ import { define } from '../classes.ts'
 import { equal, truthy } from '../comparison.ts'
 import { fail, raise } from '../errors.ts'
 import { cursorOf } from '../iteration.ts'
-import { implemented } from '../special.ts'
+import { callIfImplemented } from '../special.ts'
 import { Builtin, NOT_IMPLEMENTED, PyClass, type Value } from '../values.ts'
 
 function reduce([combine, items, initial]: Value[]): Value {
@@ -28,7 +28,7 @@ function totalOrdering([cls]: Value[]): Value {
   for (const name of ORDERINGS.filter((each) => !cls.special.has(each))) {
     const isOpposite = name[2] !== given[2]
     const compare = ([self = null, other = null]: Value[]): Value => {
-      const answer = implemented(self, given, other)
+      const answer = callIfImplemented(self, given, other)
       if (answer === undefined) return NOT_IMPLEMENTED
       const holds = truthy(answer) !== isOpposite
       if (isOpposite && isStrict(name) !== isStrict(given)) return holds

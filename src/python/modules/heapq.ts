@@ -3,7 +3,7 @@
 import { asInt } from '../arithmetic.ts'
 import { functions, options } from '../calls.ts'
 import { order } from '../comparison.ts'
-import { sorted } from '../container-methods.ts'
+import { sortValues } from '../container-methods.ts'
 import { fail, raise } from '../errors.ts'
 import { charge, checkSize, checkWritable } from '../limits.ts'
 import { aType, type Builtin, List, type Value } from '../values.ts'
@@ -68,7 +68,7 @@ const extremes =
   (name: string, reverse: boolean): Builtin['call'] =>
   ([count, items, given = null], keywords) => {
     const [key = given] = options(name, keywords, 'key')
-    const all = sorted(name, items!, { names: ['key', 'reverse'], values: [key, reverse] })
+    const all = sortValues(name, items!, { names: ['key', 'reverse'], values: [key, reverse] })
     return new List(all.slice(0, Math.max(0, asInt(count, `The count of ${name}()`))))
   }
 

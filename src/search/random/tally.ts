@@ -65,11 +65,11 @@ export function hitLines({ hits }: Tally, phases: readonly string[]): readonly s
   const rows = Object.entries(hits)
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([fault, row]) => [fault, ...phases.map((phase) => String(row[phase] ?? 0))])
-  return aligned([['', ...phases], ...rows])
+  return alignColumns([['', ...phases], ...rows])
 }
 
 /** Aligns the first column left and the others right. */
-export function aligned(rows: readonly (readonly string[])[]): readonly string[] {
+export function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => row[i]?.length ?? 0)))
   return rows.map((row) =>
     row

@@ -1,6 +1,6 @@
 /** What Check reports. The page, the worker and the command line share it. */
 
-import { grouped } from '../../analysis/wording/numbers.ts'
+import { groupDigits } from '../../analysis/wording/numbers.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { either, isCall } from '../../trace/calls.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
@@ -140,4 +140,4 @@ export function errorSentence({ line, message, variables, calls, where }: Protoc
 }
 
 export const tooSlowSentence = (budget: number): string =>
-  `A run takes more than ${grouped(budget)} steps, which is this exercise’s budget. Look for a long loop, a very short or very long timer, or a flood of messages.`
+  `A run takes more than ${groupDigits(budget)} steps, which is this exercise’s budget. Look for a long loop, a very short or very long timer, or a flood of messages.`

@@ -1,6 +1,6 @@
 /** The README and the lesson say how the benchmark's phases and traffic differ from those of Howard et al. */
 import { expect, test } from 'vitest'
-import { tableOf, updated } from '../../../scripts/lib/pages.mjs'
+import { tableOf, updateGeneratedList } from '../../../scripts/lib/pages.mjs'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { trial } from '../../testing/runs/trial.ts'
@@ -32,7 +32,7 @@ test('the stated differences are those of the runs (UPDATE_GOLDEN=1 rewrites the
     ['One workstation', 'AFS-2: model', 'AFS-2: paper', 'NFS: model', 'NFS: paper'],
     [...phases, ['Packets', afs.framesSent, 3824, nfs.framesSent, 10225]],
   )
-  expect(updated('src/systems/andrew/README.md', 'phases', table)).toBe(table)
+  expect(updateGeneratedList('src/systems/andrew/README.md', 'phases', table)).toBe(table)
 
   const { omits } = document.takeaway
   for (const { seconds, benchmarkSeconds } of runs)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { explain } from '../../experiment/explain.ts'
 import { parseFault } from '../../search/mutants.ts'
-import { told } from '../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../testing/experiments/experiments.ts'
 import { figureOf } from '../../testing/pictures/lesson-run.ts'
 import { trial } from '../../testing/runs/trial.ts'
@@ -29,20 +29,20 @@ test.each([
     /P3 stamps the event with \[2, 2, 1, 0\]/,
   ],
 ])('a given diagram gets its timestamps under %j', async (values, stamps, reason) => {
-  const { operations, causes } = await told(lamport, DIAGRAM, byHand(values))
+  const { operations, causes } = await readExperiment(lamport, DIAGRAM, byHand(values))
   expect(operations.map((each) => each.split(': done, ')[1])).toEqual(stamps)
   expect(causes).toMatch(reason)
 })
 
 test('a multicast that is sent before an answer arrives is concurrent with it', async () => {
   const calls = ['1ms:call:P1:multicast X', '10ms:call:P2:multicast Y', '11ms:call:P1:multicast Z']
-  const { operations } = await told(causal, calls, byHand({}))
+  const { operations } = await readExperiment(causal, calls, byHand({}))
   expect(operations).toEqual([
     'P1 multicast X: done, [1, 0, 0]',
     'P2 multicast Y: done, [1, 1, 0]',
     'P1 multicast Z: done, [2, 0, 0]',
   ])
-  const overtaken = await told(
+  const overtaken = await readExperiment(
     causal,
     ['0ns:delay:P1/post.1@P3=30ms', ...calls.slice(0, 2)],
     byHand({}),
@@ -57,7 +57,11 @@ test.each([
   ['copy', '0 5 15', 'done, clock is 15 ms behind'],
   ['ntp', '0 30 30', 'failed, reply discarded'],
 ])('under %s, synchronize %s is %s', async (method, args, fate) => {
-  const { operations } = await told(clocks, [`1ms:call:C2:synchronize ${args}`], byHand({ method }))
+  const { operations } = await readExperiment(
+    clocks,
+    [`1ms:call:C2:synchronize ${args}`],
+    byHand({ method }),
+  )
   expect(operations).toEqual([`C2 synchronize ${args}: ${fate}`])
 })
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { shown } from '../../testing/experiments/screen-text.ts'
+import { readScreen } from '../../testing/experiments/screen-text.ts'
 import { testStated } from '../../testing/protocols/stated.ts'
 
 const byHand = { parameters: { byHand: 'on' } }
@@ -61,7 +61,7 @@ testStated('clock-synchronization', [
 ])
 
 test('events with equal timestamps stand above each other if nothing breaks the tie', async () => {
-  const { figure } = await shown('lamport-clocks', [], { ties: 'off' })
+  const { figure } = await readScreen('lamport-clocks', [], { ties: 'off' })
   const { title, events } = figure('order')
   const first = events.filter(({ label }) => String(label) === '1')
   expect(title).toBe('The same events, sorted by timestamp alone')

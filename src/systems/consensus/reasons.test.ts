@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
-import { faultsIn, told } from '../../testing/experiments/experiment-text.ts'
+import { faultsIn, readExperiment } from '../../testing/experiments/experiment-text.ts'
 import { figureOf } from '../../testing/pictures/lesson-run.ts'
 import { testStated } from '../../testing/protocols/stated.ts'
 import { trial } from '../../testing/runs/trial.ts'
@@ -82,7 +82,10 @@ test.each([1, 2, 3].flatMap((seed) => ['3', '5'].map((acceptors) => [seed, accep
   'with seed %i and %s acceptors, each vote of the quorum is listed before the decision',
   async (seed, acceptors) => {
     const calls = ['0ms:call:P1:propose X', '8ms:call:P2:propose Y']
-    const { causes } = await told(paxos, calls, { seed, parameters: { byHand: 'on', acceptors } })
+    const { causes } = await readExperiment(paxos, calls, {
+      seed,
+      parameters: { byHand: 'on', acceptors },
+    })
     const [, quorum] = /P2 decides X, because a quorum \((.*)\)/.exec(causes)
     for (const voter of quorum.match(/A\d/g))
       expect(causes.split('P2 decides')[0]).toContain(`${voter} accepts X`)
@@ -90,7 +93,7 @@ test.each([1, 2, 3].flatMap((seed) => ['3', '5'].map((acceptors) => [seed, accep
 )
 
 test('an ACCEPT that outlives its proposer gets the value chosen', async () => {
-  const { title, causes, operations, decisions } = await told(paxos, ['6.3ms:crash:P1'], {
+  const { title, causes, operations, decisions } = await readExperiment(paxos, ['6.3ms:crash:P1'], {
     seed: 6,
   })
   expect(title).toBe('X is chosen although P1 crashes')
@@ -103,9 +106,9 @@ test('an ACCEPT that outlives its proposer gets the value chosen', async () => {
 
 test('a follower tolerates one lost heartbeat, and says why it does not tolerate several', async () => {
   const losses = [2, 3, 4, 5].map((n) => `200ms:lose:S2/heartbeat.${n}@S1`)
-  const one = await told(election, losses.slice(0, 1), { seed: 92 })
+  const one = await readExperiment(election, losses.slice(0, 1), { seed: 92 })
   expect(one.decisions().match(/S\d starts an election/g)).toEqual(['S2 starts an election'])
-  const several = await told(election, losses, { seed: 92 })
+  const several = await readExperiment(election, losses, { seed: 92 })
   expect(several.causes).toMatch(
     /to S1 is lost.\nS1 starts an election, because it has heard from no current leader in time/,
   )
@@ -280,7 +283,10 @@ test.each([
     /S1 replaces entry 1 \(x=1\), because the leader S\d has another entry there/,
   ],
 ])('after %s, raft-log tells a client’s request', async (faults, byHand, fate, reason) => {
-  const { title, causes } = await told(log, list(faults), { ...LOG, parameters: { byHand } })
+  const { title, causes } = await readExperiment(log, list(faults), {
+    ...LOG,
+    parameters: { byHand },
+  })
   expect(title).toMatch(fate)
   expect(causes).toMatch(reason)
 })

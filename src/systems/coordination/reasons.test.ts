@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { faultsIn, told } from '../../testing/experiments/experiment-text.ts'
+import { faultsIn, readExperiment } from '../../testing/experiments/experiment-text.ts'
 import { testStated } from '../../testing/protocols/stated.ts'
 
 const OVERTAKE = '0ns:delay:B1/marker.1@B2=4000'
@@ -57,13 +57,17 @@ testStated('mutual-exclusion', [
 ])
 
 test('a marker is lost before its sender is said not to resend it', async () => {
-  const { causes } = await told(libraryDocument('snapshots'), ['8.5ms:lose:B3/marker.1'], BANKS)
+  const { causes } = await readExperiment(
+    libraryDocument('snapshots'),
+    ['8.5ms:lose:B3/marker.1'],
+    BANKS,
+  )
   expect(causes).toMatch(/MARKER from B3 .* is lost.*B3 does not resend the marker/s)
 })
 
 test('an election with two winners is one election', async () => {
   const before = { seed: 44, interventions: faultsIn('60ms:crash:P5') }
-  const { operations } = await told(
+  const { operations } = await readExperiment(
     libraryDocument('leader-election'),
     ['28ms:lose:P5/ok.4'],
     before,
@@ -73,7 +77,11 @@ test('an election with two winners is one election', async () => {
 
 test('five processes that win at once make no further elections', async () => {
   const before = { seed: 44, interventions: faultsIn('60ms:crash:P5') }
-  const { operations } = await told(libraryDocument('leader-election'), { bug: 'no-ok' }, before)
+  const { operations } = await readExperiment(
+    libraryDocument('leader-election'),
+    { bug: 'no-ok' },
+    before,
+  )
   expect(operations[0]).toBe('P1 election: done, P1 and P2 win')
   expect(operations.join()).not.toMatch(/P1, P2 and P3 win/)
 })

@@ -10,10 +10,10 @@ import {
   Send,
 } from '../../kernel/process/system-calls.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { trialDoubled } from '../../testing/runs/doubled.ts'
 import { failingExtremes } from '../../testing/runs/extremes.ts'
 import { runPrograms } from '../../testing/runs/programs.ts'
 import { exchange, records, trial } from '../../testing/runs/trial.ts'
+import { trialDoubled } from '../../testing/runs/two-instances.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { marshal, unmarshal } from './model/stubs/marshal.ts'
 import { parseSignature } from './model/stubs/signature.ts'

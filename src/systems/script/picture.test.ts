@@ -1,7 +1,7 @@
 // How the Lesson view writes and highlights the values of scripts.
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../analysis/lesson/build.ts'
-import { directionOf, isolated } from '../../base/text-direction.ts'
+import { directionOf, isolateDirection } from '../../base/text-direction.ts'
 import { loadDocument } from '../../document/loading/load.ts'
 import { labelsOf } from '../../document/schema/annotation-schema.ts'
 import { trial } from '../../testing/runs/trial.ts'
@@ -86,7 +86,7 @@ test.each([
   ["x = ['א', 'ב']", 'N([\u2067"א"\u2069,\u2067"ב"\u2069])'],
 ])('each right-to-left field of “%s” is isolated', (fields, label) => {
   expect(labelsIn(modelOf([post('N', fields)]))).toContain(label)
-  expect(isolated(label)).toBe(label)
+  expect(isolateDirection(label)).toBe(label)
 })
 
 test.each([

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { buildLessonModel } from '../../analysis/lesson/build.ts'
 import { loadDocument } from '../../document/loading/load.ts'
-import { known } from '../../runner/known.ts'
+import { knownNames } from '../../runner/known.ts'
 import { records, trial } from '../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { describeLesson } from './analysis/diagram.ts'
@@ -16,7 +16,7 @@ const documentOf = (a: unknown[], b: unknown[] = [], rest: object = {}) => ({
   ...rest,
 })
 const load = (...parts: Parameters<typeof documentOf>) =>
-  loadDocument(documentOf(...parts), { hosts: 8 }, known())
+  loadDocument(documentOf(...parts), { hosts: 8 }, knownNames())
 
 function run(...parts: Parameters<typeof documentOf>) {
   const loaded = load(...parts)
@@ -122,7 +122,7 @@ describe('assertions and metrics', () => {
       { check: 'exceeds', says: 'Still false when the run ends: A.a has n = 3.' },
     ])
     expect(fingerprint).toBe(run(counting).fingerprint)
-    expect(loadDocument(document, { hosts: 8 }, known())).toEqual({ ok: true, document })
+    expect(loadDocument(document, { hosts: 8 }, knownNames())).toEqual({ ok: true, document })
   })
 
   test('a metric is taken at the end, at a condition or as an extreme', () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { activeSteps } from '../../document/story/active-steps.ts'
-import { known } from '../../runner/known.ts'
+import { knownNames } from '../../runner/known.ts'
 import { watchSteps } from '../../runner/missing-steps.ts'
 import { TEMPLATES } from '../../testing/fixtures/templates.ts'
 import { trial } from '../../testing/runs/trial.ts'
@@ -12,7 +12,7 @@ const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1)
 
 function template(id: string): ScenarioDocument {
   const { text } = TEMPLATES.find((each) => each.id === id)!
-  const load = loadDocument(text, { hosts: HOST_LIMITS.link }, known())
+  const load = loadDocument(text, { hosts: HOST_LIMITS.link }, knownNames())
   if (!load.ok) throw new Error(load.sentence)
   return load.document
 }

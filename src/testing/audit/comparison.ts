@@ -8,7 +8,7 @@ import type { ExplainedRun } from '../../experiment/explanation.ts'
 import { isByHand } from '../../trace/calls.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE } from '../../trace/record.ts'
-import { type Intervention, isFromTerminal, written } from '../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, isFromTerminal } from '../../trace/run-inputs.ts'
 import type { Decision, Operation } from '../../trace/work.ts'
 
 export interface Runs {
@@ -136,8 +136,10 @@ function messagesOf({ model, inputs }: ExplainedRun): Item[] {
 
 export function compare({ document, run, baseline }: Runs): Comparison {
   // The user may repeat one of the baseline's faults exactly.
-  const known = groupBy(baseline?.inputs.interventions ?? [], written)
-  const entries = run.inputs.interventions.filter((each) => !known.get(written(each))?.pop())
+  const known = groupBy(baseline?.inputs.interventions ?? [], formatIntervention)
+  const entries = run.inputs.interventions.filter(
+    (each) => !known.get(formatIntervention(each))?.pop(),
+  )
   const valuesOf = ({ inputs }: ExplainedRun): string =>
     JSON.stringify([inputs.seed, Object.entries(inputs.parameters).sort()])
   const hasNewValue = !!baseline && valuesOf(run) !== valuesOf(baseline)

@@ -1,7 +1,7 @@
 /** Draws an experiment's picture as the page does, and lists what is where, for the audit. */
 
 import { nowAt } from '../../analysis/lesson/figure.ts'
-import { summarised, withDecidedMessages, withSubject } from '../../analysis/lesson/subject.ts'
+import { applySummaries, withDecidedMessages, withSubject } from '../../analysis/lesson/subject.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { ExplainedRun, ExplanationStep } from '../../experiment/explanation.ts'
@@ -76,7 +76,7 @@ export function drawingOf(
   const sketchCalled = (name: string): Sketch | undefined =>
     panels.find((each) => each.name === name)?.sketch
   const sequence = sketchCalled(DIAGRAM)
-  const shown = withSubject(summarised(model, picture.show), picture.show)
+  const shown = withSubject(applySummaries(model, picture.show), picture.show)
   const end = model.trace.prefix(picture.to)
   const figures = (picture.figures?.length ? picture.figures : [model.defaultFigure]).flatMap(
     (name) => {
@@ -120,7 +120,7 @@ export function drawingOf(
       (key) => each?.show?.[key]?.[0] && each.show[key][0] === picture.show?.[key]?.[0],
     ),
   )
-  const whole = withDecidedMessages(summarised(model, picture.show))
+  const whole = withDecidedMessages(applySummaries(model, picture.show))
   const items = (isChosen || !picture.show?.additions ? shown : whole).unfolded.all
   return { panels, views, items, isChosen, figures, numbers }
 }

@@ -31,7 +31,7 @@ interface Told {
 }
 
 /** The change is a list of faults such as `80ms:crash:C`, or new values. `before` has the inputs of the baseline. */
-export async function told(
+export async function readExperiment(
   document: ScenarioDocument,
   change: string[] | RunInputs['parameters'],
   before: Partial<RunInputs> = {},
@@ -89,7 +89,7 @@ export const faultsIn = (text: string): RunInputs['interventions'] =>
   text.split(' ').map((each) => parseFault(each))
 
 /** A reason that the run must state, although the baseline states it too. */
-export const stated = (pattern: RegExp) => ({ stated: pattern })
+export const statedReason = (pattern: RegExp) => ({ stated: pattern })
 
 /** A decision that the screen must quote, in whatever words. */
 export const decides = (machine: string, rule: string) => ({ rule: `${machine}: ${rule}` })
@@ -99,10 +99,10 @@ export const stays = (headline: RegExp) => ({ stays: headline })
 
 /** A pattern for the fate is matched with the headline, and a text with an operation's line. */
 type Row = readonly [
-  change: Parameters<typeof told>[1],
+  change: Parameters<typeof readExperiment>[1],
   given: RunInputs['parameters'],
   fate: RegExp | string | ReturnType<typeof stays>,
-  ...reasons: (RegExp | ReturnType<typeof stated | typeof decides>)[],
+  ...reasons: (RegExp | ReturnType<typeof statedReason | typeof decides>)[],
 ]
 
 /** Tests a table of a lesson's experiments. `common` holds the values of all rows, and `changes` alters the document. */
@@ -116,7 +116,7 @@ export function testReasons(
   const { whatIf: _cases, ...lesson } = libraryDocument(id) as ScenarioDocument
   const document = { ...lesson, effects: [], ...changes } as ScenarioDocument
   test.each(rows)(`${id} explains %j, given %j`, async (change, given, fate, ...reasons) => {
-    const result = await told(document, change, { parameters: { ...common, ...given } })
+    const result = await readExperiment(document, change, { parameters: { ...common, ...given } })
     if (typeof fate === 'string')
       expect(result.operations).toContainEqual(expect.stringContaining(fate))
     else if ('stays' in fate) {

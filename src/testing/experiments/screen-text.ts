@@ -18,7 +18,7 @@ interface Shown {
   figure(name: string): Figure | undefined
 }
 
-export async function shown(
+export async function readScreen(
   id: string,
   faults: readonly string[],
   parameters: RunInputs['parameters'] = {},

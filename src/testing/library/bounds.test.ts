@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { library } from '../../registry/catalogue.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
-import { SENTENCE, tried } from './parameter-tests.ts'
+import { SENTENCE, tryParameters } from './parameter-tests.ts'
 
 type Path = readonly (string | number)[]
 
@@ -78,7 +78,7 @@ test('a document with any numbers in it is refused in a sentence, or runs', () =
         return
       }
       ran++
-      expect(tried(load.document, {}, 1).wrong).toEqual([])
+      expect(tryParameters(load.document, {}, 1).wrong).toEqual([])
     }),
     { numRuns, seed: 6 },
   )

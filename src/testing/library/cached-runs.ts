@@ -32,7 +32,7 @@ function keyOf(document: ScenarioDocument, inputs: Partial<RunInputs>, what: str
 }
 
 /** `what` names the kind of result. */
-export function cached<T>(
+export function cacheForRun<T>(
   document: ScenarioDocument,
   inputs: Partial<RunInputs>,
   what: string,
@@ -51,11 +51,11 @@ function cachedRecording(
   inputs: Partial<RunInputs>,
   level: RecordingLevel = 'everything',
 ): Recording {
-  return cached(document, inputs, level, () => recordRun(document, inputs, level))
+  return cacheForRun(document, inputs, level, () => recordRun(document, inputs, level))
 }
 
 export function cachedTrial(document: ScenarioDocument, inputs: Partial<RunInputs> = {}): Trial {
-  return cached(document, inputs, 'trace', () => trialOf(cachedRecording(document, inputs)))
+  return cacheForRun(document, inputs, 'trace', () => trialOf(cachedRecording(document, inputs)))
 }
 
 /** A session makes a longer run with each action, so keeping them all would take quadratic memory. */
@@ -80,7 +80,7 @@ export function cachedBeginning(
 ): Trial {
   const whole = recorded(document, inputs)
   if (whole && whole.summary.events < eventsMax) return whole
-  return cached(document, inputs, `${eventsMax} events`, () =>
+  return cacheForRun(document, inputs, `${eventsMax} events`, () =>
     trial(document, inputs, 'everything', { limits: { eventsMax } }),
   )
 }
@@ -96,7 +96,7 @@ export function cachedSummary(
   if (whole) return whole.summary
   const options = { derived: hasPairs, ...(checks && { checks }) }
   const simulate = () => trial(document, inputs, 'nothing', options).summary
-  return cached(document, inputs, JSON.stringify(options), simulate)
+  return cacheForRun(document, inputs, JSON.stringify(options), simulate)
 }
 
 /** The sweeps among the named figures. */
@@ -105,12 +105,12 @@ export function cachedPlots(document: ScenarioDocument, names: readonly string[]
     const plan = planPlot(document, name.slice('plot:'.length))
     const requests = plotRequests(plan)
     const run = () => runRequests(requests, () => document)
-    return sweepFigure(plan, cached(document, {}, JSON.stringify(requests), run))
+    return sweepFigure(plan, cacheForRun(document, {}, JSON.stringify(requests), run))
   }
   const plots = names.filter((name) => name.startsWith('plot:'))
-  return new Map(plots.map((name) => [name, cached(document, {}, name, () => simulate(name))]))
+  return new Map(plots.map((name) => [name, cacheForRun(document, {}, name, () => simulate(name))]))
 }
 
 export function cachedDerivedMetrics(document: ScenarioDocument, inputs: RunInputs) {
-  return cached(document, inputs, 'derived', () => derivedMetrics(document, inputs))
+  return cacheForRun(document, inputs, 'derived', () => derivedMetrics(document, inputs))
 }

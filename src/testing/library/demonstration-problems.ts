@@ -3,7 +3,7 @@ import { compareCursors } from '../../analysis/cursors.ts'
 import { rangeStart } from '../../analysis/story/story-steps.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { type Need, needsOf } from '../../document/rules/rule-runs.ts'
-import { unzoomed } from '../../ui/picture/legible-height.ts'
+import { sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { explainDemonstration } from '../../ui/store/explanations/demonstration.ts'
@@ -29,7 +29,7 @@ async function pictureProblems(document: ScenarioDocument, need: Need, kind: 'wi
   const start = rangeStart(model.trace, need[kind].from)
   if (!start || compareCursors(start, cursor) >= 0) return ['"from" does not occur before "at"']
   return SLIDE_SIZES.flatMap((size) =>
-    slideProblems({ runs }, sceneOf(runs, undefined, unzoomed(size, scaleFor(size)))).map(
+    slideProblems({ runs }, sceneOf(runs, undefined, sizeBeforeZoom(size, scaleFor(size)))).map(
       (problem) => `${problem} at ${size.width} px`,
     ),
   )

@@ -1,6 +1,6 @@
 /** Reads the sequence diagrams of a picture, for the requirements that judge them. */
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
+import { applySummaries, withSubject } from '../../analysis/lesson/subject.ts'
 import { forLayout, type Moment, momentOf, type PictureRun } from '../../ui/picture/moment.ts'
 import type { Panel } from '../../ui/picture/scene.ts'
 import { withFixedRows } from '../../ui/picture/sequence/fixed-rows.ts'
@@ -44,7 +44,7 @@ function readDiagram(whole: Moment, sketch: Sketch): Diagram {
 /** `panels` is the scene of these runs. */
 export function diagramsOf(runs: readonly PictureRun[], panels: readonly Panel[]): Diagram[] {
   const moments = runs.map(({ model, cursor, step }) =>
-    momentOf({ model: withSubject(summarised(model, step?.show), step?.show), cursor }, step),
+    momentOf({ model: withSubject(applySummaries(model, step?.show), step?.show), cursor }, step),
   )
   const duration = Math.max(...moments.map(({ range }) => (range ? range.to - range.from : 0)))
   return panels

@@ -4,7 +4,7 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import { answerDocument, exerciseAssignment } from '../../marking/exercise.ts'
 import { Check } from '../../search/check.ts'
 import { CHECK_RUNS } from '../../search/results/check.ts'
-import { edited } from '../fixtures/answers/edits.ts'
+import { applyEdits } from '../fixtures/answers/edits.ts'
 import { ANSWERS } from '../fixtures/answers/index.ts'
 import { sampleOf } from '../harness/sweep-size.ts'
 
@@ -23,7 +23,7 @@ async function marked(teacher, edits, runs) {
       return results.at(-1)
     },
   }
-  const document = { protocol: edited(teacher.protocol, edits) }
+  const document = { protocol: applyEdits(teacher.protocol, edits) }
   const judgement = await exerciseAssignment(null, teacher).judge({ document }, { simulator })
   return { ...judgement, steps: results[0]?.mostSteps }
 }
@@ -54,14 +54,18 @@ export function testExercises(_, { exercises = [] }) {
     })
 
     test.each(sampleOf(Object.entries(patient)))('recovers in the end: %s', (_, edits) => {
-      const document = answerDocument(teacher, teacher.exercise, edited(teacher.protocol, edits))
+      const document = answerDocument(
+        teacher,
+        teacher.exercise,
+        applyEdits(teacher.protocol, edits),
+      )
       const check = new Check(document, defaultInputs(document))
       expect(check.scan(0, 10)).toMatchObject({ end: 10, hasFailed: false })
       expect(check.isTooSlow).toBe(false)
     })
 
     test.each(sampleOf(Object.entries(caughtFrom)))('fails in a long run: %s', (name, from) => {
-      const code = edited(teacher.protocol, wrong[name])
+      const code = applyEdits(teacher.protocol, wrong[name])
       const document = answerDocument(teacher, teacher.exercise, code)
       const check = new Check(document, defaultInputs(document))
       const runs = Array.from({ length: 60 }, (_, i) => from + 10 * i)

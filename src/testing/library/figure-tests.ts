@@ -9,7 +9,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { fitFigure } from '../../ui/picture/figures/figure.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { momentOf } from '../../ui/picture/moment.ts'
-import { grown, overlap } from '../../ui/picture/sketch.ts'
+import { growBox, overlap } from '../../ui/picture/sketch.ts'
 import { appliedFaults } from '../runs/applied-faults.ts'
 import { cachedBeginning } from './cached-runs.ts'
 import { EVENTS, FAULTY_RUNS, PICTURE_SIZE } from './sampled-runs.ts'
@@ -50,7 +50,7 @@ function crashesAreShown({ model, figure, prefix, sketch }) {
   return crashedHosts(model, prefix).flatMap(({ name, entity }) => {
     const boxes = sketch.targets.filter((each) => each.entity === name).map(({ box }) => box)
     const near = (by) =>
-      texts.filter(({ box }) => boxes.some((own) => overlap(grown(own, by), box)))
+      texts.filter(({ box }) => boxes.some((own) => overlap(growBox(own, by), box)))
     const cards = model.cards.filter(({ host }) => host === entity)
     const states = cards.flatMap(({ statuses }) => statuses.map(({ text }) => text))
     const isStale = ({ full }) =>

@@ -1,6 +1,6 @@
 /** On every slide, marks keep clear of one another, and a diagram's type is as large as its room allows. */
 import type { Panel } from '../../ui/picture/scene.ts'
-import { type Box, boxAround, grown, RING, type Shape } from '../../ui/picture/sketch.ts'
+import { type Box, boxAround, growBox, RING, type Shape } from '../../ui/picture/sketch.ts'
 import { union } from '../../ui/picture/stage/slots.ts'
 import { overlap, pointsOf } from '../audit/labels.ts'
 import type { Diagram } from './drawn-diagram.ts'
@@ -32,7 +32,7 @@ function ringsAreClear(panel: Panel): string[] {
   const labels = isStage ? targets.filter(({ type }) => type === 'message') : []
   const rings = highlights
     .filter(({ box }) => !labels.some((label) => label.box === box))
-    .map(({ box }) => grown(box, RING))
+    .map(({ box }) => growBox(box, RING))
   return textsOf(panel)
     .filter(({ text, box }) =>
       labels.some((each) => text.endsWith(each.label) && overlap(each.box, box)),

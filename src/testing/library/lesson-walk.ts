@@ -3,7 +3,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import type { Approach, Store } from '../../ui/store/app-state.ts'
 import { isAtTakeaway } from '../../ui/store/modes/mode.ts'
 import { testPage } from '../page/page.ts'
-import { cached } from './cached-runs.ts'
+import { cacheForRun } from './cached-runs.ts'
 
 const MOST_PRESSES = 40
 
@@ -36,4 +36,4 @@ async function walk(document: ScenarioDocument): Promise<Walk> {
 
 /** The suites share one walk, because each page builds the models of its runs, which takes as long as simulating them. */
 export const cachedWalk = (document: ScenarioDocument): Promise<Walk> =>
-  cached(document, {}, 'walk', () => walk(document))
+  cacheForRun(document, {}, 'walk', () => walk(document))

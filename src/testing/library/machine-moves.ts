@@ -10,7 +10,7 @@ import { explain } from '../../experiment/explain.ts'
 import type { ExplainedRun, StartingPicture } from '../../experiment/explanation.ts'
 import { pick } from '../../search/random/sampling.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
-import { atStepEnd, legibleSize, unzoomed } from '../../ui/picture/legible-height.ts'
+import { atStepEnd, legibleSize, sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type Size, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { startingPicture } from '../../ui/picture/stage/seating.ts'
@@ -36,7 +36,7 @@ export interface Frame {
 function placesOf(run: PictureRun, box: Size): Map<string, string> {
   const size = legibleSize(atStepEnd([run]), box)
   const zoom = scaleFor(size)
-  const panels = sceneOf([run], undefined, unzoomed(size, zoom))
+  const panels = sceneOf([run], undefined, sizeBeforeZoom(size, zoom))
   const staged = panels.filter(({ sketch }) => sketch.isStage)
   return new Map(
     (staged[0] ? staged : panels.slice(0, 1)).flatMap(({ x, y, scale, sketch }) =>

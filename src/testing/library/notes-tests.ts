@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { isTrue } from '../../analysis/story/facts.ts'
-import { filled } from '../../analysis/story/placeholders.ts'
+import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
 import { sentencesOf } from '../../base/sentences.ts'
 import { valuesOf } from '../../document/parameters.ts'
 import { rulesOfRun } from '../../document/rules/rule-wording.ts'
@@ -48,7 +48,7 @@ export function testNotes(document) {
       const { parameters: turned = {} } = inputsOf(document, run)
       const { metrics: named, switches } = document
       const rules = rulesOfRun(document, valuesOf(document, turned))
-      const words = filled(text, {
+      const words = fillKnownSentences(text, {
         metrics: metricsOf(run),
         metricsOf,
         named,

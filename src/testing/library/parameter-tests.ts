@@ -18,7 +18,7 @@ interface Tried {
   readonly wrong: readonly string[]
 }
 
-export function tried(
+export function tryParameters(
   document: ScenarioDocument,
   parameters: Record<string, ParameterValue>,
   seed: number,
@@ -62,7 +62,11 @@ export function testParameters(document) {
     )
     fc.assert(
       fc.property(turned, fc.nat(1_000_000), (parameters, seed) => {
-        const { ended, wrong } = tried(document, parameters as Record<string, ParameterValue>, seed)
+        const { ended, wrong } = tryParameters(
+          document,
+          parameters as Record<string, ParameterValue>,
+          seed,
+        )
         expect(wrong).toEqual([])
         // Only a run with a changed parameter counts, so others are drawn until there are enough.
         const isChanged = document.switches.some(

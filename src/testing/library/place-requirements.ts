@@ -2,7 +2,7 @@
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { withoutExtraFigure } from '../../ui/picture/composition.ts'
 import { legibleRulesHeight } from '../../ui/picture/figures/rules.ts'
-import { unzoomed } from '../../ui/picture/legible-height.ts'
+import { sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
 import { momentOf } from '../../ui/picture/moment.ts'
 import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { overlap } from '../../ui/picture/sketch.ts'
@@ -85,7 +85,7 @@ function stageProblems({ runs }: Slide): string[] {
 /** Whether the slide has rules that would not be legible in the room of the history that they replace. */
 function needsRoomForRules({ runs: [run] }: Slide): boolean {
   if (run.step.figures?.join() !== RULES_FIGURE) return false
-  const size = unzoomed(SLIDE_SIZES[1], scaleFor(SLIDE_SIZES[1]))
+  const size = sizeBeforeZoom(SLIDE_SIZES[1], scaleFor(SLIDE_SIZES[1]))
   // Without a range, because the stage would give way to a long one too.
   const step = { to: run.step.to, show: run.step.show, figures: ['sequence'] }
   const { x, y } = sceneOf([{ ...run, step }], undefined, size).at(-1)

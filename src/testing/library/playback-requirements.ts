@@ -2,9 +2,9 @@
 
 import { compareCursors } from '../../analysis/cursors.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
-import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
+import { applySummaries, withSubject } from '../../analysis/lesson/subject.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
-import { atStepEnd, legibleSize, unzoomed } from '../../ui/picture/legible-height.ts'
+import { atStepEnd, legibleSize, sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
 import { forLayout, momentOf, type PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, type Size, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { withFixedRows } from '../../ui/picture/sequence/fixed-rows.ts'
@@ -52,7 +52,7 @@ function partialRounds(run: PictureRun, parts: readonly Panel[]): string[] {
   if (!parts[0]) return []
   const show = run.step?.show
   const whole = momentOf(
-    { ...run, model: withSubject(summarised(run.model, show), show) },
+    { ...run, model: withSubject(applySummaries(run.model, show), show) },
     run.step,
   )
   const [moment] = withFixedRows(forLayout(whole), parts[0].sketch, 0)
@@ -100,7 +100,7 @@ function pictureProblems(frames: readonly AppState[], box: Size): string[] {
   const size = legibleSize(atStepEnd(pictureRuns(frames[0] as AppState)), box)
   return frames.flatMap((frame) => {
     const runs = pictureRuns(frame)
-    const panels = sceneOf(runs, undefined, unzoomed(size, scaleFor(size)))
+    const panels = sceneOf(runs, undefined, sizeBeforeZoom(size, scaleFor(size)))
     const places = placesIn(panels)
     const moved = places.find(([what, where]) => (known.get(what) ?? where) !== where)
     for (const [what, where] of places) known.set(what, where)

@@ -14,7 +14,7 @@ import { practiceRound } from '../../document/story/practice-round.ts'
 import { endingInstance, pointOf } from '../../practice/ending.ts'
 import { poolOf } from '../../practice/pool.ts'
 import { type RunInputs, withFault } from '../../trace/run-inputs.ts'
-import { recorded } from '../../what-if/recorded-run.ts'
+import { recordRun } from '../../what-if/recorded-run.ts'
 
 const pools = new WeakMap<LibraryEntry, Promise<Pool>>()
 
@@ -64,7 +64,7 @@ export async function runProblems(entry: LibraryEntry): Promise<string[]> {
   const situations: { id: string; key: string }[] = []
   for (const question of await cachedPool(entry)) {
     const { name, step, prediction } = question
-    const { model } = await recorded(entry.document, answeringRun(entry, question))
+    const { model } = await recordRun(entry.document, answeringRun(entry, question))
     const { trace } = model
     const [at, to] = stepCursors(trace, [step, { at: prediction.reveal.to }])
     const first = rangeStart(trace, step.historyFrom)
@@ -87,13 +87,13 @@ export async function faultProblems({ document, practice = [] }: LibraryEntry): 
   for (const question of practice.filter(({ kind }) => kind === 'ending'))
     for (const { id, fault, ...situation } of question.situations) {
       if (fault.action === 'lose') continue
-      const baseline = await recorded(document, inputsOf(document, situation))
+      const baseline = await recordRun(document, inputsOf(document, situation))
       const point = pointOf({ document, baseline }, fault)
       const within = (share: number): number =>
         Math.round(point.fromNs + share * (point.toNs - point.fromNs))
       const answers = new Set<number | string>()
       for (const time of [within(0.2), fault.time, within(0.8)]) {
-        const run = await recorded(document, withFault(baseline.inputs, { ...fault, time }))
+        const run = await recordRun(document, withFault(baseline.inputs, { ...fault, time }))
         try {
           answers.add(endingInstance({ document, run, baseline }, question, point).answer)
         } catch (error) {

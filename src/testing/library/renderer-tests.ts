@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { drawFailure } from '../../ui/picture/failures.ts'
 import { scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { distanceTo, Sketch } from '../../ui/picture/sketch.ts'
-import { travelled } from '../../ui/picture/stage/routes.ts'
+import { routeUpTo } from '../../ui/picture/stage/routes.ts'
 import { pointsOf } from '../audit/labels.ts'
 import { appliedFaults } from '../runs/applied-faults.ts'
 import { diagramsOf } from './drawn-diagram.ts'
@@ -74,7 +74,7 @@ function stoppedLabelsAreNear({ sketch: { isStage, shapes, targets } }) {
   if (!isStage || stubs.length === 0) return []
   const points = trails.flatMap(({ d }) => {
     const [route] = pointsOf(d)
-    return Array.from({ length: 41 }, (_, i) => travelled(route, i / 40).at(-1))
+    return Array.from({ length: 41 }, (_, i) => routeUpTo(route, i / 40).at(-1))
   })
   const labels = targets.filter(({ type }) => type === 'message').map(({ label }) => label)
   return shapes

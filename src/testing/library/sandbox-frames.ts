@@ -1,7 +1,7 @@
 /** Plays a sandbox with its own buttons, and draws it as a window of 1280×720 does. */
 import { stageOf } from '../../analysis/lesson/subject.ts'
 import { formatIntervention } from '../../share/interventions.ts'
-import { unzoomed } from '../../ui/picture/legible-height.ts'
+import { sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { shareOf } from '../../ui/picture/stage/room.ts'
@@ -15,7 +15,7 @@ import { pageAfter } from '../sandbox/sandbox-column.ts'
 import { pausedSandbox } from './sandbox-tests.ts'
 
 const BOX = { width: 920, height: 590 }
-const PICTURE = unzoomed(BOX, scaleFor(BOX))
+const PICTURE = sizeBeforeZoom(BOX, scaleFor(BOX))
 /** The seconds of watching after a press at which a frame is drawn. A message takes about one, so they find it at different places. */
 const SECONDS = [0.15, 0.55, 0.9, 1.3, 2.7, 4.45, 7.8]
 
@@ -30,7 +30,7 @@ function timelineOf(runs: readonly PictureRun[]): readonly Panel[] {
   const stage = stageOf(runs[0].model, runs[0].step.show) ?? {}
   const side = stage.history === 'right' ? 'width' : 'height'
   const box = { ...BOX, [side]: BOX[side] * (1 - shareOf(stage)) }
-  const size = unzoomed(box, timelineScale(runs, box))
+  const size = sizeBeforeZoom(box, timelineScale(runs, box))
   return sandboxScene(runs, size, { timeRange: null, unfolded: [] }).panels
 }
 

@@ -1,7 +1,7 @@
 // Every sandbox of operations is played with its own buttons.
 
 import { expect, test } from 'vitest'
-import { containing } from '../../analysis/sandbox/named-events.ts'
+import { sentenceMatcher } from '../../analysis/sandbox/named-events.ts'
 import { askedIn } from '../../analysis/sandbox/operation-rows.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
@@ -116,7 +116,7 @@ export function testSandboxAnswers(document: ScenarioDocument): void {
       const isViolation = (line: string): boolean => line.startsWith('✕')
       expect(shows, session).not.toEqual([])
       expect(
-        shows.filter((pattern) => !column.some(containing(pattern))),
+        shows.filter((pattern) => !column.some(sentenceMatcher(pattern))),
         session,
       ).toEqual([])
       expect(column.some(isViolation), session).toBe(shows.some(isViolation))

@@ -1,6 +1,6 @@
 import { BEGIN, compareCursors } from '../../analysis/cursors.ts'
 import { resultsFor } from '../../analysis/story/observed.ts'
-import { filled } from '../../analysis/story/placeholders.ts'
+import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
 import { answerOf } from '../../analysis/story/predictions.ts'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
 import type { Prediction, ScenarioDocument } from '../../document/document.ts'
@@ -16,7 +16,7 @@ import {
 } from '../../document/story/pictures.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { stepOfPicture, withSecondRun } from '../../ui/picture/composition.ts'
-import { atStepEnd, legibleSize, unzoomed } from '../../ui/picture/legible-height.ts'
+import { atStepEnd, legibleSize, sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
@@ -91,7 +91,7 @@ export async function slideOf(
   }
   return {
     ...words,
-    text: words.text.replace(/.+/g, (paragraph) => filled(paragraph, values)),
+    text: words.text.replace(/.+/g, (paragraph) => fillKnownSentences(paragraph, values)),
     run,
     picture,
     runs: withSecondRun(document, picture, { model, cursor: to, step }, other).map((each) => ({
@@ -136,7 +136,7 @@ const PHONE = { width: 360, height: 302 }
 
 export function phonePanels({ runs }: Pick<Slide, 'runs'>, least = PHONE): readonly Panel[] {
   const size = legibleSize(atStepEnd(runs), least)
-  return sceneOf(runs, undefined, unzoomed(size, scaleFor(size)))
+  return sceneOf(runs, undefined, sizeBeforeZoom(size, scaleFor(size)))
 }
 
 /** A phone's picture lacks nothing either. Only a projector sets a least scale for a figure that is drawn whole. */

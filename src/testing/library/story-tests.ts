@@ -1,7 +1,7 @@
 /** A scenario's default run, story and questions. */
 import { expect, test } from 'vitest'
 import { findRecord } from '../../analysis/matching.ts'
-import { filled } from '../../analysis/story/placeholders.ts'
+import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
 import { sentencesOf } from '../../base/sentences.ts'
 import type {
   Comparator,
@@ -14,7 +14,7 @@ import { valuesOf } from '../../document/parameters.ts'
 import { rulesOfRun } from '../../document/rules/rule-wording.ts'
 import { activeSteps, breaksAssumption } from '../../document/story/active-steps.ts'
 import { isComposed, runOfStep } from '../../document/story/pictures.ts'
-import { known } from '../../runner/known.ts'
+import { knownNames } from '../../runner/known.ts'
 import { defaultInputs } from '../../runner/run.ts'
 import { CHANGE } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'
@@ -133,12 +133,12 @@ function sideOf(
 
 function figuresOf(
   document: ScenarioDocument,
-  metrics: Parameters<typeof filled>[1]['metrics'],
+  metrics: Parameters<typeof fillKnownSentences>[1]['metrics'],
   turned: Record<string, ParameterValue>,
   text: string,
 ): string {
   const metricsOf = (id) => cachedTrial(document, inputsOf(document, id)).summary.metrics
-  return filled(text, {
+  return fillKnownSentences(text, {
     metrics,
     metricsOf,
     named: document.metrics,
@@ -150,7 +150,7 @@ function figuresOf(
 
 export function testStory(document) {
   test('loads, and names nothing that this build does not know', () => {
-    const load = loadDocument(document, { hosts: HOST_LIMITS.library }, known())
+    const load = loadDocument(document, { hosts: HOST_LIMITS.library }, knownNames())
     expect(load).toMatchObject({ ok: true })
   })
 

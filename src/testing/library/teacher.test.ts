@@ -3,14 +3,14 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
-import { known } from '../../runner/known.ts'
+import { knownNames } from '../../runner/known.ts'
 import { Field } from '../../trace/fields.ts'
 import { Kind, MoveResult } from '../../trace/kinds.ts'
 import { records, room, trial } from '../runs/trial.ts'
 
 function loaded(name: string): ScenarioDocument {
   const file = new URL(`../../../e2e/fixtures/${name}.scenario.json`, import.meta.url)
-  const load = loadDocument(readFileSync(file, 'utf8'), { hosts: HOST_LIMITS.file }, known())
+  const load = loadDocument(readFileSync(file, 'utf8'), { hosts: HOST_LIMITS.file }, knownNames())
   expect(load).toMatchObject({ ok: true })
   return (load as { document: ScenarioDocument }).document
 }

@@ -1,9 +1,9 @@
 import type { ScenarioDocument } from '../../document/document.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { mutated, parseFault } from '../../search/mutants.ts'
+import { applyMutation, parseFault } from '../../search/mutants.ts'
 import type { RunSummary } from '../../trace/setup.ts'
 import { trial } from '../runs/trial.ts'
-import { cached, cachedSummary } from './cached-runs.ts'
+import { cachedSummary, cacheForRun } from './cached-runs.ts'
 import type { RunVariant } from './settings.ts'
 
 /** `derived` also runs the other side of each pair metric. */
@@ -19,7 +19,7 @@ export function runVariant(
     interventions: faults.map(parseFault),
   }
   if (!overrides) return cachedSummary(document, inputs, { derived })
-  const options = { checks: true, derived, mutate: (bound) => mutated(bound, overrides) }
+  const options = { checks: true, derived, mutate: (bound) => applyMutation(bound, overrides) }
   const simulate = () => trial(document, inputs, 'nothing', options).summary
-  return cached(document, inputs, JSON.stringify([overrides, derived]), simulate)
+  return cacheForRun(document, inputs, JSON.stringify([overrides, derived]), simulate)
 }

@@ -8,7 +8,7 @@ import { namedInputs } from '../../document/story/pictures.ts'
 import { parseFault } from '../../search/mutants.ts'
 import { caseStudies } from '../../systems/famous-bugs/case-studies/index.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
-import { recorded } from '../../what-if/recorded-run.ts'
+import { recordRun } from '../../what-if/recorded-run.ts'
 import { documentFrom } from './planted.ts'
 
 export interface KnownBug {
@@ -52,7 +52,7 @@ export const knownBugs = (): KnownBug[] => [
 
 /** Whether a step's handler executes the faulty line, or a step tells of the variable's loss. */
 export async function isFaultShown({ document, inputs, faulty }: KnownBug): Promise<boolean> {
-  const run = await recorded(document, inputs)
+  const run = await recordRun(document, inputs)
   const steps = (await explainRun(document, run))?.steps ?? []
   const { trace } = run.model
   return steps.some(({ causes, picture, isAtEnd }) => {

@@ -11,7 +11,7 @@ export function documentFrom(text: string): ScenarioDocument {
   return load.document
 }
 
-export const planted = (name: string): ScenarioDocument =>
+export const loadPlantedBug = (name: string): ScenarioDocument =>
   documentFrom(readFileSync(`src/testing/fixtures/${name}-bugs.py`, 'utf8'))
 
 /** The values of the parameter `bug`, without "none". */

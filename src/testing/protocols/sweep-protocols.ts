@@ -7,7 +7,7 @@ import { Check } from '../../search/check.ts'
 import { fixesOn } from '../../search/random/parameters.ts'
 import { CHECK_RUNS } from '../../search/results/check.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
-import { bugsOf, PLANTED, planted } from './planted.ts'
+import { bugsOf, loadPlantedBug, PLANTED } from './planted.ts'
 
 interface Variant {
   readonly name: string
@@ -28,7 +28,7 @@ const CORRECT = 'none'
 
 function subjects(): Subject[] {
   const fixtures = PLANTED.map((name) => {
-    const document = planted(name)
+    const document = loadPlantedBug(name)
     const bugs = bugsOf(document).map((bug) => ({ name: bug, parameters: { bug } }))
     return { name: `${name}-bugs`, document, bugs }
   })

@@ -1,7 +1,7 @@
 // The generated reference matches the code. `npm run docs` rewrites it.
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { read, tableOf, updated } from '../../../scripts/lib/pages.mjs'
+import { read, tableOf, updateGeneratedList } from '../../../scripts/lib/pages.mjs'
 import { readSystems } from '../../../scripts/lib/systems.mjs'
 import { entries } from '../../registry/catalogue.ts'
 import { scenarios as scenariosOf } from '../../registry/generated/scenarios.ts'
@@ -22,7 +22,7 @@ const recordsOf = (name) =>
 const scenarioFolders = Object.fromEntries(
   readSystems().map(({ name, scenarios }) => [name, scenarios]),
 )
-const expectSection = (page, name, text) => expect(updated(page, name, text)).toBe(text)
+const expectSection = (page, name, text) => expect(updateGeneratedList(page, name, text)).toBe(text)
 
 const systems = Object.keys(DEPENDENCIES)
   .sort()

@@ -4,11 +4,11 @@ import { describe, expect, test } from 'vitest'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { testBaseline } from './baseline-tests.ts'
 import { baselineIds } from './compare.ts'
-import { FOLDER, missing } from './corpus.ts'
+import { FOLDER, findMissing } from './corpus.ts'
 import { idsOf } from './names.ts'
 import { testSuggestions } from './suggestion-tests.ts'
 
-describe.each(missing(baselineIds(), idsOf(library)))('%s', (id) => {
+describe.each(findMissing(baselineIds(), idsOf(library)))('%s', (id) => {
   testBaseline({ id })
   const document = libraryDocument(id)
   if (document) testSuggestions(document)

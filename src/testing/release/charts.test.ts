@@ -1,6 +1,6 @@
 // Links of 1.4.0 and 1.5.0 to the whole system's charts, with the times and frames that those releases showed.
 import { expect, test } from 'vitest'
-import { signed } from '../../share/signed.ts'
+import { signLink } from '../../share/signed.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { timelineScenes } from '../../ui/timeline/scene.ts'
 import { LessonBar } from '../../ui/transport/lesson-bar.tsx'
@@ -37,13 +37,13 @@ test('the Wire of a finished command shows all its frames, and their collision',
 })
 
 test('the Wire of a whole build has too many frames to draw, and shows the last', async () => {
-  const { labels, description } = await opened(signed(`${FINISHED}!exact=yes!tab=wire`))
+  const { labels, description } = await opened(signLink(`${FINISHED}!exact=yes!tab=wire`))
   expect(labels).toContain('ACK')
   expect(description).toMatch(/^3 signals/)
 })
 
 test('before a selected transaction begins, the Wire has none of the frames of that instant', async () => {
-  const { from, labels } = await opened(signed(`${BUILD}!t=1500000000!step=make!tab=wire!${T4}`))
+  const { from, labels } = await opened(signLink(`${BUILD}!t=1500000000!step=make!tab=wire!${T4}`))
   expect([from, labels]).toEqual([expect.closeTo(2.14, 2), []])
 })
 
@@ -51,7 +51,7 @@ test.each(['tab=wire', 'tab=timeline', 'figure=sequence', 'figure=activity', 'fi
   'with %s, the clock does not count from a transaction that is long over',
   async (chart) => {
     const user = pageUser({ plays: false })
-    await user.follow(signed(`${FINISHED}!${chart}!${T4}`))
+    await user.follow(signLink(`${FINISHED}!${chart}!${T4}`))
     expect(user.text(LessonBar)).toMatch(/(?<!\+)3\.41 s/)
   },
 )

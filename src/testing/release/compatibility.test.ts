@@ -6,7 +6,7 @@ import { PROGRAMS } from '../../registry/programs.ts'
 import { decodeLink } from '../../share/link.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { command } from '../runs/command.ts'
-import { corpus, fieldsOf, missing } from './corpus.ts'
+import { corpus, fieldsOf, findMissing } from './corpus.ts'
 import { argumentNames, idsOf, nameGroups } from './names.ts'
 import { idOfFile, openFile } from './sections.ts'
 
@@ -35,7 +35,7 @@ test.for(scenarios.map((each) => [each.name, each.release, each]))(
       ...idsOf(sweeps),
       ...idsOf(challenges),
     ]
-    expect(missing(names(document), names(current))).toEqual([])
+    expect(findMissing(names(document), names(current))).toEqual([])
   },
 )
 
@@ -64,7 +64,7 @@ test('programs, arguments, checks, metrics, faults and records keep their names 
   const current = nameGroups()
   for (const { group, program, names, defaults = {} } of corpus('names')) {
     const args = program ? PROGRAMS.get(program).args : {}
-    expect(missing(names, current[group] ?? argumentNames(args)), group ?? program).toEqual([])
+    expect(findMissing(names, current[group] ?? argumentNames(args)), group ?? program).toEqual([])
     for (const [name, value] of Object.entries(defaults))
       expect(args[name].default, `${program} ${name}`).toEqual(value)
   }
@@ -79,8 +79,8 @@ test.each([...commands])('sim %s', async (line, argv) => {
   )) {
     expect(result.status, result.err).toBe(status)
     expect(result.out === '').toBe(status === 2)
-    if (fields) expect(missing(fields, fieldsOf(JSON.parse(result.out)))).toEqual([])
-    if (columns) expect(missing(columns, result.out.split(/\r?\n/)[0].split(','))).toEqual([])
+    if (fields) expect(findMissing(fields, fieldsOf(JSON.parse(result.out)))).toEqual([])
+    if (columns) expect(findMissing(columns, result.out.split(/\r?\n/)[0].split(','))).toEqual([])
   }
 })
 

@@ -49,7 +49,7 @@ function read(name: string) {
   })
 }
 
-export const missing = (released, current) => released.filter((name) => !current.includes(name))
+export const findMissing = (released, current) => released.filter((name) => !current.includes(name))
 
 export const recordsHash = (fingerprint: string): string => fingerprint.split('·')[1]
 

@@ -7,7 +7,7 @@ import { ownCopy } from '../../share/own-copy.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { command } from '../runs/command.ts'
 import { trial } from '../runs/trial.ts'
-import { corpus, missing, RELEASES } from './corpus.ts'
+import { corpus, findMissing, RELEASES } from './corpus.ts'
 import { digestOfText } from './digest.ts'
 
 const links = corpus('edited')
@@ -26,7 +26,7 @@ test.for(links.map((each) => [each.scenario, each.release, each]))(
       display,
     ])
     const ids = document.story.flatMap(({ id, aliases = [] }) => [id, ...aliases])
-    expect(missing(steps, ids)).toEqual([])
+    expect(findMissing(steps, ids)).toEqual([])
     const { summary } = trial(document, inputs)
     expect(summary).toMatchObject({ fingerprint, metrics })
     expect(displayWarnings(summary)).toEqual([])

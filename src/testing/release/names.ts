@@ -2,7 +2,7 @@
 import { ACTIONS } from '../../document/schema/base-schemas.ts'
 import { lectures } from '../../registry/catalogue.ts'
 import { SHORT_COURSE } from '../../registry/lectures.ts'
-import { known } from '../../runner/known.ts'
+import { knownNames } from '../../runner/known.ts'
 import { Field } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { TEMPLATES } from '../fixtures/templates.ts'
@@ -10,7 +10,7 @@ import { TEMPLATES } from '../fixtures/templates.ts'
 export const idsOf = (items: readonly { id: string }[] = []): string[] => items.map(({ id }) => id)
 
 export const nameGroups = () => ({
-  ...known(),
+  ...knownNames(),
   actions: ACTIONS,
   kinds: Object.keys(Kind),
   fields: Object.keys(Field),

@@ -5,7 +5,7 @@ import { activeSteps } from '../../document/story/active-steps.ts'
 import { ignoredFieldsNotice } from '../../document/validate/ignored-fields.ts'
 import { documents, libraryDocument } from '../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../share/link.ts'
-import { signed } from '../../share/signed.ts'
+import { signLink } from '../../share/signed.ts'
 import { stepOfPicture } from '../../ui/picture/composition.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
@@ -90,7 +90,7 @@ test.each([
   expect(lanes.join(' ')).toBe(order)
 })
 
-const collision = (fields: string) => signed(`p.ethernet-collision@3!t=5!${fields}`)
+const collision = (fields: string) => signLink(`p.ethernet-collision@3!t=5!${fields}`)
 
 test.each([
   ['view=details', 'wire'],

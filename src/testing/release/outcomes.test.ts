@@ -1,12 +1,12 @@
 // Runs by hand and checks end as they did in each release.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { memoized } from '../harness/memoized.ts'
+import { memoize } from '../harness/memoize.ts'
 import { corpus } from './corpus.ts'
 import { outcomeOf } from './outcome.ts'
 
 /** Several releases have recorded the same commands. */
-const cachedOutcome = memoized(outcomeOf)
+const cachedOutcome = memoize(outcomeOf)
 
 test.for(corpus('outcomes').map((each) => [each.argv.join(' '), each.release, each]))(
   'sim %s ends as in %s',

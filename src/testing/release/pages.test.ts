@@ -7,7 +7,7 @@ import { encodeLink } from '../../share/link.ts'
 import TABLE from '../../share/released-pages.json'
 import { pageKeysOf } from '../../share/released-pages.ts'
 import { linkFingerprint } from '../../share/same-run.ts'
-import { signed } from '../../share/signed.ts'
+import { signLink } from '../../share/signed.ts'
 import { linkOf, readLink } from '../../ui/store/links/link.ts'
 import { experimentHere } from '../../ui/store/modes/mode.ts'
 import { restingPage } from '../../ui/store/story/pages.ts'
@@ -83,7 +83,7 @@ describe('other links', () => {
   )
 
   test('a page that the lesson does not have is named in a notice, and refused by the command line', async () => {
-    const link = signed('p.lost-reply@2!page=nowhere')
+    const link = signLink('p.lost-reply@2!page=nowhere')
     expect(readLink(link, libraryDocument).ignored).toContain('no step “nowhere”')
     expect(await command('run', '--link', link)).toMatchObject({ status: 2 })
   })

@@ -5,7 +5,7 @@ import type { ScenarioDocument } from '../../document/document.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { AppState } from '../../ui/store/app-state.ts'
 import { demonstrationHere } from '../../ui/store/modes/mode.ts'
-import { recorded } from '../../what-if/recorded-run.ts'
+import { recordRun } from '../../what-if/recorded-run.ts'
 
 export const demonstrationFacts = (state: AppState): object => ({
   demonstration: demonstrationHere(state),
@@ -14,7 +14,7 @@ export const demonstrationFacts = (state: AppState): object => ({
 
 /** Sorted, because the order within one handler may change. */
 export async function followedIn(document: ScenarioDocument, inputs: RunInputs): Promise<string[]> {
-  const { model } = await recorded(document, inputs)
+  const { model } = await recordRun(document, inputs)
   const lines = followingsOf(model).map(
     ({ record, host, rule }) => `${model.trace.time(record)} ${machineName(model, host)} ${rule}`,
   )

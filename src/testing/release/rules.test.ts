@@ -8,7 +8,7 @@ import { sceneOf } from '../../ui/picture/scene.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { sampleOfLessons } from '../harness/sweep-size.ts'
 import { testPage } from '../page/page.ts'
-import { corpus, missing, recordsHash } from './corpus.ts'
+import { corpus, findMissing, recordsHash } from './corpus.ts'
 import { idsOf } from './names.ts'
 import { demonstrationFacts, followedIn } from './rule-facts.ts'
 import { pageAt, stateAt } from './screen-facts.ts'
@@ -19,7 +19,7 @@ const lessons = library.filter((lesson) => ofLesson('rules', lesson).length > 0)
 
 test.for(lessons)('$id keeps the ids of its released rules', (lesson) => {
   const released = new Set(ofLesson('rules', lesson).flatMap(({ ids }) => ids))
-  expect(missing([...released], idsOf(declaredRules(lesson)))).toEqual([])
+  expect(findMissing([...released], idsOf(declaredRules(lesson)))).toEqual([])
 })
 
 const stepsIn = (link) => decodeLink(link).state.annotation.steps

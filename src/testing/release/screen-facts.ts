@@ -21,7 +21,7 @@ import { isRound } from '../../ui/store/scenario.ts'
 import { sandboxScene } from '../../ui/timeline/sandbox/scene.ts'
 import { timelineScenes } from '../../ui/timeline/scene.ts'
 import { testPage } from '../page/page.ts'
-import { missing } from './corpus.ts'
+import { findMissing } from './corpus.ts'
 
 const SIZE = { width: 1200, height: 900 }
 
@@ -55,7 +55,7 @@ export function factsOf(state: AppState): object {
     topic: [...model.topics.values()].flat().includes(topic) ? topic : null,
     calls: asked.flatMap(({ call }) => (call ? `${call.target}: ${call.text}` : [])),
     notes: state.annotation ? teacherNotes(state) : [],
-    actions: missing(run.inputs.interventions.map(formatIntervention), run.summary.didNotApply),
+    actions: findMissing(run.inputs.interventions.map(formatIntervention), run.summary.didNotApply),
     machines: model.setup.hosts.map(({ name }) => name).join(' '),
     levels: pathOf(state, shownLevel(state)?.name).map(({ name }) => name),
     timeOutside: state.exits.find(({ inside }) => inside === null)?.playback?.cursor.time ?? null,

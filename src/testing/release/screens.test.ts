@@ -7,14 +7,14 @@ import { StoreContext } from '../../ui/store/context.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { NotesPane } from '../../ui/story/notes-pane.tsx'
 import { testPage } from '../page/page.ts'
-import { corpus, missing } from './corpus.ts'
+import { corpus, findMissing } from './corpus.ts'
 import { drawnIn, factsOf, stateAt } from './screen-facts.ts'
 import { openFile } from './sections.ts'
 
 test.for(corpus('screens'))('the link of $release to $name opens that screen', async (entry) => {
   const state = await stateAt(entry.link)
   expect(factsOf(state), entry.link).toMatchObject(entry.facts)
-  if (entry.drawn) expect(missing(entry.drawn, drawnIn(state)), entry.link).toEqual([])
+  if (entry.drawn) expect(findMissing(entry.drawn, drawnIn(state)), entry.link).toEqual([])
 })
 
 test.for(corpus('course'))(
@@ -30,7 +30,7 @@ test.for(corpus('course'))(
 test.for(corpus('readings'))('a file of $release shows its picture and readings', async (entry) => {
   const { store, state, open } = testPage()
   await open(openFile(entry), { authored: true })
-  expect(missing(entry.drawn, drawnIn(state()))).toEqual([])
+  expect(findMissing(entry.drawn, drawnIn(state()))).toEqual([])
   const value = { ...store, getInitialState: state }
   const notes = renderToStaticMarkup(
     createElement(StoreContext, { value }, createElement(NotesPane)),

@@ -14,16 +14,16 @@ import type { Simulator } from '../../marking/assignment.ts'
 import { readClassList } from '../../marking/class-list.ts'
 import { type Mark, markClass, openAssignment } from '../../marking/mark.ts'
 import { entries, libraryDocument } from '../../registry/catalogue.ts'
-import { known } from '../../runner/known.ts'
+import { knownNames } from '../../runner/known.ts'
 import { judgeAttempt } from '../../search/attempt.ts'
 import { Check } from '../../search/check.ts'
 import type { CheckResult } from '../../search/results/check.ts'
-import { memoized } from '../harness/memoized.ts'
+import { memoize } from '../harness/memoize.ts'
 import { cachedTrial } from '../library/cached-runs.ts'
 import { command } from '../runs/command.ts'
 import { trial } from '../runs/trial.ts'
 import type { Values } from './baseline-file.ts'
-import { corpus, missing, stepsOf } from './corpus.ts'
+import { corpus, findMissing, stepsOf } from './corpus.ts'
 import { digestOfText } from './digest.ts'
 import { type PinnedRun, pinnedRuns, resultsOf, simulate } from './pinned-runs.ts'
 import { practiceValues } from './practice.ts'
@@ -93,14 +93,18 @@ function runSection(document: ScenarioDocument, run: PinnedRun): Section {
   const values = { ...valuesOfRun(results), ...instantsIn(document, run, trace) }
   const released = run.released.map(({ release, inputs, ...its }) => {
     const names = Object.keys(valuesOfRun(its)).filter((key) => /^(metric|check) /.test(key))
-    const missingNames = missing(names, Object.keys(values))
+    const missingNames = findMissing(names, Object.keys(values))
     return { release, revision: inputs.revision, values: keptOfRun(its), missingNames }
   })
   return { heading: run.heading, values, released }
 }
 
 export function openFile({ text, document }): ScenarioDocument {
-  const load = loadDocument(text ?? JSON.stringify(document), { hosts: HOST_LIMITS.file }, known())
+  const load = loadDocument(
+    text ?? JSON.stringify(document),
+    { hosts: HOST_LIMITS.file },
+    knownNames(),
+  )
   if (!load.ok) throw new Error(`A released file does not open: ${load.sentence}`)
   return load.document
 }
@@ -156,7 +160,7 @@ function valuesOfOutput({
 }
 
 /** Several releases have recorded the same links. */
-const runLink = memoized((link: string) => command('run', '--link', link))
+const runLink = memoize((link: string) => command('run', '--link', link))
 
 async function linkSection({ release, kind, link, state, output }): Promise<Section> {
   const { status, out, err } = await runLink(link)
@@ -174,7 +178,7 @@ async function linkSection({ release, kind, link, state, output }): Promise<Sect
 const MARKING_RUNS = 300
 
 /** Several releases have recorded the same answers. */
-const cachedCheck = memoized(
+const cachedCheck = memoize(
   (answer: ScenarioDocument): CheckResult =>
     new Check(answer, defaultInputs(answer)).result(MARKING_RUNS),
 )
@@ -189,7 +193,7 @@ export async function marksOf({ link, list }): Promise<Mark[]> {
   return markClass(assignment, readClassList(list).submissions, { simulator, site: '' })
 }
 
-const cachedMarks = memoized(marksOf)
+const cachedMarks = memoize(marksOf)
 
 async function classSection(entry): Promise<Section> {
   const { release, name, revision, verdicts, link, list } = entry

@@ -2,13 +2,13 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../../document/loading/load.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { known } from '../../runner/known.ts'
+import { knownNames } from '../../runner/known.ts'
 import { listDrafts, resumeDraft, useDrafts } from '../../ui/editor/drafts.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { readPreference, wasPresenting } from '../../ui/store/memory.ts'
 import { readProgress } from '../../ui/store/progress.ts'
 import { createAppStore } from '../../ui/store/store.ts'
-import { corpus, missing } from './corpus.ts'
+import { corpus, findMissing } from './corpus.ts'
 import { drawnIn, factsOf, keptSandboxAfter } from './screen-facts.ts'
 
 // The lectures are read when their module loads, and again when another tab has changed them.
@@ -41,7 +41,7 @@ test.each(corpus('sandboxes'))(
     restore(entry)
     const state = await keptSandboxAfter(entry.link)
     expect(factsOf(state)).toMatchObject(entry.facts)
-    expect(missing(entry.drawn, drawnIn(state))).toEqual([])
+    expect(findMissing(entry.drawn, drawnIn(state))).toEqual([])
   },
 )
 
@@ -52,7 +52,7 @@ test.each(corpus('work'))('drafts and lecture %# of $release open whole', async 
   expect(listDrafts()).toEqual(entry.drafts)
   expect(resumeDraft()).toBe(true)
   expect(useDrafts.getState().current.id).toBe(entry.current)
-  const loads = ({ text }) => loadDocument(text, { hosts: HOST_LIMITS.file }, known()).ok
+  const loads = ({ text }) => loadDocument(text, { hosts: HOST_LIMITS.file }, knownNames()).ok
   expect(
     listDrafts()
       .filter(loads)

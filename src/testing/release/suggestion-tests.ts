@@ -6,7 +6,7 @@ import { explain } from '../../experiment/explain.ts'
 import { withFittingOutcomes } from '../../experiment/suggested.ts'
 import { linkOf, type Plan, suggestedPlans } from '../experiment-sweep/plans.ts'
 import { explainedOnce } from '../experiments/experiments.ts'
-import { cached } from '../library/cached-runs.ts'
+import { cacheForRun } from '../library/cached-runs.ts'
 import { corpus, RELEASES } from './corpus.ts'
 
 /** The releases since 1.2.0. */
@@ -32,7 +32,7 @@ async function unrecognised(document: ScenarioDocument, former: ScenarioDocument
       const run = former.runs?.find(({ id }) => id === runOfStep(former, step))
       const key = JSON.stringify([run, step.when, step.at, { ...suggestion, label: '' }])
       const story = [{ ...step, suggestions: [suggestion] }]
-      const found = await cached(document, {}, key, async () =>
+      const found = await cacheForRun(document, {}, key, async () =>
         (await suggestedPlans({ ...former, story })).filter(
           ({ baseline, inputs }) =>
             withFittingOutcomes({ document, baseline, run: { inputs } }).document !== document,

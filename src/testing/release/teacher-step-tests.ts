@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { annotated } from '../../document/annotation/annotation.ts'
+import { applyAnnotation } from '../../document/annotation/annotation.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Picture } from '../../document/story/pictures.ts'
-import { cached } from '../library/cached-runs.ts'
-import { corpus, missing, recordsHash } from './corpus.ts'
+import { cacheForRun } from '../library/cached-runs.ts'
+import { corpus, findMissing, recordsHash } from './corpus.ts'
 import {
   type Effects,
   type RecordedSteps,
@@ -18,15 +18,17 @@ async function lostEffects(
 ): Promise<string[]> {
   const today = await pictures.effects(picture, released.fields)
   const lost = [
-    ...missing(released.figures, today.figures).map((name) => `the figure ${name} is not drawn`),
-    ...missing(released.fields, today.fields).map((name) => `the field ${name} has no effect`),
+    ...findMissing(released.figures, today.figures).map(
+      (name) => `the figure ${name} is not drawn`,
+    ),
+    ...findMissing(released.fields, today.fields).map((name) => `the field ${name} has no effect`),
   ]
   // Patterns compete for room, which depends on the look, so a missing one is tried alone.
-  for (const pattern of missing(released.highlights, today.highlights)) {
+  for (const pattern of findMissing(released.highlights, today.highlights)) {
     const alone = await pictures.effects({ ...picture, highlight: [pattern] })
     if (alone.highlights.length === 0) lost.push(`“${pattern}” highlights nothing`)
   }
-  for (const pattern of missing(released.messages, today.messages)) {
+  for (const pattern of findMissing(released.messages, today.messages)) {
     const show = { ...picture.show, messages: [pattern] }
     const alone = await pictures.effects({ ...picture, show })
     if (alone.messages.length === 0) lost.push(`the filter “${pattern}” draws nothing`)
@@ -37,7 +39,7 @@ async function lostEffects(
 async function problemsOf(lesson: ScenarioDocument, entry: RecordedSteps): Promise<string[]> {
   const { runs, steps, revision, fingerprints } = entry
   const annotation = { title: '', takeaway: '', runs, steps: steps.map(({ step }) => step) }
-  const load = annotated(lesson, annotation)
+  const load = applyAnnotation(lesson, annotation)
   if (!load.ok) return [load.sentence]
   const pictures = new TeacherPictures(lesson, load.document)
   const problems: string[] = []
@@ -49,7 +51,7 @@ async function problemsOf(lesson: ScenarioDocument, entry: RecordedSteps): Promi
     if (lesson.revision > revision && !isSameRun) continue
     // Several releases have recorded the same step, at different places in their stories.
     const key = JSON.stringify([{ ...picture, id: null, run: runs[step.run] }, effects])
-    const lost = await cached(lesson, {}, key, () => lostEffects(pictures, picture, effects))
+    const lost = await cacheForRun(lesson, {}, key, () => lostEffects(pictures, picture, effects))
     if (lost.length > 0)
       problems.push(`${lost.join('; ')} in ${JSON.stringify({ ...step, ...inFile })}`)
   }

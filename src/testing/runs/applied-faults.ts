@@ -1,13 +1,15 @@
 /** Lets a sweep assert that its faults took effect. A fault that matches nothing, or comes after the run's end, tests nothing. */
 import { expect } from 'vitest'
-import { type Intervention, written } from '../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts'
 import type { RunSummary } from '../../trace/setup.ts'
 
 export const appliedFaults = (
   faults: readonly Intervention[],
   { didNotApply, simulatedNs }: RunSummary,
 ): Intervention[] =>
-  faults.filter((fault) => fault.time <= simulatedNs && !didNotApply.includes(written(fault)))
+  faults.filter(
+    (fault) => fault.time <= simulatedNs && !didNotApply.includes(formatIntervention(fault)),
+  )
 
 /** A pattern is part of the kind, because it would silently match nothing once its frames were renamed. */
 const kindOf = ({ action, target }: Intervention): string =>

@@ -1,9 +1,9 @@
 /** Tests that a small scenario can afford: both ends of every range, and two instances in one run. */
 
 import { expect, test } from 'vitest'
-import { trialDoubled } from './doubled.ts'
 import { failingExtremes } from './extremes.ts'
 import { trial } from './trial.ts'
+import { trialDoubled } from './two-instances.ts'
 
 export function testExtremes(document) {
   test(`${document.id}: every parameter runs or is refused at its extremes`, () => {

@@ -1,7 +1,7 @@
 import { sample } from './sample.ts'
 
 /** The sample with one place changed: `hosts.1.metre`; undefined takes the key away. */
-export function changed(path: string, value: unknown): unknown {
+export function changeSample(path: string, value: unknown): unknown {
   const copy: unknown = structuredClone(sample)
   const keys = path.split('.')
   const last = keys.pop() as string

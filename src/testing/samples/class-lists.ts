@@ -5,11 +5,11 @@ import { readClassList } from '../../marking/class-list.ts'
 import { markClass, openAssignment } from '../../marking/mark.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { judgeAttempt } from '../../search/attempt.ts'
-import { signed } from '../../share/signed.ts'
+import { signLink } from '../../share/signed.ts'
 
 const { revision } = libraryDocument('two-phase-commit')
 export const link = (fault = '', challenge = '!challenge=block-everyone') =>
-  `https://example.org/${signed(`p.two-phase-commit@${revision}${fault && `!do=${fault}`}!t=0${challenge}`)}`
+  `https://example.org/${signLink(`p.two-phase-commit@${revision}${fault && `!do=${fault}`}!t=0${challenge}`)}`
 export const [TASK, RIGHT, WRONG] = ['', '110ms:crash:C', '460ms:crash:P1'].map((fault) =>
   link(fault),
 )
@@ -36,7 +36,7 @@ export const read = (input, columns, options) =>
     columns,
     ...options,
   })
-export const marked = (input, { columns, attempt } = {}) =>
+export const markSampleList = (input, { columns, attempt } = {}) =>
   markClass(assignment, read(input, columns).submissions, { simulator, site: '', attempt })
 export const brief = (marks) =>
   marks.map(({ name, id, verdict, review }) => [name, id, verdict, review])

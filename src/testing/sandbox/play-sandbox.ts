@@ -16,7 +16,7 @@ interface Played {
   figure(name: string): Figure | undefined
 }
 
-export async function played(
+export async function playSandbox(
   document: ScenarioDocument,
   actions: readonly string[],
 ): Promise<Played> {

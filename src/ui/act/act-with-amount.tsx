@@ -1,7 +1,7 @@
 /** An act of which one says how much: Enter in the field does it too. */
 import { type FormEvent, type ReactElement, useId } from 'react'
 import type { ChosenAmount, FaultChoice } from '../../analysis/faults/fault-menu.ts'
-import { grouped } from '../../analysis/wording/numbers.ts'
+import { groupDigits } from '../../analysis/wording/numbers.ts'
 import { ACTION_TABLE } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
 import { endHeldPlayback } from '../store/action-menu.ts'
@@ -30,7 +30,7 @@ export function readAmount(typed: string, action: ActionName, amount: ChosenAmou
   const number = Number(typed.trim().replace(',', '.'))
   if (typed.trim() === '' || !(number >= min && number <= max))
     return no(
-      `Write a number from ${min} to ${grouped(max)}${amount.most === undefined ? ` ${unit}` : ''}.`,
+      `Write a number from ${min} to ${groupDigits(max)}${amount.most === undefined ? ` ${unit}` : ''}.`,
     )
   if (amount.most !== undefined && !Number.isInteger(number)) return no('Write a whole number.')
   if (idle && number === idle.amount) return no(`It would change nothing: ${idle.vain}.`)

@@ -31,7 +31,7 @@ import {
   type MenuPlace,
   menuPlaceOf,
   offersMore,
-  permitted,
+  permittedFaults,
 } from './faults.tsx'
 import { LookInsideAct } from './look-inside-act.tsx'
 import { MenuList } from './menu-list.tsx'
@@ -196,7 +196,7 @@ export function Choices({ menu, run, place, machine, isMore }: ChoicesProps): Re
       (each) => place.isMessage || each === menu.entry || (menu.isOnLane && each.time === time),
     )
   const operations = machine && entity ? <OwnOperations {...{ machine, entity, time }} /> : null
-  const cuts = entity && offersShell(state) ? permitted(state, namedCuts(place, entity)) : []
+  const cuts = entity && offersShell(state) ? permittedFaults(state, namedCuts(place, entity)) : []
   const areLast = !!machine && hasManyFields(state, machine, time)
   return (
     <>

@@ -1,7 +1,7 @@
 /** The cuts of a cable, named by the machines that they cut off, because a stage does not show metres. */
 
 import { cableMenu, type FaultChoice, type Place } from '../../analysis/faults/fault-menu.ts'
-import { listed } from '../../analysis/wording/describe-intervention.ts'
+import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { MAIN_NETWORK, networksOf } from '../../trace/networks.ts'
 
 const MOST_NAMED = 5
@@ -29,7 +29,7 @@ export function namedCuts(place: Place, name: string): FaultChoice[] {
     const label =
       side.length > MOST_NAMED
         ? `Cut it between ${left.name} and ${right.name}`
-        : `Cut off ${listed(side)}`
+        : `Cut off ${joinWithAnd(side)}`
     const [cut] = cableMenu(place, (left.metre + right.metre) / 2, network.entity).choices
     return cut?.vain === null ? { ...cut, label } : []
   })

@@ -68,7 +68,10 @@ function presentOfFlight(state: AppState, entity: string, receiver?: string): nu
   return item && !hasEnded && trace.time(item.at) < time ? time : undefined
 }
 
-export function permitted(state: AppState, choices: readonly FaultChoice[] = []): FaultChoice[] {
+export function permittedFaults(
+  state: AppState,
+  choices: readonly FaultChoice[] = [],
+): FaultChoice[] {
   const challenge = challengeHere(state)
   return choices.filter(({ intervention }) => !challenge || permits(challenge.budget, intervention))
 }
@@ -136,7 +139,7 @@ export function Faults({ place, entity, receiver: aim, isMore }: Props): ReactEl
     const held = { ...intervention, amount: HELD_US }
     return [{ label: 'Hold it until you release it', vain: own.vain, intervention: held }, own]
   })
-  const all = permitted(state, aimed)
+  const all = permittedFaults(state, aimed)
   const repairs = repairsOf(place, entity, all)
   const isDown = repairs.some(({ intervention }) => intervention.action === 'reboot')
   const isCommon = ({ vain, intervention: { action, amount } }: FaultChoice): boolean =>

@@ -14,7 +14,7 @@ import { withCauses } from '../store/pictures/experiment-focus.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { challengeHere, mayUse } from '../store/scenario.ts'
 import { CountList } from './count-menu.tsx'
-import { permitted } from './faults.tsx'
+import { permittedFaults } from './faults.tsx'
 import { processesWithOperations } from './process-operations.tsx'
 import { allMessages, MOST_MESSAGES, shownMessages } from './shown-messages.ts'
 
@@ -28,7 +28,7 @@ export function MenuList({ place, model, onChoose }: Props): ReactElement {
   const state = useAppStore().getState()
   const challenge = challengeHere(state)
   const hosts = place.setup.hosts.filter(
-    ({ name }) => !challenge || permitted(state, faultMenu(place, name)?.choices).length > 0,
+    ({ name }) => !challenge || permittedFaults(state, faultMenu(place, name)?.choices).length > 0,
   )
   const blocks = challenge && mayUse(state, 'decay') ? namedBlocks(place) : []
   const mayStrike = FRAME_ACTIONS.some((action) => mayUse(state, action))

@@ -9,21 +9,21 @@ import {
   shownName,
 } from '../../analysis/faults/fault-menu.ts'
 import { disconnectChoice } from '../../analysis/faults/fault-menu-protocol.ts'
-import { listed } from '../../analysis/wording/describe-intervention.ts'
+import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { targetProblem } from '../../document/schema/base-schemas.ts'
 import { networksOf } from '../../trace/networks.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { mayUse } from '../store/scenario.ts'
 import { readAmount } from './act-with-amount.tsx'
-import { Acts, hasOnlyStations, permitted } from './faults.tsx'
+import { Acts, hasOnlyStations, permittedFaults } from './faults.tsx'
 import { sidesOfPartition } from './partition-sides.ts'
 
 const NAMED = 8
 const sideWords = (place: Place, names: readonly string[]): string =>
   names.length > NAMED
     ? `${names.length} machines`
-    : listed(names.map((name) => shownName(place, name)))
+    : joinWithAnd(names.map((name) => shownName(place, name)))
 
 const healOf = (place: Place): FaultChoice | undefined =>
   networksOf(place.setup)
@@ -33,7 +33,7 @@ const healOf = (place: Place): FaultChoice | undefined =>
 export function Heal({ place }: { readonly place: Place }): ReactElement {
   const heal = healOf(place)
   const state = useAppStore().getState()
-  return <Acts choices={permitted(state, heal && [heal])} />
+  return <Acts choices={permittedFaults(state, heal && [heal])} />
 }
 
 /** It replaces the present partition, so that there are two sides, as its label says. */
@@ -43,7 +43,7 @@ function partitionOf(place: Place, state: AppState, side: readonly string[]): Fa
   const other = names.filter((name) => !side.includes(name))
   const { vain, intervention } = isolateChoice(place, one.length > other.length ? other : one)
   const heal = healOf(place)
-  const first = permitted(state, heal && [heal])[0]?.intervention
+  const first = permittedFaults(state, heal && [heal])[0]?.intervention
   const relation = first ? ' instead' : heal ? ', on top of the present partition' : ''
   return {
     label: `Partition ${sideWords(place, one)} from ${sideWords(place, other)}${relation}`,

@@ -3,7 +3,7 @@
 import { faultMenuOf } from '../../analysis/faults/fault-menu.ts'
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
-import { listed } from '../../analysis/wording/describe-intervention.ts'
+import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
@@ -34,14 +34,15 @@ export function sentAt(trace: Trace, entity: EntityId): Cursor | null {
 
 function labelOf({ label, node, arrivals }: Item): string {
   const receivers = [...new Set(arrivals.map(({ to }) => to.name))]
-  const to = receivers.length > RECEIVERS_NAMED ? `${receivers.length} machines` : listed(receivers)
+  const to =
+    receivers.length > RECEIVERS_NAMED ? `${receivers.length} machines` : joinWithAnd(receivers)
   return `${label} from ${node.name}${receivers.length > 0 ? ` to ${to}` : ''}`
 }
 
 function lossOf({ arrivals }: Item): string {
   const missed = arrivals.filter(({ lost }) => lost).map(({ to }) => to.name)
   if (missed.length === 0) return ''
-  return missed.length === arrivals.length ? 'lost' : `lost for ${listed(missed)}`
+  return missed.length === arrivals.length ? 'lost' : `lost for ${joinWithAnd(missed)}`
 }
 
 /** A message within one machine crosses no network and is left out. */

@@ -11,14 +11,14 @@ export function Bold({ text }: { readonly text: string }): ReactElement {
       {boldParts(text).map((part, i) => {
         const Weight = i % 2 === 1 ? 'b' : Fragment
         // biome-ignore lint/suspicious/noArrayIndexKey: the parts of one text never change places
-        return <Weight key={i}>{directed(part)}</Weight>
+        return <Weight key={i}>{isolateRightToLeft(part)}</Weight>
       })}
     </>
   )
 }
 
 /** A right-to-left value does not move the punctuation and the numbers beside it. */
-export function directed(text: string): (string | ReactElement)[] {
+export function isolateRightToLeft(text: string): (string | ReactElement)[] {
   return splitAtValues(asTyped(text)).flatMap((part, i) =>
     // biome-ignore lint/suspicious/noArrayIndexKey: as above
     i % 2 === 1 ? <bdi key={`value ${i}`}>{part}</bdi> : whole(part, i),

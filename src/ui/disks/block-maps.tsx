@@ -17,7 +17,7 @@ import {
   placeSays,
 } from '../../analysis/disks/block-map.ts'
 import { diskIndexOf } from '../../analysis/disks/disk-index.ts'
-import { count, grouped } from '../../analysis/wording/numbers.ts'
+import { count, groupDigits } from '../../analysis/wording/numbers.ts'
 import type { DiskSetup } from '../../trace/setup.ts'
 import { ComparedRunLabel } from '../inspector/compared-run-label.tsx'
 import type { RunView } from '../store/app-state.ts'
@@ -222,7 +222,7 @@ function Legend({ map }: MapProps): ReactElement {
     <ul className="blocks-legend">
       {shown.map((mark) => (
         <li key={mark}>
-          <Sign mark={mark} /> {grouped(map.counts[BLOCK_MARKS.indexOf(mark)] as number)}{' '}
+          <Sign mark={mark} /> {groupDigits(map.counts[BLOCK_MARKS.indexOf(mark)] as number)}{' '}
           {MARK_WORDS[mark]}
         </li>
       ))}

@@ -1,6 +1,6 @@
 /** Check for a JSON scenario that declares the faults it tolerates. It acts on the preview. */
 import { type ReactElement, useEffect } from 'react'
-import { grouped } from '../../analysis/wording/numbers.ts'
+import { groupDigits } from '../../analysis/wording/numbers.ts'
 import { Button } from '../controls/button.tsx'
 import { CheckBar } from '../protocol/check-bar.tsx'
 import { cancelCheck, startCheck, useCheck } from '../protocol/use-check.ts'
@@ -30,7 +30,7 @@ function Content({ openRun }: Pick<Store, 'openRun'>): ReactElement | null {
       <CheckBar check={check} onCheck={() => startCheck(preview.store)}>
         {found ? (
           <b data-tone="bad">
-            ✕ {found.violation?.says ?? found.error?.message} Found in run {grouped(found.run)}.
+            ✕ {found.violation?.says ?? found.error?.message} Found in run {groupDigits(found.run)}.
           </b>
         ) : (
           'Searches for a violation under the faults that the scenario tolerates.'

@@ -8,7 +8,7 @@ import { gatewayWarnings } from '../../document/validate/gateway-warnings.ts'
 import { ignoredFields } from '../../document/validate/ignored-fields.ts'
 import { hasEndedNormally } from '../../experiment/warnings/lesson.ts'
 import { runsForWarnings, scenarioWarnings } from '../../experiment/warnings/scenario.ts'
-import { type RunInputs, written } from '../../trace/run-inputs.ts'
+import { formatIntervention, type RunInputs } from '../../trace/run-inputs.ts'
 import { stepOfPicture } from '../picture/composition.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
@@ -35,7 +35,7 @@ export function warningsOf(text: string, state: Shown): readonly Problem[] {
     .map(({ id }) => warn(`story "${id}": at`, 'This step does not occur: no event matches it.'))
   const faults = interventions
     .slice(0, given)
-    .filter((fault) => summary.didNotApply.includes(written(fault)))
+    .filter((fault) => summary.didNotApply.includes(formatIntervention(fault)))
     .map(({ target }) => warn('interventions', `The fault on “${target}” has no effect.`))
   const unanswered = summary.unanswered?.length ? [warn('until', `${endedWords(summary)}.`)] : []
   const mistakes = [

@@ -1,7 +1,7 @@
 /** Story text whose glossary terms open their definition. */
 import { Fragment, type ReactElement, type ReactNode, useMemo, useState } from 'react'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
-import { directed } from '../controls/bold.tsx'
+import { isolateRightToLeft } from '../controls/bold.tsx'
 import { useFloatingBox } from '../controls/use-floating-box.ts'
 import { type Piece, termFinder } from './find-terms.ts'
 import { type Inks, withInks } from './keyword-pieces.ts'
@@ -34,7 +34,7 @@ export function GlossaryText({ text, scenario, inks }: Props): ReactElement {
             {piece.entry ? (
               <Term {...piece} entry={piece.entry} />
             ) : (
-              inked(directed(piece.text), piece.ink)
+              inked(isolateRightToLeft(piece.text), piece.ink)
             )}
           </Weight>
         )

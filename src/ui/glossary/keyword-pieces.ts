@@ -1,6 +1,6 @@
 /** Colours the keywords among the pieces of a paragraph. */
 
-import { ascending } from '../../base/arithmetic.ts'
+import { distinctAscending } from '../../base/arithmetic.ts'
 import { keywordOffsets } from '../../document/story/ties.ts'
 import type { Piece } from './find-terms.ts'
 
@@ -13,7 +13,7 @@ export function withInks(pieces: readonly Piece[], inks: Inks = new Map()): Piec
   const ranges = [...inks].flatMap(([word, ink]) =>
     keywordOffsets(text, word).map((from) => ({ from, to: from + word.length, ink })),
   )
-  const edges = ascending(ranges.flatMap(({ from, to }) => [from, to]))
+  const edges = distinctAscending(ranges.flatMap(({ from, to }) => [from, to]))
   let end = 0
   return pieces.flatMap((piece) => {
     const start = end

@@ -10,7 +10,7 @@ import {
   boxAround,
   centreOf,
   distanceTo,
-  grown,
+  growBox,
   overlap,
   type Point,
   type Sketch,
@@ -349,7 +349,7 @@ export function placeCauses(
     if (!place) return []
     latest.set(panel, place.x)
     if (onRow) lastOnRow.set(cause.machine, place.x)
-    taken.set(panel, [...others, grown(place, radius / 4)])
+    taken.set(panel, [...others, growBox(place, radius / 4)])
     const [x, y] = centreOf(place)
     const [instant = x] = onRow?.[0] ?? []
     const instantX = Math.abs(instant - x) > radius ? panel.x + instant * scale : undefined

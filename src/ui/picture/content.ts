@@ -4,11 +4,11 @@ import { isRunByHand } from '../../analysis/lesson/by-hand.ts'
 import { type Figure, type FigureSource, nowAt } from '../../analysis/lesson/figure.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { positionAt } from '../../analysis/lesson/position.ts'
-import { summarised, withSubject } from '../../analysis/lesson/subject.ts'
+import { applySummaries, withSubject } from '../../analysis/lesson/subject.ts'
 import type { Figures, Shown } from './division.ts'
 import { withChosenEvent } from './figures/chosen-event.ts'
+import { cacheLayout } from './layout-cache.ts'
 import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'
-import { remembered } from './remembered.ts'
 import type { View } from './scene.ts'
 import { isHistoryFolded } from './stage/seating.ts'
 
@@ -64,7 +64,7 @@ export function contentOf(
 ): Content {
   const step = run.step ?? given
   const model = withLevel(
-    withSubject(summarised(run.model, step?.show), step?.show),
+    withSubject(applySummaries(run.model, step?.show), step?.show),
     step?.show?.inside,
   )
   const moment = { ...momentOf({ ...run, model }, step), grows }
@@ -91,7 +91,7 @@ export function contentOf(
         }
   const key = [names, prefix, time, view, [...(run.plots?.values() ?? [])]]
   const finalFigures =
-    end === moment ? figures : remembered(moment, { width, height: 0 }, key, () => figuresAt(end))
+    end === moment ? figures : cacheLayout(moment, { width, height: 0 }, key, () => figuresAt(end))
   const growing = figures.map((figure, i) => {
     const final = finalFigures[i]
     const hasColumns = figure?.type === 'table' || figure?.type === 'slots'

@@ -13,7 +13,7 @@ import { CAUSE_RADIUS, placeCauses } from './cause-places.ts'
 import { stepOfPicture } from './composition.ts'
 import { lanesOfDiagram } from './lanes.ts'
 import { sceneOf } from './scene.ts'
-import { wrapped } from './sequence/grid.ts'
+import { splitInTwoLines } from './sequence/grid.ts'
 import { boxAround, overlap } from './sketch.ts'
 
 /** The picture of the result of a fault, or of new values, at a step. With `line`, the picture after choosing the line with those words. */
@@ -111,8 +111,8 @@ test.each([
 })
 
 test('a label breaks before its arguments, but not before empty brackets', () => {
-  expect(wrapped('Receive() returns')).toEqual(['Receive()', 'returns'])
-  expect(wrapped('ACCEPT(11,X)')).toEqual(['ACCEPT', '(11,X)'])
+  expect(splitInTwoLines('Receive() returns')).toEqual(['Receive()', 'returns'])
+  expect(splitInTwoLines('ACCEPT(11,X)')).toEqual(['ACCEPT', '(11,X)'])
 })
 
 const timesIn = (labels, label) => labels.filter((each) => each === label).length

@@ -1,7 +1,7 @@
 /** What the picture had no room for, opened beside its marker. */
 import type { ReactElement } from 'react'
 import { createPortal } from 'react-dom'
-import { isolated } from '../../base/text-direction.ts'
+import { isolateDirection } from '../../base/text-direction.ts'
 import type { Anchor } from '../controls/anchor.ts'
 import { Popup } from '../controls/popup.tsx'
 import type { Target } from './sketch.ts'
@@ -21,17 +21,17 @@ export function HiddenList({ target, anchor, onChoose, onClose }: Props): ReactE
       className="lesson-hidden"
       onKeyDown={(event) => event.stopPropagation()}
     >
-      <strong>{isolated(target.label)}</strong>
+      <strong>{isolateDirection(target.label)}</strong>
       <ul>
         {target.list?.map(({ text, entity }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: lines can be equal, and hold no state
           <li key={i}>
             {entity ? (
               <button type="button" onClick={() => onChoose(entity, text)}>
-                {isolated(text)}
+                {isolateDirection(text)}
               </button>
             ) : (
-              isolated(text)
+              isolateDirection(text)
             )}
           </li>
         ))}

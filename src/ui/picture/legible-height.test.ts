@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { SLIDE_SIZES, slidesOf } from '../../testing/library/slides.ts'
 import { drawsRules } from './draws-rules.ts'
-import { legibleSize, unzoomed } from './legible-height.ts'
+import { legibleSize, sizeBeforeZoom } from './legible-height.ts'
 import { scaleFor, sceneOf } from './scene.ts'
 
 /** The picture's least size on a phone of 390×664, and the height between that phone's header and foot. */
@@ -10,7 +10,7 @@ const PHONE = { width: 390, height: 328 }
 const IN_VIEW = 566
 
 const sketchesOf = (runs, size) =>
-  sceneOf(runs, undefined, unzoomed(size, scaleFor(size))).map(({ sketch }) => sketch)
+  sceneOf(runs, undefined, sizeBeforeZoom(size, scaleFor(size))).map(({ sketch }) => sketch)
 const lanesOf = (runs, size) => sketchesOf(runs, size).flatMap(({ lanes }) => lanes).length
 
 test.each(['two-phase-commit', 'stale-cache', 'lost-reply'])(

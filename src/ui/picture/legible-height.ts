@@ -41,7 +41,7 @@ const STAGE_AND_FIGURE: Part = (panels) =>
 const FIGURES: Part = (panels) => WHOLE(panels).slice(1)
 
 /** The size in the picture's own units, which are magnified by `zoom` on the screen. */
-export const unzoomed = (
+export const sizeBeforeZoom = (
   { width, height, extra = 0, grows = false }: PictureSize,
   zoom: number,
 ): PictureSize => ({
@@ -97,7 +97,7 @@ function stageTypeOf(runs: readonly PictureRun[]): number | undefined {
 
 function drawnAt(runs: readonly PictureRun[], size: PictureSize, part: Part): Drawn {
   const zoom = scaleFor(size)
-  const panels = part(sceneOf(runs, undefined, unzoomed(size, zoom)))
+  const panels = part(sceneOf(runs, undefined, sizeBeforeZoom(size, zoom)))
   const sketches = panels.map(({ sketch }) => sketch)
   return {
     legibility: panels.map((panel) => legibilityOf(panel, zoom, stageTypeOf(runs))),
@@ -174,7 +174,7 @@ function heightForRules(runs: readonly PictureRun[], box: Size): number | undefi
   const [run] = runs
   if (!run || runs.length > 1 || !showsRules(run)) return undefined
   const zoom = scaleFor(box)
-  const size = unzoomed(box, zoom)
+  const size = sizeBeforeZoom(box, zoom)
   const top = sceneOf(runs, undefined, size).at(-1)?.y ?? 0
   const moment = momentOf(run, run.step)
   const ofOpenPart = legiblePartHeight(run.model, openPartAt(moment), size.width)
@@ -198,7 +198,7 @@ function sizeWithStage(run: PictureRun, box: PictureSize, steady: number): Pictu
   }
   if (steady === box.height || !run.model.stage || run.step?.show?.hasTabsBelow) return size
   const zoom = scaleFor(size)
-  const panels = WHOLE(sceneOf([run], undefined, unzoomed(size, zoom)))
+  const panels = WHOLE(sceneOf([run], undefined, sizeBeforeZoom(size, zoom)))
   const below = panels[0]?.sketch.isStage && panels[run.model.stage?.figure ? 2 : 1]
   const height = below ? clamp(Math.ceil(below.y * zoom + LEAST_BELOW), box.height, steady) : steady
   return { ...size, height, extra: height - steady }

@@ -5,7 +5,7 @@ import { CauseMarks } from './cause-marks.tsx'
 import { type Enlargement, viewBoxOf } from './enlargement.ts'
 import { withoutSigns } from './footnote.ts'
 import { keepLast } from './last-scene.ts'
-import { unzoomed } from './legible-height.ts'
+import { sizeBeforeZoom } from './legible-height.ts'
 import type { PictureRun, PictureStep } from './moment.ts'
 import { Passages } from './passages.tsx'
 import { AT_REST, type Panel, type PictureSize, scaleFor, sceneOf, type View } from './scene.ts'
@@ -46,7 +46,7 @@ export function LessonSvg({
   readonly enlargement?: Enlargement | null | undefined
 }): ReactElement {
   const [layOut] = useState(() => keepLast(sceneOf))
-  const inner = unzoomed(size, scale)
+  const inner = sizeBeforeZoom(size, scale)
   const { width, height } = inner
   const unknown = runs
     .flatMap(({ model, step: own = step }) =>

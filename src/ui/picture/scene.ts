@@ -7,10 +7,10 @@ import { divide, figureAsStage, halvesOf } from './division.ts'
 import { fitFigure } from './figures/figure.ts'
 import { QUOTED_RULES, quotedRules } from './figures/quoted-rules.ts'
 import { onSharedAxes } from './figures/shared-axes.ts'
+import { cacheLayout } from './layout-cache.ts'
 import { heightOf, type Section } from './machines/sections.ts'
 import { cardsOf, DIAGRAM_CHROME, machinesRoom } from './machines-room.ts'
 import type { Moment, PictureRun, PictureStep } from './moment.ts'
-import { remembered } from './remembered.ts'
 import { drawSequence } from './sequence/diagram.ts'
 import { PAN_PER_ITEM } from './sequence/history-controls.ts'
 import { LANE_PITCH } from './sequence/lanes.ts'
@@ -70,7 +70,7 @@ function finalScale(
 ): number {
   const figure = finalFigures[i]
   return figure
-    ? remembered(end, part, [key, i, least], () => fitFigure(end, figure, part, least).scale)
+    ? cacheLayout(end, part, [key, i, least], () => fitFigure(end, figure, part, least).scale)
     : 2
 }
 
@@ -201,7 +201,7 @@ function panelsOf(
     seating?.isStandard && cards === false && figures.length === 2
       ? halvesOf(rest, box.extra ?? 0)
       : hasFigureStage &&
-        remembered(final.moment, rest, [content.key, rest], () => figureAsStage(rest, final))
+        cacheLayout(final.moment, rest, [content.key, rest], () => figureAsStage(rest, final))
   if (hasFigureStage && !parts)
     return panelsOf(
       { ...content, figures: [null], finalFigures: [null] },

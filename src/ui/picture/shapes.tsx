@@ -1,7 +1,7 @@
 /** A sketch as SVG. All styling is in attributes, so an export needs only the theme's colour tokens. */
 
 import { type ReactElement, useState } from 'react'
-import { isolated } from '../../base/text-direction.ts'
+import { isolateDirection } from '../../base/text-direction.ts'
 import { isSame } from './is-same.ts'
 import type { Shape, Sketch } from './sketch.ts'
 import { FONT, MONO } from './text.ts'
@@ -27,7 +27,7 @@ function element(shape: Shape, key: number | string, event?: number): ReactEleme
         fill={colour(ink)}
         data-truncated={text === full ? undefined : full}
       >
-        {isolated(text)}
+        {isolateDirection(text)}
       </text>
     )
   }

@@ -130,7 +130,7 @@ export const boxAround = ([x, y]: Point, width: number, height: number): Box => 
   height,
 })
 export const centreOf = ({ x, y, width, height }: Box): Point => [x + width / 2, y + height / 2]
-export const grown = (box: Box, by: number): Box =>
+export const growBox = (box: Box, by: number): Box =>
   boxAround(centreOf(box), box.width + 2 * by, box.height + 2 * by)
 export const distanceTo = (box: Box, [x, y]: Point): number =>
   Math.hypot(x - clamp(x, box.x, box.x + box.width), y - clamp(y, box.y, box.y + box.height))
@@ -286,7 +286,7 @@ export class Sketch {
   /** An outline in ink around the box, so that what is inside keeps its colours. The gap sets it off from a box of its own colour. */
   highlight(box: Box, matches: Matches, radius = 4): void {
     if (matches.length === 0) return
-    this.rect(grown(box, RING - 1), { stroke: 'ink', weight: 2 }, radius + RING - 1)
+    this.rect(growBox(box, RING - 1), { stroke: 'ink', weight: 2 }, radius + RING - 1)
     this.highlights.push({ matches, box })
   }
 
@@ -300,8 +300,8 @@ export class Sketch {
 
   /** Text that hides the lines behind it. */
   label(box: Box, text: string, tone: Tone, matches: Matches = [], bold = true): void {
-    this.rect(grown(box, -1), { fill: 'surface' })
-    this.highlight(grown(box, -2), matches)
+    this.rect(growBox(box, -1), { fill: 'surface' })
+    this.highlight(growBox(box, -2), matches)
     this.text(centreOf(box), text, {
       size: box.height - 5,
       bold,
@@ -341,7 +341,7 @@ export class Sketch {
         box.y >= 0 &&
         box.x + box.width <= this.width &&
         box.y + box.height <= this.height &&
-        !this.shapes.some((shape) => shape.type === 'text' && overlap(grown(shape.box, 2), box)),
+        !this.shapes.some((shape) => shape.type === 'text' && overlap(growBox(shape.box, 2), box)),
     )
   }
 }

@@ -20,7 +20,7 @@ import {
   type Box,
   boxAround,
   centreOf,
-  grown,
+  growBox,
   overlap,
   type Point,
   type Target,
@@ -66,7 +66,7 @@ function areaOf({ type, box, entity }: Target, scale: number, isOnPhone: boolean
   if (isOnPhone && type === 'more' && entity.startsWith('/'))
     return boxAround(centreOf(box), SIGN_TARGET / scale, SIGN_TARGET / scale)
   if (type === 'rule') return box
-  if (type === 'part') return grown(box, 1.5)
+  if (type === 'part') return growBox(box, 1.5)
   if (type === 'chip' || type === 'heading')
     return boxAround(centreOf(box), box.width + 4, box.height + 4)
   const height = type === 'machine' || type === 'partition' ? box.height + 6 : SMALLEST_TARGET

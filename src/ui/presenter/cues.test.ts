@@ -1,6 +1,6 @@
 // What the presenter's window foretells must be what the class then sees.
 import { expect, onTestFinished, test } from 'vitest'
-import { filled } from '../../analysis/story/placeholders.ts'
+import { fillKnownSentences } from '../../analysis/story/placeholders.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { onlyInFull } from '../../testing/harness/sweep-size.ts'
 import { testPage } from '../../testing/page/page.ts'
@@ -51,7 +51,7 @@ test.each([...new Set([...USUAL, ...onlyInFull(library.map(({ id }) => id))])])(
         expect(before.nextTitle).toBe('The answer')
         expect(before.answer).toContain(question.choices[runAnswer(state(), question).choice].text)
         expect(before.reason.replaceAll('\n\n', ' ')).toBe(
-          filled(question.because, figuresOfRun(state())),
+          fillKnownSentences(question.because, figuresOfRun(state())),
         )
         expect(before.note).toBe(now.note)
       } else {

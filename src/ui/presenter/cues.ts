@@ -3,7 +3,7 @@
 import { filledText } from '../../analysis/story/placeholders.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { TAKEAWAY } from '../../document/story/pictures.ts'
-import { numbered } from '../../what-if/results/window-list.ts'
+import { withLineNumber } from '../../what-if/results/window-list.ts'
 import { placeInPath } from '../gallery/path.ts'
 import { gallery } from '../loading/library.ts'
 import type { AppState } from '../store/app-state.ts'
@@ -21,7 +21,7 @@ import {
 import {
   allFeedback,
   figuresOfRun,
-  joined,
+  joinTexts,
   pageText,
   takeawayTitle,
 } from '../store/story/page-text.ts'
@@ -74,7 +74,7 @@ function answerCues(state: AppState): Partial<Cues> {
   return {
     question: question.text,
     answer: question.answer,
-    reason: joined(question.reasonNotice, question.reason),
+    reason: joinTexts(question.reasonNotice, question.reason),
     feedback: allFeedback(question),
   }
 }
@@ -93,7 +93,7 @@ function nextCues(next: AppState | null): Partial<Cues> {
   if (!next) return {}
   if (answerHere(next)) return { nextTitle: 'The answer' }
   const { title, notices, caption } = pageText(next)
-  return { nextTitle: title, nextCaption: joined(...notices, !isAtTakeaway(next) && caption) }
+  return { nextTitle: title, nextCaption: joinTexts(...notices, !isAtTakeaway(next) && caption) }
 }
 
 const titleOfPage = (document: ScenarioDocument, id: string | undefined): string =>
@@ -140,9 +140,9 @@ function mapCues(state: OpenLesson): Partial<Cues> {
   const text = choice && filledText(textOf(choice.window), figuresOfRun(state))
   return {
     caption: choice
-      ? `**${numbered(choice.line, choice.line.heading)}**\n\n${text}\n\nEnter plays this case.`
+      ? `**${withLineNumber(choice.line, choice.line.heading)}**\n\n${text}\n\nEnter plays this case.`
       : '',
-    nextTitle: next ? numbered(next, next.heading) : '',
+    nextTitle: next ? withLineNumber(next, next.heading) : '',
   }
 }
 
@@ -176,7 +176,7 @@ export function cuesOf(appState: AppState, next: AppState | null = null): Cues {
   return {
     ...NO_CUES,
     title,
-    caption: joined(...notices, caption),
+    caption: joinTexts(...notices, caption),
     note,
     ...answerCues(appState),
     ...(isAtTakeaway(state) ? nextLessonCues(state) : nextCues(next)),

@@ -1,8 +1,8 @@
 /** The Check button, with its progress and its result. */
 import type { ReactElement, ReactNode } from 'react'
 import { failureOf } from '../../analysis/protocol/failure.ts'
-import { listed } from '../../analysis/wording/describe-intervention.ts'
-import { count, grouped } from '../../analysis/wording/numbers.ts'
+import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
+import { count, groupDigits } from '../../analysis/wording/numbers.ts'
 import { loadProtocol } from '../../protocol/load.ts'
 import { CHECK_RUNS, notTriedSentence } from '../../search/results/check.ts'
 import { NONE } from '../../trace/record.ts'
@@ -106,7 +106,7 @@ export function CheckBar({
           <>
             <progress aria-label="Runs" value={check.done} max={CHECK_RUNS} />
             <span className="mono" aria-hidden="true">
-              {grouped(check.done)}
+              {groupDigits(check.done)}
             </span>
           </>
         ) : null}
@@ -114,7 +114,7 @@ export function CheckBar({
       {check?.status === 'clean' ? (
         <p className="check-note">
           {check.tried.length > 0
-            ? `Check tried ${listed(check.tried)}.`
+            ? `Check tried ${joinWithAnd(check.tried)}.`
             : 'No faults are declared, so Check tried none.'}{' '}
           Other runs may still fail.
         </p>

@@ -11,7 +11,7 @@ import {
 } from 'react'
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import { failureOf } from '../../analysis/protocol/failure.ts'
-import { listed } from '../../analysis/wording/describe-intervention.ts'
+import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { moment } from '../../analysis/wording/numbers.ts'
 import type { Counterexample } from '../../search/results/check.ts'
 import { NONE } from '../../trace/record.ts'
@@ -269,7 +269,8 @@ function SelectedMessage({ goTo }: Pick<CodeHandle, 'goTo'>): ReactElement | nul
   return (
     <div className="selected-message" role="group" aria-label="Selected message">
       <p>
-        <b>{name}</b> from {sender} to {listed(receivers)}, sent at {moment(trace.time(record))} in{' '}
+        <b>{name}</b> from {sender} to {joinWithAnd(receivers)}, sent at{' '}
+        {moment(trace.time(record))} in{' '}
         <button type="button" className="text-button" onClick={() => goTo({ line })}>
           line {line}
         </button>

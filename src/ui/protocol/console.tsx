@@ -1,6 +1,6 @@
 /** What the protocol has printed. Each line leads to its instant. */
 import { type ReactElement, useState } from 'react'
-import { count, grouped, moment } from '../../analysis/wording/numbers.ts'
+import { count, groupDigits, moment } from '../../analysis/wording/numbers.ts'
 import { countWhile } from '../../base/search.ts'
 import type { PrintedLine } from '../../trace/setup.ts'
 import type { RunView } from '../store/app-state.ts'
@@ -20,7 +20,7 @@ export function Console({ run }: { readonly run: RunView }): ReactElement | null
       open={isOpen}
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
-      <summary>Printed lines ({grouped(printed.length)})</summary>
+      <summary>Printed lines ({groupDigits(printed.length)})</summary>
       {isOpen ? <Lines run={run} printed={printed} /> : null}
     </details>
   )

@@ -1,6 +1,6 @@
 /** A repair exercise: its task, and whether the code on screen solves it. */
 import { type ReactElement, useEffect, useMemo } from 'react'
-import { listed } from '../../analysis/wording/describe-intervention.ts'
+import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import type { Exercise, ScenarioDocument } from '../../document/document.ts'
 import {
   isOwnCheck,
@@ -41,7 +41,7 @@ export function standingOf(exercise: Exercise, check: CheckState | null): Standi
     ]
   if (check?.status !== 'clean') {
     const classes = (exercise.locked ?? []).map((name) => `class ${name}`)
-    const locked = listed(['invariants', 'goals', 'faults', 'machines', ...classes])
+    const locked = joinWithAnd(['invariants', 'goals', 'faults', 'machines', ...classes])
     return [NOT_SOLVED, `Change the code until it passes Check. The ${locked} are locked.`]
   }
   if (check.parameters !== '{}')

@@ -3,7 +3,7 @@
 import type { ReactElement, ReactNode } from 'react'
 import { failureOf } from '../../analysis/protocol/failure.ts'
 import { capital } from '../../analysis/wording/names.ts'
-import { count, grouped, moment } from '../../analysis/wording/numbers.ts'
+import { count, groupDigits, moment } from '../../analysis/wording/numbers.ts'
 import { changedParameters, valuesOf } from '../../document/parameters.ts'
 import type { Counterexample } from '../../search/results/check.ts'
 import { fitsLink, tooManyFaults } from '../../share/interventions.ts'
@@ -48,7 +48,7 @@ export function Verdict({ run, found }: Props): ReactNode {
     ? ''
     : found.run === 0
       ? ' Found near the last counterexample.'
-      : ` Found in run\u00a0${grouped(found.run)}.`
+      : ` Found in run\u00a0${groupDigits(found.run)}.`
   if (violation)
     return (
       <b data-tone="bad">

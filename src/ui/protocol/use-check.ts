@@ -18,7 +18,7 @@ import {
 } from '../../search/results/check.ts'
 import { isCall } from '../../trace/calls.ts'
 import { NONE } from '../../trace/record.ts'
-import { type RunInputs, written } from '../../trace/run-inputs.ts'
+import { formatIntervention, type RunInputs } from '../../trace/run-inputs.ts'
 import { runCheck } from '../../worker/client-pool.ts'
 import type { CheckRequest } from '../../worker/messages.ts'
 import type { AppState, Store } from '../store/app-state.ts'
@@ -57,7 +57,7 @@ const parametersOf = ({ document, inputs }: AppState): string =>
 const callsOf = ({ inputs }: AppState): string[] =>
   inputs?.interventions
     .filter(isCall)
-    .map((call) => `${call.time} ${written(call)} ${call.text}`) ?? []
+    .map((call) => `${call.time} ${formatIntervention(call)} ${call.text}`) ?? []
 
 /** A counterexample or an example may come from the protocol's own workload, and then has none of the calls. */
 const isAbout = (check: CheckState | null, state: AppState): boolean =>

@@ -2,7 +2,7 @@
 import { partitionsAt } from '../../analysis/lesson/cable.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { machineNamer } from '../../analysis/lesson/work.ts'
-import { containing, eventsLike, withMachine } from '../../analysis/sandbox/named-events.ts'
+import { eventsLike, sentenceMatcher, withMachine } from '../../analysis/sandbox/named-events.ts'
 import type { DeadEnd } from '../../document/schema/sandbox-schema.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState } from '../store/app-state.ts'
@@ -39,7 +39,7 @@ function stuckMachine(state: AppState, model: LessonModel, deadEnd: DeadEnd): st
   const [{ trace }, shown] = [model, shownState(state)]
   const prefix = trace.prefix(shown.cursor)
   if (afterRepair && !isRepaired(model, prefix)) return undefined
-  const matches = containing(when)
+  const matches = sentenceMatcher(when)
   const waiting = rowsHere(state)
     .flatMap(({ parts }) => parts)
     .find((part) => part.state === 'waiting' && matches(part.words))

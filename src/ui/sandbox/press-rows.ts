@@ -12,7 +12,7 @@ import {
 import { countWhile } from '../../base/search.ts'
 import type { ByHand } from '../../document/schema/sandbox-schema.ts'
 import { isCall } from '../../trace/calls.ts'
-import { type Intervention, written } from '../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
 import { placeOf, sandboxAnswerHere } from '../store/modes/mode.ts'
@@ -127,7 +127,7 @@ function rowAt(
 ): Omit<PressRow, 'age'> {
   const parts = press.asked.map((each): Part => {
     const { call, operation } = each
-    const isMissed = !!call && !!run.summary?.didNotApply.includes(written(call))
+    const isMissed = !!call && !!run.summary?.didNotApply.includes(formatIntervention(call))
     const machine = operation ? run.trace.nameOf(operation.host) : (call?.target ?? '')
     const instant = { prefix, isSettled }
     const isBlocked = !!operation && isBlockedAt(model, operation, instant)

@@ -20,7 +20,7 @@ import { sandboxAnswerHere } from '../store/modes/mode.ts'
 import { startAgain } from '../store/modes/places.ts'
 import { shownState } from '../store/runs/held.ts'
 import { whenReady } from '../store/runs/when-ready.ts'
-import { dated, type Failure, failuresOf } from '../story/failures.ts'
+import { type Failure, failuresOf, withViolationTime } from '../story/failures.ts'
 import { deadEndHere, isRepaired } from './dead-ends.ts'
 import { prefixOnScreen } from './latest-events.tsx'
 import { runHere } from './press-rows.ts'
@@ -45,12 +45,14 @@ export function violationsHere(state: AppState): Banner[] {
   const { trace } = model
   const all = violationsIn(model, prefixBeforeAction(state), prefixOnScreen(state))
   const bannersOf = (alike: readonly Violation[], isNew: boolean, end = NONE): Banner[] =>
-    failuresOf(alike.map(({ status }) => dated(status, trace))).map(({ heading, reason }) => ({
-      heading: end === NONE ? heading : `${heading} That ended at ${shortTime(trace.time(end))}.`,
-      reason: inPictureWords(model, reason),
-      isNew,
-      hasEnded: end !== NONE,
-    }))
+    failuresOf(alike.map(({ status }) => withViolationTime(status, trace))).map(
+      ({ heading, reason }) => ({
+        heading: end === NONE ? heading : `${heading} That ended at ${shortTime(trace.time(end))}.`,
+        reason: inPictureWords(model, reason),
+        isNew,
+        hasEnded: end !== NONE,
+      }),
+    )
   const lasting = (isNew: boolean): Banner[] =>
     bannersOf(
       all.filter((each) => each.end === NONE && each.isNew === isNew),

@@ -6,7 +6,7 @@ import { actionWords } from '../../analysis/sandbox/event-lines.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
 import { NS_PER_US } from '../../base/time-units.ts'
 import { HELD_US } from '../../trace/calls.ts'
-import { type Intervention, written } from '../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { movingFocus } from '../controls/focus.ts'
@@ -183,7 +183,11 @@ export function HeldMessages(): ReactElement | null {
   return (
     <div className="suggestions">
       {heldMessages(store.getState()).map((held) => (
-        <Button key={written(held)} look="line" onClick={movingFocus(() => release(held))}>
+        <Button
+          key={formatIntervention(held)}
+          look="line"
+          onClick={movingFocus(() => release(held))}
+        >
           Release {heldName(model, held)}
         </Button>
       ))}

@@ -13,7 +13,7 @@ import { linkOf } from '../store/links/link.ts'
 import { figuresHere, pictureRuns } from '../store/pictures/step-focus.ts'
 import { loadPlots } from '../store/pictures/sweep-plots.ts'
 import { isRound } from '../store/scenario.ts'
-import { allFeedback, joined, pageText } from '../store/story/page-text.ts'
+import { allFeedback, joinTexts, pageText } from '../store/story/page-text.ts'
 import { questionHere } from '../store/story/questions.ts'
 import { mainInputs } from '../store/story/step-runs.ts'
 import { withCharts } from '../timeline/page-charts.ts'
@@ -173,7 +173,7 @@ function Step({
 }
 
 function Notices({ state }: At): ReactElement | null {
-  const text = joined(...pageText(state).notices)
+  const text = joinTexts(...pageText(state).notices)
   return text ? (
     <div className="handout-notices">
       <Paragraphs text={text} />
@@ -257,7 +257,9 @@ function Answer({
         <p>
           <strong>{question.answer}</strong>
         </p>
-        <Paragraphs text={joined(question.reasonNotice, question.reason, allFeedback(question))} />
+        <Paragraphs
+          text={joinTexts(question.reasonNotice, question.reason, allFeedback(question))}
+        />
         <Panel state={state} />
       </div>
       <Picture state={state} />

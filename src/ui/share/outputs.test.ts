@@ -14,7 +14,7 @@ import { cuesOf } from '../presenter/cues.ts'
 import { StoreContext } from '../store/context.ts'
 import { answerHere, experimentHere, isAtTakeaway } from '../store/modes/mode.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
-import { allFeedback, joined, pageText } from '../store/story/page-text.ts'
+import { allFeedback, joinTexts, pageText } from '../store/story/page-text.ts'
 import { mainInputs, showStep } from '../store/story/step-runs.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { NotesPane } from '../story/notes-pane.tsx'
@@ -110,7 +110,7 @@ async function pagesOf(document, values, opening = {}) {
     return {
       state,
       screen: onScreen(state, KeptValues, Step, NotesPane),
-      presenter: paragraphsOf(joined(...said))
+      presenter: paragraphsOf(joinTexts(...said))
         .map(withoutMarks)
         .join('\n'),
       deck: [title, ...lines, ...notes, draw()].join('\n'),
@@ -123,7 +123,7 @@ function expectAgreement({ state, screen, presenter, deck, handout }) {
   const { title, notices, caption, note, question } = pageText(state)
   const expectIn = (outputs, ...texts) => {
     for (const [name, output] of Object.entries(outputs))
-      for (const paragraph of paragraphsOf(joined(...texts)))
+      for (const paragraph of paragraphsOf(joinTexts(...texts)))
         expect(output.replace(/\s+/g, ' '), `${name}, “${title}”`).toContain(
           withoutMarks(paragraph).replace(/\s+/g, ' '),
         )

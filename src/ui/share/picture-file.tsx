@@ -18,7 +18,7 @@ const SIZE = { width: 1000, height: 660 }
 const PNG_SCALE = 2
 
 /** Draws a picture outside the page. */
-export function rendered(picture: ReactElement): Element {
+export function renderOffPage(picture: ReactElement): Element {
   const holder = document.createElement('div')
   const root = createRoot(holder)
   flushSync(() => root.render(picture))
@@ -33,7 +33,7 @@ async function diagramOf(state: AppState, run: RunView): Promise<Element> {
   if (state.document) await loadPlots(state.document, figuresHere(state))
   const runs = withCauses(state, pictureRuns(state))
   const size = { ...SIZE, height: SIZE.height * (state.other ? runs.length : 1) }
-  return rendered(<LessonSvg runs={runs} size={size} event={state.chosenEvent ?? undefined} />)
+  return renderOffPage(<LessonSvg runs={runs} size={size} event={state.chosenEvent ?? undefined} />)
 }
 
 /** The list beside the map explains its numbers, so the file needs it too. */

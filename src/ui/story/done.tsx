@@ -6,7 +6,7 @@ import { actWords } from '../../analysis/wording/describe-intervention.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
 import { actsOn, isRepair } from '../../trace/actions.ts'
 import { isCall } from '../../trace/calls.ts'
-import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, isTyped } from '../../trace/run-inputs.ts'
 import { faultLine } from '../../trace/typed-faults.ts'
 import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
@@ -45,9 +45,9 @@ export function useOwnActions(): OwnAction[] {
     return {
       what,
       index,
-      key: `${written(what)} ${what.amount ?? ''} ${timesBefore(list, index)}`,
+      key: `${formatIntervention(what)} ${what.amount ?? ''} ${timesBefore(list, index)}`,
       sentence: `At ${shortTime(what.time)} ${words}`,
-      isMissed: missed.includes(written(what)),
+      isMissed: missed.includes(formatIntervention(what)),
     }
   })
 }
@@ -118,6 +118,6 @@ export function Done({ isFolded = false, least = 1 }: Props): ReactElement | nul
 
 /** The same may have been done twice. */
 function timesBefore(list: readonly Intervention[], at: number): number {
-  const its = written(list[at] as Intervention)
-  return list.slice(0, at).filter((each) => written(each) === its).length
+  const its = formatIntervention(list[at] as Intervention)
+  return list.slice(0, at).filter((each) => formatIntervention(each) === its).length
 }

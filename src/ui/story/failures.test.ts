@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { dated, failuresOf } from './failures.ts'
+import { failuresOf, withViolationTime } from './failures.ts'
 
 test('failures lead with the verdict and give a shared reason once', () => {
   const limit = { state: 'assumption failed', sentence: 'Both copies are bad.' }
@@ -20,6 +20,6 @@ test.each(['violated', 'assumption failed'])(
   (state) => {
     const status = { state, record: 7, sentence: 'P4 and P5 both lead.' }
     const trace = { time: (record) => record * 1e6 }
-    expect(dated(status, trace).sentence).toBe('At 7 ms: P4 and P5 both lead.')
+    expect(withViolationTime(status, trace).sentence).toBe('At 7 ms: P4 and P5 both lead.')
   },
 )

@@ -18,7 +18,10 @@ function verdictOf({ state, kind }: InvariantStatus): string {
 }
 
 /** A violation stays on screen after the state that it describes has passed, so its sentence says when that was. */
-export function dated(status: InvariantStatus, trace: Pick<Trace, 'time'>): InvariantStatus {
+export function withViolationTime(
+  status: InvariantStatus,
+  trace: Pick<Trace, 'time'>,
+): InvariantStatus {
   const { record, sentence } = status
   if (record === null || !sentence) return status
   return { ...status, sentence: `At ${shortTime(trace.time(record))}: ${sentence}` }

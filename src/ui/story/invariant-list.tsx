@@ -28,7 +28,7 @@ import { challengeHere } from '../store/scenario.ts'
 import { questionHere } from '../store/story/questions.ts'
 import { pictureHere } from '../store/story/steps.ts'
 import { endHere, voiceHere } from '../store/story/voice.ts'
-import { dated } from './failures.ts'
+import { withViolationTime } from './failures.ts'
 import { type ComposedRun, useComposedRuns } from './use-composed-runs.ts'
 
 const SIGNS: Partial<Record<InvariantState, string>> = {
@@ -121,7 +121,8 @@ function Invariant({
       typeof failure === 'number' &&
       failure < run.trace.prefix(cursor),
   )
-  const told = (isPast && status && model ? dated(status, model.trace) : status)?.sentence
+  const told = (isPast && status && model ? withViolationTime(status, model.trace) : status)
+    ?.sentence
   const sentence = told && model ? inPictureWords(model, told) : told
   // Alone, the name of a guarantee would read as a claim that it holds.
   const happened =

@@ -9,7 +9,7 @@ import {
   type RunRules,
   ruleText,
 } from '../../trace/run-rules.ts'
-import { directed } from '../controls/bold.tsx'
+import { isolateRightToLeft } from '../controls/bold.tsx'
 import { drawsRules } from '../picture/draws-rules.ts'
 import type { At } from '../share/handout-text.tsx'
 import type { WalkedLesson } from '../share/walk-lesson.ts'
@@ -58,7 +58,7 @@ function Part({
           <ol start={role.rules[0]?.number}>
             {role.rules.map((rule) => (
               <li key={rule.id} id={`rule-${rule.id}`}>
-                {directed(ruleText(rule))}
+                {isolateRightToLeft(ruleText(rule))}
               </li>
             ))}
           </ol>
@@ -66,7 +66,7 @@ function Part({
       ))}
       {roles.length > 0 && details?.length ? <h4>Further details</h4> : null}
       {details?.map((text) => (
-        <p key={text}>{directed(text)}</p>
+        <p key={text}>{isolateRightToLeft(text)}</p>
       ))}
     </div>
   )

@@ -5,7 +5,7 @@ import type { Look } from '../../analysis/timeline/track.ts'
 import { roughLength } from '../../analysis/wording/numbers.ts'
 import { clamp } from '../../base/arithmetic.ts'
 import { NONE } from '../../trace/record.ts'
-import { type Box, centreOf, grown, overlap, type Point } from '../picture/sketch.ts'
+import { type Box, centreOf, growBox, overlap, type Point } from '../picture/sketch.ts'
 import { textWidth } from '../picture/text.ts'
 import { inkOf, TONES } from '../picture/tones.ts'
 import { type Bar, boxAt, levelOfBar } from './bars.ts'
@@ -154,8 +154,8 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
     const text = namesOf(look).find((form) => textWidth(form, size) <= place.width)
     if (!text) return
     const own = beside(textWidth(text, size), place.x < box.x, boxAt(plot, bar, now))
-    sketch.rect(grown(own, 2), { fill: 'surface' })
-    sketch.highlight(grown(own, 2), matches)
+    sketch.rect(growBox(own, 2), { fill: 'surface' })
+    sketch.highlight(growBox(own, 2), matches)
     sketch.text([own.x, y], text, { size, bold: true, ink: inkOf(look.tone) })
     // A short transaction is hard to hit, so its name opens it too.
     if (bar.stages && model.topics.has(bar.first) && !show.topic)

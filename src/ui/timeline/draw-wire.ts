@@ -7,7 +7,7 @@ import { carriedLook } from '../../analysis/inside/message.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { transmissionLook } from '../../analysis/timeline/run-tracks.ts'
 import { MOST_SIGNALS } from '../../analysis/wire/pages.ts'
-import { between, type Polygon } from '../../analysis/wire/polygons.ts'
+import { clipPolygon, type Polygon } from '../../analysis/wire/polygons.ts'
 import { acrossNs } from '../../analysis/wire/signal.ts'
 import {
   cableOf,
@@ -64,7 +64,7 @@ const tracksOfRun = cached((model: LessonModel) =>
 )
 
 function outlineOf({ past, x }: Plot, y: Position, polygon: Polygon): string {
-  const corners = between(polygon, past.from, past.to).flatMap((value, i, all): Point[] =>
+  const corners = clipPolygon(polygon, past.from, past.to).flatMap((value, i, all): Point[] =>
     i % 2 ? [] : [[x(value), y(all[i + 1] ?? 0)]],
   )
   return corners.length < 3 ? '' : `${pathThrough(...corners)}Z`

@@ -16,7 +16,7 @@ import {
   type Box,
   boxAround,
   centreOf,
-  grown,
+  growBox,
   overlap,
   type Point,
 } from '../picture/sketch.ts'
@@ -95,7 +95,7 @@ function labelPlace(
     if (now.time >= plot.past.to || burst.every(({ end }) => end < now.prefix)) return box
     const rays = burst.flatMap((arrow) => (hasBegun(arrow, now) ? arrow.raysAt(now) : []))
     const isAtBox = (ray: Ray): boolean =>
-      hasPassed(ray, box) && crosses(ray.line, level) && touches(grown(box, NEAR), ray.line)
+      hasPassed(ray, box) && crosses(ray.line, level) && touches(growBox(box, NEAR), ray.line)
     if (rays.some(isAtBox)) return box
     const taken = earlier.flatMap((placeAt) => placeAt(now) ?? [])
     return rays

@@ -125,7 +125,7 @@ export function foldsOf(runs: readonly Drawn[], range: TimeRange, width: number)
 }
 
 /** A range with room at both ends for labels. */
-export function padded(range: TimeRange, folds: readonly TimeRange[]): TimeRange {
+export function padRange(range: TimeRange, folds: readonly TimeRange[]): TimeRange {
   const shown = lengthOf(range) - total(folds)
   return {
     from: Math.max(0, Math.floor(range.from - shown * 0.03)),

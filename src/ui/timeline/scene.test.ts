@@ -8,7 +8,7 @@ import { slidesOf } from '../../testing/library/slides.ts'
 import { exchange, records, room, trial } from '../../testing/runs/trial.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
-import { transformed } from '../store/pictures/timeline-zoom.ts'
+import { transformRange } from '../store/pictures/timeline-zoom.ts'
 import { timelineScenes } from './scene.ts'
 
 async function drawn(run, { time = run.trace.time(run.trace.length - 1), step, ...settings } = {}) {
@@ -342,10 +342,10 @@ test('ticks before a fold of seconds stay in milliseconds', async () => {
 
 test('zooming holds its centre still, and stays between one bit and the whole run', () => {
   const range = { from: 1000, to: 2000 }
-  expect(transformed(range, 2, -0.25, 5000)).toEqual({ from: 1125, to: 1625 })
-  expect(transformed(range, 1001, -500, 5000)).toEqual({ from: 1450, to: 1550 })
-  expect(transformed(range, 0.01, 0.5, 5000)).toEqual({ from: 0, to: 5000 })
-  expect(transformed(range, 1, -9, 5000)).toEqual({ from: 4000, to: 5000 })
+  expect(transformRange(range, 2, -0.25, 5000)).toEqual({ from: 1125, to: 1625 })
+  expect(transformRange(range, 1001, -500, 5000)).toEqual({ from: 1450, to: 1550 })
+  expect(transformRange(range, 0.01, 0.5, 5000)).toEqual({ from: 0, to: 5000 })
+  expect(transformRange(range, 1, -9, 5000)).toEqual({ from: 4000, to: 5000 })
 })
 
 test('a transaction’s outcome does not label the time before it', async () => {

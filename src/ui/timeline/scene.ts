@@ -25,7 +25,7 @@ import { axisOf, chartOfLevel, commandRows, joinedWaits, levelOf, levelRows } fr
 import { AXIS_HEIGHT, drawAxis, INDENT, MARGIN, type Plot, plotOf } from './plot.ts'
 import { rangeOfStep, withWholeRounds } from './range.ts'
 import { EVERYTHING, MOST_MESSAGES, type Row, rowsOf, type View } from './rows.ts'
-import { type Fold, foldsOf, padded, ROOM_PER_FOLD, type Scale, scaleOf } from './scale.ts'
+import { type Fold, foldsOf, padRange, ROOM_PER_FOLD, type Scale, scaleOf } from './scale.ts'
 import { sessionRows } from './session-rows.ts'
 import { levelsOfMembers } from './shared-rows.ts'
 
@@ -111,7 +111,7 @@ function framed(run: PictureRun, { timeRange, isLive }: Settings): FramedRun {
   const whole = topic ? rangeOfTopic(model, topic) : frameAt(model, cursor.time)
   const growing = isLive && !topic ? growingFrame(whole, cursor.time) : undefined
   const frame = growing ?? whole
-  const to: Cursor = { time: (timeRange ?? padded(frame, [])).to, ordinal: -1 }
+  const to: Cursor = { time: (timeRange ?? padRange(frame, [])).to, ordinal: -1 }
   return {
     model,
     title,
@@ -230,7 +230,7 @@ function arrange(
       from: fold.from + offset,
       to: fold.to + offset,
     }))
-    const range = chosen ?? padded(work, folds)
+    const range = chosen ?? padRange(work, folds)
     const scaled =
       moment.model === whole && !isWire
         ? atScale(whole, range, scaleOf(range, folds, 0, width))
@@ -259,7 +259,7 @@ function arrangeLevel(
   const folds = all.filter(
     ({ from, to }) => !timeRange || (isOwn && timeRange.from < from && to < timeRange.to),
   )
-  const range = timeRange ?? padded(frame, folds)
+  const range = timeRange ?? padRange(frame, folds)
   const isCommand = level.kind === 'command'
   const model = isCommand ? atScale(chart, range, scaleOf(range, folds, 0, width)) : chart
   const moment = momentOf({ ...run, model }, run.step)

@@ -3,7 +3,7 @@ import { hasTransaction } from '../../analysis/timeline/has-transaction.ts'
 import { explain } from '../../experiment/explain.ts'
 import { sessionBaseline } from '../../experiment/session-baseline.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
-import { signed } from '../../share/signed.ts'
+import { signLink } from '../../share/signed.ts'
 import { labelProblems } from '../../testing/audit/labels.ts'
 import { explainedRun } from '../../testing/experiments/experiments.ts'
 import { testPage } from '../../testing/page/page.ts'
@@ -150,7 +150,9 @@ test.each(BOXES.slice(0, -1))(
 
 test('Explain opens with its result', async () => {
   const { store, state, act } = testPage(libraryDocument, { plays: false })
-  const link = signed('p.whole-system@2!do=0ns:type:W1:make!do=1s:crash:P2!t=4000000000!exact=yes')
+  const link = signLink(
+    'p.whole-system@2!do=0ns:type:W1:make!do=1s:crash:P2!t=4000000000!exact=yes',
+  )
   const { opening } = await readLink(link, libraryDocument)
   await act((page) => page.openRun(opening))
   await act(() => explainFaults(store))

@@ -6,7 +6,7 @@ import { actWords } from '../../analysis/wording/describe-intervention.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
 import { isRepair, repairs } from '../../trace/actions.ts'
 import { isCall } from '../../trace/calls.ts'
-import { type Intervention, isTyped, written } from '../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, isTyped } from '../../trace/run-inputs.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { userFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore } from '../store/context.ts'
@@ -26,7 +26,7 @@ export function FaultMarks({ shareAt }: { shareAt(time: number): number }): Reac
   const store = useAppStore()
   const model = lessonModelOf(useApp((s) => shownState(s).run))
   const faults = userFaults(shownState(store.getState())).filter((each) => !isTyped(each))
-  const distinct = new Map(faults.map((fault) => [written(fault), fault]))
+  const distinct = new Map(faults.map((fault) => [formatIntervention(fault), fault]))
   return (
     <span className="fault-marks" aria-hidden="true">
       {[...distinct].map(([key, fault]) => {

@@ -8,7 +8,7 @@ import type { Moment } from '../picture/moment.ts'
 import type { Size } from '../picture/scene.ts'
 import { endOf } from '../picture/sequence/arrows.ts'
 import type { Grid } from '../picture/sequence/grid.ts'
-import { type Lanes, laneName, nodesOf, placed } from '../picture/sequence/lanes.ts'
+import { type Lanes, laneName, lanesAtHeights, nodesOf } from '../picture/sequence/lanes.ts'
 import { MARGIN } from '../picture/sequence/layout.ts'
 import type { Box } from '../picture/sketch.ts'
 import { widest } from '../picture/text.ts'
@@ -71,7 +71,7 @@ export function bandedGrid(
   const ys = [TOP + spare / 2]
   for (const room of gaps) ys.push((ys.at(-1) as number) + pitch + room)
   const all = nodes.map((node) => [node])
-  const { y, laneOf } = placed(all, ys)
+  const { y, laneOf } = lanesAtHeights(all, ys)
   const lanes: Lanes = {
     ...{ all, laneOf, pitch, thin: new Set(), dropped: [], top: 0 },
     bottom: (ys.at(-1) as number) + BOTTOM + spare / 2,

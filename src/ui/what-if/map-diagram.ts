@@ -1,7 +1,7 @@
 /** The Diagram under the map: one page of the run's complete history, without folds and without a cursor. */
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { type Subject, summarised, withSubject } from '../../analysis/lesson/subject.ts'
+import { applySummaries, type Subject, withSubject } from '../../analysis/lesson/subject.ts'
 import { countWhile } from '../../base/search.ts'
 import type { FaultKind } from '../../document/schema/case-schema.ts'
 import { isMapped } from '../../experiment/fault-points.ts'
@@ -71,7 +71,7 @@ export function momentOfMap(whole: LessonModel, kind: FaultKind): Moment {
     ...(kind === 'lose' && whole.overview && { messages: ['*'] }),
     ...(whole.setup.protocol && { labels: 'values' }),
   }
-  const model = withMappedLanes(withSubject(summarised(whole, show), show), whole)
+  const model = withMappedLanes(withSubject(applySummaries(whole, show), show), whole)
   const cursor = { time: whole.trace.simulatedNs, ordinal: -1 }
   return momentOf({ model, cursor }, { to: cursor, show })
 }

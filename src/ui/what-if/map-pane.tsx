@@ -6,8 +6,8 @@ import {
   instantsNote,
   lineText,
   type MapLine,
-  numbered,
   RESULT_WORDS,
+  withLineNumber,
 } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
 import { Button } from '../controls/button.tsx'
@@ -97,7 +97,7 @@ function Line({
         }}
       >
         <LineNumber line={line} />
-        <span className="aside">{numbered(line, '')}</span>
+        <span className="aside">{withLineNumber(line, '')}</span>
         <span className="map-heading">
           {line.heading} <small>({RESULT_WORDS[line.result]})</small>
         </span>

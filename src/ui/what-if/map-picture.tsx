@@ -17,7 +17,7 @@ import { useApp, useAppStore } from '../store/context.ts'
 import { chooseKind, chooseWindow } from '../store/modes/map.ts'
 import { stepFocus } from '../store/pictures/step-focus.ts'
 import { useMagnifying } from '../store/pictures/use-magnifying.ts'
-import { fitted } from './fitted.ts'
+import { fitMapDiagram } from './fit-diagram.ts'
 import { KIND_WORDS } from './kinds.ts'
 import { momentOfMap, openingPlace, type PagePlace, placeOfTimes } from './map-diagram.ts'
 import { MapDrawing, scrollToChoice } from './map-drawing.tsx'
@@ -109,7 +109,8 @@ function MapOfRun({
   const box = useSize(ref)
   const [width, height] = [box.width * pageZoom, box.height * pageZoom]
   const [diagram, scale = 1] = useMemo(
-    () => (width > 0 && height > 0 ? fitted(moment, { width, height }, place, isPresented) : []),
+    () =>
+      width > 0 && height > 0 ? fitMapDiagram(moment, { width, height }, place, isPresented) : [],
     [moment, width, height, place, isPresented],
   )
   const endNs = useMemo(() => endOfPoints(points ?? []), [points])

@@ -1,7 +1,7 @@
 /** How many of the map's faults have been tried, and the button that cancels or continues. */
 
 import type { ReactElement } from 'react'
-import { count, grouped } from '../../analysis/wording/numbers.ts'
+import { count, groupDigits } from '../../analysis/wording/numbers.ts'
 import type { MapProgress } from '../../what-if/results/window-list.ts'
 import { Button } from '../controls/button.tsx'
 import { useApp } from '../store/context.ts'
@@ -14,7 +14,7 @@ function statusOf({ points, outcomes, expected, failure }: MapProgress): string 
   if (points.length === 0) return ''
   return outcomes.size === points.length
     ? `${count(points.length, 'fault')} tried, each in its own run.`
-    : `${grouped(outcomes.size)} of ${count(points.length, 'fault')} tried.`
+    : `${groupDigits(outcomes.size)} of ${count(points.length, 'fault')} tried.`
 }
 
 interface Props {

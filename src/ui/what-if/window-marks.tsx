@@ -6,11 +6,11 @@ import type { EndResult } from '../../experiment/ending.ts'
 import {
   isOfOneInstant,
   type MapLine,
-  numbered,
   RESULT_WORDS,
+  withLineNumber,
 } from '../../what-if/results/window-list.ts'
 import type { MapWindow } from '../../what-if/results/windows.ts'
-import { centreOf, grown, type Point } from '../picture/sketch.ts'
+import { centreOf, growBox, type Point } from '../picture/sketch.ts'
 import { FONT, textWidth } from '../picture/text.ts'
 import { NUMBER_ROOM } from './banded-grid.ts'
 import type { PlacedWindow } from './window-places.ts'
@@ -160,7 +160,7 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
         onClick={() => onChoose?.(window)}
       >
         <title>
-          {`${numbered(line, window.outcome.title)} (${RESULT_WORDS[line.result]}) ${triedAt(window)}`.trim()}
+          {`${withLineNumber(line, window.outcome.title)} (${RESULT_WORDS[line.result]}) ${triedAt(window)}`.trim()}
         </title>
         {window.point.message ? <Badge line={line} at={centreOf(box)} /> : <Band {...placed} />}
       </g>
@@ -171,7 +171,7 @@ export function WindowMarks({ windows, chosen, onChoose }: Props): ReactElement 
       key={`${window.point.fault.target} ${window.fromNs}`}
       className="map-outline"
       data-chosen={window === chosen}
-      {...grown(box, 3)}
+      {...growBox(box, 3)}
       rx={3}
       fill="none"
       stroke="var(--ink)"

@@ -5,9 +5,9 @@ import { stretchOf } from '../../experiment/fault-points.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { faultMapOf, tryPoint } from '../../what-if/fault-map.ts'
 import { linesOf } from '../../what-if/results/window-list.ts'
-import { grown, overlap } from '../picture/sketch.ts'
+import { growBox, overlap } from '../picture/sketch.ts'
 import { NUMBER_WIDTH } from './banded-grid.ts'
-import { fitted } from './fitted.ts'
+import { fitMapDiagram } from './fit-diagram.ts'
 import { mapDiagram, momentOfMap, openingPlace } from './map-diagram.ts'
 import { placeWindows } from './window-places.ts'
 
@@ -27,7 +27,12 @@ test('in Present, a map of eight machines shows all of their lanes, and that it 
   const document = libraryDocument('reverse-path')
   const inputs = inputsOfRound(document, document.whatIf.rounds[0])
   const moment = momentOfMap((await faultMapOf(document, inputs, 'crash')).baseline.model, 'crash')
-  const [{ grid, sketch }, scale] = fitted(moment, { width: 928, height: 590 }, { start: 0 }, true)
+  const [{ grid, sketch }, scale] = fitMapDiagram(
+    moment,
+    { width: 928, height: 590 },
+    { start: 0 },
+    true,
+  )
   expect(grid.bands.size).toBe(8)
   expect(sketch.shapes.map(({ text }) => text)).toContain('Time is not to scale')
   expect(sketch.height * scale).toBeLessThanOrEqual(591)
@@ -57,7 +62,9 @@ test.each(MAPS)('the pages of %s together place every window of %s', async (id, 
       if (kind !== 'crash') continue
       const others = placed.filter((each) => each !== own)
       const covers = (box) =>
-        others.some((each) => [each.box, each.number].some((it) => overlap(it, grown(box, -0.01))))
+        others.some((each) =>
+          [each.box, each.number].some((it) => overlap(it, growBox(box, -0.01))),
+        )
       expect([own.box, own.number].filter(covers)).toEqual([])
       expect(own.number.width).toBeGreaterThanOrEqual(NUMBER_WIDTH)
       expect(own.number.y + own.number.height).toBeLessThanOrEqual(diagram.sketch.height)

@@ -46,12 +46,12 @@ const headlineOf = (outcome: FaultOutcome): string =>
   untoldWrong(outcome) || (outcome.heading ?? outcome.title)
 
 /** Puts the line's number, once it is known, before words about the line. */
-export const numbered = ({ number, isProvisional }: MapLine, words: string): string =>
+export const withLineNumber = ({ number, isProvisional }: MapLine, words: string): string =>
   isProvisional ? words : `${number}. ${words}`
 
 /** A line as one text, for a screen reader and for the key of a saved map. */
 export const lineText = (line: MapLine): string =>
-  numbered(line, `${line.heading} (${RESULT_WORDS[line.result]})`)
+  withLineNumber(line, `${line.heading} (${RESULT_WORDS[line.result]})`)
 
 /** A case is written for its whole window, and a loss has only one instant. Any other sentence comes from one run. */
 export const isOfOneInstant = ({ point, outcome }: MapWindow): boolean =>

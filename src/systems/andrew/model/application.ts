@@ -9,12 +9,12 @@ import {
 } from '../../files/model/file-client.ts'
 import { digestOf } from './contents.ts'
 
-export function* recorded<T>(path: string, call: Step<T>): Step<T | FileError> {
+export function* recordCall<T>(path: string, call: Step<T>): Step<T | FileError> {
   yield* Emit('fileCallBegun', { path })
-  return yield* ended(path, call)
+  return yield* recordCallEnd(path, call)
 }
 
-export function* ended<T>(path: string, call: Step<T>): Step<T | FileError> {
+export function* recordCallEnd<T>(path: string, call: Step<T>): Step<T | FileError> {
   const result = yield* attempt(call)
   const failed = result instanceof FileError
   yield* Emit('fileCallEnded', { isSuccess: !failed, detail: failed ? result.message : path })

@@ -2,9 +2,9 @@
 import { Compute, Delay, Emit, type Step, sleepUntil } from '../../../kernel/api.ts'
 import { FileError } from '../../files/model/file-client.ts'
 import type { BENCHMARK_PHASES } from '../records.ts'
-import { readFile, recorded, writeFile } from './application.ts'
+import { readFile, recordCall, writeFile } from './application.ts'
 import type { DirectoryClient } from './connection.ts'
-import { combine, digestOf, generated } from './contents.ts'
+import { combine, digestOf, generateContents } from './contents.ts'
 
 const DIRECTORIES = ['d0', 'd1', 'd2']
 const HEADERS = Array.from({ length: 12 }, (_, i) => `/src/${i}.h`)
@@ -17,12 +17,12 @@ export function sourceTree(files: number, homes: number): [string, Uint8Array | 
   if (files === 0) return []
   const sources = Array.from({ length: files }, (_, i) => `/src/${i}.c`)
   return [
-    ['/notes', generated(-1, 6000)],
+    ['/notes', generateContents(-1, 6000)],
     ['/src', null],
-    ...HEADERS.map((path, i): [string, Uint8Array] => [path, generated(1000 + i, 400)]),
+    ...HEADERS.map((path, i): [string, Uint8Array] => [path, generateContents(1000 + i, 400)]),
     ...sources.map((path, i): [string, Uint8Array] => [
       path,
-      generated(i, 500 + ((i * 1777) % 4800)),
+      generateContents(i, 500 + ((i * 1777) % 4800)),
     ]),
     ...Array.from({ length: homes }, (_, i): [string, null] => [`/w${i + 1}`, null]),
   ]
@@ -44,7 +44,7 @@ export function* benchmark(
   function* call<T>(path: string, operation: () => Step<T>): Step<T> {
     for (let n = 1; ; n++) {
       yield* Compute(callNs)
-      const result = yield* recorded(path, operation())
+      const result = yield* recordCall(path, operation())
       if (!(result instanceof FileError)) return result
       if (result.code !== 'unreachable' || n === ATTEMPTS) throw result
       yield* Delay(RETRY_NS)
@@ -78,11 +78,11 @@ export function* benchmark(
     const inputs = [digestOf(source)]
     for (const header of HEADERS) inputs.push(digestOf(yield* read(header)))
     yield* Compute(source.length * COMPILE_NS_PER_BYTE)
-    yield* write(`${stem}.o`, generated(combine(inputs), source.length >> 1))
+    yield* write(`${stem}.o`, generateContents(combine(inputs), source.length >> 1))
   }
   const objects: number[] = []
   for (const stem of stems) objects.push(digestOf(yield* read(`${stem}.o`)))
-  yield* write(`${home}/a.out`, generated(combine(objects), files * 800))
+  yield* write(`${home}/a.out`, generateContents(combine(objects), files * 800))
   yield* phase('done')
 }
 

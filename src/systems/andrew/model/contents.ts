@@ -13,7 +13,7 @@ export const combine = (hashes: readonly number[]): number =>
   hashes.reduce((sum, hash) => (Math.imul(sum, 31) + hash) | 0, 0)
 export const digestOf = (bytes: Uint8Array): number => combine(blocksOf(bytes).map(contentHash))
 
-export function generated(seed: number, size: number): Uint8Array {
+export function generateContents(seed: number, size: number): Uint8Array {
   const bytes = new Uint8Array(size)
   for (let i = 0, state = seed; i < size; i++) {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) | 0

@@ -20,10 +20,10 @@ import {
 import { attempt, FileError } from '../../files/model/file-client.ts'
 import { afs1Client } from './afs1-client.ts'
 import { Afs2Client } from './afs2-client.ts'
-import { readFile, recorded, writeFile } from './application.ts'
+import { readFile, recordCall, writeFile } from './application.ts'
 import { benchmark, sourceTree } from './benchmark.ts'
 import { Connection, type DirectoryClient } from './connection.ts'
-import { generated } from './contents.ts'
+import { generateContents } from './contents.ts'
 import { DiskCache } from './disk-cache.ts'
 import { NfsClient } from './nfs-client.ts'
 import { volumeServer } from './server.ts'
@@ -94,8 +94,8 @@ function* share(args: Arguments<typeof SHARER_ARGS>, times: readonly number[], s
   const client = yield* mount(args)
   for (const [i, seconds] of times.entries()) {
     yield* sleepUntil(seconds * 1e9)
-    if (args.does === 'read') yield* recorded('/notes', readFile(client, '/notes'))
-    else yield* recorded('/notes', writeFile(client, '/notes', generated(self + i, 6000)))
+    if (args.does === 'read') yield* recordCall('/notes', readFile(client, '/notes'))
+    else yield* recordCall('/notes', writeFile(client, '/notes', generateContents(self + i, 6000)))
   }
 }
 

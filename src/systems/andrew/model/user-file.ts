@@ -2,8 +2,8 @@
 import type { Call, Operations, Step } from '../../../kernel/api.ts'
 import { Emit, GetTime, IfLost, optional, Refuse } from '../../../kernel/api.ts'
 import { type FileClient, FileError, type OpenFile } from '../../files/model/file-client.ts'
-import { ended, recorded } from './application.ts'
-import { digestOf, generated } from './contents.ts'
+import { recordCall, recordCallEnd } from './application.ts'
+import { digestOf, generateContents } from './contents.ts'
 
 const path = '/notes'
 
@@ -25,7 +25,7 @@ export const userFile = (mount: () => Step<FileClient>, storesAtClose: boolean):
       if (name === 'read')
         yield* Emit('contentsRead', { digest: digestOf(yield* open.read(0, open.size)), path })
       else if (name === 'write') {
-        const bytes = generated(self + (yield* GetTime()), open.size)
+        const bytes = generateContents(self + (yield* GetTime()), open.size)
         yield* Emit('contentsWriting', { digest: digestOf(bytes), path })
         written = undefined
         yield* open.write(0, bytes)
@@ -57,8 +57,8 @@ export const userFile = (mount: () => Step<FileClient>, storesAtClose: boolean):
         )
       client ??= yield* mount()
       const result = yield* file
-        ? ended(path, use(file, call))
-        : recorded(path, client.open(path, 'update'))
+        ? recordCallEnd(path, use(file, call))
+        : recordCall(path, client.open(path, 'update'))
       if (call.name === 'close') file = undefined
       else if (result && !(result instanceof FileError)) file = result
       return undefined

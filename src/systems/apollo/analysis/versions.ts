@@ -1,7 +1,7 @@
 /** The version of a client's resident pages, which it learns only from the home's replies. */
 
 import { type EntityId, type Lesson, PacketFields } from '../../../analysis/api.ts'
-import { ascending } from '../../../base/arithmetic.ts'
+import { distinctAscending } from '../../../base/arithmetic.ts'
 
 export function describeVersions(lesson: Lesson, client: EntityId): void {
   const versions = new Map<number, number>()
@@ -30,7 +30,7 @@ export function describeVersions(lesson: Lesson, client: EntityId): void {
         lesson.mark(record, client, label, 'plain', undefined, 'discard stale')
       versions.delete(record.page)
     }
-    const held = ascending(new Set(versions.values())).map((version) => `v${version}`)
+    const held = distinctAscending(new Set(versions.values())).map((version) => `v${version}`)
     lesson.row(record, client, 'Version', held, { stageOnly: true })
     previous = type
   }

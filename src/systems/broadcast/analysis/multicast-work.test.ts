@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 
 const SMALL = { replicas: 4, letters: 2, lossPercent: 0 }
 
@@ -22,7 +26,7 @@ testReasons('ordered-multicast', [
     SMALL,
     /group stops/,
     /a new group needs 3 of the 4/,
-    stated(/only R2 and R3 have voted/),
+    statedReason(/only R2 and R3 have voted/),
   ],
   [
     [
@@ -43,7 +47,7 @@ test.each([
   'with ordering %s, a lost %s and a crashed sender leave the message %s',
   async (ordering, type, result) => {
     const calls = [`0ms:lose:R2.member/letter1/${type}.1@R3`, '1ms:call:R2:send', '5ms:crash:R2']
-    const { operations } = await told(libraryDocument('ordered-multicast'), calls, {
+    const { operations } = await readExperiment(libraryDocument('ordered-multicast'), calls, {
       parameters: { byHand: 'on', ordering, replicas: 3 },
     })
     expect(operations).toEqual([`R2 send: done, ${result}`])

@@ -9,7 +9,7 @@ export const toneOfUpdate = (message: string): Tone =>
   message.startsWith('B') ? 'timer' : 'request'
 
 /** Reads the messages as two operations that do not commute. */
-export const updated = (value: number, message: string): number =>
+export const applyUpdate = (value: number, message: string): number =>
   message.startsWith('B') ? 2 * value : value + 100
 
 function addReplicaValues(lesson: Lesson, members: readonly string[]): void {
@@ -20,7 +20,7 @@ function addReplicaValues(lesson: Lesson, members: readonly string[]): void {
       .filter(({ host }) => host === label)
       .map(({ index, message }) => {
         const doubles = message.startsWith('B')
-        value = updated(value, message)
+        value = applyUpdate(value, message)
         return {
           index,
           value,

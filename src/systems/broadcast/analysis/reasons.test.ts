@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { stated, testReasons } from '../../../testing/experiments/experiment-text.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import { statedReason, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 
 const GROUP = { letters: 2, lossPercent: 0, replicas: 4 }
 const CRASH = { ...GROUP, happens: 'sequencer-crashes' }
@@ -51,7 +51,7 @@ testReasons('ordered-multicast', [
     ['614.09457ms:lose:R4.member/reset65/VOTE.1'],
     CRASH,
     /Every survivor delivers A2 in order/,
-    stated(/a majority, 3 of 4 members, has voted/),
+    statedReason(/a majority, 3 of 4 members, has voted/),
   ],
 ])
 
@@ -64,7 +64,7 @@ testReasons('ordered-multicast', [
 ])
 
 test('a site that has left the group is no longer drawn in the ring', async () => {
-  const { row, warnings } = await shown('token-site', ['300ms:crash:R4'], {
+  const { row, warnings } = await readScreen('token-site', ['300ms:crash:R4'], {
     happens: 'token-site-crashes',
     letters: 2,
     lossPercent: 0,

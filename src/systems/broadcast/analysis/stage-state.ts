@@ -1,6 +1,6 @@
 /** The state that only the stages of the two lessons draw. */
 import { type Chip, hostName, isDeclared, type Lesson, type Tone } from '../../../analysis/api.ts'
-import { INITIAL, toneOfUpdate, updated } from './order-figures.ts'
+import { applyUpdate, INITIAL, toneOfUpdate } from './order-figures.ts'
 
 const ON_STAGE = { stageOnly: true }
 /** What a member has delivered stays on the stage after its crash, for comparison with the survivors. */
@@ -41,7 +41,7 @@ function describeReplica(lesson: Lesson, host: string): void {
     else {
       waiting.delete(message)
       delivered.push({ text: message, tone })
-      x = updated(x, message)
+      x = applyUpdate(x, message)
     }
     draw(record.index)
   }

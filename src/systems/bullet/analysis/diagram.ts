@@ -17,7 +17,7 @@ import {
   versionsFigure,
 } from './figures.ts'
 import { describeBlocks, describeParts } from './stage-state.ts'
-import { describeWork, unconfirmed } from './version-work.ts'
+import { describeWork, unconfirmedFate } from './version-work.ts'
 
 const ROLES = {
   'immutable-store': 'file server',
@@ -238,7 +238,7 @@ function describeClients(lesson: Lesson, label: VersionLabel): void {
   for (const record of lesson.records('saveBegun', 'saveEnded')) {
     const { type, entity, host, save } = record
     if (type === 'saveEnded' && record.version === 0)
-      lesson.mark(record, host, unconfirmed(lesson, record).result, 'loss')
+      lesson.mark(record, host, unconfirmedFate(lesson, record).result, 'loss')
     if (!writers.has(entity)) continue
     if (type === 'saveBegun') lesson.status(record, host, `save ${save} …`, 'pending')
     else if (record.version === 0) lesson.status(record, host, `save ${save} unconfirmed`, 'loss')

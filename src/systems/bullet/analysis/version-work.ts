@@ -69,7 +69,7 @@ function fateOfRead(
 }
 
 /** A saver whose last request has no reply does not know whether the server has executed it. */
-export function unconfirmed({ trace }: Lesson, { entity, host, index }: LessonRecord): Fate {
+export function unconfirmedFate({ trace }: Lesson, { entity, host, index }: LessonRecord): Fate {
   const last = trace.notes?.work.decisions.findLast((d) => d.process === entity && d.at <= index)
   return last?.act.startsWith('cannot tell')
     ? failed('outcome unknown', `${host} cannot tell whether it has saved the file`)
@@ -147,7 +147,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       if (record.version !== 0)
         operations.end(record, fateOfSave(work, record, overwrites.get(record.index)))
       else if (editors.has(entity) && record.save > 1) unsaved.set(entity, record)
-      else operations.end(record, unconfirmed(lesson, record))
+      else operations.end(record, unconfirmedFate(lesson, record))
     } else if (type === 'versionReading') seen.set(entity, new Set())
     else if (type === 'versionPart') seen.get(entity)?.add(contents.get(record.digest))
     else if (type === 'versionRead') {
@@ -161,7 +161,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
   // An editor that has not exited is still trying.
   for (const { entity, reason } of lesson.records('processDestroyed')) {
     const record = reason === 'exit' && unsaved.get(entity)
-    if (record) operations.end(record, unconfirmed(lesson, record))
+    if (record) operations.end(record, unconfirmedFate(lesson, record))
   }
   for (const saver of saving) endUnconfirmed(lesson, operations, saver)
   operations.leaveWaiting('a server')

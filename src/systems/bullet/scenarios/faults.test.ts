@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../search/mutants.ts'
-import { trialDoubled } from '../../../testing/runs/doubled.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
+import { trialDoubled } from '../../../testing/runs/two-instances.ts'
 import { Kind } from '../../../trace/kinds.ts'
 import { immutableVersions } from './immutable-versions/document.ts'
 import { swapTheName } from './swap-the-name/document.ts'

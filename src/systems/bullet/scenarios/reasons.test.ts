@@ -1,11 +1,20 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
 
 testReasons('immutable-versions', [
-  [{ replyAfterDisk: 'off' }, {}, /Read time, without pauses:/, stated(/W completes its save/)],
+  [
+    { replyAfterDisk: 'off' },
+    {},
+    /Read time, without pauses:/,
+    statedReason(/W completes its save/),
+  ],
   [
     ['5s:isolate:R3'],
     {},
@@ -17,7 +26,7 @@ testReasons('immutable-versions', [
     {},
     /F1 learns that F2 has a copy/,
     /no reply has come within 100 ms/,
-    stated(/confirms that it has the new version/),
+    statedReason(/confirms that it has the new version/),
   ],
   [
     { files: 'in-place' },
@@ -51,7 +60,7 @@ testReasons('swap-the-name', [
     { servers: 2 },
     { editors: 1, servers: 1 },
     /Directory block updates:/,
-    stated(/D2 serves with its partner/),
+    statedReason(/D2 serves with its partner/),
   ],
   [
     { comparison: 'on' },
@@ -74,7 +83,7 @@ testReasons('swap-the-name', [
 ])
 
 test('a repeated attempt to save does not count as another save', async () => {
-  const { operations } = await told(libraryDocument('swap-the-name'), ['6s:reboot:F2'])
+  const { operations } = await readExperiment(libraryDocument('swap-the-name'), ['6s:reboot:F2'])
   expect(operations.join()).not.toContain('failed')
   expect(operations.at(-1)).toMatch(/done, reads (E1’s save 2|E2’s save 1)$/)
 })
@@ -111,6 +120,6 @@ testReasons('swap-the-name', [
     { servers: 1 },
     /E1 saves the file/,
     /D1 redoes its last update/,
-    stated(/D1 serves alone, because it is the only directory server/),
+    statedReason(/D1 serves alone, because it is the only directory server/),
   ],
 ])

@@ -1,7 +1,7 @@
 /** What became of each message to a port. One that is handled anywhere is done, whatever its sender believes. */
 
 import type { Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
-import { crashAfter, done, failed, listed, waiting } from '../../../analysis/api.ts'
+import { crashAfter, done, failed, joinWithAnd, waiting } from '../../../analysis/api.ts'
 
 const STEPS = ['portSent', 'portQueued', 'portReceived', 'portHandled', 'portDropped'] as const
 type Step = LessonRecord<(typeof STEPS)[number]>
@@ -52,7 +52,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft, port: string): voi
     const drop = history.find(({ type }) => type === 'portDropped')
     if (handled.length > 0) {
       const sites = [...new Set(handled.map(({ host }) => host))].sort()
-      const result = `handled by ${listed(sites)}${handled.length > sites.length ? ', twice' : ''}`
+      const result = `handled by ${joinWithAnd(sites)}${handled.length > sites.length ? ', twice' : ''}`
       const last = handled.at(-1) ?? start
       work.timing(
         last,

@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { statedReason, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('circuit-or-messages', [
   [
@@ -29,7 +29,7 @@ testReasons('circuit-or-messages', [
     ['2.820666ms:lose:A.writer/link1/ACK.1'],
     { transport: 'message', workload: 'question-and-answer' },
     'B reception: failed',
-    stated(/A sends no further ACK, because its program has already ended/),
+    statedReason(/A sends no further ACK, because its program has already ended/),
   ],
   [
     ['0ms:lose:B.reader/link1/ACK.2'],

@@ -7,7 +7,7 @@ import {
   Compute,
   Emit,
   IfLost,
-  listed,
+  joinWithAnd,
   machineOf,
   message,
   QueryProcess,
@@ -124,7 +124,7 @@ class EdenNode {
 
   private mailFrom(first: number): string {
     const mail = [...this.mail].slice(first).map((id) => `m${id}`)
-    return mail.length > 3 ? `${mail.length} messages` : listed(mail) || 'no mail'
+    return mail.length > 3 ? `${mail.length} messages` : joinWithAnd(mail) || 'no mail'
   }
 
   loss(): Words | false {

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, stays, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  stays,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 
 testReasons(
   'ethernet-collision',
@@ -17,7 +22,7 @@ testReasons(
       ['60us:cut:cable=7000'],
       { cableMetres: 8000 },
       'undetected collision',
-      stated(/S1 .*before the other signal could reach it/),
+      statedReason(/S1 .*before the other signal could reach it/),
     ],
     [{ backoff: 'off' }, {}, /dropped after 16 attempts/, /waits equally long.*abandons/s],
     [{ cableMetres: 9000 }, {}, /undetected collision/, /before the other signal could reach it/],
@@ -26,13 +31,13 @@ testReasons(
       {},
       /gets through on attempt [3-9]/,
       /has collided 2 times/,
-      stated(/backs off 0 slots/),
+      statedReason(/backs off 0 slots/),
     ],
     [
       ['24.85us:isolate:S1'],
       { backoff: 'off' },
       stays(/S1’s frame is dropped after 16 attempts/),
-      stated(/can still collide.*blocks only reception/),
+      statedReason(/can still collide.*blocks only reception/),
     ],
     [
       ['24.85us:reboot:S1'],
@@ -57,7 +62,7 @@ test.each([
   [5650, 3],
 ])('on %i m, backoffs of 0 and 1 slots lead to attempt %i', async (cableMetres, attempt) => {
   const calls = ['0ms:pin:S1=0', '0ms:pin:S2=1', '0ms:call:S1:send S2', '0ms:call:S2:send S1']
-  const { operations } = await told(libraryDocument('ethernet-collision'), calls, {
+  const { operations } = await readExperiment(libraryDocument('ethernet-collision'), calls, {
     parameters: { byHand: 'on', cableMetres },
   })
   expect(operations).toContain(`S2 send S1: done, arrives at attempt ${attempt}`)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { told } from '../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
 
 const document = libraryDocument('ethernet-under-load')
@@ -14,7 +14,7 @@ test.each([
   ['1ms:cut:cable=400', /of attempts collide/],
   ['1ms:crash:S2', /cannot know that S2 was down/],
 ])('after %s, the headline agrees with the goodput metric', async (fault, reason) => {
-  const { title, causes } = await told(document, [fault], { parameters })
+  const { title, causes } = await readExperiment(document, [fault], { parameters })
   const { summary } = await explainedRun(document, {
     parameters,
     interventions: [parseFault(fault)],
@@ -24,8 +24,10 @@ test.each([
 })
 
 test('the rule of the oracle is told only under the oracle', async () => {
-  expect((await told(document, { access: 'oracle' }, { parameters })).causes).toContain('1/Q')
-  expect((await told(document, { stations: 5 }, { parameters })).causes).toContain(
+  expect((await readExperiment(document, { access: 'oracle' }, { parameters })).causes).toContain(
+    '1/Q',
+  )
+  expect((await readExperiment(document, { stations: 5 }, { parameters })).causes).toContain(
     'loses time in contention',
   )
 })

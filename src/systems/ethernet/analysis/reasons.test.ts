@@ -1,13 +1,17 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('ethernet-under-load', [
   [
     { turnaroundMicros: 200 },
     { frameBytes: 512, runMs: 300, stations: 2, turnaroundMicros: 0 },
     'load: done',
-    stated(/loses hardly any time in contention, because \d+ of \d+ attempts collide/),
+    statedReason(/loses hardly any time in contention, because \d+ of \d+ attempts collide/),
   ],
 ])
 
@@ -16,7 +20,7 @@ testReasons('ethernet-collision', [
     { cableMetres: 100 },
     {},
     'S1 frame 1: done',
-    stated(/S1 completes its frame, because on attempt \d it hears no collision/),
+    statedReason(/S1 completes its frame, because on attempt \d it hears no collision/),
   ],
 ])
 
@@ -26,7 +30,7 @@ test.each([
   [160, 'carrier sense finds another station’s signal on the cable'],
   [168, 'the cable must first be quiet for the gap between frames'],
 ])('a station that wants to send at %i µs waits, because %s', async (micros, reason) => {
-  const { decisions } = await told(
+  const { decisions } = await readExperiment(
     libraryDocument('ethernet-collision'),
     ['100us:call:S1:send S2 64', `${micros}us:call:S3:send S2 64`],
     { parameters: { byHand: 'on', stations: 3, cableMetres: 1400 } },

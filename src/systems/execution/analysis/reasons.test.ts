@@ -1,9 +1,14 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { stated, stays, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  stays,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 
 const PRIVATE = { processors: 'private' }
 const NAMED = { place: 'named' }
@@ -23,15 +28,15 @@ testReasons(
       { placements: 'ignored' },
       {},
       /Mean response time \(lower bound\):/,
-      stated(/ignoring the programs/),
+      statedReason(/ignoring the programs/),
     ],
     [
       { pollSeconds: 3 },
       {},
       /Time with an idle processor and a waiting job:/,
-      stated(/in its last poll/),
+      statedReason(/in its last poll/),
     ],
-    [{ users: 5 }, {}, /Mean response time \(lower bound\):/, stated(/ahead of this one/)],
+    [{ users: 5 }, {}, /Mean response time \(lower bound\):/, statedReason(/ahead of this one/)],
   ],
   {},
   { outcomes: [] },
@@ -44,7 +49,7 @@ testReasons(
       { pollSeconds: 10 },
       { policy: 'polled', placements: 'ignored' },
       stays(/U1’s program finishes on H2/),
-      stated(/ignoring the programs/),
+      statedReason(/ignoring the programs/),
     ],
     [
       { policy: 'polled' },
@@ -57,7 +62,7 @@ testReasons(
       { hosts: 6 },
       /U1’s program starts on H6/,
       /no reply has come within 100 ms/,
-      stated(/the first offer wins/),
+      statedReason(/the first offer wins/),
     ],
   ],
   {},
@@ -82,9 +87,13 @@ testReasons(
 
 test('a processor that restarts while idle loses no job, and keeps its share of them', async () => {
   const document = libraryDocument('processor-pool')
-  const { title, operations } = await told({ ...document, outcomes: [] }, ['55s:reboot:P5'], {
-    parameters: PRIVATE,
-  })
+  const { title, operations } = await readExperiment(
+    { ...document, outcomes: [] },
+    ['55s:reboot:P5'],
+    {
+      parameters: PRIVATE,
+    },
+  )
   expect(title).toMatch(/W5’s job 6 finishes on P5/)
   expect(operations.join()).not.toContain('failed')
   const { summary } = await explainedRun(document, {
@@ -95,6 +104,6 @@ test('a processor that restarts while idle loses no job, and keeps its share of 
 })
 
 test('a processor is not drawn as idle between two queued jobs', async () => {
-  const { row } = await shown('processor-pool', [], { pool: 5 })
+  const { row } = await readScreen('processor-pool', [], { pool: 5 })
   expect(row('P2', 'Job').join()).toMatch(/W\d+,starting,W\d+/)
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '../../../registry/generated/scenarios.ts'
-import { trialDoubled } from '../../../testing/runs/doubled.ts'
+import { trialDoubled } from '../../../testing/runs/two-instances.ts'
 
 test.each(scenarios.files.map(({ document }) => document))(
   '$id: two instances give no false violation',

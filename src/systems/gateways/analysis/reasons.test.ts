@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, stays, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  stays,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('gateway-firewall', [
   [{ inward: 'off', stormMs: 300 }, {}, /private service 2/, /inbound filter is off/],
@@ -10,7 +15,7 @@ testReasons('gateway-firewall', [
     { outward: 'off' },
     stays(/A local broadcast was forwarded/),
     /A’s call of service 1 succeeds/,
-    stated(/G1 answers LOCATE itself/),
+    statedReason(/G1 answers LOCATE itself/),
   ],
 ])
 
@@ -26,26 +31,30 @@ testReasons('protocol-conversion', [
     { onReset: 'retry' },
     /executed twice/,
     /repeated call looks like a new request/,
-    stated(/repeats the call/),
+    statedReason(/repeats the call/),
   ],
   [['200ms:crash:G2'], {}, /fails/, /forgets the connection.*G1 aborts/s],
   [
     ['0ms:lose:G1.proxy/link1/ACK.5'],
     { fileKB: 11, windowPackets: 4 },
     /succeeds/,
-    stated(/^(?!.*resends #)/s),
+    statedReason(/^(?!.*resends #)/s),
   ],
 ])
 
 test('a client’s LOCATE does not pass for the storm of an isolated machine', async () => {
-  const { operations } = await told(libraryDocument('gateway-firewall'), ['301ms:isolate:N'], {
-    parameters: { outward: 'off' },
-  })
+  const { operations } = await readExperiment(
+    libraryDocument('gateway-firewall'),
+    ['301ms:isolate:N'],
+    {
+      parameters: { outward: 'off' },
+    },
+  )
   expect(operations).toContain('N broadcast storm: done, reaches no gateway')
 })
 
 test('a call that the firewall denies counts as refused', async () => {
-  const { title } = await told(libraryDocument('gateway-firewall'), { published: 0 })
+  const { title } = await readExperiment(libraryDocument('gateway-firewall'), { published: 0 })
   expect(title).toMatch(/denie[sd]|refuse[sd]/)
   expect(title).not.toContain('fail')
 })
@@ -56,6 +65,6 @@ testReasons('protocol-conversion', [
     { fileKB: 11, windowPackets: 4 },
     /Time for the whole call/,
     /^(?!.*published)/s,
-    stated(/may send up to 16 packets/),
+    statedReason(/may send up to 16 packets/),
   ],
 ])

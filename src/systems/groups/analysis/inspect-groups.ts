@@ -1,11 +1,11 @@
 /** Inspector facts about groups, memberships and group Sends. */
 
 import {
-  changed,
   type Fact,
   type Look,
   type Looked,
   nothing,
+  sinceLastChange,
 } from '../../../analysis/inspector/inspection.ts'
 import { capital, entityTitle, exchangeName, hostName } from '../../../analysis/wording/names.ts'
 import { count, moment } from '../../../analysis/wording/numbers.ts'
@@ -112,7 +112,7 @@ export const lookMembership: Look = (at, membership) => {
     facts.push({
       term: now >= 0 ? 'since' : 'until',
       value: moment(trace.time(since)),
-      ...changed(at, membership, Field.memberOf),
+      ...sinceLastChange(at, membership, Field.memberOf),
     })
   if (group >= 0) facts.push(...deliveryFacts(at, process, group))
   return {
@@ -172,7 +172,7 @@ export function filterFact(at: Looked, nic: EntityId): Fact {
   return {
     term: 'filter',
     value: `its own, broadcast${more}`,
-    ...changed(at, nic, Field.multicasts),
+    ...sinceLastChange(at, nic, Field.multicasts),
   }
 }
 

@@ -1,6 +1,6 @@
 /** The processes that a user starts: their states, each kernel's table, and the group's membership over time. */
 import type { EntityId, Lesson, StagePlan, Tone } from '../../../analysis/api.ts'
-import { groupBy, hostName, listed, servesCalls } from '../../../analysis/api.ts'
+import { groupBy, hostName, joinWithAnd, servesCalls } from '../../../analysis/api.ts'
 import { nameMessages, PARTITIONS, sideAt } from './membership-diagram.ts'
 import { createdGroup, creatingJoins, describeWork, shortName } from './participant-work.ts'
 
@@ -99,7 +99,7 @@ function describeSuspensions(lesson: Lesson, changes: readonly Change[]): void {
     for (const [i, { index, names }] of states.entries()) {
       const end = states[i + 1]?.index
       if (names.length === 0 || (end && trace.time(end) === trace.time(index))) continue
-      const label = `${listed(names)} ${names.length > 1 ? 'are' : 'is'} suspended`
+      const label = `${joinWithAnd(names)} ${names.length > 1 ? 'are' : 'is'} suspended`
       lesson.span(index, end, host, label, { tone: TONES.suspended })
     }
   }

@@ -3,7 +3,7 @@ import { libraryDocument } from '../../../registry/catalogue.ts'
 import {
   decides,
   faultsIn,
-  stated,
+  statedReason,
   testReasons,
 } from '../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
@@ -15,14 +15,14 @@ testReasons('job-as-a-group', [
     {},
     /O suspends every live process of the job/,
     /a process which never answers is dead/,
-    stated(/reassigns task/),
+    statedReason(/reassigns task/),
   ],
   [['20ms:crash:W1'], {}, /without a result/, decides('W1', 'abandons the search')],
   [
     ['10.5ms:reboot:O'],
     { destroyAtMs: 250, workers: 3 },
     /finds a tour/,
-    stated(/O leaves the job’s other processes as they are/),
+    statedReason(/O leaves the job’s other processes as they are/),
   ],
   [
     ['110ms:isolate:W2'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 import { stage } from '../../../testing/experiments/staged.ts'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
 
@@ -34,7 +34,7 @@ test.each([
   ['members', 'R2, R3', 'failed'],
 ])('a client that counts %s shows %s, and then “%s”', async (counts, counted, result) => {
   const parameters = { members: 3, k: 3, lossPercent: 0, counts }
-  const { row, model } = await shown('k-of-n-replies', ['1ms:crash:R1'], parameters)
+  const { row, model } = await readScreen('k-of-n-replies', ['1ms:crash:R1'], parameters)
   const { statuses } = model.cards.find(({ name }) => name === 'A')
   const cells = row('A', 'Counted')
   expect(cells[cells.indexOf('', 1) - 1]).toBe(counted)
@@ -42,7 +42,7 @@ test.each([
 })
 
 const withSecondUpdateLost = (lateReplies) =>
-  shown('first-reply', ['0ms:lose:A.client/send2/SEND.1'], {
+  readScreen('first-reply', ['0ms:lose:A.client/send2/SEND.1'], {
     lossPercent: 0,
     members: 2,
     serviceSpreadMs: 50,

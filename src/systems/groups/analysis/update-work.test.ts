@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import { readExperiment, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('first-reply', [
   [
@@ -31,7 +31,7 @@ testReasons('first-reply', [
 
 test('a group Send reaches a replica only while it is a member', async () => {
   const calls = ['1ms:call:S1:leave', '5ms:call:A:send', '700ms:call:S1:join', '705ms:call:A:send']
-  const { operations } = await told(libraryDocument('first-reply'), calls, {
+  const { operations } = await readExperiment(libraryDocument('first-reply'), calls, {
     parameters: { byHand: 'on', members: 1 },
   })
   expect(operations).toEqual([

@@ -20,7 +20,7 @@ import {
   failed,
   Here,
   IsSuspended,
-  listed,
+  joinWithAnd,
   logicalHostOf,
   message,
   offer,
@@ -151,7 +151,7 @@ function* controlGroup({ host, hostOf, wait }: Context, name: Control): Step<Fat
   yield* wait('waits for the first ACK')
   const replies = yield* collectReplies(yield* control(GROUP), wait, 'waits for further ACKs')
   if (replies.length === 0) return failed('no ACK', `No kernel acknowledges ${name.toUpperCase()}`)
-  const hosts = listed(replies.map(({ from }) => hostOf(from)).sort())
+  const hosts = joinWithAnd(replies.map(({ from }) => hostOf(from)).sort())
   return yield* Settle(
     done(`${participle} on ${hosts}`, `${host} ${name}s the group’s processes on ${hosts}`),
     ...STOPS_COLLECTING,

@@ -9,8 +9,8 @@ import {
   GetReply,
   groupOf,
   JoinGroup,
+  joinWithAnd,
   LeaveGroup,
-  listed,
   message,
   Receive,
   Reply,
@@ -62,7 +62,7 @@ function* send({ name }: Participant, wait: Wait): Step<Fate> {
   const first = yield* Send(GROUP, message(Request.areYouAlive))
   const replies = yield* collectReplies(first, wait, 'waits for further replies')
   if (replies.length === 0) return failed('no reply', `${name} gets no reply from the group`)
-  const repliers = listed(replies.map((each) => each.message.text).sort())
+  const repliers = joinWithAnd(replies.map((each) => each.message.text).sort())
   const result = `${replies.length > 1 ? 'replies' : 'a reply'} from ${repliers}`
   return yield* Settle(done(result, `${name} gets ${result}`), ...STOPS_COLLECTING)
 }

@@ -20,8 +20,8 @@ import {
   fromMs,
   IsSuspended,
   JoinGroup,
+  joinWithAnd,
   LeaveGroup,
-  listed,
   message,
   NO_PROCESS,
   offer,
@@ -138,7 +138,7 @@ function* createJob({ call, turn, group, member, known, hostOf, operator }: Cont
     // The next worker replaces one that was destroyed with an earlier job.
     if (result !== 'noSuchProcess' && --wanted === 0) break
   }
-  const hosts = listed([...list].map(hostOf))
+  const hosts = joinWithAnd([...list].map(hostOf))
   if (!hosts) known.list = undefined
   return yield* Settle(
     hosts

@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 import { records, trial } from '../../../testing/runs/trial.ts'
 import { Kind } from '../../../trace/kinds.ts'
 
@@ -16,7 +20,7 @@ testReasons('lost-reply', [
     { duplicateTable: 'off' },
     /executed once/,
     /A gives up on ADD 5/,
-    stated(/without a duplicate filter/),
+    statedReason(/without a duplicate filter/),
   ],
   [['50ms:reboot:S'], { duplicateTable: 'off' }, /executed twice/, /has kept no record/],
   [
@@ -45,7 +49,7 @@ test.each([
       '150ms:call:A:set 20',
       '400ms:call:A:get',
     ]
-    const { operations } = await told(libraryDocument('lost-reply'), calls, {
+    const { operations } = await readExperiment(libraryDocument('lost-reply'), calls, {
       parameters: { byHand: 'on', duplicateTable },
     })
     expect(operations).toEqual([
@@ -90,7 +94,7 @@ test.each([
 ])(
   'by hand, with the filter %s, %j names each harm',
   async (duplicateTable, entries, cells, headline) => {
-    const { rows, title } = await told(
+    const { rows, title } = await readExperiment(
       libraryDocument('lost-reply'),
       [...entries, '900ms:call:A:get'],
       {

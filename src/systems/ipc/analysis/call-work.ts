@@ -18,7 +18,7 @@ import {
   groupBy,
   hostName,
   isDeclared,
-  listed,
+  joinWithAnd,
   NONE,
   PacketFields,
   servesCalls,
@@ -100,7 +100,7 @@ function packetsNeeded(noun: string, packets: readonly Packet[]): string {
     acks > 0 ? count(acks, 'ACK') : [],
     resent > 0 ? count(resent, 'retransmission') : [],
   ].flat()
-  return `this remote ${noun} needs ${count(packets.length, 'packet')}${extra.length > 0 ? `, including ${listed(extra)}` : ''}`
+  return `this remote ${noun} needs ${count(packets.length, 'packet')}${extra.length > 0 ? `, including ${joinWithAnd(extra)}` : ''}`
 }
 
 function returned(call: string, executions: number): Fate {

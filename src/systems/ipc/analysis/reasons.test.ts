@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { faultsIn, stays, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  faultsIn,
+  readExperiment,
+  stays,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 
 testReasons('message-exchange', [
   [{ place: 'remote' }, { place: 'local' }, 'A call: done', /this remote call needs 2 packets/],
@@ -79,7 +84,7 @@ testReasons('slow-or-dead', [
 ])
 
 test('a call that is executed twice still completes', async () => {
-  const { title } = await told(libraryDocument('message-exchange'), ['2.15ms:reboot:S'], {
+  const { title } = await readExperiment(libraryDocument('message-exchange'), ['2.15ms:reboot:S'], {
     parameters: { exchanges: 1 },
   })
   expect(title).toBe('A’s call is executed twice before it completes')
@@ -111,7 +116,7 @@ testReasons('slow-or-dead', [
 ])
 
 test('a crash erases the request that the server holds, and the restarted server has its file again', async () => {
-  const { row, model } = await shown('page-read', ['4ms:crash:F', '54ms:reboot:F'], {
+  const { row, model } = await readScreen('page-read', ['4ms:crash:F', '54ms:reboot:F'], {
     direction: 'write',
   })
   const file = 'page 1, page 2, page 3, page 4'

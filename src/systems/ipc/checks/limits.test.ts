@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { scenarios } from '../../../registry/generated/scenarios.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { trialDoubled } from '../../../testing/runs/doubled.ts'
 import { trial } from '../../../testing/runs/trial.ts'
+import { trialDoubled } from '../../../testing/runs/two-instances.ts'
 
 const documents = scenarios.ipc.map(({ document }) => document)
 const run = (id, fault, parameters = {}) =>

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { faultsIn, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  faultsIn,
+  readExperiment,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
 
 testReasons('hosted-or-bare', [
@@ -44,9 +48,13 @@ test.each([
       ['monolithic', 'S halts'],
       ['microkernel', 'S keeps running'],
     ]) {
-      const { decisions } = await told(libraryDocument('hosted-or-bare'), faults.split(' '), {
-        parameters: { build },
-      })
+      const { decisions } = await readExperiment(
+        libraryDocument('hosted-or-bare'),
+        faults.split(' '),
+        {
+          parameters: { build },
+        },
+      )
       expect(decisions().match(/S (halts|keeps running)/g)).toEqual([act])
     }
   },

@@ -2,7 +2,7 @@
 import type { Invocation } from './appendix.ts'
 import { namesIn, wordsIn } from './functions.ts'
 import { GraphBuilder, type MakeGraph } from './graph.ts'
-import { MakefileError, NOWHERE, type Place, quoted } from './makefile-error.ts'
+import { MakefileError, NOWHERE, type Place, quoteName } from './makefile-error.ts'
 import { Makefile } from './parse.ts'
 import type { Target } from './targets.ts'
 
@@ -73,9 +73,9 @@ export class Build {
         refuse(place, 'a recipe with several outputs')
       if (name.endsWith(')')) refuse(place, 'an archive member')
       if (recipe[0]?.place === NOWHERE && !/\.[co]$/.test(needs[0] ?? ''))
-        refuse(place, `the built-in rule for ${quoted(needs[0] ?? name)}`)
+        refuse(place, `the built-in rule for ${quoteName(needs[0] ?? name)}`)
       if (recipe.length > 0 && !isNamed && !expander.files?.has(name))
-        refuse(place, `the intermediate file ${quoted(name)}`)
+        refuse(place, `the intermediate file ${quoteName(name)}`)
     }
   }
 
@@ -108,7 +108,9 @@ export class Build {
     if (own !== undefined && newer.length === 0) {
       const directory =
         target.recipe.length > 0 && target.needs.find((name) => statusOf(name)?.isDirectory)
-      return directory ? refuse(target.place, `the time of the directory ${quoted(directory)}`) : []
+      return directory
+        ? refuse(target.place, `the time of the directory ${quoteName(directory)}`)
+        : []
     }
     const scope = variables.scopeOf(target, { ...target, newer })
     const prefixOf = (line: string): string => /^[\s@+-]*/.exec(line)?.[0] ?? ''

@@ -1,5 +1,5 @@
 /** `ifeq`, `ifneq`, `ifdef`, `ifndef`, `else` and `endif`. If a test is unknown, all its branches are read. */
-import { closing, firstWord, splitArguments } from './lines.ts'
+import { findClosingBracket, firstWord, splitArguments } from './lines.ts'
 import { MakefileError, type Place } from './makefile-error.ts'
 import { unknownIn } from './unknowns.ts'
 import type { Variables } from './variables.ts'
@@ -86,8 +86,8 @@ export class Conditions {
 
 function operands(text: string): string[] {
   if (text.startsWith('('))
-    return splitArguments(text.slice(1, Math.max(0, closing(text, 0))), 2).map((each, i) =>
-      i === 0 ? each.trimEnd() : each.trimStart(),
+    return splitArguments(text.slice(1, Math.max(0, findClosingBracket(text, 0))), 2).map(
+      (each, i) => (i === 0 ? each.trimEnd() : each.trimStart()),
     )
   return (
     /^("[^"]*"|'[^']*')\s*("[^"]*"|'[^']*')/

@@ -1,9 +1,9 @@
 /** Expands `$(NAME)`, `${NAME}`, `$X`, `$(OBJECTS:.o=.c)` and function calls. */
-import { type Files, mayLeave, resolved } from './folder.ts'
+import { type Files, mayLeave, resolvePath } from './folder.ts'
 import { FUNCTIONS, wordsIn } from './functions.ts'
-import { Budget, overgrown, TEXT_MAX } from './limits.ts'
-import { closing, splitArguments } from './lines.ts'
-import { MakefileError, type Place, quoted } from './makefile-error.ts'
+import { Budget, growthError, TEXT_MAX } from './limits.ts'
+import { findClosingBracket, splitArguments } from './lines.ts'
+import { MakefileError, type Place, quoteName } from './makefile-error.ts'
 import { type Unknowns, unknownIn } from './unknowns.ts'
 
 export interface Variable {
@@ -73,12 +73,12 @@ export class Expander {
     if (isInside && this.files?.canMatch(pattern)) return this.files.glob(pattern)
     const cause = isInside ? 'has no folder to look in' : 'looks outside the makefile’s folder'
     const remedy = `write the names out${isInside ? ', or open the whole folder' : ''}`
-    return [this.unknowns.marker(place, `${what} ${quoted(pattern)} ${cause}`, remedy)]
+    return [this.unknowns.marker(place, `${what} ${quoteName(pattern)} ${cause}`, remedy)]
   }
 
   private absolute(name: string, place: Place): string {
     const { files, unknowns } = this
-    if (name.startsWith('/')) return resolved('', name)
+    if (name.startsWith('/')) return resolvePath('', name)
     if (!files)
       return unknowns.marker(
         place,
@@ -89,7 +89,7 @@ export class Expander {
     if (!files.folder.path || files.inside(name) === null)
       unknowns.note(
         place,
-        `the real path of ${quoted(name)} is not known, so it is taken as ${quoted(path)}`,
+        `the real path of ${quoteName(name)} is not known, so it is taken as ${quoteName(path)}`,
       )
     return path
   }
@@ -112,11 +112,11 @@ export class Expander {
     for (let dollar = text.indexOf('$'); dollar >= 0; dollar = text.indexOf('$', at)) {
       const next = text[dollar + 1] ?? '$'
       const open = next === '(' || next === '{'
-      const end = open ? closing(text, dollar + 1) : dollar + 1
-      if (end < 0) throw new MakefileError(context.source, `${quoted(`$${next}`)} is not closed`)
+      const end = open ? findClosingBracket(text, dollar + 1) : dollar + 1
+      if (end < 0) throw new MakefileError(context.source, `${quoteName(`$${next}`)} is not closed`)
       out += text.slice(at, dollar)
       out += next === '$' ? '$' : this.reference(open ? text.slice(dollar + 2, end) : next, context)
-      if (out.length > TEXT_MAX) throw overgrown(place)
+      if (out.length > TEXT_MAX) throw growthError(place)
       at = end + 1
     }
     this.depth--
@@ -135,7 +135,7 @@ export class Expander {
 
   private reference(body: string, context: Context): string {
     this.budget.charge('references', 1, context.place)
-    if (++this.references > REFERENCES_PER_LINE) throw overgrown(context.place)
+    if (++this.references > REFERENCES_PER_LINE) throw growthError(context.place)
     const [head = '', called = ''] = /^([a-z-]+)\s+/.exec(body) ?? []
     const arity = FUNCTIONS.get(called)?.most ?? ARITY.get(called)
     if (arity) return this.control(called, splitArguments(body.slice(head.length), arity), context)

@@ -28,7 +28,7 @@ export function folderOf(paths: Iterable<string>, read: Folder['read'], name = '
 }
 
 /** An absolute path without `.` and `..`. */
-export function resolved(directory: string, name: string): string {
+export function resolvePath(directory: string, name: string): string {
   const parts: string[] = []
   for (const part of (name.startsWith('/') ? name : `${directory}/${name}`).split('/')) {
     if (part === '..') parts.pop()
@@ -66,12 +66,12 @@ export class Files {
 
   absolute(name: string): string {
     this.usesPath = true
-    return resolved(this.directory, name)
+    return resolvePath(this.directory, name)
   }
 
   /** The path from the top of the folder; null if it is outside. */
   inside(name: string): string | null {
-    const path = resolved(this.directory, name)
+    const path = resolvePath(this.directory, name)
     if (name.startsWith('~') || !`${path}/`.startsWith(this.root)) return null
     this.usesPath ||= mayLeave(name)
     return path.slice(this.root.length)

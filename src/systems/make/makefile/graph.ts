@@ -4,7 +4,7 @@
  */
 import { type Invocation, readAppendix } from './appendix.ts'
 import { Budget } from './limits.ts'
-import { MakefileError, NOWHERE, quoted, UnknownPlatform } from './makefile-error.ts'
+import { MakefileError, NOWHERE, quoteName, UnknownPlatform } from './makefile-error.ts'
 import { Makefile } from './parse.ts'
 import { readRecipe } from './recipe.ts'
 import { MAKEFILE_NAME, type Target, Targets } from './targets.ts'
@@ -87,7 +87,7 @@ export class GraphBuilder {
     if (order.length === 0)
       throw new MakefileError(
         NOWHERE,
-        `has nothing to do for ${quoted(goal)}: no rule has a recipe`,
+        `has nothing to do for ${quoteName(goal)}: no rule has a recipe`,
       )
     const serial = rules.special.get('.NOTPARALLEL')
     if (serial) {

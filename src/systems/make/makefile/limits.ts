@@ -15,7 +15,7 @@ const LIMITS = {
   references: [1_000_000, 'expands too many variables'],
 } as const
 
-export function overgrown(place: Place): MakefileError {
+export function growthError(place: Place): MakefileError {
   return new MakefileError(
     place,
     place.line > 0 ? 'its variables grow without end' : LIMITS.characters[1],
@@ -30,6 +30,6 @@ export class Budget {
     const total = (this.spent.get(what) ?? 0) + amount
     this.spent.set(what, total)
     if (total > LIMITS[what][0])
-      throw place ? overgrown(place) : new MakefileError(NOWHERE, LIMITS[what][1])
+      throw place ? growthError(place) : new MakefileError(NOWHERE, LIMITS[what][1])
   }
 }

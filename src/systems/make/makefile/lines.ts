@@ -39,7 +39,7 @@ export function findOutside(text: string, characters: string): number {
     if (each === '\\' && text[i + 1] !== '$') i++
     else if (each === '$') {
       while (text[i] === '$') i++
-      i = text[i] === '(' || text[i] === '{' ? closing(text, i) : i - 1
+      i = text[i] === '(' || text[i] === '{' ? findClosingBracket(text, i) : i - 1
       if (i < 0) break
     }
   }
@@ -47,7 +47,7 @@ export function findOutside(text: string, characters: string): number {
 }
 
 /** The bracket that closes the one at `at`, or -1. */
-export function closing(text: string, at: number): number {
+export function findClosingBracket(text: string, at: number): number {
   const open = text[at]
   const close = open === '(' ? ')' : '}'
   let depth = 0

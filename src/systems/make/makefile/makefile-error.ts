@@ -25,6 +25,6 @@ export class MakefileError extends Error {
 export class UnknownPlatform extends MakefileError {}
 
 /** Untrusted text, shortened and made printable for a message. */
-export function quoted(name: string): string {
+export function quoteName(name: string): string {
   return `“${name.slice(0, 60).replace(/\p{Cc}/gu, '?')}${name.length > 60 ? '…' : ''}”`
 }

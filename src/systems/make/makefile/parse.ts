@@ -5,7 +5,7 @@ import { Expander, type Scope } from './expand.ts'
 import { isGlob, mayLeave } from './folder.ts'
 import { namesIn, wordsIn } from './functions.ts'
 import { firstWord, type Line, linesOf, requireText, splitAt, withoutComment } from './lines.ts'
-import { MakefileError, NOWHERE, type Place, quoted } from './makefile-error.ts'
+import { MakefileError, NOWHERE, type Place, quoteName } from './makefile-error.ts'
 import { type Rule, Rules } from './rules.ts'
 import { Unknowns, unknownIn } from './unknowns.ts'
 import { type Assignment, assignmentIn, MODIFIERS, Variables } from './variables.ts'
@@ -41,7 +41,7 @@ export class Makefile {
       evaluate: (code, place, scope) => this.evaluate(code, place, scope),
       fail: (message, place) => {
         if (!this.conditions.unknown)
-          throw new MakefileError(place, `$(error …) stops make with ${quoted(message)}`)
+          throw new MakefileError(place, `$(error …) stops make with ${quoteName(message)}`)
       },
     })
     this.variables = new Variables(this.expander, given, {
@@ -56,7 +56,7 @@ export class Makefile {
       if (this.rules.explicit.get(file)?.some(({ recipe }) => recipe.length > 0))
         this.expander.unknowns.note(
           place,
-          `make would generate ${quoted(file)} and read it; it is ignored until you generate it`,
+          `make would generate ${quoteName(file)} and read it; it is ignored until you generate it`,
         )
     this.takeSearchPath(`% ${this.variables.setting('VPATH')} .`)
     this.goal =
@@ -181,11 +181,14 @@ export class Makefile {
         unknownIn(file) ||
         unknowns.marker(
           place,
-          `the included file ${quoted(file)} is ${where}`,
+          `the included file ${quoteName(file)} is ${where}`,
           `${remedy}, or paste its text in`,
         )
     } else if (!files && !unknownIn(file))
-      unknowns.note(place, `the optional file ${quoted(file)} is not available, so it is ignored`)
+      unknowns.note(
+        place,
+        `the optional file ${quoteName(file)} is not available, so it is ignored`,
+      )
     else this.absentIncludes.set(file, place)
   }
 
@@ -226,7 +229,7 @@ export class Makefile {
     if (targets.length === 0 && !this.isRun && !this.variables.global.get(GOAL)?.value)
       this.expander.unknowns.note(
         place,
-        `${quoted(left.trim())} is empty, so a later rule gives the default goal; no environment variable is set here`,
+        `${quoteName(left.trim())} is empty, so a later rule gives the default goal; no environment variable is set here`,
       )
     const [written, command] = splitAt(right, ';')
     const [first, second] = splitAt(expand(written), ':')
@@ -258,8 +261,8 @@ export class Makefile {
     if (this.open && /^\s/.test(text))
       return 'a recipe’s line begins with a tab, and this one begins with spaces'
     if (/^[.!]\s*(?:if|include|for)/i.test(text))
-      return `${quoted(text)} is BSD make or NMAKE syntax; use a makefile for GNU make`
-    return `${quoted(text.trim())} is neither a rule, nor a variable, nor a recipe’s line`
+      return `${quoteName(text)} is BSD make or NMAKE syntax; use a makefile for GNU make`
+    return `${quoteName(text.trim())} is neither a rule, nor a variable, nor a recipe’s line`
   }
 }
 

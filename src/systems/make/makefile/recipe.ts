@@ -1,6 +1,6 @@
 /** What a recipe would read and how long it would take, judged from its text. */
 import { wordsIn } from './functions.ts'
-import { MakefileError, NOWHERE, quoted } from './makefile-error.ts'
+import { MakefileError, NOWHERE, quoteName } from './makefile-error.ts'
 import type { Makefile } from './parse.ts'
 import type { Target } from './targets.ts'
 
@@ -30,7 +30,7 @@ export function readRecipe(
   if (factors.length === 0 || !(ms <= MS_MAX))
     throw new MakefileError(
       place,
-      `MS is ${quoted(text)}; it must be a number of milliseconds up to ${MS_MAX}`,
+      `MS is ${quoteName(text)}; it must be a number of milliseconds up to ${MS_MAX}`,
     )
   return { inputs, ms }
 }

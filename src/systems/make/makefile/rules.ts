@@ -2,7 +2,7 @@
 import type { Expander } from './expand.ts'
 import { stemOf, withStem, wordsIn } from './functions.ts'
 import type { Line } from './lines.ts'
-import { MakefileError, type Place, quoted } from './makefile-error.ts'
+import { MakefileError, type Place, quoteName } from './makefile-error.ts'
 import { unknownIn } from './unknowns.ts'
 
 export interface Rule {
@@ -77,7 +77,7 @@ export class Rules {
     const rules = this.explicit.get(name) ?? []
     if (!rules[0]) this.expander.budget.charge('files', 1)
     else if ((rules[0].separator === '::') !== (rule.separator === '::'))
-      throw new MakefileError(rule.place, `${quoted(name)} has both : and :: rules`)
+      throw new MakefileError(rule.place, `${quoteName(name)} has both : and :: rules`)
     rules.push(rule)
     this.explicit.set(name, rules)
     for (const each of [name, ...rule.needs, ...rule.orderOnly]) this.mentioned.add(each)
@@ -88,13 +88,13 @@ export class Rules {
     if (!pattern.includes('%'))
       throw new MakefileError(
         rule.place,
-        `what stands between two colons is a pattern with a %, and ${quoted(pattern)} has none`,
+        `what stands between two colons is a pattern with a %, and ${quoteName(pattern)} has none`,
       )
     const stem = stemOf(pattern, name)
     if (stem === null) {
       this.expander.unknowns.note(
         rule.place,
-        `${quoted(name)} does not match the pattern ${quoted(pattern)}`,
+        `${quoteName(name)} does not match the pattern ${quoteName(pattern)}`,
       )
       return { ...rule, needs: [], orderOnly: [] }
     }

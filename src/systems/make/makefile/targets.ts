@@ -1,7 +1,7 @@
 /** Decides how each name is made, by merging its explicit rules with an implicit one. */
 import { stemOf } from './functions.ts'
 import { ImplicitRules, looksLikeSource } from './implicit.ts'
-import { MakefileError, NOWHERE, type Place, quoted } from './makefile-error.ts'
+import { MakefileError, NOWHERE, type Place, quoteName } from './makefile-error.ts'
 import type { Makefile } from './parse.ts'
 import type { RecipeLine, Rule } from './rules.ts'
 import { possibleNames } from './unknowns.ts'
@@ -86,10 +86,10 @@ export class Targets {
       this.assumed.push(name)
       return this.merge(name, [])
     }
-    if (!parent) throw new MakefileError(NOWHERE, `has no rule for ${quoted(name)}`)
+    if (!parent) throw new MakefileError(NOWHERE, `has no rule for ${quoteName(name)}`)
     throw new MakefileError(
       parent.place,
-      `no rule makes ${quoted(name)}, which ${quoted(parent.name)} needs`,
+      `no rule makes ${quoteName(name)}, which ${quoteName(parent.name)} needs`,
     )
   }
 

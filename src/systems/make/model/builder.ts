@@ -14,8 +14,8 @@ import {
   Show,
 } from '../../../kernel/api.ts'
 import { resultWords } from '../../../trace/send-results.ts'
-import { folded, sumOf } from './contents.ts'
-import { type Paging, readFile, tried, writeFile } from './file-pages.ts'
+import { addToChecksum, sumOf } from './contents.ts'
+import { type Paging, readFile, tryWithRetries, writeFile } from './file-pages.ts'
 import { decodeSheet, type JobDescription } from './order.ts'
 import { Request } from './protocol.ts'
 
@@ -60,7 +60,7 @@ export function* askForJob(master: Pid, finished: number, sheet: Segment): Step<
   let answer = yield* Send(master, request)
   // The request is idempotent, and a partition may heal.
   if (answer.result === 'noAnswer')
-    yield* tried(function* () {
+    yield* tryWithRetries(function* () {
       answer = yield* Send(master, request)
       return answer.result === 'noAnswer' ? resultWords(answer.result) : null
     })
@@ -95,7 +95,7 @@ function* made(
     const sum = yield* readFile(paging, each)
     if (sum === null) return null
     yield* Emit('inputRead', { file: each, checksum: sum })
-    read = folded(read, sum)
+    read = addToChecksum(read, sum)
   }
   yield* computeInTurns(Math.round(job.ms * 1e6), building.turnNs)
   return yield* writeFile(paging, file, read)

@@ -3,7 +3,7 @@ const PRIME = 0x01000193
 const START = 0x811c9dc5 | 0
 
 /** FNV-1a, signed to fit a record's column. */
-export function folded(sum: number, number: number): number {
+export function addToChecksum(sum: number, number: number): number {
   let hash = sum
   for (let shift = 0; shift < 32; shift += 8)
     hash = Math.imul(hash ^ ((number >>> shift) & 0xff), PRIME)
@@ -17,7 +17,7 @@ export function sumOf(text: string): number {
 }
 
 export function fillMade(bytes: Uint8Array, made: number, page: number): void {
-  let state = folded(made, page + 1) | 1
+  let state = addToChecksum(made, page + 1) | 1
   for (let i = 0; i < bytes.length; i++) {
     // Xorshift: small, and no two pages alike.
     state ^= state << 13

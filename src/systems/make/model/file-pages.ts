@@ -3,7 +3,7 @@ import type { Pid, Segment, Step } from '../../../kernel/api.ts'
 import { contentHash, Delay, GetTime } from '../../../kernel/api.ts'
 import { resultWords } from '../../../trace/send-results.ts'
 import { pageNumber, readPage, writePage } from '../../ipc/model/page-requests.ts'
-import { fillMade, folded, sumOf } from './contents.ts'
+import { addToChecksum, fillMade, sumOf } from './contents.ts'
 
 export interface Paging {
   readonly server: Pid
@@ -22,8 +22,8 @@ const NO_ANSWER = resultWords('noAnswer')
 export function* readFile({ server, pages, room }: Paging, file: number): Step<number | null> {
   let sum = NOTHING
   for (let page = 0; page < pages; page++) {
-    if (!(yield* tried(() => readPage(server, pageNumber(file, page), room)))) return null
-    sum = folded(sum, contentHash(room.bytes))
+    if (!(yield* tryWithRetries(() => readPage(server, pageNumber(file, page), room)))) return null
+    sum = addToChecksum(sum, contentHash(room.bytes))
   }
   return sum
 }
@@ -37,14 +37,14 @@ export function* writeFile(
   let sum = NOTHING
   for (let page = 0; page < pages; page++) {
     fillMade(room.bytes, made, page)
-    if (!(yield* tried(() => writePage(server, pageNumber(file, page), room)))) return null
-    sum = folded(sum, contentHash(room.bytes))
+    if (!(yield* tryWithRetries(() => writePage(server, pageNumber(file, page), room)))) return null
+    sum = addToChecksum(sum, contentHash(room.bytes))
   }
   return sum
 }
 
 /** Retries `once`, which returns null or an error. False if it gives up. */
-export function* tried(once: () => Step<string | null>): Step<boolean> {
+export function* tryWithRetries(once: () => Step<string | null>): Step<boolean> {
   let silentSince: number | null = null
   for (let n = 1; n <= TRIES; n++) {
     const why = yield* once()

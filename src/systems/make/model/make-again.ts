@@ -14,7 +14,7 @@ import {
 } from '../../../kernel/api.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 import { sumOf } from './contents.ts'
-import { type Paging, tried, writeFile } from './file-pages.ts'
+import { type Paging, tryWithRetries, writeFile } from './file-pages.ts'
 import { Request } from './protocol.ts'
 import { staleJobs } from './stale.ts'
 
@@ -24,7 +24,7 @@ export function* dueJobs(graph: MakeGraph, server: Pid): Step<readonly number[] 
   for (const [file, { kind }] of graph.files.entries()) {
     if (kind === 'group') continue
     let ms = 0
-    const isTold = yield* tried(function* () {
+    const isTold = yield* tryWithRetries(function* () {
       const { message: answer, result } = yield* Send(server, message(Request.whenWritten, file))
       if (answer?.code === Result.ok) ms = answer.value
       return answer ? null : result

@@ -25,7 +25,7 @@ import {
 } from '../../../kernel/api.ts'
 import type { MakeGraph } from '../makefile/graph.ts'
 import { Board, type BoardSettings, JOB_ORDERS, type Out } from './board.ts'
-import { folded, sumOf } from './contents.ts'
+import { addToChecksum, sumOf } from './contents.ts'
 import { type Paging, readFile } from './file-pages.ts'
 import { dueJobs } from './make-again.ts'
 import { graphOf } from './makefile-argument.ts'
@@ -302,7 +302,7 @@ function* finish(state: MasterState): Step<void> {
   for (const file of products) {
     const its = yield* readFile(paging, file)
     if (its === null) return yield* Note('The build output cannot be read.')
-    sum = folded(sum, its)
+    sum = addToChecksum(sum, its)
   }
   yield* Emit('programRead', { files: products.length, checksum: sum })
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../../../ui/picture/load-model.ts'
@@ -47,7 +47,7 @@ test.each([
   ['left', '5 KB never sent (×)', ['39 → 38']],
   ['copied', 'received 256 + 40 + 11 + 5 KB', []],
 ])('if the last dirty pages are %s, New says “%s”', async (rest, amount, setbacks) => {
-  const { row } = await shown('process-migration', [], { addressSpaceKB: 256, rest })
+  const { row } = await readScreen('process-migration', [], { addressSpaceKB: 256, rest })
   expect(row('New', 'Amount').at(-1)).toBe(amount)
   expect(row('C', 'Last reply').filter((text) => text.includes('→'))).toEqual(setbacks)
 })

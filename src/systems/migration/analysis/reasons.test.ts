@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
-import { decides, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import {
+  decides,
+  readExperiment,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 import { processMigration } from '../scenarios/process-migration/document.ts'
 
 testReasons(
@@ -37,7 +41,7 @@ testReasons(
 )
 
 test('a source that is cut off after the handover stays in doubt', async () => {
-  const { operations, decisions } = await told(
+  const { operations, decisions } = await readExperiment(
     processMigration,
     ['327.187314ms:reboot:C', '1.224480315s:isolate:Old'],
     {
@@ -49,7 +53,7 @@ test('a source that is cut off after the handover stays in doubt', async () => {
 })
 
 test('the client’s requests are one operation, which ends at the first that fails', async () => {
-  const { operations } = await told(processMigration, ['2.3s:isolate:C'], {
+  const { operations } = await readExperiment(processMigration, ['2.3s:isolate:C'], {
     parameters: { addressSpaceKB: 256 },
   })
   expect(operations).toContain('C series of requests: failed, has a failed request')
@@ -65,7 +69,7 @@ testReasons('process-migration', [
 ])
 
 test('the warning names the client by its machine', async () => {
-  const { warnings } = await shown('process-migration', ['1.88s:crash:New'], {
+  const { warnings } = await readScreen('process-migration', ['1.88s:crash:New'], {
     addressSpaceKB: 256,
   })
   expect(warnings).toContain('C got no reply to request 40.')

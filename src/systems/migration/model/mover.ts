@@ -34,7 +34,7 @@ import {
 } from '../../../kernel/api.ts'
 import { MigrationEnd } from '../records.ts'
 import { handOver, ticketOf } from './hand-over.ts'
-import { counting, SERVER_READ_BYTES, type Working, working } from './moving-guest.ts'
+import { countRequests, dirtyWorkingSet, SERVER_READ_BYTES, type Working } from './moving-guest.ts'
 import { Request } from './protocol.ts'
 import { findProgram, moverState } from './user-calls.ts'
 
@@ -77,8 +77,8 @@ const DISK_NS = 15_000_000
 function processesOf(work: Working): readonly GuestProcess[] {
   const user = 1
   return [
-    { name: 'counter', program: 'counting', user, create: () => counting(work) },
-    { name: 'worker', program: 'working', user, create: () => working(work) },
+    { name: 'counter', program: 'counting', user, create: () => countRequests(work) },
+    { name: 'worker', program: 'working', user, create: () => dirtyWorkingSet(work) },
   ]
 }
 

@@ -40,7 +40,7 @@ export interface Working {
 export const SERVER_READ_BYTES = 4096
 
 /** Reply n answers request n exactly when each is executed once. A user's calls beside the workload have a second counter. */
-export function* counting({ kilobytes }: Working): Program {
+export function* countRequests({ kilobytes }: Working): Program {
   yield* Allocate(kilobytes * 1024)
   for (;;) {
     const { from, message: request } = yield* Receive()
@@ -55,7 +55,7 @@ export function* counting({ kilobytes }: Working): Program {
 }
 
 /** Dirties random pages of the working set at the given rate. */
-export function* working(work: Working): Program {
+export function* dirtyWorkingSet(work: Working): Program {
   const { dirtyKBps, untilNs, leansOn, kilobytes } = work
   const data = FIRST_ADDRESS + kilobytes * 1024 - SERVER_READ_BYTES
   const free = kilobytes - 1 - (leansOn === 0 ? 0 : SERVER_READ_BYTES / 1024)

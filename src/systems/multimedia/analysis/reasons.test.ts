@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { stated, testReasons } from '../../../testing/experiments/experiment-text.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import { statedReason, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 
 testReasons('late-is-lost', [
   [['700ms:isolate:A'], { lossPercent: 0 }, /B shows no video from frame \d+ on/],
@@ -19,12 +19,17 @@ testReasons('late-is-lost', [
 ])
 
 testReasons('stream-from-disk', [
-  [['500ms:reboot:F'], { streams: 1 }, /stops for good/, stated(/F stops serving its streams/)],
+  [
+    ['500ms:reboot:F'],
+    { streams: 1 },
+    /stops for good/,
+    statedReason(/F stops serving its streams/),
+  ],
   [['500ms:crash:F'], { streams: 1 }, /stops for good/, /server process .* is gone/],
   [{ streams: 20 }, {}, /Streams admitted:/, /each block, which plays for 350 ms/],
 ])
 
 test('a crash of the server is not blamed on the network', async () => {
-  const { warnings } = await shown('stream-from-disk', ['340ms:crash:F'])
+  const { warnings } = await readScreen('stream-from-disk', ['340ms:crash:F'])
   expect(warnings).toContain('F crashed during the film.')
 })

@@ -2,7 +2,7 @@
 
 import type { Edge, Figure, Layer, Lesson, LessonRecord, Now, Tone } from '../../../analysis/api.ts'
 import { EVERYONE } from '../../../analysis/api.ts'
-import { ascending } from '../../../base/arithmetic.ts'
+import { distinctAscending } from '../../../base/arithmetic.ts'
 
 const STATES = { lineInvalid: 'Invalid', lineShared: 'Shared', lineModified: 'Modified' } as const
 type State = (typeof STATES)[keyof typeof STATES]
@@ -172,7 +172,7 @@ const since = (recent: readonly Access[], [outage]: readonly LessonRecord[]): Ac
   recent.filter(({ index }) => index > (outage?.index ?? -1))
 
 const addressesOf = (accesses: readonly Access[]): number[] =>
-  ascending(accesses.map(({ address }) => address)).slice(0, 8)
+  distinctAscending(accesses.map(({ address }) => address)).slice(0, 8)
 
 const describeAccess = ({ isWrite, value, isStale }: Access, variable: string): string =>
   `${isWrite ? 'wrote' : 'read'} ${variable}=${value}${isStale ? ', stale' : ''}`

@@ -9,7 +9,7 @@ import {
   failed,
   Here,
   IfLost,
-  listed,
+  joinWithAnd,
   machineOf,
   message,
   offer,
@@ -71,7 +71,10 @@ function* registerAll(managers: readonly Pid[], nameOf: NameOf): Step<Fate> {
     if (answer.message?.code !== Result.ok) missing.push(nameOf(manager))
   }
   return missing.length > 0
-    ? failed(`not confirmed by ${listed(missing)}`, 'Not every server confirms its registration')
+    ? failed(
+        `not confirmed by ${joinWithAnd(missing)}`,
+        'Not every server confirms its registration',
+      )
     : done('registered', 'Every server has registered its names')
 }
 

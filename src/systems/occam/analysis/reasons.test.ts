@@ -3,11 +3,11 @@ import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import {
   faultsIn,
-  stated,
+  statedReason,
   stays,
   testReasons,
 } from '../../../testing/experiments/experiment-text.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 
@@ -16,13 +16,13 @@ testReasons('occam-channels', [
     ['2us:lose:T4.node4/value1/DATA.1'],
     { order: 'output-first' },
     stays(/The Transputers deadlock/),
-    stated(/^(?!.*resends).*in a cycle/s),
+    statedReason(/^(?!.*resends).*in a cycle/s),
   ],
   [
     ['12.404us:crash:T1'],
     { order: 'output-first' },
     stays(/The Transputers deadlock/),
-    stated(/^(?!.*is gone).*in a cycle/s),
+    statedReason(/^(?!.*is gone).*in a cycle/s),
   ],
   [{ order: 'output-first' }, {}, /The Transputers deadlock/, /waits for the next/],
   [['0ms:lose:T2.node2/value1/DATA.1'], {}, /T2 and T3 are blocked/, /never resends/],
@@ -50,7 +50,7 @@ test.each(['12.404us:isolate:T2 12.404us:reboot:T3', '1ms:crash:T3', '1ms:destro
 )
 
 test('a lost ACK is not called lost data', async () => {
-  const { warnings } = await shown('occam-channels', ['20.607us:lose:T4.node4/value1/ACK.1'], {
+  const { warnings } = await readScreen('occam-channels', ['20.607us:lose:T4.node4/value1/ACK.1'], {
     order: 'one-reversed',
   })
   expect(warnings).toContain(

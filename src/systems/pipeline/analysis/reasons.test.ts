@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { decides, stays, testReasons } from '../../../testing/experiments/experiment-text.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 
 testReasons(
   'pipeline',
@@ -37,6 +37,6 @@ testReasons(
 )
 
 test('a stage without a buffer is drawn without one', async () => {
-  const { row } = await shown('pipeline', [], { bufferRecords: 0, records: 10 })
+  const { row } = await readScreen('pipeline', [], { bufferRecords: 0, records: 10 })
   expect(row('B', 'Buffer')).toEqual(['none'])
 })

@@ -1,5 +1,5 @@
 /** Draws the faults of a protocol's run that are not a message's fate. */
-import { type Lesson, listed } from '../../../analysis/api.ts'
+import { joinWithAnd, type Lesson } from '../../../analysis/api.ts'
 import { linkLabel, linksAfter } from '../../../analysis/faults/failed-links.ts'
 import { driftWords, jumpWords } from '../../../analysis/wording/describe-intervention.ts'
 import { length } from '../../../analysis/wording/numbers.ts'
@@ -41,7 +41,7 @@ function describeConditions(lesson: Lesson): void {
       links = linksAfter(links, link, isUp)
       const label = `link ${linkLabel(link)} ${isUp ? 'repaired' : 'fails'}`
       lesson.mark(record, linkOf(link).from, label, isUp ? 'timer' : 'loss')
-      conditions.set('links', links.length > 0 ? `${listed(links.map(linkLabel))} down` : '')
+      conditions.set('links', links.length > 0 ? `${joinWithAnd(links.map(linkLabel))} down` : '')
     } else if (record.type === 'clockDrifted') {
       const rate = driftWords(record.ppm)
       lesson.mark(record, host, `clock runs ${rate}`, 'timer')
@@ -53,7 +53,7 @@ function describeConditions(lesson: Lesson): void {
       const offset = `${length(Math.abs(us) * NS_PER_US)} ${us < 0 ? 'behind' : 'ahead'}`
       conditions.set(`${host} jump`, us === 0 ? '' : `${host}’s clock ${offset}`)
     } else {
-      sides = record.type === 'isolated' ? [...sides, listed(machinesIn(record.machines))] : []
+      sides = record.type === 'isolated' ? [...sides, joinWithAnd(machinesIn(record.machines))] : []
       conditions.set('partition', [...new Set(sides)].map((side) => `${side} cut off`).join('; '))
     }
     lesson.phase(record, [...conditions.values()].filter(Boolean).join('; '))

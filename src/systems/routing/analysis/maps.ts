@@ -2,7 +2,7 @@
 
 import type { Edge, EntityId, Graph, Lesson, Now } from '../../../analysis/api.ts'
 import { hostName, pushTo } from '../../../analysis/api.ts'
-import { ascending } from '../../../base/arithmetic.ts'
+import { distinctAscending } from '../../../base/arithmetic.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import { placesOf } from './mesh-figures.ts'
 import type { RouteOf } from './routes.ts'
@@ -51,7 +51,7 @@ function hopsOf({ trace, packets }: Lesson) {
 
 /** Such as `#1, 4–10`, or `#1 × 8` for a packet in a loop. */
 function packetsText(all: readonly number[]): string {
-  const numbers = ascending(all)
+  const numbers = distinctAscending(all)
   if (numbers.length === 1 && all.length > 1) return `#${numbers[0]} × ${all.length}`
   const firsts = numbers.filter((each) => !numbers.includes(each - 1))
   const lasts = numbers.filter((each) => !numbers.includes(each + 1))

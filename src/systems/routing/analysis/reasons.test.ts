@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { stated, stays, testReasons } from '../../../testing/experiments/experiment-text.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import { statedReason, stays, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 
 testReasons('reverse-path', [
   [
@@ -14,14 +14,14 @@ testReasons('reverse-path', [
     {},
     /G4, G6 and G8 miss/,
     /cannot notice a loss/,
-    stated(/only from its own next hop/),
+    statedReason(/only from its own next hop/),
   ],
   [
     ['4190ms:isolate:G5'],
     {},
     /G5 and G7 miss/,
     /cannot notice a loss/,
-    stated(/G7 discards .* which is G5/),
+    statedReason(/G7 discards .* which is G5/),
   ],
 ])
 
@@ -40,7 +40,7 @@ testReasons('store-and-forward', [
     ['0ms:lose:G2.router/update2/ROUTES.3'],
     {},
     stays(/B receives message 1/),
-    stated(/whole table every second/),
+    statedReason(/whole table every second/),
   ],
 ])
 
@@ -54,13 +54,13 @@ testReasons('reverse-path', [
 ])
 
 test('the map keeps the route by which a gateway judged the broadcast', async () => {
-  const { figure, warnings } = await shown('reverse-path', ['4.15s:crash:G4'])
+  const { figure, warnings } = await readScreen('reverse-path', ['4.15s:crash:G4'])
   expect(figure('broadcast').nodes.find(({ id }) => id === 'G6').note).toBe('was via G4')
   expect(warnings).toContain('G1’s broadcast 1 has not reached G4.')
 })
 
 test('a lost packet is named as in the picture', async () => {
-  const { warnings } = await shown(
+  const { warnings } = await readScreen(
     'store-and-forward',
     ['2.285186232s:lose:A.sender/data1/DATA.3'],
     { messagesPerCall: 1 },

@@ -2,7 +2,7 @@
 
 import type { Chip, EntityId, Lesson, LessonRecord, Now, WorkDraft } from '../../../analysis/api.ts'
 import { countWhile, groupBy, NONE, pushTo } from '../../../analysis/api.ts'
-import { ascending } from '../../../base/arithmetic.ts'
+import { distinctAscending } from '../../../base/arithmetic.ts'
 import { networksOf } from '../../../trace/networks.ts'
 
 export type RouteOf = (gateway: string, now: Now) => { next: string; distance: string } | undefined
@@ -64,7 +64,7 @@ function nameLinesByNeighbour({ trace, setup }: Lesson, work: WorkDraft): void {
 /** The cards show the next hop to the `featured` network, and the result looks it up. */
 export function describeRoutes(lesson: Lesson, featured: number, label: string): RouteOf {
   const changes = lesson.records('routeChanged')
-  const networks = ascending(changes.map(({ network }) => network))
+  const networks = distinctAscending(changes.map(({ network }) => network))
   const gateways = lesson.setup.hosts
     .map(({ name }) => name)
     .filter((name) => changes.some((each) => each.host === name))

@@ -8,7 +8,7 @@ import {
   groupBy,
   hostName,
   isRunByHand,
-  listed,
+  joinWithAnd,
   NONE,
   servesCalls,
   waiting,
@@ -75,7 +75,7 @@ function outcomeOf(
         ? hostName(trace, each.gateway)
         : [],
     )
-    const result = `delivered via ${listed([...new Set(gateways)])}`
+    const result = `delivered via ${joinWithAnd([...new Set(gateways)])}`
     return { ...done(result, `The message is ${result}`), end: delivery.index }
   }
   const last = path.at(-1) as PathStep

@@ -1,14 +1,14 @@
-import { stated, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { statedReason, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('rpc-stubs', [
   [{ conversion: 'off' }, {}, 'A call: done', /S reads 1 as 16777216/],
   [{ aliased: 'yes' }, {}, 'A call: done', /two separate copies/],
   [{ passing: 'reference' }, {}, 'A call: failed', /means nothing on another machine/],
   [['21ms:reboot:S'], {}, 'A call: failed, fails: stale binding', /binding dates from before/],
-  [{ calleeMs: 700 }, {}, 'A call: done', stated(/the server may have crashed/)],
+  [{ calleeMs: 700 }, {}, 'A call: done', statedReason(/the server may have crashed/)],
   [{ calleeMs: 20 }, {}, 'A call: done', /time in its stubs and procedure/],
   [{ argumentBytes: 2000 }, {}, 'A call: done', /the call needs ([3-9]|10) packets/],
-  [['1229920ns:reboot:S'], {}, 'A call: done', stated(/binding is still valid/)],
+  [['1229920ns:reboot:S'], {}, 'A call: done', statedReason(/binding is still valid/)],
 ])
 
 testReasons('three-dialects', [
@@ -23,7 +23,7 @@ testReasons('three-dialects', [
     { moveAfter: 1 },
     { dialect: 'amoeba' },
     'A1 call 2: done',
-    stated(/those that locate the server/),
+    statedReason(/those that locate the server/),
   ],
 ])
 

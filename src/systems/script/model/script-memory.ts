@@ -14,7 +14,7 @@ import {
   SEGMENT_BYTES_MAX,
 } from '../../../kernel/api.ts'
 import type { ScriptOp, Stretch, Target } from '../../../trace/script.ts'
-import { keep, numberOf, type ScriptState, target, took, written } from './script-values.ts'
+import { composeMessage, keep, numberOf, type ScriptState, target, took } from './script-values.ts'
 
 const MEMORY_VERBS = [
   'allocate',
@@ -118,7 +118,7 @@ function* replyWith(
   const to = whose(what.to, state)
   const { start, count } = stretchOf(what, segment, to, state)
   const carried = what.bytes === undefined ? Math.min(count, SEGMENT_BYTES_MAX) : count
-  const answer = written(what, Result.ok, state)
+  const answer = composeMessage(what, Result.ok, state)
   const replied = yield* ReplyWithSegment(answer, to, start, segment.start, carried)
   if (!replied) yield* Note('ReplyWithSegment refused: nobody waits, or it was not granted.')
 }
@@ -130,7 +130,7 @@ function* forward(
   const from = whose(of, state)
   const came = state.inHand.get(from) ?? message(0)
   const asItCame = letter.message === undefined && letter.value === undefined
-  const onward = asItCame ? came : written(letter, came.code, state)
+  const onward = asItCame ? came : composeMessage(letter, came.code, state)
   const forwarded = yield* Forward(onward, from, target(to, state))
   if (!forwarded) yield* Note('Forward refused: nobody waits for it.')
 }

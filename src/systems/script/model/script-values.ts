@@ -50,7 +50,7 @@ export function took(received: { from: Pid; message: Message }, state: ScriptSta
 
 const MESSAGE_VALUES: Range = [-0x8000_0000, 0x7fff_ffff]
 
-export function written(
+export function composeMessage(
   what: { readonly message?: Operand; readonly value?: Operand },
   code: number,
   state: ScriptState,

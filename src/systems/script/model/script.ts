@@ -50,6 +50,7 @@ import { isStateOp, stateOperation } from './script-state.ts'
 import { isTransactionOp, transaction } from './script-transactions.ts'
 import {
   asNumber,
+  composeMessage,
   evaluate,
   keep,
   type Lasting,
@@ -59,7 +60,6 @@ import {
   target,
   took,
   type Value,
-  written,
 } from './script-values.ts'
 
 function* script(
@@ -159,7 +159,10 @@ function* send({ send: what, as }: SendOp, state: ScriptState): Step<boolean> {
     }
     grant = { rights: what.grant.rights, start: segment.start, length: segment.length }
   }
-  const answer = yield* Send(target(what.to, state), written(what, Request.other, state, grant))
+  const answer = yield* Send(
+    target(what.to, state),
+    composeMessage(what, Request.other, state, grant),
+  )
   state.reply = answer.message
   state.result = answer.result
   if (as) yield* keep(as, answer.message?.value ?? 0, state)
@@ -188,7 +191,7 @@ function* receive(op: ReceiveOp, state: ScriptState): Step<boolean> {
 
 function* reply(op: ReplyOp, state: ScriptState): Step {
   const to = op.reply.to ? target(op.reply.to, state) : (state.received?.from ?? NO_PROCESS)
-  const replied = yield* Reply(written(op.reply, Result.ok, state), to)
+  const replied = yield* Reply(composeMessage(op.reply, Result.ok, state), to)
   if (!replied) yield* Note('Reply refused: nobody waits for it.')
 }
 

@@ -1,7 +1,7 @@
 /** The Sandbox of capabilities: what each user keeps, the server's file, and its latest comparison of checks. */
 import type { Chip, Lesson, StagePlan } from '../../../analysis/api.ts'
 import { argumentsOf } from '../../../analysis/api.ts'
-import { checkOf, rightsOf, secretOf, shortened } from './capability-figures.ts'
+import { checkOf, rightsOf, secretOf, shortenHex } from './capability-figures.ts'
 
 const CAPABILITY = { state: 'Capability', as: 'list', room: 2 } as const
 const USER = { shape: 'workstation', width: 184, colour: 'role', inside: [CAPABILITY] } as const
@@ -88,8 +88,8 @@ function describeServer(lesson: Lesson): void {
       argumentsOf(lesson, record.entity).checkField === 'off'
         ? [{ text: 'check ignored', tone: 'muted' }]
         : [
-            { text: `presented: ${shortened(check)}`, tone },
-            { text: `expected: ${shortened(expected)}`, tone },
+            { text: `presented: ${shortenHex(check)}`, tone },
+            { text: `expected: ${shortenHex(expected)}`, tone },
           ]
     lesson.row(record, record.host, 'Checks', chips)
   }

@@ -7,14 +7,14 @@ const BITS = [48, 24, 8, 48]
 
 type WithCapability = { readonly capability: string }
 
-export const shortened = (hex = ''): string =>
+export const shortenHex = (hex = ''): string =>
   hex.replace(/^0+(?=.)/, '').replace(/^(.{4}).{3,}/, '$1…')
 
 export const rightsOf = ({ capability }: WithCapability): string =>
   RIGHTS[capability.split(' ')[2] ?? ''] ?? 'other'
 
 export const checkOf = ({ capability }: WithCapability): string =>
-  shortened(capability.split(' ')[3])
+  shortenHex(capability.split(' ')[3])
 
 /** The secret R, as far as the owner's check reveals it: a shortened check holds only the end of R. */
 export function secretOf(lesson: Lesson, owner: WithCapability): string {
@@ -28,8 +28,8 @@ function fieldsOf(record: WithCapability): Layer[] {
   const [port, object] = record.capability.split(' ')
   const check = `${rightsOf(record) === 'all' ? 'R = ' : ''}${checkOf(record)}`
   const notes = {
-    port: shortened(port),
-    object: shortened(object),
+    port: shortenHex(port),
+    object: shortenHex(object),
     rights: rightsOf(record),
     check,
   }
@@ -136,7 +136,7 @@ function addCheckFigure(lesson: Lesson): void {
     const hashed: Layer = {
       id: 'F',
       label: 'F',
-      note: hasArrived ? shortened(expected) : '?',
+      note: hasArrived ? shortenHex(expected) : '?',
       tone: 'strong',
     }
     return {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import { readExperiment, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 // Without the lesson's own text for this change, the screen must quote the server's reason.
 testReasons(
@@ -32,6 +32,6 @@ testReasons('secure-rpc', [
 ])
 
 test('the refusal of a forged capability is no failure', async () => {
-  const { operations } = await told(libraryDocument('forged-capability'), { reads: 2 })
+  const { operations } = await readExperiment(libraryDocument('forged-capability'), { reads: 2 })
   expect(operations).toContain('Mallory write: done, refused')
 })

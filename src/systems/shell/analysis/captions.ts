@@ -24,7 +24,7 @@ import {
   isReplicated,
   jobsOf,
   lineOf,
-  listed,
+  listOrCount,
   outputOf,
   runsFrom,
   shortLabel,
@@ -92,7 +92,7 @@ const indexOf = cached((trace: Trace) => {
   }
 })
 
-const machines = (names: readonly string[]): string => listed(names, 'machines')
+const machines = (names: readonly string[]): string => listOrCount(names, 'machines')
 
 function downAt(trace: Trace, prefix: number): string[] {
   const states = indexOf(trace).power.filter(({ index }) => index < prefix)

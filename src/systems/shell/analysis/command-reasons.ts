@@ -8,7 +8,7 @@ import {
 import type { Activity } from './activity.ts'
 import { hostsOf, secondSiteOf } from './stage-plan.ts'
 import { type Transaction, transactionsOf } from './transactions.ts'
-import { isBuild, listed, quotedLine } from './work.ts'
+import { isBuild, listOrCount, quotedLine } from './work.ts'
 
 export const commitPointOf = ({ decisions }: Transaction): RecordIndex | undefined =>
   decisions.find(({ source, decision }) => source === 'votes' && decision === 'commit')?.index
@@ -23,7 +23,7 @@ function atSitesOf(lesson: Lesson, servers: readonly string[]): string {
 
 /** The participants are whichever servers answer. If a server of their site is left out, they must be a majority. */
 function commitReason(lesson: Lesson, voters: readonly string[]): string {
-  const names = listed(voters, 'servers')
+  const names = listOrCount(voters, 'servers')
   if (voters.length === 1) return `the only participant (${names}) has sent it a YES`
   const remote = secondSiteOf(lesson)?.machines ?? []
   const isOneLeftOut = hostsOf(lesson, 'file-server').some(
@@ -40,7 +40,7 @@ function commitReason(lesson: Lesson, voters: readonly string[]): string {
  * explicit transaction are known by their files. A name such as T2 would not do, because it may differ between two runs.
  */
 function commitAct(trace: Trace, { writes, command, isExplicit }: Transaction): string {
-  const act = `commits its change to ${listed(writes, 'files')}`
+  const act = `commits its change to ${listOrCount(writes, 'files')}`
   return isExplicit || isBuild(trace, command) ? act : `${act} for ${quotedLine(trace, command)}`
 }
 
@@ -114,7 +114,7 @@ export function describeReasons(
       work.because(
         index,
         host,
-        `loses ${listed(lost, 'programs')}`,
+        `loses ${listOrCount(lost, 'programs')}`,
         'a running program exists only in memory',
       )
     else if (lesson.processes('run-server').some((each) => lesson.trace.parentOf(each) === entity))

@@ -22,7 +22,7 @@ import {
   errorOf,
   isReplicated,
   jobsOf,
-  listed,
+  listOrCount,
   outputOf,
   quotedLine,
   runsFrom,
@@ -102,7 +102,7 @@ function interrupted(label: string, { transactions }: Command): Omit<Fate, 'rest
   const commits = transactions.some(({ outcome }) => outcome === 'committed')
   const effect =
     doubting.length > 0
-      ? `leaves ${listed(doubting, 'servers')} in doubt`
+      ? `leaves ${listOrCount(doubting, 'servers')} in doubt`
       : commits
         ? 'keeps what it has committed'
         : 'changes no file'
@@ -156,7 +156,7 @@ function placesOf(trace: Trace, { command, host, index }: Command['begun']): Wai
         .filter((name) => name !== host)
         .sort(byNumber)
       const isAtHome = at === index || (present.length > 0 && at < leaves)
-      const place = listed(hosts, 'machines') || (isAtHome && host)
+      const place = listOrCount(hosts, 'machines') || (isAtHome && host)
       return { at, words: place ? `runs on ${place}` : 'in progress' }
     })
 }

@@ -10,7 +10,7 @@ import { commandTable } from './command-table.ts'
 import { describeCommandWork } from './command-work.ts'
 import { describeHints, showsHints } from './hints.ts'
 import { describeLevels } from './inside/levels.ts'
-import { labelled, messageNamer, toneOfReply } from './message-names.ts'
+import { labelWithAlias, messageNamer, toneOfReply } from './message-names.ts'
 import { finalArrivals } from './relayed.ts'
 import { describeReplicas, type ReplicaState } from './replica-chips.ts'
 import { describeSmallStage } from './small-stage.ts'
@@ -333,7 +333,12 @@ export function describeLesson(lesson: Lesson): void {
       process: each.to,
     }))
     if (name === null) return null
-    return { ...labelled(name), ...toneOfReply(packet), onStage: onStage(packet, name), arrivals }
+    return {
+      ...labelWithAlias(name),
+      ...toneOfReply(packet),
+      onStage: onStage(packet, name),
+      arrivals,
+    }
   })
   describeMachines(lesson)
   describeLoads(lesson)

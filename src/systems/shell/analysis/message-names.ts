@@ -46,7 +46,7 @@ export function toneOfReply(packet: Packet): Pick<MessageStyle, 'tone'> {
 }
 
 /** Stored steps know every change as a WRITE of its first file, DECISION? as INQUIRE, and all data of a migration as PAGE. */
-export function labelled(label: string): { label: string; alias?: string } {
+export function labelWithAlias(label: string): { label: string; alias?: string } {
   if (label === KERNEL_STATE) return { label, alias: 'PAGE' }
   const alias = label
     .replace(/^(?:WRITE|DELETE|CHANGE)\b(.*?)(?: and \d+ more)?$/s, 'WRITE$1')

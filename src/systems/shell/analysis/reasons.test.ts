@@ -2,9 +2,13 @@ import { expect, test } from 'vitest'
 import { findRecord } from '../../../analysis/matching.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { parseFault } from '../../../search/mutants.ts'
-import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../testing/experiments/experiments.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 import { typed } from '../../../testing/shell/session.ts'
 import { failureRule, whyFailed } from '../model/reasons.ts'
 
@@ -50,7 +54,7 @@ testReasons(
 
 test('a terminal server that is cut off keeps its lines, and none counts as lost', async () => {
   const [document, parameters] = [libraryDocument('terminal-as-server'), { hosts: 3, lines: 2 }]
-  const { operations } = await told(document, ['2s:isolate:W'], { parameters })
+  const { operations } = await readExperiment(document, ['2s:isolate:W'], { parameters })
   expect(operations).toEqual(['W line 1: waiting, a reader', 'W line 2: waiting, a reader'])
   const { summary } = await explainedRun(document, {
     parameters,
@@ -60,7 +64,7 @@ test('a terminal server that is cut off keeps its lines, and none counts as lost
 })
 
 test('an interrupted command is not explained by the commit of an earlier one', async () => {
-  const { title, causes } = await told(libraryDocument('one-machine-image'), [
+  const { title, causes } = await readExperiment(libraryDocument('one-machine-image'), [
     '5026876664ns:reboot:W',
   ])
   expect(title).toContain('changes no file')
@@ -68,7 +72,7 @@ test('an interrupted command is not explained by the commit of an earlier one', 
 })
 
 test('a commit that is listed under another command’s headline names its own command', async () => {
-  const { title, causes } = await told(
+  const { title, causes } = await readExperiment(
     libraryDocument('whole-system'),
     ['113314680ns:cut:cable=370', '9s:heal:cable'],
     {
@@ -95,7 +99,7 @@ test('the reason for a damaged log also holds for a single copy', () => {
 })
 
 test('a line that no program reads is named by its number', async () => {
-  const { warnings } = await shown('terminal-as-server', ['2.001545988s:isolate:W'], {
+  const { warnings } = await readScreen('terminal-as-server', ['2.001545988s:isolate:W'], {
     hosts: 3,
     lines: 2,
   })
@@ -107,7 +111,9 @@ testReasons('terminal-as-server', [
     ['5.004930669s:lose:E.reader/send1/REPLY.1'],
     { hosts: 3, lines: 2 },
     /reaches E/,
-    stated(/E reads the line, because the terminal server’s reply to its request has arrived/),
+    statedReason(
+      /E reads the line, because the terminal server’s reply to its request has arrived/,
+    ),
   ],
 ])
 
@@ -124,6 +130,6 @@ test('a coordinator that crashes just after its write keeps the decision', async
   const document = libraryDocument('whole-system')
   const { trace } = (await explainedRun(document, {})).model
   const written = findRecord(trace, { kind: 'diskClose', entity: 'W1/*', after: { kind: 'voted' } })
-  const { causes } = await told(document, [`${trace.time(written) + 1}ns:reboot:W1`])
+  const { causes } = await readExperiment(document, [`${trace.time(written) + 1}ns:reboot:W1`])
   expect(causes).toMatch(/keeps “commit” in its log/)
 })

@@ -5,7 +5,7 @@ import {
   cached,
   hostName,
   indexesOf,
-  listed,
+  joinWithAnd,
   NONE,
   programsOf,
   recordsOf,
@@ -51,7 +51,7 @@ function replyTo(trace: Trace, { index, time, host, line }: LessonRecord<'faultT
     indexesOf(trace, type).some((each) => each > index && each < next && trace.time(each) === time),
   )
   const [verb, ...machines] = line.split(' ')
-  const names = listed(machines)
+  const names = joinWithAnd(machines)
   if (verb === 'heal') return hasEffect ? '[partition healed]' : '[there is no partition]'
   if (!hasEffect) return verb === 'crash' ? `[${names} is already down]` : '[no effect]'
   if (verb === 'partition') return `[${names} cut off]`

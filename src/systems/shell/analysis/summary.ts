@@ -3,7 +3,7 @@
 import type { Arrival, EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
 import { countWhile, hostName, pushTo } from '../../../analysis/api.ts'
 import { isInjected } from '../../../analysis/lesson/defaults.ts'
-import { labelled } from './message-names.ts'
+import { labelWithAlias } from './message-names.ts'
 import { type Named, type Round, roundsOf } from './rounds.ts'
 import { packetTopics, transactionFinder } from './transactions.ts'
 import { baseName, commandOf, lineOf } from './work.ts'
@@ -65,7 +65,7 @@ function describeRound(lesson: Lesson, round: Round): void {
   const isShown = !isRoutine || hasLoss(round) || repliesOf(round).some(isRefusal)
   if (isShown && isRequest(first))
     lesson.summary(first.sent, first.from, arrivalsOf(round), {
-      ...labelled(first.name + (kind === 'INSTALL' ? installedVersion(lesson, first) : '')),
+      ...labelWithAlias(first.name + (kind === 'INSTALL' ? installedVersion(lesson, first) : '')),
       tone: first.isMulticast ? 'group' : 'request',
     })
   for (const packet of [
@@ -77,7 +77,7 @@ function describeRound(lesson: Lesson, round: Round): void {
     if (isHidden && isDelivered(packet)) continue
     const label = kind === 'FETCH' ? 'COPY' : /^v\d+$/.test(name) ? `${first.text} ${name}` : name
     lesson.summary(sent, from, arrivals, {
-      ...labelled(label),
+      ...labelWithAlias(label),
       isReply,
       tone: !isReply ? 'request' : /^(NO|CONFLICT|LOCKED)\b/.test(name) ? 'loss' : 'reply',
       dashed: isRetransmission,

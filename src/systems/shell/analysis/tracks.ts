@@ -14,7 +14,7 @@ import {
 import { commandTopic, type Job, jobsOf, shortLabel } from './work.ts'
 
 const LABEL_CHARACTERS = 24
-export const cut = (text: string): string =>
+export const truncateLabel = (text: string): string =>
   text.length > LABEL_CHARACTERS
     ? `${text.slice(0, LABEL_CHARACTERS).replace(/ \S*$/, '')} …`
     : text
@@ -55,7 +55,7 @@ function describeGroups(lesson: Lesson): void {
     let number = Number(/^\[(\d+)\] /.exec(printed.get(command) ?? '')?.[1] ?? 1)
     while ((ends.get(number) ?? 0) > from) number++
     ends.set(number, to)
-    const name = `job ${number} “${cut(shortLabel(line))}”`
+    const name = `job ${number} “${truncateLabel(shortLabel(line))}”`
     for (const each of members) lesson.member(each.from, each.to, each.process, name, number)
     const hostsAt = (at: RecordIndex): string[] => [
       ...new Set(members.filter((each) => each.from <= at && at < each.to).map(({ host }) => host)),
@@ -109,7 +109,7 @@ function stagesOf(
     .filter(([at]) => at !== NONE && at <= to)
     .sort((a, b) => a[0] - b[0])
     .map(([at, word, tone]) => {
-      const files = at >= proposed && what ? cut(what) : undefined
+      const files = at >= proposed && what ? truncateLabel(what) : undefined
       const subject = `${name} on ${host}${files ? `: ${files}` : ''}`
       const reason = word === outcome && stale ? 'stale read' : undefined
       const text = `${subject} · ${withReason(overWholeBar(word, at <= startOf(transaction)), reason)}`
@@ -179,7 +179,7 @@ function describeTransactions(lesson: Lesson): void {
       name !== whole.name,
     )
     const labelWith = (verb: string): string =>
-      writes.length > 0 ? `${name}: ${verb} ${cut(writes.join(', '))}` : name
+      writes.length > 0 ? `${name}: ${verb} ${truncateLabel(writes.join(', '))}` : name
     const style = { tone: 'timer', durable: true, stages, alias: labelWith('write') } as const
     lesson.span(from, to, laneFor(from, to), labelWith(verbsOf(transaction)[0]), style)
     topics(from)

@@ -8,7 +8,7 @@ import {
   transactionWithId,
 } from './transactions.ts'
 import { receivedSentence } from './votes.ts'
-import { baseName, isBuild, listed } from './work.ts'
+import { baseName, isBuild, listOrCount } from './work.ts'
 
 /** A build's later commits pass too quickly for a sentence to be read. */
 function isRoutine(trace: Trace, { command, proposed, outcome }: Transaction): boolean {
@@ -38,7 +38,7 @@ export function ofTransaction(
   )
   // A server that has restarted may vote again.
   const cast = [...new Map(yes.map((each) => [each.host, each])).values()]
-  const voters = listed(
+  const voters = listOrCount(
     cast.map((each) => each.host),
     'machines',
   )

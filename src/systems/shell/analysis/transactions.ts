@@ -10,7 +10,7 @@ import type {
 import { cached, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
 import { withRetry } from '../../../analysis/wording/transaction-names.ts'
 import { isDeletion } from './deletions.ts'
-import { baseName, commandOf, commandTopic, listed } from './work.ts'
+import { baseName, commandOf, commandTopic, listOrCount } from './work.ts'
 
 type Read = LessonRecord<'quorumReadEnded' | 'changeReads'>
 
@@ -266,7 +266,7 @@ export function remedyAt(
   )
   if (servers.length === 0) return ''
   const asks = (names: readonly string[]): string =>
-    `${listed(names, 'servers')}, ${names.length > 1 ? 'they ask' : 'it asks'} ${coordinator} again.`
+    `${listOrCount(names, 'servers')}, ${names.length > 1 ? 'they ask' : 'it asks'} ${coordinator} again.`
   const running = servers.filter((server) => !isDown(server))
   if (running.length === 0) return `If you restart ${asks(servers)}`
   const isEverywhere = setup.hosts.every(
@@ -285,8 +285,8 @@ export const startOf = ({ host, coordinator, stale, from, proposed }: Transactio
 export function changesOf({ writes, deletes }: Transaction, verb: string): string {
   const kept = writes.filter((file) => !deletes.includes(file))
   const parts = [
-    ...(kept.length > 0 ? [`${verb} ${listed(kept, 'files')}`] : []),
-    ...(deletes.length > 0 ? [`delete ${listed(deletes, 'files')}`] : []),
+    ...(kept.length > 0 ? [`${verb} ${listOrCount(kept, 'files')}`] : []),
+    ...(deletes.length > 0 ? [`delete ${listOrCount(deletes, 'files')}`] : []),
   ]
   return parts.join(' and ')
 }

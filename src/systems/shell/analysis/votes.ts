@@ -9,7 +9,7 @@ import {
   programsOf,
   recordsOf,
 } from '../../../analysis/api.ts'
-import { listed } from './work.ts'
+import { listOrCount } from './work.ts'
 
 type Vote = LessonRecord<'voted'>
 
@@ -51,5 +51,5 @@ export function receivedSentence(
   if (hasAll) return `${coordinator} has received these votes.`
   if (senders.length === 0) return `${coordinator} has received none of these votes.`
   const noun = senders.length > 1 ? 'votes' : 'vote'
-  return `${coordinator} has received only the ${noun} of ${listed(senders, 'servers')}.`
+  return `${coordinator} has received only the ${noun} of ${listOrCount(senders, 'servers')}.`
 }

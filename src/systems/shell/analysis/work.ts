@@ -32,7 +32,7 @@ export interface Job {
 
 export const baseName = (path: string): string => /[^/]+\/?$/.exec(path)?.[0] ?? path
 
-export const listed = (names: readonly string[], noun: string): string =>
+export const listOrCount = (names: readonly string[], noun: string): string =>
   names.length > 4 ? `${names.length} ${noun}` : names.join(', ').replace(/, (?=[^,]*$)/, ' and ')
 
 /** A command's own words, short enough for a chip. */

@@ -14,7 +14,13 @@ import { TO_FOREGROUND } from './jobs/job.ts'
 import { destroyJob, killAt, killPrograms, survivalText } from './jobs/kill.ts'
 import { Request } from './protocol.ts'
 import type { Shell } from './shell.ts'
-import { CommandError, errorText, parseOptions, type SimpleCommand, unsupported } from './syntax.ts'
+import {
+  CommandError,
+  errorText,
+  parseOptions,
+  type SimpleCommand,
+  unsupportedSyntax,
+} from './syntax.ts'
 import { RunsHere } from './system-calls.ts'
 
 /** Returns its command line. Its parent notices and fences it, and make takes its recipes with it. */
@@ -86,11 +92,11 @@ const builtins: Readonly<Record<string, Builtin>> = {
   commit: (shell) => endTransaction(shell, Request.commit),
   abort: (shell) => endTransaction(shell, Request.abort),
   *history(shell, args) {
-    if (args.length > 0) throw unsupported('an argument')
+    if (args.length > 0) throw unsupportedSyntax('an argument')
     for (const [i, line] of shell.history.entries()) yield* shell.print(`${i + 1}  ${line}`)
   },
   *jobs(shell, args) {
-    if (args.length > 0) throw unsupported('an argument')
+    if (args.length > 0) throw unsupportedSyntax('an argument')
     for (const [number, { text }] of shell.jobs) yield* shell.print(`[${number}] Running  ${text}`)
   },
   *wait(shell, args) {
@@ -115,7 +121,7 @@ const builtins: Readonly<Record<string, Builtin>> = {
   },
   *kill(shell, args) {
     const signal = args.find((each) => /^-(?!(?:9|15|(?:SIG)?(?:KILL|TERM)|-)$)/i.test(each))
-    if (signal) throw unsupported(signal, 'a job can only be destroyed')
+    if (signal) throw unsupportedSyntax(signal, 'a job can only be destroyed')
     for (const word of requireOperands(args.filter((each) => !each.startsWith('-')))) {
       const own = shell.jobNamed(word)
       const silent = own ? yield* destroyJob(shell.rpc, own.session) : []

@@ -37,7 +37,7 @@ import {
   type ParsedJob,
   parseLine,
   type SimpleCommand,
-  unsupported,
+  unsupportedSyntax,
 } from './syntax.ts'
 import { RunsHere } from './system-calls.ts'
 
@@ -146,7 +146,7 @@ export class Shell {
       const builtin = BUILTINS.get(name)
       if (builtin) {
         if (job.stages.length > 1 || job.isBackground || stage.host || isRedirected(stage))
-          throw unsupported('|, &, @ or a redirection with a built-in command')
+          throw unsupportedSyntax('|, &, @ or a redirection with a built-in command')
         const startNs = yield* GetTime()
         const status = yield* builtin(this, args, stage)
         if (job.isTimed) yield* display(this.rpc, this.session, yield* elapsedSince(startNs))

@@ -7,7 +7,7 @@ export class CommandError extends Error {}
 /** Unix would do something else here. The reason always reaches the terminal, and the command changes no file. */
 export class Refusal extends CommandError {}
 
-export const unsupported = (what: string, advice = ''): Refusal =>
+export const unsupportedSyntax = (what: string, advice = ''): Refusal =>
   new Refusal(`${what} is not supported${advice && `; ${advice}`}`)
 
 export function errorText(error: unknown): string {
@@ -81,15 +81,15 @@ const unexpected = (token = 'newline'): CommandError =>
 function expand(token: string, { status, home }: Values): { text: string; pattern?: string } {
   if (/^["'\\]$/.test(token)) throw new CommandError(`syntax error: unmatched ${token}`)
   const bare = token.replace(PIECE, (all, ...groups) => groups[3] ?? (all[0] === '\\' ? ' ' : '"'))
-  for (const [form, advice] of REFUSED) if (form.test(bare)) throw unsupported(token, advice)
+  for (const [form, advice] of REFUSED) if (form.test(bare)) throw unsupportedSyntax(token, advice)
   const hasHome = bare.startsWith('~')
-  if (hasHome && !home) throw unsupported('~ in a recipe')
+  if (hasHome && !home) throw unsupportedSyntax('~ in a recipe')
   let text = hasHome ? (home as string) : ''
   let pattern = escapeGlob(text)
   for (const [, double, single, escaped, plain] of token.slice(Number(hasHome)).matchAll(PIECE)) {
     const piece =
       (plain ?? double)?.replace(/\\(["\\$`])|\$[^\\]|`/g, (found, literal?: string) => {
-        if (SUBSTITUTION.test(literal ? '' : found)) throw unsupported(token, NO_VARIABLES)
+        if (SUBSTITUTION.test(literal ? '' : found)) throw unsupportedSyntax(token, NO_VARIABLES)
         return literal ?? (found === '$?' ? String(status) : found)
       }) ?? `${single ?? escaped}`
     text += piece
@@ -101,14 +101,14 @@ function expand(token: string, { status, home }: Values): { text: string; patter
 function redirect(command: SimpleCommand, operator: string, name: string): void {
   const [, stream, arrow] = /^([12&]?)(>>?|>&)$/.exec(operator) ?? []
   if (!arrow || (arrow === '>&' && !/^[12]$/.test(name)))
-    throw unsupported(`${operator}${name}`, 'use one <, and >, >>, 2>, &>, 2>&1 or >&2')
+    throw unsupportedSyntax(`${operator}${name}`, 'use one <, and >, >>, 2>, &>, 2>&1 or >&2')
   const { output = STDOUT, append = false, errors = { output: STDERR } } = command
   const current: Destination[] = [{ output, append }, errors]
   const file = { output: name.replace(/^&/, './&'), append: arrow === '>>' }
   const to = arrow === '>&' ? (current[Number(name) - 1] as Destination) : file
   const isOpen = current.some((each) => each.output === name && !(each.append && file.append))
   if (to === file && isOpen && name !== NULL_DEVICE)
-    throw unsupported(`opening ${name} twice`, 'use 2>&1')
+    throw unsupportedSyntax(`opening ${name} twice`, 'use 2>&1')
   const changed = stream === '&' ? current : [current[stream === '2' ? 1 : 0] as Destination]
   const replaced = changed.filter((each) => !each.output?.startsWith('&'))
   if (replaced.length > 0) command.replaced = [...(command.replaced ?? []), ...replaced]
@@ -123,9 +123,9 @@ function parseCommand(tokens: string[], values: Values): SimpleCommand {
     const token = tokens.shift() as string
     if (!OPERATOR.test(token)) {
       if (words.length === 0 && COMPOUND.test(token))
-        throw unsupported(token, 'join commands with ;, && or ||')
+        throw unsupportedSyntax(token, 'join commands with ;, && or ||')
       if (words.length === 0 && /^\w+\+?=/.test(token))
-        throw unsupported(token, 'there are no variables')
+        throw unsupportedSyntax(token, 'there are no variables')
       const { text, pattern } = expand(token, values)
       if (pattern) command.patterns[words.length] = pattern
       words.push(text)
@@ -135,7 +135,7 @@ function parseCommand(tokens: string[], values: Values): SimpleCommand {
     if (operand === undefined || OPERATOR.test(operand)) throw unexpected(operand)
     const { text, pattern } = expand(operand, values)
     if (token === '@') command.host = text
-    else if (pattern) throw unsupported(`a wildcard after ${token}`, 'write the name out')
+    else if (pattern) throw unsupportedSyntax(`a wildcard after ${token}`, 'write the name out')
     else if (/^0?<$/.test(token) && command.input === undefined) command.input = text
     else redirect(command, token, text)
   }
@@ -148,7 +148,7 @@ export const isRedirected = ({ input, output, errors }: SimpleCommand): boolean 
 
 export function parseLine(line: string, values: Values): ParsedJob[] {
   const tokens = (line.match(TOKEN) ?? []).filter((token) => !token.startsWith('#'))
-  if (tokens.includes('|&')) throw unsupported('|&', 'use 2>&1 |')
+  if (tokens.includes('|&')) throw unsupportedSyntax('|&', 'use 2>&1 |')
   const accept = (token: string): boolean => tokens[0] === token && tokens.shift() !== undefined
   const jobs: ParsedJob[] = []
   for (let after = ';'; tokens.length > 0 || after.length > 1; after = tokens.shift() ?? '') {
@@ -191,7 +191,7 @@ export function parseOptions(
       const takesValue = allowed.includes(`${letter}:`)
       const value = takesValue ? letters.splice(0).join('') || rest.shift() : ''
       if (value === undefined) throw new CommandError(`option requires an argument -- '${letter}'`)
-      if (takesValue && flags.has(letter)) throw unsupported(`a second -${letter}`)
+      if (takesValue && flags.has(letter)) throw unsupportedSyntax(`a second -${letter}`)
       flags.set(letter, value)
     }
   }

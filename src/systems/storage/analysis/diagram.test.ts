@@ -7,7 +7,7 @@ import { namedInputs } from '../../../document/story/pictures.ts'
 import { parseFault } from '../../../search/mutants.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'
-import { recorded } from '../../../what-if/recorded-run.ts'
+import { recordRun } from '../../../what-if/recorded-run.ts'
 import { stableStorage } from '../scenarios/stable-storage/document.ts'
 
 async function history(...faults) {
@@ -74,7 +74,7 @@ test('the question about two good copies shows no new copy, and its answer rests
 test('a block has no value while it is being written, even with the same contents', async () => {
   const interventions = ['160ms:call:S:write 70', '300ms:call:S:write 70'].map(parseFault)
   const inputs = inputsOf(stableStorage, { overrides: { byHand: 'on' }, interventions })
-  const { model } = await recorded(stableStorage, inputs)
+  const { model } = await recordRun(stableStorage, inputs)
   const row = model.cards[0].rows.find(({ label }) => label === 'Disk 1')
   const values = row.history.flatMap(({ chips }) => chips.map(chipText))
   expect(values.slice(-5)).toEqual(['0', 'writing', '70', 'writing', '70'])

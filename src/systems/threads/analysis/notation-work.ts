@@ -7,7 +7,7 @@ import {
   crashBehind,
   done,
   failed,
-  listed,
+  joinWithAnd,
   NONE,
   waiting,
 } from '../../../analysis/api.ts'
@@ -119,7 +119,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
           last,
           host,
           'makes no progress',
-          `no running thread is left to wake ${listed(blocked.map(({ name }) => threadName(name)))}`,
+          `no running thread is left to wake ${joinWithAnd(blocked.map(({ name }) => threadName(name)))}`,
         )
       work.operation(asked, undefined, host, {
         ...SUM,

@@ -1,4 +1,4 @@
-import { decides, stated, testReasons } from '../../../testing/experiments/experiment-text.ts'
+import { decides, statedReason, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons('four-notations', [
   [['129.47ms:reboot:M'], { processors: 2 }, /again/, /has saved nothing/],
@@ -14,7 +14,7 @@ testReasons('four-notations', [
     { waitingTest: 'if' },
     /The sum comes out as 15 instead of 21/,
     /M begins the sum again/,
-    stated(/does not test the buffer again/),
+    statedReason(/does not test the buffer again/),
   ],
   [{ waitingTest: 'if' }, {}, /instead of 21/, /does not test the buffer again/],
   [['5ms:crash:M'], {}, /sum is lost/, decides('M', 'loses the partial sum')],
@@ -36,6 +36,6 @@ testReasons('four-notations', [
     { producers: 3 },
     { waitingTest: 'if' },
     /correctly/,
-    stated(/gets away with IF in this run, because no other thread happens to take the item/),
+    statedReason(/gets away with IF in this run, because no other thread happens to take the item/),
   ],
 ])

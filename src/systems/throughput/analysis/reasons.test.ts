@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest'
 import { indexesOf } from '../../../analysis/api.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
-import { shown } from '../../../testing/experiments/screen-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
+import { readScreen } from '../../../testing/experiments/screen-text.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 
 testReasons('how-much-of-the-wire', [
@@ -32,7 +36,7 @@ test.each(['crash', 'isolate'])('%s after the last packet loses only the ACK', a
   const document = libraryDocument('how-much-of-the-wire')
   const { trace } = trial(document)
   const time = trace.time(indexesOf(trace, 'bulkDelivered').at(-1))
-  const { title } = await told(document, [`${time}ns:${action}:S1`])
+  const { title } = await readExperiment(document, [`${time}ns:${action}:S1`])
   expect(title).toBe('R1 gets the whole file, but S1 never learns that')
 })
 
@@ -41,12 +45,14 @@ testReasons('how-much-of-the-wire', [
     { receiverMicros: 2000 },
     { overlap: 'on' },
     /35.7 Mb/,
-    stated(/S1 has waited for R1, because the receiver needs 2(.0)? ms to process each packet/),
+    statedReason(
+      /S1 has waited for R1, because the receiver needs 2(.0)? ms to process each packet/,
+    ),
   ],
 ])
 
 test('the chart draws a slow receiver, and has the throughput of the metric', async () => {
-  const { figure } = await shown('how-much-of-the-wire', [], {
+  const { figure } = await readScreen('how-much-of-the-wire', [], {
     overlap: 'on',
     receiverMicros: 2000,
   })

@@ -1,7 +1,7 @@
 /** The deadlocks of a run. No site detects them, so they are found in the records of all the locks. */
 
 import type { Lesson } from '../../../analysis/api.ts'
-import { listed, userNames } from '../../../analysis/api.ts'
+import { joinWithAnd, userNames } from '../../../analysis/api.ts'
 import { findCycle, lockWaitsAt } from './lock-waits.ts'
 
 export interface Deadlock {
@@ -36,7 +36,7 @@ export function deadlocksOf(lesson: Lesson): Deadlock[] {
 
 /** The other transactions of a deadlock, by the user's names. */
 export const partnersIn = (lesson: Lesson, { cycle }: Deadlock, id: string): string =>
-  listed(
+  joinWithAnd(
     cycle
       .filter((each) => each !== id)
       .map(userNames(lesson))

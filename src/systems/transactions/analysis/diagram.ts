@@ -1,13 +1,13 @@
 /** Two-phase commit in the Lesson view: votes, logs, locks and the time spent in doubt. */
 
 import type { ByCode, Chip, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import { groupBy, hostName, isRunByHand, listed, userNames } from '../../../analysis/api.ts'
+import { groupBy, hostName, isRunByHand, joinWithAnd, userNames } from '../../../analysis/api.ts'
 import { wholeTransactionNames } from '../../../analysis/wording/transaction-names.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { describeCommitWork } from './commit-work.ts'
 import { describeItemsStage } from './items-stage.ts'
 import { keepAlivesOf } from './keep-alives.ts'
-import { dequeued } from './lock-waits.ts'
+import { dequeuedProcess } from './lock-waits.ts'
 import { describeReaderWork } from './reader-work.ts'
 import { describeCoordinatorStates, describeStates, TWO_PHASE } from './states-figure.ts'
 
@@ -129,7 +129,7 @@ interface Committing {
 /** The heading covers every message under it, so it names all the transactions that are being committed. */
 function phaseHeading(all: readonly Committing[]): string {
   const names = (isDecided: boolean): string =>
-    listed(all.filter((each) => each.isDecided === isDecided).map(({ name }) => name))
+    joinWithAnd(all.filter((each) => each.isDecided === isDecided).map(({ name }) => name))
   if (all.length === 0) return ''
   if (all.every(({ isDecided }) => isDecided)) return `Phase 2: decision on ${names(true)}`
   if (all.every(({ isDecided }) => !isDecided)) return `Phase 1: voting on ${names(false)}`
@@ -250,7 +250,8 @@ function describeWaiters(lesson: Lesson): void {
     const ended = queue.filter(
       ({ since }) =>
         type === 'crash' ||
-        ((type === 'lockGranted' || type === 'lockDenied') && since.waiter === dequeued(record)),
+        ((type === 'lockGranted' || type === 'lockDenied') &&
+          since.waiter === dequeuedProcess(record)),
     )
     for (const waiter of ended) blocked(waiter, record)
     const waiting = queue.filter((each) => !ended.includes(each))

@@ -2,12 +2,12 @@
 
 import {
   type Badge,
-  changed,
   enumValue,
   type Fact,
   type Look,
   type Looked,
   nothing,
+  sinceLastChange,
 } from '../../../analysis/inspector/inspection.ts'
 import { capital, entityTitle, hostName, processName } from '../../../analysis/wording/names.ts'
 import { count, moment } from '../../../analysis/wording/numbers.ts'
@@ -15,7 +15,7 @@ import { BRANCH_WORDS } from '../../../analysis/wording/state-labels.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { Field } from '../../../trace/fields.ts'
 import type { EntityId } from '../../../trace/record.ts'
-import { dequeued, readersOf } from './lock-waits.ts'
+import { dequeuedProcess, readersOf } from './lock-waits.ts'
 
 const NOTE_IN_DOUBT =
   'It has voted YES and must wait for the decision, from the coordinator or from a participant that knows it.'
@@ -34,7 +34,7 @@ export const lookBranch: Look = (at, branch) => {
     {
       term: 'state',
       value: BRANCH_WORDS[state] ?? state,
-      ...changed(at, branch, Field.branchState),
+      ...sinceLastChange(at, branch, Field.branchState),
     },
   ]
   const records = trace.recordsOf(branch, 0, prefix)
@@ -46,7 +46,7 @@ export const lookBranch: Look = (at, branch) => {
     facts.push({
       term: `on ${hostName(trace, other)}`,
       value: BRANCH_WORDS[value] ?? value,
-      ...changed(at, other, Field.branchState),
+      ...sinceLastChange(at, other, Field.branchState),
     })
   }
   return {
@@ -81,7 +81,7 @@ export const lookLock: Look = (at, lock) => {
     const record = trace.read(i)
     if (record.type === 'lockAwaited') waiting.push(processName(trace, record.waiter))
     if (record.type !== 'lockGranted' && record.type !== 'lockDenied') continue
-    const place = waiting.indexOf(processName(trace, dequeued(record)))
+    const place = waiting.indexOf(processName(trace, dequeuedProcess(record)))
     if (place >= 0) waiting.splice(place, 1)
   }
   const readers = readersOf(trace, lock, prefix)?.join(', ')
@@ -93,12 +93,12 @@ export const lookLock: Look = (at, lock) => {
       {
         term: readers ? 'shared by' : 'held by',
         value: holder < 0 ? 'nobody' : (readers ?? entityTitle(trace, holder)),
-        ...changed(at, lock, Field.lockHolder),
+        ...sinceLastChange(at, lock, Field.lockHolder),
       },
       {
         term: 'waiting',
         value: waiters === 0 ? 'nobody' : inLine.join(', ') || count(waiters, 'request'),
-        ...changed(at, lock, Field.lockWaiters),
+        ...sinceLastChange(at, lock, Field.lockWaiters),
       },
     ],
   }
@@ -113,12 +113,12 @@ export const lookLog: Look = (at, log) => {
       {
         term: 'on the disk',
         value: `up to record ${trace.value(log, Field.logDurable, prefix) ?? 0}`,
-        ...changed(at, log, Field.logDurable),
+        ...sinceLastChange(at, log, Field.logDurable),
       },
       {
         term: 'in memory only',
         value: count(trace.value(log, Field.logInMemory, prefix) ?? 0, 'record'),
-        ...changed(at, log, Field.logInMemory),
+        ...sinceLastChange(at, log, Field.logInMemory),
       },
     ],
     note: 'An unforced record is lost in a crash. A forced record is on disk before its writer continues.',

@@ -15,7 +15,7 @@ import {
   failed,
   groupBy,
   hostName,
-  listed,
+  joinWithAnd,
   NONE,
   servesCalls,
   waiting,
@@ -110,7 +110,7 @@ function balancesAt(lesson: Lesson, at: number): string {
   )
   const known = lesson.records('balanceIs').filter(({ index }) => index <= at)
   const latest = new Map(known.map(({ page, balance }) => [page, balance]))
-  return listed([...latest].map(([page, balance]) => `${names.get(page)} = ${balance}`))
+  return joinWithAnd([...latest].map(([page, balance]) => `${names.get(page)} = ${balance}`))
 }
 
 /** A user's transaction need not move money, and may even change nothing, so its flag tells the outcome. */

@@ -62,7 +62,7 @@ export function readersOf(trace: Trace, lock: EntityId, prefix: number): readonl
 }
 
 /** The process that stops waiting. */
-export const dequeued = (record: { holder: EntityId } | { waiter: EntityId }): EntityId =>
+export const dequeuedProcess = (record: { holder: EntityId } | { waiter: EntityId }): EntityId =>
   'holder' in record ? record.holder : record.waiter
 
 function waitersOf(trace: Trace, lock: EntityId, prefix: number): readonly string[] {
@@ -76,7 +76,7 @@ function waitersOf(trace: Trace, lock: EntityId, prefix: number): readonly strin
     else if (record.type === 'lockWaitsFor' && last) last.name = `T${record.waiter}`
     else if (record.type === 'lockGranted' || record.type === 'lockDenied')
       queue.splice(
-        queue.findLastIndex(({ process }) => process === dequeued(record)),
+        queue.findLastIndex(({ process }) => process === dequeuedProcess(record)),
         1,
       )
   }

@@ -1,7 +1,7 @@
 /** Nested transactions in the Lesson view: the transaction tree, and who holds each lock. */
 
 import type { EntityId, Figure, Graph, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import { argumentsOf, callsOf, hostName, listed, userNames } from '../../../analysis/api.ts'
+import { argumentsOf, callsOf, hostName, joinWithAnd, userNames } from '../../../analysis/api.ts'
 import { describeBranches, describeLogs, describeMessages, describePhases } from './diagram.ts'
 import { describeTripWork, isWithin, topOf } from './nested-work.ts'
 
@@ -236,7 +236,8 @@ function describeOutcomes(lesson: Lesson): void {
       const left = before.filter((each) => !isWithin(each, path))
       writers.set(key, record.type === 'childUndone' ? left : [...new Set([...before, path])])
       if (record.type !== 'childUndone') lesson.status(record, host, named(`${topOf(path)} active`))
-      else if (!left[0]) lesson.status(record, host, named(`${listed(before)} aborted`), 'loss')
+      else if (!left[0])
+        lesson.status(record, host, named(`${joinWithAnd(before)} aborted`), 'loss')
     }
   }
   describeBranches(lesson, unreported)

@@ -1,7 +1,14 @@
 /** The fate of each trip, which may take several top-level transactions. The client states why it aborts. */
 
 import type { EntityId, Fate, Lesson, LessonRecord, WorkDraft } from '../../../analysis/api.ts'
-import { crashAfter, done, hostName, listed, pushTo, userNames } from '../../../analysis/api.ts'
+import {
+  crashAfter,
+  done,
+  hostName,
+  joinWithAnd,
+  pushTo,
+  userNames,
+} from '../../../analysis/api.ts'
 import { type CommitEvent, fateOf, transactionsOf } from './commit-work.ts'
 
 interface Trip {
@@ -69,7 +76,7 @@ function treeFate(lesson: Lesson, work: WorkDraft, id: string, events: CommitEve
     children.some((each) => each.outcome === 'aborted' && isWithin(path, each.transaction))
   const paths = children.map(({ transaction }) => transaction).sort()
   const [kept, undone] = [false, true].map((is) =>
-    listed(paths.filter((each) => isUndone(each) === is).map(named)),
+    joinWithAnd(paths.filter((each) => isUndone(each) === is).map(named)),
   )
   const sentence =
     fate.state === 'done'

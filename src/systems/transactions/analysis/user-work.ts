@@ -5,7 +5,7 @@ import {
   done,
   failed,
   groupBy,
-  listed,
+  joinWithAnd,
   userNames,
   waiting,
   wholeTransactionNames,
@@ -44,7 +44,7 @@ function accessFate(lesson: Lesson, call: UserCall, deadlocks: readonly Deadlock
       ({ index, name, after }) =>
         index > deadlock.at && after === 'aborted' && deadlock.cycle.includes(name),
     )
-  const names = listed(deadlock.cycle.map(userNames(lesson)).sort())
+  const names = joinWithAnd(deadlock.cycle.map(userNames(lesson)).sort())
   const until = victim ? `, until ${victim.host} aborts ${victim.name}` : ''
   return { ...fate, restsOn, sentence: `${names} deadlock${until}` }
 }

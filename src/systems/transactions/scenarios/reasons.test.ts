@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { stated, stays, testReasons, told } from '../../../testing/experiments/experiment-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  stays,
+  testReasons,
+} from '../../../testing/experiments/experiment-text.ts'
 
 const THREE_PHASE = { variant: 'three-phase', participants: 2, fanOut: 'parallel' }
 const PARALLEL = { fanOut: 'parallel' }
@@ -40,7 +45,7 @@ testReasons('commit-bill', [
     {},
     /Protocol messages:/,
     /force 5 records/,
-    stated(/no forced write and no ACK/),
+    statedReason(/no forced write and no ACK/),
   ],
   [
     [
@@ -65,14 +70,14 @@ testReasons('two-phase-commit', [
     PARALLEL,
     /commits/,
     /its log has PREPARED but no decision/,
-    stated(/P1 commits, because it learns/),
+    statedReason(/P1 commits, because it learns/),
   ],
   [
     ['79ms:crash:P2', '900ms:reboot:P2'],
     PARALLEL,
     /commits/,
     /P2 asks for the decision/,
-    stated(/P2 asks for the decision.*P2 commits/s),
+    statedReason(/P2 asks for the decision.*P2 commits/s),
   ],
   [{ forceMs: 30 }, PARALLEL, /Time from PREPARE to the commit point:/, /finishes only now/],
 ])
@@ -88,7 +93,7 @@ testReasons('intentions-list', [
     ['1.508854848s:crash:A'],
     { cutAfter: 0 },
     'Client transfer: done, committed',
-    stated(/F commits/),
+    statedReason(/F commits/),
   ],
   [
     ['1.5s:lose:A.client/send4/REPLY.1'],
@@ -138,7 +143,7 @@ testReasons('nested-transactions', [
     PARALLEL,
     /without a booking/,
     /a failed child has no alternative/,
-    stated(/no vote has come from A/),
+    statedReason(/no vote has come from A/),
   ],
   [{ children: 'parallel' }, SMOOTH, /Time for a trip:/, /the bookings in parallel/],
   [['963ms:crash:W'], {}, /commits, but C and D stay in doubt/, /may not decide alone/],
@@ -147,13 +152,13 @@ testReasons('nested-transactions', [
     { ...SMOOTH, end: 'abort' },
     /without a booking/,
     /W gives up on ABORT/,
-    stated(/traveller cancels/),
+    statedReason(/traveller cancels/),
   ],
   [
     ['91.559332ms:reboot:C'],
     SMOOTH,
     stays(/The trip is booked in one attempt/),
-    stated(/W commits/),
+    statedReason(/W commits/),
   ],
   [['70ms:crash:B'], SMOOTH, /booked in one attempt/, /its parent can try another/],
   [
@@ -162,7 +167,7 @@ testReasons('nested-transactions', [
     /booked in 2 attempts/,
     /cannot survive the failure of its booking at B/,
   ],
-  [{ clients: 2 }, {}, /Subtransactions aborted:/, stated(/other than an ancestor/)],
+  [{ clients: 2 }, {}, /Subtransactions aborted:/, statedReason(/other than an ancestor/)],
 ])
 
 testReasons('sweep-after-crash', [
@@ -177,13 +182,13 @@ testReasons('sweep-after-crash', [
     {},
     /aborts, and all its resources are released/,
     /no YES has come from B/,
-    stated(/A aborts.*does not answer the probe/),
+    statedReason(/A aborts.*does not answer the probe/),
   ],
   [
     { coordinator: 'moved' },
     SMOOTH,
     /Fewest commit messages on a link: 4 → 2/,
-    stated(/every server with recoverable state has voted YES/),
+    statedReason(/every server with recoverable state has voted YES/),
   ],
   [
     { cleanup: 'off' },
@@ -200,11 +205,11 @@ testReasons('sweep-after-crash', [
   ],
   [['512ms:crash:W'], SMOOTH, /still holds 2 resources/, /after voting YES it may not abort/],
   [['250ms:reboot:A'], SMOOTH, /aborts/, /no vote to commit has come from A/],
-  [{ servers: 3 }, SMOOTH, /Forced writes:/, stated(/votes VOLATILE.*nothing to log/)],
+  [{ servers: 3 }, SMOOTH, /Forced writes:/, statedReason(/votes VOLATILE.*nothing to log/)],
 ])
 
 test('a fault is not explained by the usual costs', async () => {
-  const { causes } = await told(libraryDocument('intentions-list'), ['1.51s:crash:A'], {
+  const { causes } = await readExperiment(libraryDocument('intentions-list'), ['1.51s:crash:A'], {
     parameters: { cutAfter: 0 },
   })
   expect(causes).not.toContain('disk accesses')

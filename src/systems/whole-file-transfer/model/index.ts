@@ -14,9 +14,9 @@ import {
   sleepUntil,
 } from '../../../kernel/api.ts'
 import { Afs2Client } from '../../andrew/model/afs2-client.ts'
-import { recorded } from '../../andrew/model/application.ts'
+import { recordCall } from '../../andrew/model/application.ts'
 import { Connection } from '../../andrew/model/connection.ts'
-import { generated } from '../../andrew/model/contents.ts'
+import { generateContents } from '../../andrew/model/contents.ts'
 import { DiskCache } from '../../andrew/model/disk-cache.ts'
 import { NfsClient } from '../../andrew/model/nfs-client.ts'
 import {
@@ -60,13 +60,13 @@ function* samplesOf(args: Arguments<typeof ARGS>, caches: boolean): Step<Sample[
       files: clients[service],
       path: `/f${i + 1}`,
       label: `${service}:/f${i + 1}`,
-      bytes: generated(i, size),
+      bytes: generateContents(i, size),
       readBytes: Math.ceil((size * args.readPercent) / 100),
     })),
   )
 }
 
-const rewritten = ({ bytes }: Sample): Uint8Array => generated(-1, bytes.length)
+const rewritten = ({ bytes }: Sample): Uint8Array => generateContents(-1, bytes.length)
 
 function* read({ files, path, label, readBytes }: Sample, round: number): Step {
   yield* Emit('sampleOpening', { round, path: label })
@@ -96,23 +96,23 @@ function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
   yield* sleepUntil(SCHEDULE.read * 1e9)
   for (let round = 1; round <= args.opens; round++)
     for (const sample of samples) {
-      yield* recorded(sample.label, read(sample, round))
+      yield* recordCall(sample.label, read(sample, round))
       yield* Delay(10e6)
     }
   yield* sleepUntil(SCHEDULE.edit * 1e9)
   const open = new Map<Sample, OpenFile | FileError>()
   for (const sample of samples)
-    if (sample.path === EDITED) open.set(sample, yield* recorded(sample.label, beginEdit(sample)))
+    if (sample.path === EDITED) open.set(sample, yield* recordCall(sample.label, beginEdit(sample)))
   yield* sleepUntil(SCHEDULE.close * 1e9)
   for (const [sample, file] of open)
-    if (!(file instanceof FileError)) yield* recorded(sample.label, finishEdit(sample, file))
+    if (!(file instanceof FileError)) yield* recordCall(sample.label, finishEdit(sample, file))
 }
 
 function* owner(args: Arguments<typeof ARGS>): Program {
   const installed: Sample[] = []
   for (const sample of yield* samplesOf(args, false)) {
     const { files, path, label, bytes, readBytes } = sample
-    const failure = yield* recorded(label, writeWhole(files, path, bytes))
+    const failure = yield* recordCall(label, writeWhole(files, path, bytes))
     if (failure instanceof FileError) yield* Note(`Cannot install ${label}: ${failure.message}`)
     else if ((yield* GetTime()) > SCHEDULE.read * 1e9)
       return yield* Note('The files were not installed in time.')
@@ -126,7 +126,7 @@ function* owner(args: Arguments<typeof ARGS>): Program {
   }
   yield* sleepUntil(SCHEDULE.inspect * 1e9)
   for (const sample of installed) {
-    const found = yield* recorded(sample.label, readWhole(sample.files, sample.path))
+    const found = yield* recordCall(sample.label, readWhole(sample.files, sample.path))
     if (found instanceof FileError) continue
     const hash = contentHash(found)
     const state =

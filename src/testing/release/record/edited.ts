@@ -1,7 +1,7 @@
 /** Links to lightly edited copies of the library's protocols, with what each opened. */
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { caseStudies, library } from '../../../registry/catalogue.ts'
-import { carried, editedCopy } from '../../../share/edited-lesson.ts'
+import { documentForLink, editedCopy } from '../../../share/edited-lesson.ts'
 import { trial } from '../../runs/trial.ts'
 import { digestOfText } from '../digest.ts'
 import { linkTo } from './links.ts'
@@ -17,7 +17,10 @@ export function recordEdited() {
     const { fingerprint, metrics } = trial(document, inputs).summary
     return {
       scenario: lesson.id,
-      link: linkTo(inputs, { ...carried(document), fingerprint: fingerprint.replace('·', '.') }),
+      link: linkTo(inputs, {
+        ...documentForLink(document),
+        fingerprint: fingerprint.replace('·', '.'),
+      }),
       code: digestOfText(protocol),
       display: digestOfText(document.protocolDisplay ?? ''),
       steps: document.story.map(({ id }) => id),

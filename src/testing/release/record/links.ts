@@ -11,10 +11,10 @@ import { parseIntervention } from '../../../share/interventions.ts'
 import { decodeLink, encodeLink } from '../../../share/link.ts'
 import { type LinkState, type LinkView, PANES, USUAL_VIEW } from '../../../share/state.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
-import { edited } from '../../fixtures/answers/edits.ts'
+import { applyEdits } from '../../fixtures/answers/edits.ts'
 import { ANSWERS } from '../../fixtures/answers/index.ts'
 import { cachedTrial } from '../../library/cached-runs.ts'
-import { bugsOf, PLANTED, planted } from '../../protocols/planted.ts'
+import { bugsOf, loadPlantedBug, PLANTED } from '../../protocols/planted.ts'
 import { command } from '../../runs/command.ts'
 import { trial } from '../../runs/trial.ts'
 import { stepsOf } from '../corpus.ts'
@@ -98,7 +98,7 @@ function viewLinks() {
 
 /** Each link carries its protocol, so no revision may ever change its run. */
 function protocolFaultLinks() {
-  const document = planted('raft')
+  const document = loadPlantedBug('raft')
   return [
     ['50ms:disconnect:S1,S2', '400ms:reconnect:S1,S2'],
     ['50ms:disconnect:S2@S1'],
@@ -129,7 +129,7 @@ export async function recordLinks() {
   for (const { id } of exercises) links.push(await counterexample(id))
   for (const name of PLANTED) {
     const file = `src/testing/fixtures/${name}-bugs.py`
-    links.push(await counterexample('--file', file, `--set=bug=${bugsOf(planted(name))[0]}`))
+    links.push(await counterexample('--file', file, `--set=bug=${bugsOf(loadPlantedBug(name))[0]}`))
   }
   for (const document of exercises)
     links.push(entryOf('exercise answer', answersTo(document).Repaired))
@@ -142,7 +142,7 @@ function answersTo(exercise: ScenarioDocument) {
     return linkTo(defaultInputs(document), { document })
   }
   const starter = exercise.protocol as string
-  const repaired = edited(starter, Object.values(ANSWERS[exercise.id].right)[0])
+  const repaired = applyEdits(starter, Object.values(ANSWERS[exercise.id].right)[0])
   return {
     Repaired: answer(repaired),
     Unrepaired: answer(starter),

@@ -1,6 +1,6 @@
 /** Shows how the events of a figure are related to one that the user has chosen. */
 import type { Events } from '../../../analysis/lesson/figure.ts'
-import { listed } from '../../../base/words.ts'
+import { joinWithAnd } from '../../../base/words.ts'
 
 type Event = Events['events'][number]
 type Link = readonly [from: string, to: string]
@@ -43,7 +43,7 @@ export function withChosenEvent<Figure extends Events>(figure: Figure, id?: stri
     ...each,
     tone: each === chosen ? 'strong' : ordered.has(each.id) ? 'muted' : 'timer',
   }))
-  const text = `concurrent with ${nameOf(chosen)}: ${listed(others.map(nameOf)) || 'no event'}`
+  const text = `concurrent with ${nameOf(chosen)}: ${joinWithAnd(others.map(nameOf)) || 'no event'}`
   const reason = others.slice(0, 1).map((each) => whyConcurrent(figure, chosen, each))
   return { ...figure, events, cuts: [], notes: [{ text, tone: 'timer' }, ...reason] }
 }

@@ -6,7 +6,7 @@ import {
   type Box,
   boxAround,
   centreOf,
-  grown,
+  growBox,
   overlap,
   type Point,
   pathThrough,
@@ -246,7 +246,7 @@ export function labelRoutes(
       const free = candidates.filter((box) => !boxes.some((other) => overlap(box, other)))
       const clear = free.filter((box) => !heads.some((head) => overlap(box, head)))
       const others = routes.flatMap((other) => (other === route ? [] : other.points.map(dot)))
-      const best = clear.filter((box) => !others.some((other) => overlap(grown(box, 3), other)))
+      const best = clear.filter((box) => !others.some((other) => overlap(growBox(box, 3), other)))
       const isOwn = (box: Box, slack = 0): boolean =>
         routes.every(
           ({ edge, points }) =>

@@ -1,7 +1,7 @@
 /** Lamport's space-time diagram: a line for each process, its events, the messages between them, and cuts. */
 import { scaleLinear } from 'd3-scale'
 import { chipText, chipTone, type Events } from '../../../analysis/lesson/figure.ts'
-import { type Box, boxAround, grown, overlap, type Point, pathThrough } from '../sketch.ts'
+import { type Box, boxAround, growBox, overlap, type Point, pathThrough } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import { TONES } from '../tones.ts'
 import {
@@ -175,7 +175,7 @@ function drawCuts(canvas: Canvas, { cuts = [] }: Events, { left, right, x, y }: 
 }
 
 const isCrossed = (box: Box, lines: readonly (readonly Point[])[]): boolean =>
-  lines.some((points) => points.some((point) => overlap(grown(box, -2), boxAround(point, 4, 8))))
+  lines.some((points) => points.some((point) => overlap(growBox(box, -2), boxAround(point, 4, 8))))
 
 function describeLane({ events }: Events, lane: string): string {
   const own = events.filter((each) => each.lane === lane)

@@ -3,8 +3,8 @@
 import type { Tone } from '../../../analysis/lesson/figure.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import { drawOpenBar } from '../open-bar.ts'
-import { wrapped } from '../sequence/grid.ts'
-import { type Box, boxAround, centreOf, grown, overlap, RING, type Sketch } from '../sketch.ts'
+import { splitInTwoLines } from '../sequence/grid.ts'
+import { type Box, boxAround, centreOf, growBox, overlap, RING, type Sketch } from '../sketch.ts'
 import { fits, textWidth, widest } from '../text.ts'
 import { TONES } from '../tones.ts'
 import type { Canvas } from './parts.ts'
@@ -30,7 +30,8 @@ const APART = 8
 /** A row repeats a label outside its bars only after this distance. */
 const REPEAT_GAP = 150
 
-const withRing = ({ place, matches }: PlacedBar): Box => grown(place, matches.length > 0 ? RING : 0)
+const withRing = ({ place, matches }: PlacedBar): Box =>
+  growBox(place, matches.length > 0 ? RING : 0)
 
 /** Below and above the bar, if the rows leave room for a line of text, and then to its right and left. */
 function placesAround(bar: PlacedBar, pitch: number, chart: Box): Box[] {
@@ -50,7 +51,7 @@ function placesAround(bar: PlacedBar, pitch: number, chart: Box): Box[] {
 
 function writeInside(sketch: Sketch, { place, label, tone }: PlacedBar): boolean {
   const room = place.width - (textWidth(label, LEGIBLE) <= place.width - 8 ? 8 : 3)
-  const needed = { ...grown(place, -3), width: Math.min(place.width - 6, textWidth(label, TYPE)) }
+  const needed = { ...growBox(place, -3), width: Math.min(place.width - 6, textWidth(label, TYPE)) }
   if (!fits(label, room) || !sketch.firstFree([needed])) return false
   sketch.text([place.x + (place.width - room) / 2, centreOf(place)[1]], label, {
     size: Math.min(TYPE, place.height - 1),
@@ -69,7 +70,7 @@ function writeSmall(
   bars: readonly PlacedBar[],
 ): void {
   const room = place.width - 2
-  const lines = textWidth(label, size) <= room ? [label] : wrapped(label)
+  const lines = textWidth(label, size) <= room ? [label] : splitInTwoLines(label)
   const [x, y] = centreOf(place)
   const box = boxAround([x, y], widest(lines, size), lines.length * size)
   if (box.width > room || box.height > place.height || sketch.coversText(box)) return
@@ -121,7 +122,8 @@ export function drawGanttBars(
         const room = boxAround(centreOf(box), box.width + 2 * APART, box.height - 2)
         return each !== bar && overlap(other, isInRow ? room : box)
       })
-    const isClear = (box: Box): boolean => !bars.some((each) => overlap(each.place, grown(box, -2)))
+    const isClear = (box: Box): boolean =>
+      !bars.some((each) => overlap(each.place, growBox(box, -2)))
     const box = sketch.firstFree([
       ...places.filter(isApart),
       ...(mayAdjoin ? places.filter(isClear) : []),

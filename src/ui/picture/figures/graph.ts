@@ -1,6 +1,6 @@
 /** Small graphs: in fixed places, in layers, on a ring or on a torus. */
 import type { Graph } from '../../../analysis/lesson/figure.ts'
-import { type Box, boxAround, centreOf, grown, overlap, type Point } from '../sketch.ts'
+import { type Box, boxAround, centreOf, growBox, overlap, type Point } from '../sketch.ts'
 import {
   captionBox,
   captionWidth,
@@ -159,7 +159,7 @@ function drawOutline({ sketch }: Canvas, label: string, boxes: readonly Box[]): 
   const y = Math.min(...boxes.map((box) => box.y)) - LINE - OUTLINE
   const width = Math.max(...boxes.map((box) => box.x + box.width)) - x
   const height = Math.max(...boxes.map((box) => box.y + box.height)) - y
-  const outline = grown({ x, y, width, height }, OUTLINE)
+  const outline = growBox({ x, y, width, height }, OUTLINE)
   sketch.rect(outline, { stroke: 'edge', dashed: true }, 12)
   sketch.text([x + width / 2, y + OUTLINE], label, { size: 16, bold: true, anchor: 'middle' })
   sketch.description += `${label}. `
@@ -190,7 +190,7 @@ export function drawGraph(canvas: Canvas, graph: Graph): void {
   const isCrowded =
     nodes.some(({ isSqueezed, box: own }) => isSqueezed || own.y < box.y || own.x < box.x) ||
     boxes.some((a, i) =>
-      boxes.slice(0, i).some((b) => overlap(grown(a, i < nodes.length ? 6 : 0), b)),
+      boxes.slice(0, i).some((b) => overlap(growBox(a, i < nodes.length ? 6 : 0), b)),
     ) ||
     graph.edges.some(
       ({ from, to }) => from !== to && isNear(byId.get(from)?.box, byId.get(to)?.box),
@@ -235,4 +235,4 @@ export function drawGraph(canvas: Canvas, graph: Graph): void {
 }
 
 /** Whether there is too little room for an arrow between two boxes. */
-const isNear = (a?: Box, b?: Box): boolean => Boolean(a && b && overlap(grown(a, 28), b))
+const isNear = (a?: Box, b?: Box): boolean => Boolean(a && b && overlap(growBox(a, 28), b))

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { nowAt } from '../../../analysis/lesson/figure.ts'
 import { machinesInFigure, messagesInFigure } from '../../../analysis/lesson/figure-entities.ts'
 import { HOST_LIMITS, loadDocument } from '../../../document/loading/load.ts'
-import { known } from '../../../runner/known.ts'
+import { knownNames } from '../../../runner/known.ts'
 import { parseFault } from '../../../search/mutants.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { placeCauses } from '../cause-places.ts'
@@ -79,7 +79,7 @@ def other():
 const { document } = loadDocument(
   { protocol, protocolDisplay },
   { hosts: HOST_LIMITS.file },
-  known(),
+  knownNames(),
 )
 
 async function drawn(name, ms, ...faults) {

@@ -8,7 +8,7 @@ import {
   type Tone,
 } from '../../../analysis/lesson/figure.ts'
 import type { Highlights } from '../../../analysis/lesson/highlights.ts'
-import { along, type Box, boxAround, grown, overlap, type Point, type Sketch } from '../sketch.ts'
+import { along, type Box, boxAround, growBox, overlap, type Point, type Sketch } from '../sketch.ts'
 import { NOTE_TYPE, textWidth, widest } from '../text.ts'
 import { TONES } from '../tones.ts'
 import type { LiveShapes } from './live-shapes.ts'
@@ -112,7 +112,7 @@ function clearParts(sketch: Sketch, start: Point, end: Point): [Point, Point][] 
   const at = (value: number): Point => (isUpright ? [start[0], value] : [value, start[1]])
   const whole = boxAround(along(start, end, 0.5), end[0] - start[0], start[1] - end[1])
   const gaps = sketch.shapes
-    .flatMap((shape) => (shape.type === 'text' ? [grown(shape.box, 2)] : []))
+    .flatMap((shape) => (shape.type === 'text' ? [growBox(shape.box, 2)] : []))
     .filter((box) => overlap(box, whole))
     .map(({ x, y, width, height }): Point => (isUpright ? [y, y + height] : [x, x + width]))
     .sort(([a], [b]) => a - b)

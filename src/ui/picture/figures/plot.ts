@@ -4,7 +4,7 @@ import { type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3-scale'
 import { curveLinear, curveStepAfter, line } from 'd3-shape'
 import type { Plot, Tone } from '../../../analysis/lesson/figure.ts'
 import { figure } from '../../../analysis/wording/numbers.ts'
-import { ascending } from '../../../base/arithmetic.ts'
+import { distinctAscending } from '../../../base/arithmetic.ts'
 import { type Box, boxAround, centreOf, type Point, type Sketch } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import { seriesTone, TONES } from '../tones.ts'
@@ -60,7 +60,7 @@ function xAxisOf(plot: Plot, range: Point): { x: Scale; ticks?: readonly number[
   const { names, doubling } = plot.x
   if (names) return { x: scaleLinear([-0.5, names.length - 0.5], range), ticks: [...names.keys()] }
   const xs = plot.series.flatMap(({ points }) => (doubling ? points.map(([x]) => x) : []))
-  const ticks = ascending(xs)
+  const ticks = distinctAscending(xs)
   const [first = 0, last = 0] = [ticks[0], ticks.at(-1)]
   return first > 0 && last > first
     ? { x: scaleLog([first, last], range), ticks }

@@ -1,6 +1,6 @@
 /** The few rules that a demonstration is about, as a strip above its picture. */
 
-import { listed } from '../../../base/words.ts'
+import { joinWithAnd } from '../../../base/words.ts'
 import {
   RULES_FIGURE,
   type RulePiece,
@@ -9,8 +9,8 @@ import {
   rulesIn,
   ruleText,
 } from '../../../trace/run-rules.ts'
+import { cacheLayout } from '../layout-cache.ts'
 import type { Moment } from '../moment.ts'
-import { remembered } from '../remembered.ts'
 import { Sketch } from '../sketch.ts'
 import { TONES } from '../tones.ts'
 import { LEGIBLE_SIZE, LINE_HEIGHT } from './rule-layout.ts'
@@ -35,7 +35,7 @@ function description(rule: RunRule): string {
 
 /** The rules that go with the needed one would fill the picture, so they are only named. */
 function droppedSentences(rules: readonly RunRule[]): string[] {
-  const numbers = listed(rules.map(({ number }) => String(number)))
+  const numbers = joinWithAnd(rules.map(({ number }) => String(number)))
   const subject = rules.length > 1 ? `Rules ${numbers} are` : `Rule ${numbers} is`
   return rules.length > 0 ? [`${subject} struck out too.`] : []
 }
@@ -61,7 +61,7 @@ function drawStrip(all: readonly RunRule[], ids: readonly string[], width: numbe
 export function quotedRules(moment: Moment, width: number): Sketch | undefined {
   const ids = moment.show.quotedRules
   if (!ids || moment.figures?.includes(RULES_FIGURE)) return undefined
-  return remembered(moment, { width, height: 0 }, ['quoted rules', ids], () =>
+  return cacheLayout(moment, { width, height: 0 }, ['quoted rules', ids], () =>
     drawStrip(rulesIn(moment.model.setup.rules), ids, width),
   )
 }

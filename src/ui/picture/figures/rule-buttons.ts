@@ -3,10 +3,10 @@
 import type { PlacedRule, Rules } from '../../../analysis/rules/figure.ts'
 import { type OpenPart, partsOf, placedRules } from '../../../analysis/rules/open-part.ts'
 import { sum } from '../../../base/arithmetic.ts'
-import { listed } from '../../../base/words.ts'
+import { joinWithAnd } from '../../../base/words.ts'
 import { partTitle, type RulePart } from '../../../trace/run-rules.ts'
 import { SIGN_LAYER } from '../footnote.ts'
-import { type Box, grown, Sketch } from '../sketch.ts'
+import { type Box, growBox, Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
 import { CHANGED, MARGIN } from './rule-layout.ts'
@@ -72,7 +72,7 @@ export function buttonRow(figure: Rules, panelWidth: number): ButtonRow {
 const sentencesAbout = (hidden: readonly PlacedRule[]): string[] => [
   ...hidden.flatMap(({ number, isChanged }) => (isChanged ? `Rule ${number} is changed.` : [])),
   ...hidden.flatMap(({ number, tags }) =>
-    tags.length > 0 ? `${listed(tags)} last followed rule ${number}.` : [],
+    tags.length > 0 ? `${joinWithAnd(tags)} last followed rule ${number}.` : [],
   ),
 ]
 
@@ -122,7 +122,7 @@ export function drawButtons(sketch: Sketch, figure: Rules, row: ButtonRow, open:
     sketch.layer(SIGN_LAYER, () => {
       sketch.rect(box, paint, 6)
       // With the lit rule's whole tint, the button would seem to be pressed.
-      if (isLit) sketch.rect({ ...grown(box, -2), width: 3 }, { fill: inkOf('request') }, 1.5)
+      if (isLit) sketch.rect({ ...growBox(box, -2), width: 3 }, { fill: inkOf('request') }, 1.5)
       sketch.text([box.x + INSET, MIDDLE], label, style)
       drawSigns(sketch, signs, hidden, row.namesInTag)
     })

@@ -3,7 +3,7 @@ import type { PlacedRule } from '../../../analysis/rules/figure.ts'
 import { directionOf } from '../../../base/text-direction.ts'
 import { type RulePiece, ruleLabel, ruleText } from '../../../trace/run-rules.ts'
 import { SIGN_LAYER } from '../footnote.ts'
-import { type Box, centreOf, grown, type Passage, type Sketch, type Span } from '../sketch.ts'
+import { type Box, centreOf, growBox, type Passage, type Sketch, type Span } from '../sketch.ts'
 import { fitText, textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
 import {
@@ -97,7 +97,7 @@ function drawMark(
     sketch.text(centreOf(box), text, { ...style, ink: 'ink-2' })
     sketch.line([box.x, below], [box.x + box.width, below], { stroke: 'ink-2', weight: 1 })
   })
-  return grown(box, 0.4 * box.height)
+  return growBox(box, 0.4 * box.height)
 }
 
 function describe(heading: string, rule: PlacedRule): string {
@@ -117,7 +117,7 @@ function describe(heading: string, rule: PlacedRule): string {
 function drawBand(sketch: Sketch, rule: PlacedRule, row: Row, place: Place, type: number): void {
   const { box, entry } = row
   const fill = rule.isChanged ? TONES.loss.fill : rule.isLit ? TONES.request.fill : 'surface'
-  const band = grown(box, -0.75)
+  const band = growBox(box, -0.75)
   sketch.rect(band, { fill }, 6)
   const why = drawMark(sketch, rule, row, place)
   const [label, description] = [ruleLabel(rule), describe(entry.heading, rule)]

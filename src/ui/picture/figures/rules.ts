@@ -15,7 +15,7 @@ import { ruleText } from '../../../trace/run-rules.ts'
 import type { RunSetup } from '../../../trace/setup.ts'
 import { forLayout, type Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
-import { grown, RING, Sketch } from '../sketch.ts'
+import { growBox, RING, Sketch } from '../sketch.ts'
 import { type ButtonRow, buttonRow, drawButtons } from './rule-buttons.ts'
 import { entriesOf, legibleHeight, type Row, type RuleLayout, ruleLayout } from './rule-layout.ts'
 import { drawParagraph, drawRow } from './rule-rows.ts'
@@ -108,7 +108,7 @@ export function fitRules(
     sketch.shapes.push(...shapes)
     sketch.targets.push(...targets)
     if (rule)
-      sketch.highlight(grown(row.box, -RING), highlightsOfRule(rule, moment.highlights.patterns))
+      sketch.highlight(growBox(row.box, -RING), highlightsOfRule(rule, moment.highlights.patterns))
   }
   if (open.part === 'simulation')
     sketch.description = figure.details.map((pieces) => ruleText({ pieces })).join(' ')

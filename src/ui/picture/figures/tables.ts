@@ -9,7 +9,7 @@ import {
 } from '../../../analysis/lesson/figure.ts'
 import { pushTo } from '../../../analysis/lesson/sorted.ts'
 import { sum } from '../../../base/arithmetic.ts'
-import { type Box, boxAround, grown } from '../sketch.ts'
+import { type Box, boxAround, growBox } from '../sketch.ts'
 import { fits, widest } from '../text.ts'
 import {
   type Canvas,
@@ -150,7 +150,7 @@ export function drawGrid(whole: Canvas, { columns, cells, legend = [] }: Grid): 
     else {
       const text = chipText(cell)
       sketch.chip(
-        grown(place, -Math.min(2, height / 10)),
+        growBox(place, -Math.min(2, height / 10)),
         height >= 15 && fits(text, width - 12) ? text : '',
         chipTone(cell),
         highlights.of(text),

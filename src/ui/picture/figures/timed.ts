@@ -2,7 +2,7 @@
 
 import { type ScaleLinear, scaleLinear } from 'd3-scale'
 import type { Gantt, GanttBar, SpaceTime, Tone } from '../../../analysis/lesson/figure.ts'
-import { areaOf, between } from '../../../analysis/wire/polygons.ts'
+import { areaOf, clipPolygon } from '../../../analysis/wire/polygons.ts'
 import { moment } from '../../../analysis/wording/numbers.ts'
 import { countWhile } from '../../../base/search.ts'
 import { rangeName } from '../alike.ts'
@@ -242,7 +242,7 @@ export function drawSpaceTime(
   const regions = new Map<string, { corners: Region; tone: Tone; size: number }>()
   const collisions: Region[] = []
   for (const { polygon, label, tone } of signals) {
-    const corners = between(polygon, from, now).flatMap((value, i, all): Point[] =>
+    const corners = clipPolygon(polygon, from, now).flatMap((value, i, all): Point[] =>
       i % 2 ? [] : [[x(value), y(all[i + 1] ?? 0)]],
     )
     if (corners.length < 3) continue

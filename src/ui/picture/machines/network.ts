@@ -12,7 +12,7 @@ import { count } from '../../../analysis/wording/numbers.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import type { NetworkSetup } from '../../../trace/networks.ts'
 import type { Moment } from '../moment.ts'
-import { along, type Box, boxAround, centreOf, grown, overlap, type Sketch } from '../sketch.ts'
+import { along, type Box, boxAround, centreOf, growBox, overlap, type Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
 import { drawCards } from './card.ts'
 import { TYPE } from './card-size.ts'
@@ -33,11 +33,11 @@ function drawOutlines(
     const isPlain = group.isAlike || !isFramed
     if (isFramed)
       sketch.rect(box, { fill: 'paper', stroke: isPlain ? 'edge' : 'group', dashed: isPartial }, 10)
-    sketch.highlight(grown(box, isFramed ? 0 : 2), highlights.of(group.label), 10)
+    sketch.highlight(growBox(box, isFramed ? 0 : 2), highlights.of(group.label), 10)
     // While some machines have no member, those that have one are ringed.
     if (isPartial)
       for (const card of inside)
-        sketch.rect(grown(card.box, 2), { stroke: 'group', weight: 2.5 }, 9)
+        sketch.rect(growBox(card.box, 2), { stroke: 'group', weight: 2.5 }, 9)
     const heading = hosts ? `${group.label} · ${count(hosts.length, 'member')}` : group.label
     const room = box.width - 16
     sketch.text(
@@ -120,7 +120,7 @@ function drawSide(
   const width = textWidth(text, 13) + 4
   const boxes = side.map((card) => {
     const { box, port, tap } = card
-    sketch.rect(grown(box, 2), { stroke: 'loss', weight: 2, dashed: true }, 9)
+    sketch.rect(growBox(box, 2), { stroke: 'loss', weight: 2, dashed: true }, 9)
     const [x, y] = along(port, tap, 0.45)
     const isShared = cards.some(
       (other) => other !== card && other.tap[0] === x && other.port[1] === port[1],
@@ -167,7 +167,7 @@ function drawPartitions(sketch: Sketch, moment: Moment, cable: Cable, network: N
           gap[1] - gap[0] > 90 ? 'partition' : '',
         )
       : drawSide(sketch, cable, smaller, `side ${String.fromCharCode(66 + i)}`, isBreak)
-    sketch.highlight(grown(box, 2), highlights.of('partition'))
+    sketch.highlight(growBox(box, 2), highlights.of('partition'))
     const description = `Heal the partition${between}`
     sketch.targets.push({
       type: 'partition',

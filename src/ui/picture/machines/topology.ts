@@ -15,7 +15,7 @@ import {
   type Box,
   boxAround,
   centreOf,
-  grown,
+  growBox,
   overlap,
   type Point,
   pathThrough,
@@ -238,7 +238,7 @@ function drawWires(sketch: Sketch, moment: Moment, { network, box, drops }: Plac
   const { kind, name, label, attachments } = network
   const matches = [...patternsOf(moment, network), ...(partition ? highlights.of('partition') : [])]
   if (kind === 'bus') sketch.rect(box, { fill: 'coax', stroke: 'wire' }, 3)
-  if (kind !== 'line') sketch.highlight(grown(box, 2), matches, 12)
+  if (kind !== 'line') sketch.highlight(growBox(box, 2), matches, 12)
   else if (matches.length > 0) {
     const d = drops.map(({ port, tap }) => pathThrough(port, tap)).join('')
     sketch.path(d, { stroke: 'ink', weight: 13 })

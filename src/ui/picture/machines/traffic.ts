@@ -16,7 +16,7 @@ import { packetType } from '../../../analysis/wording/names.ts'
 import { clamp, mean } from '../../../base/arithmetic.ts'
 import { PACKET_NAMES } from '../../../trace/kinds.ts'
 import { type Moment, progressOf } from '../moment.ts'
-import { along, type Box, boxAround, centreOf, grown, type Sketch } from '../sketch.ts'
+import { along, type Box, boxAround, centreOf, growBox, type Sketch } from '../sketch.ts'
 import { fits, textWidth } from '../text.ts'
 import { inkOf } from '../tones.ts'
 import type { PlacedCard } from './placement.ts'
@@ -212,7 +212,7 @@ export function drawSignals(
 ): void {
   const xOf = metreScale(cable, model.setup.cable.metres)
   const stripes = Math.min(3, signals.length)
-  const bus = grown(cable.bus, 2)
+  const bus = growBox(cable.bus, 2)
   for (const [i, { stretches, host }] of signals.entries()) {
     const stripe = {
       y: bus.y + ((i % stripes) * bus.height) / stripes,

@@ -54,9 +54,9 @@ export const fitsIn = (selection: Selection, grid: Grid, density: Density): bool
   space(selection, grid, density).width <= grid.width
 
 /** Spare width goes first to larger type, on two lines if necessary, then to rings and signs, and only then to the gaps. */
-export function filled(selection: Selection, grid: Grid, density: Density): Density {
+export function fillSpareWidth(selection: Selection, grid: Grid, density: Density): Density {
   // Between the compact rows of a session, the slant is what keeps the labels off the bars.
-  if (grid.isCompact) return stretched(selection, grid, density)
+  if (grid.isCompact) return widenGaps(selection, grid, density)
   const { textSize } = space(selection, grid, density)
   const slant = Math.min(density.slant, TIGHT.slant)
   const fits = (each: Density): boolean => fitsIn(selection, grid, each)
@@ -66,11 +66,11 @@ export function filled(selection: Selection, grid: Grid, density: Density): Dens
     .find((each) => space(selection, grid, each).textSize === each.size && fits(each))
   const legible = larger ?? usual
   const clear = { ...legible, slant, keepsClear: true }
-  return stretched(selection, grid, fits(clear) ? clear : legible)
+  return widenGaps(selection, grid, fits(clear) ? clear : legible)
 }
 
 /** The same density with the widest gaps that fit. */
-export function stretched(selection: Selection, grid: Grid, density: Density): Density {
+export function widenGaps(selection: Selection, grid: Grid, density: Density): Density {
   let [slant, tooWide] = [density.slant, WIDEST_SLANT]
   for (let i = 0; i < 8; i++) {
     const middle = (slant + tooWide) / 2
@@ -80,7 +80,7 @@ export function stretched(selection: Selection, grid: Grid, density: Density): D
   return { ...density, slant }
 }
 
-export function settled(selection: Selection, grid: Grid, density: Density): Spacing {
+export function settleSpacing(selection: Selection, grid: Grid, density: Density): Spacing {
   const spacing = space(selection, grid, density)
   const { top, bottom } = grid
   const bands = spacing.waits?.map(({ x, width }) => ({ x, y: top, width, height: bottom - top }))

@@ -6,8 +6,8 @@ import { among } from '../../../analysis/lesson/subject.ts'
 import { countWhile } from '../../../base/search.ts'
 import { NONE } from '../../../trace/record.ts'
 import { alikeSets } from '../alike.ts'
+import { cacheLayout } from '../layout-cache.ts'
 import type { Moment } from '../moment.ts'
-import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
 import { type Lane, nodesOf, TRACK_PITCH } from './lanes.ts'
 import { FOOTER } from './layout.ts'
@@ -73,7 +73,7 @@ function pagesOf({ sections, items }: LessonModel, height: number): Page[] {
 
 /** The page in view reaches back to whatever the step highlights, so that a highlight does not depend on the room. */
 function pageAt(moment: Moment, size: Size, viewed: number): Page {
-  const pages = remembered(moment, size, 'pages', () => pagesOf(moment.model, size.height))
+  const pages = cacheLayout(moment, size, 'pages', () => pagesOf(moment.model, size.height))
   const own = latest(pages, viewed) as Page
   const ends = [...moment.highlighted.values()].map(([newest]) => newest?.end ?? NONE)
   const joined = pages.filter(({ at, end }) => at <= own.at && end > Math.min(own.at, ...ends))
@@ -164,13 +164,13 @@ export function withFixedRows(moment: Moment, size: Size, back: number): [Moment
   const viewed = back > 0 ? (model.items.all[begun(prefix) - back - 1]?.at ?? 0) + 1 : prefix
   const page =
     range && back === 0
-      ? remembered(moment, size, ['page', range], () => ({
+      ? cacheLayout(moment, size, ['page', range], () => ({
           at: range.first,
           end: range.prefix,
           nodes: nodesIn(itemsIn(model.items, range.first, range.prefix)),
         }))
       : pageAt(moment, size, viewed)
-  const own = remembered(moment, size, ['rows', page.at, page.end], () =>
+  const own = cacheLayout(moment, size, ['rows', page.at, page.end], () =>
     modelOf(moment, page, size.height),
   )
   const reduced = {

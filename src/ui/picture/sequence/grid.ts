@@ -104,7 +104,7 @@ export function textOf({ item, source, group, text }: Entry, grid: Grid, prefix:
 }
 
 /** Two lines that are as equal as possible. */
-export function wrapped(text: string): string[] {
+export function splitInTwoLines(text: string): string[] {
   const breaks = [...text.matchAll(/(?<!×) |(?<=\w)(?=\((?!\)))/g)].map(({ index }) => [
     text.slice(0, index),
     text.slice(index).trim(),
@@ -123,7 +123,7 @@ export function labelSize(entry: Entry, grid: Grid, size: number, wraps = false)
     textOf(entry, grid, NONE),
     ...stages.map(({ text }) => text),
   ]
-  const lines = wraps && type !== 'span' ? texts.flatMap(wrapped) : texts
+  const lines = wraps && type !== 'span' ? texts.flatMap(splitInTwoLines) : texts
   const isWrapped = widest(lines, size) < widest(texts, size) - size
   const text = widest(isWrapped ? lines : texts, size)
   const height = type === 'message' ? size + 5 : barHeight(grid, size)

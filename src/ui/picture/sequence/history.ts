@@ -9,10 +9,10 @@ import { byRecord, Intervals } from '../../../analysis/lesson/sorted.ts'
 import type { History } from '../../../analysis/lesson/subject.ts'
 import { countWhile } from '../../../base/search.ts'
 import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import { cacheLayout } from '../layout-cache.ts'
 import type { Moment } from '../moment.ts'
-import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
-import { type Density, FLOOR, fitsIn, settled, stretched } from './fit.ts'
+import { type Density, FLOOR, fitsIn, settleSpacing, widenGaps } from './fit.ts'
 import type { Grid } from './grid.ts'
 import type { Selection } from './groups.ts'
 import type { Layout } from './layout.ts'
@@ -140,7 +140,12 @@ export function layOut(
   const [selection, density] = fitting > 0 ? [since(earlier), fitted] : [since(earlier, 0), FLOOR]
   const grid = gridOf(selection.items)
   const scroll = { items: all, earlier, end, from: earlier > 0 ? (all[earlier]?.at ?? 0) : 0 }
-  return { ...settled(selection, grid, stretched(selection, grid, density)), grid, until, scroll }
+  return {
+    ...settleSpacing(selection, grid, widenGaps(selection, grid, density)),
+    grid,
+    until,
+    scroll,
+  }
 }
 
 /** The end of the page after this one. Its items may be wider, and so it advances less far if it would skip any. */
@@ -167,20 +172,22 @@ export function historyLayout(
   back: number,
   gridOf: (items: readonly Item[]) => Grid,
 ): Layout {
-  const folded = remembered(moment, { width: 0, height: 0 }, 'history', () =>
+  const folded = cacheLayout(moment, { width: 0, height: 0 }, 'history', () =>
     itemsOf(moment, history),
   )
   // The lanes are those of the whole history, so that they keep their places while it scrolls. A session has too many for that.
-  const grid = remembered(moment, size, 'lanes', () => gridOf(folded.all))
+  const grid = cacheLayout(moment, size, 'lanes', () => gridOf(folded.all))
   const lanesOf = moment.model.sections.length > 0 ? gridOf : (): Grid => grid
-  const items = remembered(moment, size, 'rounds', () => withRoundsThatFit(moment, folded, lanesOf))
+  const items = cacheLayout(moment, size, 'rounds', () =>
+    withRoundsThatFit(moment, folded, lanesOf),
+  )
   const begunBy = (record: RecordIndex): number =>
     countWhile(items.all, ({ at }) => at < Math.max(1, record))
   const limit = moment.prefix <= history.end ? history.end : NONE
   const [begun, last] = [begunBy(moment.prefix), begunBy(limit)]
   const endingAt = (least: number): ReturnType<typeof layOut> => {
     const end = roundEnd(items.all, least)
-    return remembered(moment, size, ['history', end, limit, moment.range?.first], () =>
+    return cacheLayout(moment, size, ['history', end, limit, moment.range?.first], () =>
       layOut(moment, items, lanesOf, end, limit),
     )
   }

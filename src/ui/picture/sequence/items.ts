@@ -6,7 +6,7 @@ import { latest } from '../../../analysis/lesson/sorted.ts'
 import { countWhile } from '../../../base/search.ts'
 import type { Moment } from '../moment.ts'
 import { drawOpenBar } from '../open-bar.ts'
-import { along, type Box, boxAround, centreOf, grown, overlap, type Sketch } from '../sketch.ts'
+import { along, type Box, boxAround, centreOf, growBox, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
 import {
@@ -27,8 +27,8 @@ import {
   roundsWidth,
   SHORTEST_BAR,
   type Slot,
+  splitInTwoLines,
   textOf,
-  wrapped,
 } from './grid.ts'
 import { isFree, touches } from './labels.ts'
 import type { Layout } from './layout.ts'
@@ -125,13 +125,14 @@ function drawLabel(sketch: Sketch, layout: Layout, placed: Placed, prefix: numbe
   const size = layout.textSize - (item.type === 'span' ? 1 : 0)
   const room = box.width - 8
   const changes = isChip && item.stages !== undefined
-  const lines = box.height >= 2 * size + 7 && textWidth(text, size) > room ? wrapped(text) : [text]
+  const lines =
+    box.height >= 2 * size + 7 && textWidth(text, size) > room ? splitInTwoLines(text) : [text]
   if (!isChip) {
     const width = Math.min(box.width, textWidth(text, size) + 8)
     const inner = boxAround([x, y], width, lines.length * size + 5)
     sketch.label(inner, '', item.tone, item.type === 'span' && !ahead ? [] : lit)
   } else if (item.type === 'span' || placed.write)
-    sketch.rect(grown(box, -4), { fill: TONES[item.tone].fill })
+    sketch.rect(growBox(box, -4), { fill: TONES[item.tone].fill })
   else sketch.chip(box, '', item.tone, lit)
   for (const [i, line] of lines.entries())
     sketch.text([changes ? box.x + 6 : x, y + (i - (lines.length - 1) / 2) * (size + 1)], line, {

@@ -5,7 +5,7 @@ import {
   type Box,
   boxAround,
   centreOf,
-  grown,
+  growBox,
   overlap,
   type Point,
   RING,
@@ -38,7 +38,9 @@ function touchesRing(box: Box, slot: Slot, slots: readonly Slot[]): boolean {
     group.matches.length === 0 ? 0 : item.type === 'message' ? RING - 2 : RING
   return slots.some(
     (other) =>
-      other !== slot && other.box && overlap(grown(other.box, reachOf(other) + reachOf(slot)), box),
+      other !== slot &&
+      other.box &&
+      overlap(growBox(other.box, reachOf(other) + reachOf(slot)), box),
   )
 }
 
@@ -123,7 +125,7 @@ export function settleLabels(slots: readonly Slot[], grid: Grid): void {
     const apart = unhidden.filter((place) => !touchesRing(place, slot, slots))
     const free = apart.some(isOnOwn) ? apart : unhidden
     const isOffTips = (place: Box): boolean =>
-      !arrows.some(({ line: [, tip] }) => overlap(boxAround(tip, TIP, TIP), grown(place, -3)))
+      !arrows.some(({ line: [, tip] }) => overlap(boxAround(tip, TIP, TIP), growBox(place, -3)))
     const isClear = (place: Box): boolean =>
       !arrows.some(
         (other) =>

@@ -117,10 +117,18 @@ function compactLanes(
   ]
   const all = [...tracks, ...machines]
   const dropped = model.lanes.filter((node) => !busy.includes(node) && !node.isTrack)
-  return { ...placed(all, ys), thin: new Set(), dropped, top, bottom, pitch, isCompact: true }
+  return {
+    ...lanesAtHeights(all, ys),
+    thin: new Set(),
+    dropped,
+    top,
+    bottom,
+    pitch,
+    isCompact: true,
+  }
 }
 
-export function placed(
+export function lanesAtHeights(
   all: readonly Lane[],
   ys: readonly number[],
 ): Pick<Lanes, 'all' | 'y' | 'laneOf'> {
@@ -191,7 +199,7 @@ export function arrangeLanes(
   const ys = [top + (height - sum(sized)) / 2]
   for (const gap of sized) ys.push((ys.at(-1) ?? 0) + gap)
   return {
-    ...placed(all, ys),
+    ...lanesAtHeights(all, ys),
     thin,
     dropped,
     top,

@@ -8,8 +8,8 @@ import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { count } from '../../../analysis/wording/numbers.ts'
 import { countWhile } from '../../../base/search.ts'
 import { NONE } from '../../../trace/record.ts'
+import { cacheLayout } from '../layout-cache.ts'
 import type { Moment, Range } from '../moment.ts'
-import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
 import { NOTE_TYPE, widest } from '../text.ts'
 import { endOf } from './arrows.ts'
@@ -17,13 +17,13 @@ import {
   AMPLE,
   COMPRESSED,
   FLOOR,
-  filled,
+  fillSpareWidth,
   fitsIn,
   LARGE,
   NARROW_GRID,
   PLAIN,
-  settled,
-  stretched,
+  settleSpacing,
+  widenGaps,
 } from './fit.ts'
 import type { Grid, Spacing } from './grid.ts'
 import type { Selection } from './groups.ts'
@@ -104,7 +104,7 @@ function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeA
 
 function windowEndingAt(moment: Moment, size: Size, end: number, limit = NONE): Layout {
   const marked = [...moment.highlighted.values()].map((items) => items.map(({ at }) => at))
-  return remembered(moment, size, [end, limit, moment.step?.from, marked], () => {
+  return cacheLayout(moment, size, [end, limit, moment.step?.from, marked], () => {
     const full = gridOf(moment, size, [])
     const selection = chooseItems(moment, full, end, limit)
     const { items, until } = selection
@@ -115,7 +115,12 @@ function windowEndingAt(moment: Moment, size: Size, end: number, limit = NONE): 
     let first = end
     while (items.includes(moment.model.items.all[first - 1] as Item)) first--
     const window = { first, omitted: end - items.length }
-    return { ...settled(selection, grid, stretched(selection, grid, density)), grid, until, window }
+    return {
+      ...settleSpacing(selection, grid, widenGaps(selection, grid, density)),
+      grid,
+      until,
+      window,
+    }
   })
 }
 
@@ -184,7 +189,7 @@ const isKept = (wait: Wait): boolean => !wait.isMinor || !!wait.isKept
 
 /** A range that does not fit loses its minor waits, and is then folded. After that, it keeps only its major waits, and then its marks give way. */
 function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
-  return remembered(moment, size, ['fit', range], () => {
+  return cacheLayout(moment, size, ['fit', range], () => {
     const whole = selectionOf(moment, range)
     const { rounds } = moment.show
     if (rounds) return fitRounds(moment, rounds, whole, (items) => gridOf(moment, size, items))
@@ -192,7 +197,7 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
     if (!whole.waits?.every(isKept) && whole.items.length <= MOST_ITEMS) {
       const density = WITH_EVERY_WAIT.find((each) => fitsIn(whole, grid, each))
       if (density)
-        return { selection: whole, grid, omitted: 0, density: filled(whole, grid, density) }
+        return { selection: whole, grid, omitted: 0, density: fillSpareWidth(whole, grid, density) }
     }
     const keyOf = (item: Item): string => whole.matchesOf(item).join()
     const fitted = (items: readonly Item[], waits: readonly Wait[]): Fit | undefined => {
@@ -204,7 +209,7 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
           if (selection.items.length > MOST_ITEMS) continue
           const density = densities.find((each) => fitsIn(selection, grid, each))
           if (density)
-            return { selection, grid, omitted, density: filled(selection, grid, density) }
+            return { selection, grid, omitted, density: fillSpareWidth(selection, grid, density) }
         }
       return undefined
     }
@@ -229,7 +234,7 @@ function fitOf(moment: Moment, size: Size, range: Range): Fit | undefined {
 export function isSpacious(moment: Moment, size: Size): boolean {
   const { range, show } = moment
   if (!range || show.axis === 'time') return false
-  return remembered(moment, size, ['spacious', range], () => {
+  return cacheLayout(moment, size, ['spacious', range], () => {
     const selection = selectionOf(moment, range)
     if (selection.items.length > MOST_ITEMS) return false
     const grid = gridOf(moment, size, selection.items)
@@ -247,7 +252,7 @@ function rangeByOrder(moment: Moment, size: Size, range: Range): Layout | undefi
   const { selection, grid, omitted } = fit
   const { peer } = moment
   const other = peer?.range && fitOf(peer, size, peer.range)?.density
-  return remembered(moment, size, [range, other], () => {
+  return cacheLayout(moment, size, [range, other], () => {
     // Compared runs take the closer of their two spacings, so that the longer run looks longer.
     const shared = other && {
       ...fit.density,
@@ -256,7 +261,7 @@ function rangeByOrder(moment: Moment, size: Size, range: Range): Layout | undefi
     }
     const density = shared && fitsIn(selection, grid, shared) ? shared : fit.density
     const skips = !selection.gaps && !!selection.skips
-    return { ...settled(selection, grid, density), grid, omitted, skips, until: range.prefix }
+    return { ...settleSpacing(selection, grid, density), grid, omitted, skips, until: range.prefix }
   })
 }
 
@@ -270,14 +275,14 @@ function rangeByTime(moment: Moment, size: Size, range: Range): Layout | undefin
   // Compared runs begin their axes at one x, whichever has the longer names.
   const least =
     peer && other && peer.show.axis === 'time'
-      ? remembered(
+      ? cacheLayout(
           peer,
           size,
           ['left', other],
           () => gridOf(peer, size, selectionOf(peer, other).items, axis).left,
         )
       : 0
-  return remembered(moment, size, [range, axis, least], () => {
+  return cacheLayout(moment, size, [range, axis, least], () => {
     const selection = selectionOf(moment, range)
     if (selection.items.length > MOST_TO_SCALE) return undefined
     const own = gridOf(moment, size, selection.items, axis)

@@ -1,7 +1,7 @@
 /** A step's sequence diagram is enlarged while it has room to spare, so that the back rows can read it. */
 
+import { cacheLayout } from '../layout-cache.ts'
 import { forLayout, type Moment } from '../moment.ts'
-import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
 import { isSpacious, type Layout, layoutOf, NARROW_DIAGRAM } from './layout.ts'
 
@@ -40,5 +40,5 @@ export function magnification(moment: Moment, size: Size): number {
     moments.every((each) => keepsEverything(forLayout(each), size, scale))
   const key = ['scale', moment.range, peer?.range, duration]
   const scales = moment.model.sections.length > 0 ? SESSION_SCALES : SCALES
-  return remembered(moment, size, key, () => scales.find(fits) ?? 1)
+  return cacheLayout(moment, size, key, () => scales.find(fits) ?? 1)
 }

@@ -2,7 +2,7 @@
 import { sideOf } from '../../../analysis/lesson/cable.ts'
 import type { Partition } from '../../../analysis/lesson/model.ts'
 import type { Moment } from '../moment.ts'
-import { type Box, centreOf, grown, overlap, type Sketch } from '../sketch.ts'
+import { type Box, centreOf, growBox, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { barHeight, crosses, type Line, laneY, pointAt } from './grid.ts'
 import { type Layout, MARGIN } from './layout.ts'
@@ -46,7 +46,7 @@ function nameBand(sketch: Sketch, band: Box, text: string): void {
   )
   if (!box) return
   // A dark bar may lie over the band.
-  sketch.rect(grown(box, -2), { fill: 'loss-tint' })
+  sketch.rect(growBox(box, -2), { fill: 'loss-tint' })
   sketch.text(centreOf(box), text, { size: 14, bold: true, anchor: 'middle', ink: 'loss-ink' })
 }
 

@@ -5,7 +5,7 @@ import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import type { Rounds } from '../../../analysis/lesson/subject.ts'
 import { countWhile } from '../../../base/search.ts'
 import type { Moment } from '../moment.ts'
-import { COMPRESSED, type Density, FLOOR, fitsIn, stretched } from './fit.ts'
+import { COMPRESSED, type Density, FLOOR, fitsIn, widenGaps } from './fit.ts'
 import { busyBetween, gapsIn } from './gaps.ts'
 import type { Grid } from './grid.ts'
 import type { Selection } from './groups.ts'
@@ -98,7 +98,7 @@ export function fitRounds(
   return {
     selection,
     grid,
-    density: stretched(selection, grid, density),
+    density: widenGaps(selection, grid, density),
     isCrowded: !fitOf([records, ...wanted].flat(), COMPRESSED.slice(0, 5)),
   }
 }

@@ -1,7 +1,7 @@
 /** Folds each run of repeats in a sandbox's Diagram into one band. */
 
 import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
-import { containing } from '../../../analysis/sandbox/named-events.ts'
+import { sentenceMatcher } from '../../../analysis/sandbox/named-events.ts'
 import { partiesOf } from '../../../analysis/sandbox/repeats.ts'
 import { routineOf } from '../../../analysis/sandbox/routine.ts'
 import { cached } from '../../../base/cached.ts'
@@ -22,7 +22,7 @@ export function sandboxEventsOf(
   opened: readonly string[],
   omittedMarks: readonly string[] = [],
 ): Events {
-  const tests = omittedMarks.map(containing)
+  const tests = omittedMarks.map(sentenceMatcher)
   const isOmittedMark = ({ type, node, label }: Item): boolean =>
     type === 'mark' && tests.some((matches) => matches(`${node.name} begins ${label}`))
   const routine = routineOf(model)

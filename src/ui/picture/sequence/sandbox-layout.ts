@@ -9,8 +9,8 @@ import { routineOf } from '../../../analysis/sandbox/routine.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { countWhile } from '../../../base/search.ts'
 import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import { cacheLayout } from '../layout-cache.ts'
 import type { Moment } from '../moment.ts'
-import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
 import { type Box, boxAround, overlap } from '../sketch.ts'
 import { SHORTEST_ARROW } from './arrows.ts'
@@ -205,7 +205,7 @@ function pageBefore(
   gridOf: GridOf,
 ): Layout & { scroll: Scroll } {
   const { model, show } = moment
-  const { all, omitted } = remembered(moment, { width: 0, height: 0 }, 'events', () =>
+  const { all, omitted } = cacheLayout(moment, { width: 0, height: 0 }, 'events', () =>
     sandboxEventsOf(model, show.history?.opened ?? [], show.sandbox?.omittedMarks),
   )
   const end = countWhile(all, ({ at }) => at < until)
@@ -228,7 +228,7 @@ function pageBefore(
   const lanes = lanesAt(model, moment.prefix)
   const faults = [...model.outages, ...model.partitions].filter(({ at }) => at < until)
   const key = ['page', first, passed.length, phases.length, lanes.length, faults.length]
-  const page = remembered(moment, size, key, () => {
+  const page = cacheLayout(moment, size, key, () => {
     const range = { first: 0, prefix: until, from: 0, to: moment.time }
     const grid = {
       ...gridOf({ ...moment, range, model: { ...model, lanes, phases } }),

@@ -1,5 +1,5 @@
 /** A message of several frames is a ribbon from its first frame to its last. Its arrow is one edge of the ribbon. */
-import { between } from '../../../analysis/wire/polygons.ts'
+import { clipPolygon } from '../../../analysis/wire/polygons.ts'
 import { type Point, pathThrough, type Sketch } from '../sketch.ts'
 import { TONES } from '../tones.ts'
 import { linesOf, type Slot } from './grid.ts'
@@ -64,7 +64,7 @@ export function drawRibbons(
   playhead: number,
 ): void {
   for (const { slot, corners } of ribbonsOf(layout, prefix)) {
-    const past = between(corners.flat(), layout.grid.left, playhead)
+    const past = clipPolygon(corners.flat(), layout.grid.left, playhead)
     if (past.length === 0) continue
     const points = past.flatMap((x, i): Point[] => (i % 2 === 0 ? [[x, past[i + 1] ?? 0]] : []))
     const style = { fill: TONES[slot.item.tone].stroke, opacity: OPACITY }

@@ -2,8 +2,8 @@
 import { writeEndOf } from '../../../analysis/lesson/lane-events.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
 import { countWhile } from '../../../base/search.ts'
+import { cacheLayout } from '../layout-cache.ts'
 import { forLayout, type Moment, type Range } from '../moment.ts'
-import { remembered } from '../remembered.ts'
 import type { Size } from '../scene.ts'
 import { withFixedRows } from './fixed-rows.ts'
 import { FOOTER, type Layout, layoutOf, PHASE_BAR } from './layout.ts'
@@ -110,9 +110,9 @@ export function wrappedRange(whole: Moment, size: Size): Wrapped | undefined {
     return undefined
   const moment = forLayout({ ...whole, peer: undefined })
   const { width } = size
-  return remembered(moment, size, ['wrapped', range], () => {
+  return cacheLayout(moment, size, ['wrapped', range], () => {
     if (!layoutIn(moment, range, size).problem) return undefined
-    const least = remembered(moment, { width, height: 0 }, ['parts', range], () =>
+    const least = cacheLayout(moment, { width, height: 0 }, ['parts', range], () =>
       fewestParts(moment, range, width),
     )
     if (!least || least.height * least.ranges.length > size.height) return undefined

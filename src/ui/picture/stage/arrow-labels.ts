@@ -4,7 +4,7 @@ import { type Box, boxAround, distanceTo, overlap, type Point, type Sketch } fro
 import { textWidth } from '../text.ts'
 import type { Flight } from './flights.ts'
 import { TYPE } from './kit.ts'
-import { distance, lengthOf, travelled } from './routes.ts'
+import { distance, lengthOf, routeUpTo } from './routes.ts'
 
 const HEIGHT = 26
 /** The parts of an arrow's length at which its label may stand, from the best. */
@@ -20,9 +20,9 @@ const SIGN_GAPS = [0, 8, 16, 24]
 /** The places along each side of a sign. */
 const SIGN_SHIFTS = [0, 0.5, -0.5, 1, -1]
 
-const drawnRoute = ({ route, part, fate }: Flight): Point[] => travelled(route, fate ? part : 1)
+const drawnRoute = ({ route, part, fate }: Flight): Point[] => routeUpTo(route, fate ? part : 1)
 const pointAt = (route: readonly Point[], part: number): Point =>
-  travelled(route, part).at(-1) as Point
+  routeUpTo(route, part).at(-1) as Point
 
 export const tipsOf = (flights: readonly Flight[]): Box[] =>
   flights.map((each) => boxAround(pointAt(drawnRoute(each), 1), TIP, TIP))

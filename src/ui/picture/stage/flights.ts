@@ -20,7 +20,7 @@ import { boltOn } from './bodies.ts'
 import { routeToEnd } from './cable-pieces.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
 import { BEFORE_BREAK, partBeforeOutline } from './outlines.ts'
-import { forkOf, lengthOf, travelled } from './routes.ts'
+import { forkOf, lengthOf, routeUpTo } from './routes.ts'
 
 /** One copy of a message, on its way to one receiver. */
 export interface Flight {
@@ -59,7 +59,7 @@ function clearOfOthers(
 ): number {
   const others = slots.filter((slot) => !ends.some((end) => end.slot === slot))
   for (let part = reach; part > 0.1; part -= 0.02) {
-    const tip = travelled(route, part).at(-1) as Point
+    const tip = routeUpTo(route, part).at(-1) as Point
     const room = boxAround(tip, CROSS_ROOM, CROSS_ROOM)
     if (ends.some(({ box }) => overlap(boltOn(box), boxAround(tip, 18, 18)))) continue
     if (!others.some(({ body }) => overlap(body, room))) return part

@@ -7,7 +7,15 @@ import { clamp } from '../../../base/arithmetic.ts'
 import type { Side } from '../../../trace/stage-plan.ts'
 import { current } from '../machines/card-view.ts'
 import type { Moment } from '../moment.ts'
-import { along, type Box, boxAround, centreOf, grown, type Point, type Sketch } from '../sketch.ts'
+import {
+  along,
+  type Box,
+  boxAround,
+  centreOf,
+  growBox,
+  type Point,
+  type Sketch,
+} from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { TYPE } from './kit.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
@@ -76,7 +84,7 @@ export function outlineOf(pockets: readonly Box[], row: Box, side: Side): Outlin
 }
 
 const around = (machines: readonly PlacedMachine[]): Box =>
-  grown(union(machines.map(boxOf)), PADDING)
+  growBox(union(machines.map(boxOf)), PADDING)
 
 /** The members on one side of a cable share an outline. Elsewhere, only neighbours do. The widest comes first. */
 function outlinesOf(layout: StageLayout, members: readonly PlacedMachine[]): Outline[] {
@@ -92,7 +100,7 @@ function outlinesOf(layout: StageLayout, members: readonly PlacedMachine[]): Out
     const own = parts.filter(
       ([first]) => first && slots.includes(first.slot) && !first.slot.set.crowd,
     )
-    const row = grown(union(slots.map(({ box }) => box)), PADDING)
+    const row = growBox(union(slots.map(({ box }) => box)), PADDING)
     return own.length > 0 ? outlineOf(own.map(around), row, side) : []
   })
   return outlines.sort((a, b) => b.band.width - a.band.width)
@@ -111,7 +119,7 @@ function drawName(sketch: Sketch, { band }: Outline, group: string): boolean {
     ),
   )
   if (!place) return false
-  if (width > band.width - 6) sketch.rect(grown(place, 3), { fill: 'group-tint' })
+  if (width > band.width - 6) sketch.rect(growBox(place, 3), { fill: 'group-tint' })
   sketch.text(centreOf(place), name, { size: TYPE, bold: true, anchor: 'middle', ink: 'group-ink' })
   return true
 }
@@ -136,7 +144,7 @@ export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout):
     const paint = matches.length > 0 ? { stroke: 'ink', weight: 3 } : { stroke: 'group', weight: 2 }
     const inCrowds = members
       .filter(({ slot }) => layout.bus && slot.set.crowd)
-      .map(({ box }) => grown(box, 2))
+      .map(({ box }) => growBox(box, 2))
     for (const { path } of outlines) sketch.path(path, paint)
     for (const box of inCrowds) sketch.rect(box, { ...paint, fill: 'group-tint' })
     for (const box of matches.length > 0 ? [...outlines.map((each) => each.box), ...inCrowds] : [])

@@ -6,7 +6,7 @@ import { sum } from '../../../base/arithmetic.ts'
 import { bisect } from '../../../base/search.ts'
 import type { Side, StagePlan } from '../../../trace/stage-plan.ts'
 import type { Size } from '../scene.ts'
-import { type Box, centreOf, grown, overlap, type Point } from '../sketch.ts'
+import { type Box, centreOf, growBox, overlap, type Point } from '../sketch.ts'
 import { type Actor, bodiesOf, HEADING, type Slot, slotAt, union } from './slots.ts'
 
 export interface PlacedMachine {
@@ -237,8 +237,8 @@ function atPoints(
     slotAt(plan, actor, [x(xs[i] ?? 0), y(ys[i] ?? 0)], sideOf(i)),
   )
   const areClose = (a: Slot, b: Slot): boolean =>
-    overlap(grown(a.extent, GAP), b.extent) ||
-    (a.set !== b.set && overlap(grown(a.body, WAY), b.body))
+    overlap(growBox(a.extent, GAP), b.extent) ||
+    (a.set !== b.set && overlap(growBox(a.body, WAY), b.body))
   const all = union(slots.map(({ extent }) => extent))
   const isInside = all.width <= room.width + 1 && all.height <= room.height + 1
   return {
@@ -335,7 +335,7 @@ export function layOutStage(
     ARRANGEMENTS[plan.layout](
       plan,
       placed,
-      grown({ x: 0, y: top, width: width / scale, height: height / scale - top }, -MARGIN),
+      growBox({ x: 0, y: top, width: width / scale, height: height / scale - top }, -MARGIN),
       wanted >= LEGIBLE_SCALE,
     )
   const usual = Math.max(Math.sqrt(width * height) / USUAL_SIDE, width / 840, wanted)

@@ -3,7 +3,7 @@ import { NONE } from '../../../trace/record.ts'
 import type { MachineSet } from '../../../trace/stage-plan.ts'
 import { type CardView, cardView } from '../machines/card-view.ts'
 import type { Moment } from '../moment.ts'
-import { boxAround, centreOf, grown, type Listed, type Sketch } from '../sketch.ts'
+import { boxAround, centreOf, growBox, type Listed, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'
 import { boltOn, cornerOf, drawBody, drawBolt, drawTimerRing, TIMER_RING } from './bodies.ts'
@@ -67,7 +67,7 @@ function drawShape(sketch: Sketch, moment: Moment, machine: PlacedMachine, view:
   drawBody(
     sketch,
     shape,
-    timer ? grown(box, -TIMER_RING - 3) : box,
+    timer ? growBox(box, -TIMER_RING - 3) : box,
     tone,
     crowd ? box.width / 64 : 1,
   )

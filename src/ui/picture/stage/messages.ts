@@ -11,7 +11,7 @@ import {
   type Box,
   boxAround,
   centreOf,
-  grown,
+  growBox,
   overlap,
   type Point,
   pathThrough,
@@ -27,7 +27,7 @@ import type { Flight } from './flights.ts'
 import { TYPE } from './kit.ts'
 import type { StageLayout } from './layout.ts'
 import { arrowTexts } from './order.ts'
-import { distance, lengthOf, stretchesIn, travelled } from './routes.ts'
+import { distance, lengthOf, routeUpTo, stretchesIn } from './routes.ts'
 import { union } from './slots.ts'
 
 const TOKEN = 26
@@ -36,7 +36,7 @@ const HEAD = 11
 /** A token that would cover something tries these shifts along its route. */
 const SHIFTS = Array.from({ length: 41 }, (_, i) => Math.ceil(i / 2) * 0.025 * (i % 2 ? 1 : -1))
 
-const tipOf = ({ route, part }: Flight): Point => travelled(route, part).at(-1) as Point
+const tipOf = ({ route, part }: Flight): Point => routeUpTo(route, part).at(-1) as Point
 
 function drawRoute(sketch: Sketch, route: readonly Point[], tone: Tone, weight: number): void {
   for (const [i, end] of route.slice(1).entries())
@@ -74,13 +74,13 @@ function drawTrail(
     weight: fate ? 1.5 : bus ? 4 : 3,
     dashed: item.dashed || !!fate,
   }
-  sketch.path(pathThrough(...travelled(route, part)), paint)
+  sketch.path(pathThrough(...routeUpTo(route, part)), paint)
 }
 
 /** A trail that vanished behind another machine would seem to begin or end there, so it goes on faintly across it. */
 function drawCrossings(sketch: Sketch, flight: Flight, { slots }: StageLayout): void {
   const { item, to, route, part, fate, hasArrived } = flight
-  const drawn = hasArrived ? route : travelled(route, part)
+  const drawn = hasArrived ? route : routeUpTo(route, part)
   const others = slots.filter(({ nodes }) => !nodes.includes(item.node) && !nodes.includes(to.node))
   for (const stretch of others.flatMap(({ body }) => stretchesIn(drawn, body)))
     sketch.path(pathThrough(...stretch), {
@@ -103,7 +103,7 @@ export const signsOf = (flights: readonly Flight[], layout: StageLayout): Box[] 
 
 function markFailure(sketch: Sketch, flight: Flight, fate: Fate, layout: StageLayout): Box {
   const at = signPoint(flight, layout)
-  const from = travelled(flight.route, flight.part).at(-2)
+  const from = routeUpTo(flight.route, flight.part).at(-2)
   faded(sketch, flight, () => drawFailure(sketch, at, fate, from))
   return boxAround(at, 16, 16)
 }
@@ -168,7 +168,7 @@ function marksOf({ highlights }: Sketch, { slots }: StageLayout): Box[] {
   const things = slots
     .flatMap((slot) => slot.things)
     .filter(({ thing: { as = 'value' }, isInside }) => !isInside && as !== 'value')
-  return [...things.map(({ box }) => box), ...highlights.map(({ box }) => grown(box, RING - 2))]
+  return [...things.map(({ box }) => box), ...highlights.map(({ box }) => growBox(box, RING - 2))]
 }
 
 /** The arrows that have arrived or failed, with their labels. An arrow is left out if its label has no place. */
@@ -207,7 +207,7 @@ function isCrowdedByNumbers(labels: ReturnType<typeof restingOf>): boolean {
     const others = [...labels].flatMap(([flight, label]) => (label.text === text ? [] : flight))
     return (
       others.some((other) => other.item.label === item.label) &&
-      others.some(({ route }) => stretchesIn(route, grown(box, -4)).length > 0)
+      others.some(({ route }) => stretchesIn(route, growBox(box, -4)).length > 0)
     )
   })
 }
@@ -224,8 +224,8 @@ function tokensOf(
   const isSandbox = !!moment.show.sandbox
   const ended = flights.filter(({ fate, hasArrived }) => fate || hasArrived)
   const marks = [...marksOf(sketch, layout), ...tipsOf(ended)]
-  const obstacles = slots.map(({ body }) => grown(body, bus ? 0 : -4))
-  if (isSandbox) obstacles.push(...sketch.signs.map((sign) => grown(sign, -4)))
+  const obstacles = slots.map(({ body }) => growBox(body, bus ? 0 : -4))
+  if (isSandbox) obstacles.push(...sketch.signs.map((sign) => growBox(sign, -4)))
   const arrows = (bus ? [] : ended).filter(
     ({ item, fate }) => !fate || highlights.ofLabel(item).length > 0,
   )
@@ -286,7 +286,7 @@ function tokensOf(
 
 /** An arrowhead at the front of a token tells which way it travels. */
 function headOf(token: Flight, box: Box): Point[] {
-  const [from, to] = travelled(token.route, Math.max(0.01, token.part)).slice(-2) as [Point, Point]
+  const [from, to] = routeUpTo(token.route, Math.max(0.01, token.part)).slice(-2) as [Point, Point]
   const length = distance(from, to) || 1
   const [dx, dy] = [(to[0] - from[0]) / length, (to[1] - from[1]) / length]
   const edge = Math.min(box.width / 2 / Math.abs(dx), box.height / 2 / Math.abs(dy), box.width)
@@ -318,7 +318,7 @@ function drawToken(sketch: Sketch, token: Token): Box {
   const { item, label, hasArrived, isWaiting } = token
   const { text = '', box = boxAround(tipOf(token), DOT, DOT) } = label ?? {}
   if (hasArrived) {
-    if (label) sketch.label(grown(box, -2), text, item.tone)
+    if (label) sketch.label(growBox(box, -2), text, item.tone)
     return box
   }
   if (hasLooseHead(token) && !label) return box
@@ -355,7 +355,7 @@ export function drawMessages(
     else if (matches.length > 0) sketch.highlights.push({ matches, box })
     if (fate && token.label && token.roundLabel) drawToken(sketch, token)
     else if (fate && token.label) {
-      sketch.label(grown(token.label.box, -2), token.label.text, item.tone)
+      sketch.label(growBox(token.label.box, -2), token.label.text, item.tone)
       sketch.highlights.push({ matches: highlights.ofLabel(item), box })
     }
     const isCopy =

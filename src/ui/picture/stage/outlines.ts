@@ -15,7 +15,7 @@ import {
   type Box,
   boxAround,
   centreOf,
-  grown,
+  growBox,
   overlap,
   type Point,
   type Sketch,
@@ -25,7 +25,7 @@ import { textWidth } from '../text.ts'
 import { LINE, TYPE } from './kit.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
 import { linesOf } from './lines.ts'
-import { distance, lengthOf, routeOf, stretchesIn, travelled } from './routes.ts'
+import { distance, lengthOf, routeOf, routeUpTo, stretchesIn } from './routes.ts'
 import { union } from './slots.ts'
 
 /** The room beside a heading for the sign that it opens a menu. */
@@ -144,7 +144,7 @@ const sidesOf = ({ machines }: StageLayout, cut: Cut): PlacedMachine[][] =>
     .map((side) => [...machines.values()].filter(({ node }) => sideOf([cut], node) === side))
     .sort((a, b) => a.length - b.length)
 
-const outlineOf = (cluster: readonly PlacedMachine[]): Box => grown(union(cluster.map(boxOf)), 7)
+const outlineOf = (cluster: readonly PlacedMachine[]): Box => growBox(union(cluster.map(boxOf)), 7)
 
 /** The places at which messages can meet an outline. A caption that avoids them all need never make way for one. */
 function crossingsOf(layout: StageLayout, cluster: readonly PlacedMachine[]): Box[] {
@@ -205,7 +205,7 @@ export function partBeforeCut(
   const outline = outlineOf(cluster)
   const stride = 2 / Math.max(2, lengthOf(route))
   for (let part = stride; part < 1; part += stride) {
-    const tip = boxAround(travelled(route, part).at(-1) as Point, 1, 1)
+    const tip = boxAround(routeUpTo(route, part).at(-1) as Point, 1, 1)
     if (overlap(outline, tip) !== cluster.includes(from)) return part
   }
   return undefined
@@ -238,7 +238,7 @@ export function drawPartitions(
       ? [
           drawCaption(
             sketch,
-            grown(drawBreak(sketch, bus, breakX(moment, { cards: all, bus }, cut, gap), ''), 5),
+            growBox(drawBreak(sketch, bus, breakX(moment, { cards: all, bus }, cut, gap), ''), 5),
             'partition',
             signs,
           ),
@@ -248,10 +248,10 @@ export function drawPartitions(
           sketch.rect(box, { stroke: 'loss', weight: 3, dashed: true }, 16)
           // Their piece of the cable already shows that the outlines belong together.
           if (layout.pieces && !cut.isolated)
-            return i === 0 ? drawCaption(sketch, grown(box, -6), 'cut off', taken) : []
+            return i === 0 ? drawCaption(sketch, growBox(box, -6), 'cut off', taken) : []
           return drawCaption(
             sketch,
-            layout.pieces ? grown(box, -6) : box,
+            layout.pieces ? growBox(box, -6) : box,
             isBreak ? cutOffWords(cluster, smaller) : ONLY_FRAMES_BLOCKED,
             show.sandbox ? [...taken, ...sketch.signs] : taken,
             show.sandbox ? crossingsOf(layout, cluster) : [],

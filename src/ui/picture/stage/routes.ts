@@ -1,6 +1,6 @@
 /** The ways between the machines of a stage. */
 import { clamp, sum } from '../../../base/arithmetic.ts'
-import { along, type Box, centreOf, grown, type Point } from '../sketch.ts'
+import { along, type Box, centreOf, growBox, type Point } from '../sketch.ts'
 import { cornerOf } from './bodies.ts'
 import { dropOf } from './cables.ts'
 import type { PlacedMachine, StageLayout } from './layout.ts'
@@ -16,7 +16,7 @@ const legsOf = (route: readonly Point[]): number[] =>
 export const lengthOf = (route: readonly Point[]): number => sum(legsOf(route))
 
 /** The corners of a route, up to a part of its length. */
-export function travelled(route: readonly Point[], part: number): Point[] {
+export function routeUpTo(route: readonly Point[], part: number): Point[] {
   const legs = legsOf(route)
   let rest = part * lengthOf(route)
   for (const [i, leg] of legs.entries()) {
@@ -88,7 +88,7 @@ const isClear = (
   margin = 0,
 ): boolean =>
   slots.every(
-    (slot) => ends.includes(slot) || stretchesIn(route, grown(slot.body, margin)).length === 0,
+    (slot) => ends.includes(slot) || stretchesIn(route, growBox(slot.body, margin)).length === 0,
   )
 
 /** The point of a shape's upper or lower edge that faces another row. `lane` keeps opposite directions apart. */

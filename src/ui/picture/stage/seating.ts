@@ -1,8 +1,8 @@
 /** Carries the stage of a step into the experiments that begin there, so that no action moves a machine. */
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import {
+  applySummaries,
   type Subject,
-  summarised,
   withOrigin,
   withSubject,
 } from '../../../analysis/lesson/subject.ts'
@@ -13,7 +13,7 @@ import type { Cursor } from '../../../trace/cursor.ts'
 import { stepOfPicture } from '../composition.ts'
 import { momentOf, type PictureRun } from '../moment.ts'
 import type { Panel } from '../scene.ts'
-import { type Box, centreOf, grown, type Sketch } from '../sketch.ts'
+import { type Box, centreOf, growBox, type Sketch } from '../sketch.ts'
 import { TONES } from '../tones.ts'
 import { namedMachines } from './highlighted-machines.ts'
 import { actorsOf, type Slot } from './slots.ts'
@@ -54,7 +54,7 @@ export function startingPicture(
 function guestsOf({ model, cursor, step }: PictureRun): string[] {
   const { stage: plan } = model
   if (!plan) return []
-  const shown = withSubject(summarised(model, step?.show), step?.show)
+  const shown = withSubject(applySummaries(model, step?.show), step?.show)
   return actorsOf(model, plan, namedMachines(momentOf({ model: shown, cursor }, step), plan))
     .filter(({ set }) => set.optional || set.background)
     .flatMap(({ nodes }) => nodes.map(({ name }) => name))
@@ -73,7 +73,9 @@ const sharedArea = (a: Box, b: Box): number =>
 
 /** The information sign is so small that a button would hide all of it, so the button moves towards the middle. */
 function besideSign(sketch: Sketch, place: Box): Box {
-  const signs = sketch.targets.filter(({ type }) => type === 'more').map(({ box }) => grown(box, 4))
+  const signs = sketch.targets
+    .filter(({ type }) => type === 'more')
+    .map(({ box }) => growBox(box, 4))
   const sign = signs.find((box) => sharedArea(place, box) > 0)
   if (!sign) return place
   return { ...place, x: sign.x > sketch.width / 2 ? sign.x - place.width : sign.x + sign.width }

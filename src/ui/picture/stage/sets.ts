@@ -4,7 +4,7 @@ import { nowAt, type Sets } from '../../../analysis/lesson/figure.ts'
 import { Highlights } from '../../../analysis/lesson/highlights.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import type { Moment } from '../moment.ts'
-import { boxAround, centreOf, grown, type Sketch } from '../sketch.ts'
+import { boxAround, centreOf, growBox, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
 import { outlineOf } from './groups.ts'
@@ -24,7 +24,7 @@ function setsAt({ model, prefix, time, show }: Moment, name: string): Sets['sets
 function outlineAt(layout: StageLayout, members: readonly PlacedMachine[], level: number) {
   const side = members[0]?.slot.side ?? 'below'
   const pockets = clusters(layout, members).map((part) =>
-    grown(union(part.map(boxOf)), (level + 1) * SET_PADDING),
+    growBox(union(part.map(boxOf)), (level + 1) * SET_PADDING),
   )
   const row = withHeading(union(pockets), side, level * (HEADING - SET_PADDING))
   return { ...outlineOf(pockets, row, side), hasGap: pockets.length > 1 }

@@ -2,7 +2,7 @@
 import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { identityMatcher } from '../../../analysis/matching.ts'
 import type { MachineSet, Side, StagePlan, Thing } from '../../../trace/stage-plan.ts'
-import { type Box, boxAround, centreOf, grown, type Point } from '../sketch.ts'
+import { type Box, boxAround, centreOf, growBox, type Point } from '../sketch.ts'
 import { textWidth } from '../text.ts'
 import { BODIES, TIMER_RING } from './bodies.ts'
 import { LARGE_TYPE, TYPE, thingHeight } from './kit.ts'
@@ -166,7 +166,7 @@ export function slotAt(plan: StagePlan, actor: Actor, centre: Point, usualSide: 
     set.width ??
     Math.max(USUAL_WIDTH, textWidth(nodes[0]?.name ?? '', LARGE_TYPE) + 16)
   const height = crowd?.[1] ?? Math.max(top + contents + bottom, shape === 'node' ? width : 0)
-  const body = grown(boxAround(centre, width, height), timer ? TIMER_RING + 3 : 0)
+  const body = growBox(boxAround(centre, width, height), timer ? TIMER_RING + 3 : 0)
   const y = centre[1] + (top - bottom - contents) / 2
   const things = [
     ...(crowd ? [] : stack(inside, [centre[0], y + NAME_LINE], width - 2 * PADDING, true)),
@@ -182,7 +182,7 @@ export function slotAt(plan: StagePlan, actor: Actor, centre: Point, usualSide: 
       (crowd || plan.upright === 'turned' ? 1 : (actor.inRow ?? peers)),
     0,
   )
-  const outlined = set.sets ? withHeading(grown(box, SET_PADDING), side, SETS_MAX * HEADING) : box
+  const outlined = set.sets ? withHeading(growBox(box, SET_PADDING), side, SETS_MAX * HEADING) : box
   const extent = withHeading(
     union([outlined, heading]),
     actor.inRow && actor.tier ? 'below' : side,

@@ -8,7 +8,7 @@ import { replacesCards } from '../../store/scenario.ts'
 import { drawFailure } from '../failures.ts'
 import { loadLessonModel } from '../load-model.ts'
 import { sceneOf } from '../scene.ts'
-import { boxAround, centreOf, grown, overlap, Sketch } from '../sketch.ts'
+import { boxAround, centreOf, growBox, overlap, Sketch } from '../sketch.ts'
 
 const PING = `
 class Peer(Node):
@@ -117,7 +117,7 @@ test('the cross of a lost message keeps clear of a machine that it passes', asyn
       ({ type, entity }) => type === 'machine' && entity === 'A2',
     ).box
     expect(stage.sketch.signs).not.toEqual([])
-    expect(stage.sketch.signs.filter((sign) => overlap(sign, grown(passed, 8)))).toEqual([])
+    expect(stage.sketch.signs.filter((sign) => overlap(sign, growBox(passed, 8)))).toEqual([])
   }
 })
 
@@ -129,7 +129,7 @@ test('a message that a partition stops goes no further than the partition’s ou
     const { box: outline } = shapes.find(({ box, weight, dashed }) => box && weight === 3 && dashed)
     return targets
       .filter(({ type, entity }) => type === 'message' && entity.startsWith('P2/'))
-      .map(({ box }) => !overlap(grown(outline, 4), boxAround(centreOf(box), 1, 1)))
+      .map(({ box }) => !overlap(growBox(outline, 4), boxAround(centreOf(box), 1, 1)))
   }
   const outside = Array.from({ length: 60 }, (_, i) => outsideAt(i / 2)).flat()
   expect(new Set(outside)).toEqual(new Set([false]))

@@ -18,7 +18,7 @@ import {
   type Box,
   boxAround,
   centreOf,
-  grown,
+  growBox,
   type Listed,
   overlap,
   type Sketch,
@@ -168,7 +168,7 @@ function drawStateMark(sketch: Sketch, { slots }: StageLayout, list: readonly Li
     [sketch.width - 30, 6].map((x) => ({ x, y, width: 24, height: 12 })),
   )
   const box =
-    corners.find((corner) => !slots.some((slot) => overlap(grown(corner, 6), slot.extent))) ??
+    corners.find((corner) => !slots.some((slot) => overlap(growBox(corner, 6), slot.extent))) ??
     (corners[0] as Box)
   drawInformationSign(sketch, centreOf(box))
   const label = 'The state of the machines'
@@ -219,7 +219,7 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   if (hasNetwork && layout.plan.namesNetwork) drawNetworkName(sketch, moment)
   drawLinks(sketch, moment, layout)
   for (const { body } of layout.slots.filter(({ set }) => set.crowd))
-    sketch.rect(grown(body, 2), { stroke: 'line-strong' }, 10)
+    sketch.rect(growBox(body, 2), { stroke: 'line-strong' }, 10)
   const background = sketch.shapes.length
   const states = [...layout.machines.values()].map((machine) =>
     kept(

@@ -13,7 +13,7 @@ import { pictureRuns } from '../../store/pictures/step-focus.ts'
 import {
   allFeedback,
   filledHere,
-  joined,
+  joinTexts,
   pageText,
   type QuestionText,
 } from '../../store/story/page-text.ts'
@@ -33,7 +33,7 @@ export const captionOf = (state: AppState, text: string | undefined, lead?: stri
   markedParagraphs(filledHere(state, text, lead))
 
 const notesOf = (...texts: readonly (string | undefined)[]): string[] =>
-  paragraphsOf(joined(...texts)).map(withoutMarks)
+  paragraphsOf(joinTexts(...texts)).map(withoutMarks)
 
 /** The whole list, if the picture draws some of it. A slide's picture is an image, from which nobody can copy. */
 export function rulesInNotes(state: AppState): string[] {
@@ -114,7 +114,7 @@ function answerSlide(state: AppState): Content | null {
       ...noticesOf(state),
       ...markedParagraphs(question.text),
       ...answer,
-      ...markedParagraphs(joined(question.reasonNotice, question.reason), inksHere(state)),
+      ...markedParagraphs(joinTexts(question.reasonNotice, question.reason), inksHere(state)),
       ...terminalOf(state),
     ],
     notes: notesOf(note, allFeedback(question)).concat(rulesInNotes(state)),

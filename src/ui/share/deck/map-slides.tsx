@@ -16,7 +16,7 @@ import { storyOf } from '../../store/story/steps.ts'
 import { describeWindow } from '../../what-if/case-words.ts'
 import { type MapPage, MapSvg, mapPages } from '../../what-if/map-pages.tsx'
 import { type LessonMap, lessonMaps, mappedRunSentence } from '../lesson-maps.ts'
-import { rendered } from '../picture-file.tsx'
+import { renderOffPage } from '../picture-file.tsx'
 import { shownValues, visitRun, type WalkedLesson } from '../walk-lesson.ts'
 import {
   markedParagraph,
@@ -42,7 +42,7 @@ function originOf({ start, steps }: WalkedLesson, { inputs, named }: LessonMap):
 }
 
 function drawMap(page: MapPage): Promise<SlidePicture> {
-  const svg = rendered(<MapSvg page={page} />)
+  const svg = renderOffPage(<MapSvg page={page} />)
   return slidePicture(svg, svg.getAttribute('aria-label') ?? '')
 }
 

@@ -10,7 +10,7 @@ import { withCauses } from '../../store/pictures/experiment-focus.ts'
 import { figuresHere, pictureRuns } from '../../store/pictures/step-focus.ts'
 import { loadPlots } from '../../store/pictures/sweep-plots.ts'
 import { withCharts } from '../../timeline/page-charts.ts'
-import { rendered, svgFile, toPng } from '../picture-file.tsx'
+import { renderOffPage, svgFile, toPng } from '../picture-file.tsx'
 import type { SlidePicture } from './slide.ts'
 
 /** The picture's size in Present on a screen of 1280 × 720 pixels, for which the lessons are laid out. */
@@ -97,7 +97,7 @@ export async function drawDiagram(
     ? pictureRuns(state).map((run) => withStillHistory(run, casePart))
     : withCauses(state, pictureRuns(state))
   if (runs.length === 0) return null
-  const svg = rendered(<LessonSvg runs={withCharts(state, runs)} size={PICTURE_SIZE} />)
+  const svg = renderOffPage(<LessonSvg runs={withCharts(state, runs)} size={PICTURE_SIZE} />)
   const parts = [...svg.querySelectorAll('[role="graphics-object"]')]
   const rules = describedRules(runs)
   return slidePicture(svg, parts.map((part, i) => rules[i] || descriptionOf(part)).join(' '))

@@ -4,7 +4,7 @@ import { actWords } from '../../../analysis/wording/describe-intervention.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { LIMITS } from '../../../document/limits.ts'
 import { fitsLink } from '../../../share/interventions.ts'
-import { type Intervention, type RunInputs, written } from '../../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, type RunInputs } from '../../../trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 
 export function sortedByTime(list: readonly Intervention[]): readonly Intervention[] {
@@ -20,7 +20,7 @@ export function withAdded(
   const { inputs } = store.getState()
   if (!inputs) return null
   const kept = inputs.interventions.filter(
-    (each) => !replaced || written(each) !== written(replaced),
+    (each) => !replaced || formatIntervention(each) !== formatIntervention(replaced),
   )
   const interventions = sortedByTime([...kept, ...added])
   if (!fitsLink(kept) || fitsLink(interventions)) return { ...inputs, interventions }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { faultMenu } from '../../../analysis/faults/fault-menu.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import { LIMITS } from '../../../document/limits.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { menuPlaceOf } from '../../act/faults.tsx'
 import { shownMessages } from '../../act/shown-messages.ts'
@@ -22,7 +22,7 @@ async function recipientOf(link) {
 }
 
 test('a crashed process is offered only its restart, and the highest of the others wins', async () => {
-  const user = await recipientOf(signed('p.leader-election@2~byHand=on~processes=8!t=0'))
+  const user = await recipientOf(signLink('p.leader-election@2~byHand=on~processes=8!t=0'))
   await user.fault('crash', 'P8')
   expect(user.menu('P8')).toEqual(['Restart it'])
   await user.ask('P5', 'Hold an election')
@@ -33,7 +33,7 @@ test('a crashed process is offered only its restart, and the highest of the othe
 })
 
 test('a read returns the value of a late copy of an earlier write', async () => {
-  const user = await recipientOf(signed('p.lost-reply@2~byHand=on~duplicateTable=off!t=0'))
+  const user = await recipientOf(signLink('p.lost-reply@2~byHand=on~duplicateTable=off!t=0'))
   await user.act((s) => s.intervene(call(5, 'A', 'set 10')))
   const [run] = pictureRuns(user.state())
   const { entity } = shownMessages(run).find(({ label }) => label.startsWith('SET'))

@@ -8,7 +8,7 @@ import { ACTION_TABLE } from '../../../trace/actions.ts'
 import { isByHand } from '../../../trace/calls.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import { NONE } from '../../../trace/record.ts'
-import { type Intervention, written } from '../../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention } from '../../../trace/run-inputs.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, RunView, Store } from '../app-state.ts'
 import { experimentHere } from '../modes/mode.ts'
@@ -97,7 +97,9 @@ export function editIntervention(
 
 /** Dragging an arrowhead again lengthens its entry in the list. */
 export function delayFurther(state: Store, delay: Intervention): void {
-  const earlier = userFaults(state).filter((each) => written(each) === written(delay))
+  const earlier = userFaults(state).filter(
+    (each) => formatIntervention(each) === formatIntervention(delay),
+  )
   const total = [...earlier, delay].reduce((sum, { amount = 0 }) => sum + amount, 0)
   state.intervene(
     { ...delay, amount: Math.min(total, ACTION_TABLE.delay.amount?.max ?? total) },

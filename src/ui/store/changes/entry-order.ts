@@ -40,7 +40,7 @@ function timesOf(model: LessonModel): Record<'events' | 'ends', Map<string, numb
 }
 
 /** Places the entries one by one, each in the run of those before it. `simulate` gives null if that run fails. */
-export async function retimed(
+export async function retimeEntries(
   old: LessonModel,
   inputs: RunInputs,
   simulate: (inputs: RunInputs) => Promise<LessonModel | null>,
@@ -106,7 +106,7 @@ export function watchOrder(store: StoreApi<Store>): () => void {
         const found = known()
         return found ? loadLessonModel(found) : null
       }
-      const interventions = await retimed(old, inputs, simulate)
+      const interventions = await retimeEntries(old, inputs, simulate)
       const moved = interventions.filter((each, i) => each !== inputs.interventions[i]).length
       if (moved === 0 || !isCurrent()) return
       const announcement = `${count(moved, 'later action')} moved, to stay in order.`

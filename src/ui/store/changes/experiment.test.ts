@@ -4,7 +4,7 @@ import { ownInterventions } from '../../../document/binding/placed-faults.ts'
 import { defaultInputs } from '../../../document/default-inputs.ts'
 import { runKey } from '../../../document/story/pictures.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 import { importsSettled } from '../../../testing/harness/pending-imports.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../../picture/load-model.ts'
@@ -254,7 +254,7 @@ test.each([
   ['a fault', '~fanOut=parallel!do=93.919108ms:crash:P2!t=698569458!step=instant'],
   ['a parameter', '~fanOut=parallel~participants=5!t=664858190!step=forgotten'],
 ])('a released link with %s keeps its instant and is explained', async (_, rest) => {
-  await openLink(signed(`p.two-phase-commit@3${rest}`))
+  await openLink(signLink(`p.two-phase-commit@3${rest}`))
   expect(`t=${state().cursor.time}!`).toBe(/t=\d+!/.exec(rest)[0])
   expect(experimentHere(state()).baseline.parameters).toEqual({ fanOut: 'parallel' })
   expect(experimentStep(state())).toBeDefined()

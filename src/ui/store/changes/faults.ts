@@ -1,5 +1,5 @@
 import { namedInputs } from '../../../document/story/pictures.ts'
-import { type Intervention, isFromTerminal, written } from '../../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, isFromTerminal } from '../../../trace/run-inputs.ts'
 import type { AppState } from '../app-state.ts'
 import { answerHere, experimentHere, showsOperations } from '../modes/mode.ts'
 
@@ -14,14 +14,17 @@ export const lessonFaults = (state: AppState): readonly Intervention[] =>
 
 /** Compared by value, because a link holds copies. */
 export const isGivenFault = (state: AppState, fault: Intervention): boolean =>
-  givenFaults(state).some((given) => written(given) === written(fault))
+  givenFaults(state).some((given) => formatIntervention(given) === formatIntervention(fault))
 
 /** The user's faults that took effect. Those of a revealed question are not the user's. */
 export function userFaults(state: AppState): readonly Intervention[] {
   const { run } = state
   if (!run || answerHere(state)) return []
-  const others = [...givenFaults(state).map(written), ...(run.summary?.didNotApply ?? [])]
-  return run.inputs.interventions.filter((fault) => !others.includes(written(fault)))
+  const others = [
+    ...givenFaults(state).map(formatIntervention),
+    ...(run.summary?.didNotApply ?? []),
+  ]
+  return run.inputs.interventions.filter((fault) => !others.includes(formatIntervention(fault)))
 }
 
 export const hasTyped = (state: AppState): boolean =>

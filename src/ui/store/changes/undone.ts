@@ -2,8 +2,8 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
-import { count, listed } from '../../../base/words.ts'
-import { type Intervention, written } from '../../../trace/run-inputs.ts'
+import { count, joinWithAnd } from '../../../base/words.ts'
+import { formatIntervention, type Intervention } from '../../../trace/run-inputs.ts'
 import { lessonModelOf } from '../../picture/load-model.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { isOpeningLine } from '../modes/operations.ts'
@@ -19,12 +19,14 @@ const actionsOf = (state: AppState): Intervention[] =>
 function undoneSentence(before: AppState, after: AppState): string {
   const [removed, kept] = [actionsOf(before), actionsOf(after)]
   for (const action of kept) {
-    const index = removed.findIndex((each) => written(each) === written(action))
+    const index = removed.findIndex(
+      (each) => formatIntervention(each) === formatIntervention(action),
+    )
     if (index >= 0) removed.splice(index, 1)
   }
   const model = lessonModelOf(shownState(before).run)
   const words = model ? removed.map((action) => withoutMarks(actionWords(model, action))) : []
-  const undone = words.length > 0 ? `Undone: ${listed(words)}.` : 'Undone.'
+  const undone = words.length > 0 ? `Undone: ${joinWithAnd(words)}.` : 'Undone.'
   return `${undone} The run now has ${kept.length > 0 ? count(kept.length, 'action') : 'no actions'}.`
 }
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { roundOf } from '../../../document/story/case-rounds.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { triesAsShown } from '../../../what-if/as-shown.ts'
 import { faultMapOf } from '../../../what-if/fault-map.ts'
@@ -133,7 +133,9 @@ test('a link holds the kind of fault and the window', async () => {
   await fill(recipient)
   expect(showsMap(recipient.state())).toBe(true)
   expect(mapChoice(recipient.state())).toEqual(mapChoice(sender.state()))
-  expect(readLink(signed('p.lost-reply@1!whatif=melt'), libraryDocument).sentence).toMatch(/whatif/)
+  expect(readLink(signLink('p.lost-reply@1!whatif=melt'), libraryDocument).sentence).toMatch(
+    /whatif/,
+  )
 })
 
 test('neither a key nor a link opens the map at a question, until it is answered', async () => {

@@ -1,7 +1,7 @@
 // A Sandbox survives a reload and a visit to another lesson.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { press } from '../../sandbox/pressing.ts'
 import { startAgain } from '../modes/places.ts'
@@ -78,7 +78,7 @@ test('it survives a challenge, and a user’s scenario with the same id has its 
 test('a link to a Sandbox opens its own session', async () => {
   const page = await prepared('two-phase-commit')
   await page.open(libraryDocument('lost-reply'))
-  const link = signed('p.two-phase-commit@3~byHand=on!do=1ms:crash:P1!horizon=1000000!t=1000000')
+  const link = signLink('p.two-phase-commit@3~byHand=on!do=1ms:crash:P1!horizon=1000000!t=1000000')
   const { opening } = await readLink(link, libraryDocument)
   await page.act((s) => s.openRun(opening))
   for (const place of ['lesson', 'sandbox']) await page.visit(place)

@@ -1,7 +1,7 @@
 // The browser's Back and Forward, while the user looks inside something. @isolated
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 import { FakeBrowser } from '../../../testing/page/fake-browser.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { leaveTo, lookInside } from '../inside/entering.ts'
@@ -49,7 +49,7 @@ async function load(link = location.hash, embed = false) {
 }
 
 test('Back leaves one level at a time, and Forward finds each as it was left', async () => {
-  const page = await load(signed(SAVED))
+  const page = await load(signLink(SAVED))
   const links = []
   for (const tab of ['timeline', 'wire', 'wire']) {
     await page.click((s) => s.setTab(tab))
@@ -68,7 +68,7 @@ test('Back leaves one level at a time, and Forward finds each as it was left', a
 })
 
 test('Back and Forward keep a fault that was added inside, also after a reload', async () => {
-  const first = await load(signed(SAVED))
+  const first = await load(signLink(SAVED))
   await first.down()
   await first.down()
   await first.crash()
@@ -87,7 +87,7 @@ test('Back and Forward keep a fault that was added inside, also after a reload',
 })
 
 test('the page’s own ways up go back in the history too', async () => {
-  const page = await load(signed(SAVED))
+  const page = await load(signLink(SAVED))
   await page.down()
   await page.down()
   expect(browser.at).toBe(2)
@@ -104,7 +104,7 @@ test('the page’s own ways up go back in the history too', async () => {
 
 test('in a frame, entering and leaving levels does not move in the host’s history', async () => {
   vi.stubGlobal('parent', {})
-  const page = await load(signed(SAVED))
+  const page = await load(signLink(SAVED))
   const up = () => page.click((s) => s.goUp())
   for (const move of [page.down, page.down, up, up]) {
     const before = location.hash
@@ -115,12 +115,12 @@ test('in a frame, entering and leaving levels does not move in the host’s hist
 })
 
 test('after a level’s lesson, leaving the level finds the view from before it', async () => {
-  const page = await load(signed(`${SAVED}!tab=wire!range=0-90000000`))
+  const page = await load(signLink(`${SAVED}!tab=wire!range=0-90000000`))
   await page.click((s) => s.setPane('events'))
   await page.click((s) => s.select({ entity: 'F1' }))
   const outside = page.link()
   await page.down()
-  await page.click(() => browser.followLink(signed('p.lost-reply@1!t=0')))
+  await page.click(() => browser.followLink(signLink('p.lost-reply@1!t=0')))
   await page.go(-1)
   await page.click((s) => s.goUp())
   expect(levelHere(page.state()).kind).toBe('command')
@@ -132,7 +132,7 @@ test.each([
   ['a link to a level', '!topic=transaction$201', false],
   ['an embed', '', true],
 ])('%s adds no entries', async (_, level, embed) => {
-  const page = await load(signed(SAVED + level), embed)
+  const page = await load(signLink(SAVED + level), embed)
   if (embed) await page.down()
   expect(page.state().inside).not.toBeNull()
   await page.click((s) => s.goUp())

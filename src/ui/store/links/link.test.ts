@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { levelOfPacket } from '../../../analysis/inside/packet-level.ts'
 import { FAULT_KINDS } from '../../../document/schema/case-schema.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 import { sweepCases, sweepSize } from '../../../testing/harness/sweep-size.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { rulesIn } from '../../../trace/run-rules.ts'
@@ -275,6 +275,6 @@ test.each([
   ['wire=on!view=details', 'wire'],
   ['wire=on', 'diagram'],
 ])('a released link with %s opens the tab %s', (fields, tab) => {
-  const { opening } = readLink(signed(`p.lost-reply@1!t=5!${fields}`), libraryDocument)
+  const { opening } = readLink(signLink(`p.lost-reply@1!t=5!${fields}`), libraryDocument)
   expect(opening.tab).toBe(tab)
 })

@@ -3,7 +3,7 @@
 import type { ScenarioDocument } from '../../../document/document.ts'
 import type { Challenge } from '../../../document/schema/challenge-schema.ts'
 import { formatPreset } from '../../../share/preset.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 
 export const EDITOR_LINK = '#editor'
 export const PROTOCOL_LINK = '#protocol'
@@ -48,7 +48,7 @@ export function linkTo(
     ...(seed === 1 ? {} : { seed }),
     t: '0',
   }
-  return signed(`p.${formatPreset(challenge ? { ...raw, challenge: challenge.id } : raw)}`)
+  return signLink(`p.${formatPreset(challenge ? { ...raw, challenge: challenge.id } : raw)}`)
 }
 
 /** The link that leads straight into a scenario's Sandbox, however its author has set that up. */
@@ -56,20 +56,20 @@ export const linkToSandbox = ({
   id,
   revision,
 }: Pick<ScenarioDocument, 'id' | 'revision'>): string =>
-  signed(`p.${formatPreset({ scenario: `${id}@${revision}`, place: 'sandbox' })}`)
+  signLink(`p.${formatPreset({ scenario: `${id}@${revision}`, place: 'sandbox' })}`)
 
 /** The link that draws a new round of a lesson's practice. */
 export const linkToPractice = ({
   id,
   revision,
 }: Pick<ScenarioDocument, 'id' | 'revision'>): string =>
-  signed(`p.${formatPreset({ scenario: `${id}@${revision}`, practice: 'new' })}`)
+  signLink(`p.${formatPreset({ scenario: `${id}@${revision}`, practice: 'new' })}`)
 
 /** The link to a step of a library lesson, as that step is today. */
 export const linkToStep = (
   { id, revision }: Pick<ScenarioDocument, 'id' | 'revision'>,
   step: string,
-): string => signed(`p.${formatPreset({ scenario: `${id}@${revision}`, page: step })}`)
+): string => signLink(`p.${formatPreset({ scenario: `${id}@${revision}`, page: step })}`)
 
 /** A guess at the scenario of a link, good enough to prefetch its document. */
 export function scenarioIn(hash: string): string {

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { drawRound } from '../../../document/story/practice-round.ts'
 import { questionId } from '../../../practice/pool.ts'
 import { entries, libraryDocument } from '../../../registry/catalogue.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 import { answeringRun, cachedPool } from '../../../testing/library/practice-problems.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { command } from '../../../testing/runs/command.ts'
@@ -18,7 +18,7 @@ import { showStep, showTakeaway } from '../story/step-runs.ts'
 import { linkOf, readLink } from './link.ts'
 
 const COMMIT = entries.find(({ document }) => document.id === 'two-phase-commit')
-const linkTo = (ids: string, rest = '') => signed(`p.two-phase-commit@3!practice=${ids}${rest}`)
+const linkTo = (ids: string, rest = '') => signLink(`p.two-phase-commit@3!practice=${ids}${rest}`)
 const TWO = 'crash-after-commit-point,participant-crashes-while-logging'
 const idsOf = ({ document }) => document.story.map(({ id }) => id)
 
@@ -123,7 +123,7 @@ test('answers survive a reload, the lesson and Present, and belong to one round'
 })
 
 test('an embed neither reads nor stores answers', async () => {
-  const link = signed('p.lost-reply@2!practice=qpf7e')
+  const link = signLink('p.lost-reply@2!practice=qpf7e')
   await (await userAt(link)).answer(1)
   const before = new Map(stored)
   const embed = await userAt(link, true)
@@ -147,7 +147,7 @@ test('a question shows the rules without tags, and Reveal returns to its picture
 })
 
 test('the rules do not bring back a stage that the question leaves out, and their examples return to it', async () => {
-  const user = await userAt(signed('p.paxos@1!practice=chosen-but-unknown'))
+  const user = await userAt(signLink('p.paxos@1!practice=chosen-but-unknown'))
   await user.act((s) => s.setTab('rules'))
   const question = user.column()
   expect(user.picture()).toContain('aria-label="Rules"')
@@ -160,14 +160,14 @@ test('the rules do not bring back a stage that the question leaves out, and thei
 })
 
 test('of several messages with one label, a question highlights only its own', async () => {
-  const user = await userAt(signed('p.lost-reply@2!practice=qp4rx'))
+  const user = await userAt(signLink('p.lost-reply@2!practice=qp4rx'))
   const [run] = pictureRuns(user.state())
   const items = [...momentOf(run, run.step).highlighted.values()].flat()
   expect(items.map(({ label }) => label)).toEqual(['REPLY 105'])
 })
 
 test('the stage labels the message in question, although the next one has the cable', async () => {
-  const user = await userAt(signed('p.ordered-multicast@3!practice=qu48x'))
+  const user = await userAt(signLink('p.ordered-multicast@3!practice=qu48x'))
   expect(user.picture()).toContain('>DATA #2 B1 → R4<')
 })
 
@@ -184,7 +184,7 @@ test('a restarted coordinator is not drawn with the votes that arrive for its fo
 })
 
 test('the answer to “What does it do?” keeps the picture, gives the machine’s reason and quotes the rule', async () => {
-  const user = await userAt(signed('p.paxos@1!practice=late-prepare'))
+  const user = await userAt(signLink('p.paxos@1!practice=late-prepare'))
   const { figures } = pictureRuns(user.state())[0].step
   await user.next()
   expect(user.column()).toMatch(
@@ -223,7 +223,7 @@ test('a link says so if it names a question, or a practice, that does not exist'
   expect(idsOf(shorter.opening)).toEqual([questionId('commit-lost')])
   expect(shorter.ignored).toContain('so the round is shorter')
   expect((await readLink(linkTo('gone'), libraryDocument)).ignored).toContain('a new round')
-  const none = await readLink(signed('p.pipeline@1!practice=new'), libraryDocument)
+  const none = await readLink(signLink('p.pipeline@1!practice=new'), libraryDocument)
   expect(none.sentence).toContain('“pipeline” has no practice')
 })
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { opensAccount } from '../../../share/account-links.ts'
 import { decodeLink } from '../../../share/link.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { press } from '../../sandbox/pressing.ts'
 import { experimentIndex, experimentStep, isAtResult } from '../changes/experiment.ts'
@@ -95,7 +95,7 @@ test.each([
   ['only a fault from the map', '!do=1ms:crash:A1!t=5', {}],
   ['edited code', '!do=0ns:call:P1:propose$20X!t=5', { edit: { edition: 'a', changes: [] } }],
 ])('a Sandbox of 1.4.0 with %s does not open its account', (_, fields, packed) => {
-  const { state } = decodeLink(signed(`p.paxos@1~byHand=on${fields}!experiment=1`))
+  const { state } = decodeLink(signLink(`p.paxos@1~byHand=on${fields}!experiment=1`))
   expect(opensAccount({ ...state, ...packed })).toBe(false)
 })
 
@@ -104,7 +104,7 @@ test('a long account opens with the lost job and the user’s faults, and folds 
   const faults = '!do=3s:crash:P1!do=4s:isolate:P2!do=8s:reboot:P1!do=9s:heal:cable'
   const { revision } = libraryDocument('processor-pool')
   const { store, state, act } = await linked(
-    signed(
+    signLink(
       `p.processor-pool@${revision}~byHand=on~users=4~pool=3${jobs(1)}${faults}${jobs(12)}!t=13000000000`,
     ),
   )

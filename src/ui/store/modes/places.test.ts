@@ -3,7 +3,7 @@
 import { expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { decodeLink, encodeLink } from '../../../share/link.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 import { USUAL_VIEW } from '../../../share/state.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { SimulationClient } from '../../../worker/client.ts'
@@ -129,7 +129,7 @@ test.each([
   'the released link %s opens in the %s, from which the Lesson is one press away',
   async (text, place) => {
     const page = await opened('lost-reply')
-    await page.openLink(signed(`p.${text}`))
+    await page.openLink(signLink(`p.${text}`))
     expect(placeOf(page.state())).toBe(place)
     expect(page.state().listsSuggestions).toBe(text.includes('pane=try'))
     const link = page.link()

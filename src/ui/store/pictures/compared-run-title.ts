@@ -12,7 +12,7 @@ import { isCall } from '../../../trace/calls.ts'
 import { EntityType } from '../../../trace/entities.ts'
 import type { ActionName } from '../../../trace/kinds.ts'
 import { NONE } from '../../../trace/record.ts'
-import { type Intervention, isTyped, written } from '../../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, isTyped } from '../../../trace/run-inputs.ts'
 import type { RunView } from '../app-state.ts'
 import { describeValues, differingValues } from '../changes/values.ts'
 
@@ -80,13 +80,14 @@ function nameOf({ trace }: RunView, target: string): string {
 
 /** Names a run by what it has and the other lacks. */
 export function comparedRunTitle(run: RunView, other: RunView, document: ScenarioDocument): string {
-  const key = (fault: Intervention): string => `${written(fault)} ${fault.amount} ${fault.text}`
+  const key = (fault: Intervention): string =>
+    `${formatIntervention(fault)} ${fault.amount} ${fault.text}`
   const onlyIn = (a: RunView, b: RunView): Intervention[] =>
     a.inputs.interventions.filter((own) => !b.inputs.interventions.map(key).includes(key(own)))
   const values = describeValues(document, differingValues(document, run.inputs, other.inputs))
   const [first, ...more] = onlyIn(run, other)
   if (first) {
-    if (run.summary?.didNotApply.includes(written(first)) && more.length === 0)
+    if (run.summary?.didNotApply.includes(formatIntervention(first)) && more.length === 0)
       return 'The fault had no effect'
     const what = `${actsOn(first.action, 'link') ? capital(linkWords(first.target)) : nameOf(run, first.target)} ${doneWords(first)}${whenWords(first)}`
     return more.length > 0 ? `${what}, and ${more.length} more` : what

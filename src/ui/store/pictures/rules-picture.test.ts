@@ -5,7 +5,7 @@ import { library, libraryDocument } from '../../../registry/catalogue.ts'
 import { ownCopy } from '../../../share/own-copy.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { RULES_FIGURE } from '../../../trace/run-rules.ts'
-import { legibleSize, unzoomed } from '../../picture/legible-height.ts'
+import { legibleSize, sizeBeforeZoom } from '../../picture/legible-height.ts'
 import { scaleFor, sceneOf } from '../../picture/scene.ts'
 import { LARGE, ROOMY } from '../../picture/sequence/fit.ts'
 import { overlap } from '../../picture/sketch.ts'
@@ -29,7 +29,7 @@ function panelsAt(box = LAPTOP) {
   const runs = pictureRuns(state())
   const size = legibleSize(runs, box)
   const zoom = scaleFor(size)
-  return sceneOf(runs, undefined, unzoomed(size, zoom)).map((panel) => ({ ...panel, zoom }))
+  return sceneOf(runs, undefined, sizeBeforeZoom(size, zoom)).map((panel) => ({ ...panel, zoom }))
 }
 const rulesPanel = (box) => panelsAt(box).find(({ name }) => name.endsWith('Rules'))
 const sentences = ({ sketch }) =>

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { pageUser } from '../../../testing/page/page-user.ts'
-import { legibleSize, unzoomed } from '../../picture/legible-height.ts'
+import { legibleSize, sizeBeforeZoom } from '../../picture/legible-height.ts'
 import { scaleFor, sceneOf } from '../../picture/scene.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { isAtTakeaway } from '../modes/mode.ts'
@@ -19,7 +19,7 @@ const COMMIT = ['Machines', 'The coordinator’s states', 'A participant’s sta
 function panelsAt(box = LAPTOP) {
   const runs = pictureRuns(state())
   const size = legibleSize(runs, box)
-  return sceneOf(runs, undefined, unzoomed(size, scaleFor(size)))
+  return sceneOf(runs, undefined, sizeBeforeZoom(size, scaleFor(size)))
 }
 /** Without the title of the run. */
 const names = () => panelsAt().map(({ name }) => name.replace(/^.*: (?=[A-Z])/, ''))

@@ -22,7 +22,7 @@ export interface Drawn {
 export const drawnTimeline = new WeakMap<StoreApi<Store>, Drawn>()
 
 /** What was at the share `s` of the width moves to `factor * s + shift`, as far as the run's ends allow. */
-export function transformed(
+export function transformRange(
   { from, to }: TimeRange,
   factor: number,
   shift: number,
@@ -54,7 +54,7 @@ export function moveTimeline(store: StoreApi<Store>, factor: number, shift: numb
   const drawn = drawnTimeline.get(store)
   if (!drawn) return
   const end = withoutWaits(drawn, drawn.end)
-  const { from, to } = transformed(foldedRange(store, drawn), factor, shift, end)
+  const { from, to } = transformRange(foldedRange(store, drawn), factor, shift, end)
   store.setState({ timeRange: { from: withWaits(drawn, from), to: withWaits(drawn, to) } })
 }
 

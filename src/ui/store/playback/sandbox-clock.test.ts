@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import { LIMITS } from '../../../document/limits.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
-import { signed } from '../../../share/signed.ts'
+import { signLink } from '../../../share/signed.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { SimulationClient } from '../../../worker/client.ts'
 import { ask } from '../../act/asking.ts'
@@ -134,7 +134,7 @@ test('the map covers the run up to the cursor, and the Lesson has no horizon', a
 })
 
 test('a link with an absurd horizon is refused before anything is simulated', async () => {
-  const link = signed('p.raft-election@1~byHand=on!horizon=9000000000000000')
+  const link = signLink('p.raft-election@1~byHand=on!horizon=9000000000000000')
   expect(await readLink(link, libraryDocument)).toMatchObject({
     ok: false,
     sentence: expect.stringContaining('can run for at most'),

@@ -3,7 +3,7 @@
 import { actWords } from '../../../analysis/wording/describe-intervention.ts'
 import { moment, shortTime } from '../../../analysis/wording/numbers.ts'
 import { isByHand } from '../../../trace/calls.ts'
-import { type Intervention, isTyped, written } from '../../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention, isTyped } from '../../../trace/run-inputs.ts'
 import type { RunView } from '../app-state.ts'
 
 /** The actions that had no effect. In a Sandbox, a fault on a disk’s next write still waits for the user to ask for one. */
@@ -11,7 +11,7 @@ export function missedActions({ inputs, summary }: RunView): string[] {
   const goesOn = isByHand(inputs.parameters) || inputs.interventions.some(isTyped)
   const waiting = inputs.interventions
     .filter(({ action }) => goesOn && (action === 'tear' || action === 'interrupt'))
-    .map(written)
+    .map(formatIntervention)
   return (summary?.didNotApply ?? []).filter((each) => !waiting.includes(each))
 }
 
@@ -24,12 +24,13 @@ export function missedFaultsNotice(
   const { inputs, summary, interventions = [], given = 0 } = run
   const names = missedActions(run)
   const missed = (all: readonly Intervention[]) =>
-    all.filter((fault) => names.includes(written(fault)))
+    all.filter((fault) => names.includes(formatIntervention(fault)))
   const isUsers = (fault: Intervention): boolean =>
-    !isTyped(fault) && !ofLesson.some((each) => written(each) === written(fault))
+    !isTyped(fault) &&
+    !ofLesson.some((each) => formatIntervention(each) === formatIntervention(fault))
   const own = missed(inputs.interventions.filter(isUsers))
   for (const { call, says, isInvalid } of summary?.refusedCalls ?? []) {
-    const time = own.find((each) => written(each) === call)?.time
+    const time = own.find((each) => formatIntervention(each) === call)?.time
     if (time === undefined) continue
     // The machine was down at the time of the call, which need not be the instant on screen.
     const wasDown = !isInvalid && time <= (summary?.simulatedNs ?? 0)

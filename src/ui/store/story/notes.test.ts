@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { annotated } from '../../../document/annotation/annotation.ts'
+import { applyAnnotation } from '../../../document/annotation/annotation.ts'
 import { HOST_LIMITS, loadDocument } from '../../../document/loading/load.ts'
 import { libraryDocument } from '../../../registry/catalogue.ts'
 import { testPage } from '../../../testing/page/page.ts'
@@ -51,7 +51,7 @@ test('a teacher’s steps have their own notes and feedback, and not the library
     { time: 6e7, title: '', text: 'One.', note: ' Why. ', question },
     { time: 7e7, title: '', text: 'Two.', note: '' },
   ]
-  const { document } = annotated(lesson, { title: '', steps, takeaway: '' })
+  const { document } = applyAnnotation(lesson, { title: '', steps, takeaway: '' })
   expect(document.story.map(({ note }) => note)).toEqual(['Why.', undefined])
   expect(document.predictions[0].choices.map(({ feedback }) => feedback)).toEqual([
     undefined,

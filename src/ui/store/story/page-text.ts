@@ -57,7 +57,7 @@ const BLANK: PageText = {
   question: null,
 }
 
-export const joined = (...texts: readonly (string | false | undefined)[]): string =>
+export const joinTexts = (...texts: readonly (string | false | undefined)[]): string =>
   texts.filter(Boolean).join('\n\n')
 
 export function figuresOfRun(state: Pick<OpenLesson, 'document' | 'run' | 'prepared'>): Figures {
@@ -126,7 +126,7 @@ function questionText(state: OpenLesson, question: Prediction): QuestionText {
 
 /** The feedback on all the wrong choices, for a reader who has chosen none. */
 export const allFeedback = ({ choices, feedback }: QuestionText): string =>
-  joined(
+  joinTexts(
     ...choices.map(
       (choice, i) => feedback[i] && `**Why not ${i + 1}** (${literal(choice)})? ${feedback[i]}`,
     ),
@@ -146,7 +146,7 @@ function stepText(state: OpenLesson, step: StoryStep): Partial<PageText> {
     title: varied?.title ?? step.title,
     template,
     caption: filledText(template, figuresOfStep(state)),
-    note: note && joined(warning, note),
+    note: note && joinTexts(warning, note),
     question: question && questionText(state, question),
   }
 }
@@ -171,11 +171,11 @@ function takeawayText(state: OpenLesson): Partial<PageText> {
   )
   return {
     title: takeawayTitle(state.document),
-    caption: joined(
+    caption: joinTexts(
       filledHere(state, takeaway?.text),
       filledHere(state, takeaway?.today, 'In use today.'),
     ),
-    note: joined(filledHere(state, takeaway?.omits, 'Not modelled.'), ...asked),
+    note: joinTexts(filledHere(state, takeaway?.omits, 'Not modelled.'), ...asked),
     ...(isRound(state) && reviewText(state)),
   }
 }

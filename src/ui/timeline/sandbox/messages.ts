@@ -13,7 +13,7 @@ import {
   type Box,
   boxAround,
   centreOf,
-  grown,
+  growBox,
   overlap,
   type Point,
 } from '../../picture/sketch.ts'
@@ -73,7 +73,7 @@ function raysSoFar(
 }
 
 const passesThrough = (line: Line, box: Box): boolean =>
-  crosses(line, centreOf(box)[1]) && touches(grown(box, -2), line)
+  crosses(line, centreOf(box)[1]) && touches(growBox(box, -2), line)
 
 /** A place on a message's longest arrow, once all have ended, if that is flat enough to show on both sides of a label. */
 function placeOnArrow(rays: readonly Ray[], width: number): Box[] {

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
 import {
   decides,
-  stated,
+  readExperiment,
+  statedReason,
   testReasons,
-  told,
 } from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons('andrew-or-nfs', [
@@ -14,7 +14,7 @@ testReasons('andrew-or-nfs', [
     { design: 'nfs' },
     /R cannot read/,
     /needs the server for this file operation/,
-    stated(/an NFS client asks the server at every open/),
+    statedReason(/an NFS client asks the server at every open/),
   ],
   [['20s:isolate:E'], {}, /E cannot write/, /needs the server to confirm a write/],
   [
@@ -40,7 +40,7 @@ testReasons('andrew-or-nfs', [
 
 test('a stored reply is not passed off as the behaviour of NFS', async () => {
   const lose = (design) =>
-    told(libraryDocument('andrew-or-nfs'), ['10s:lose:R.reader/send2/REPLY.1'], {
+    readExperiment(libraryDocument('andrew-or-nfs'), ['10s:lose:R.reader/send2/REPLY.1'], {
       parameters: { design },
     })
   expect((await lose('nfs')).text).toMatch(/real NFS server would execute it again/)

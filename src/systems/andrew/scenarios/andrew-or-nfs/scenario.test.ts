@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { runVariant } from '../../../../testing/library/variant.ts'
-import { trialDoubled } from '../../../../testing/runs/doubled.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
+import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { andrewOrNfs } from './document.ts'
 

@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import { statedReason, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons('apollo-store', [
   [['19ms:reboot:C'], {}, /A’s scan fails/, /only the object’s home node can serve it/],
@@ -6,19 +6,19 @@ testReasons('apollo-store', [
     ['684.625013ms:reboot:B', '684.625013ms:reboot:C'],
     {},
     'A update: failed, fails',
-    stated(/the process that it called on C is gone/),
+    statedReason(/the process that it called on C is gone/),
   ],
   [
     ['650ms:crash:A'],
     {},
     'B update: failed, fails: still locked',
-    stated(/C refuses B’s lock, because A holds a conflicting write lock/),
+    statedReason(/C refuses B’s lock, because A holds a conflicting write lock/),
   ],
   [
     ['684625013ns:isolate:A'],
     {},
     /A’s update fails, although the home node has stored it/,
     /only the object’s home node can serve it, but C does not answer/,
-    stated(/C accepts the page/),
+    statedReason(/C accepts the page/),
   ],
 ])

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { textsOfSlide } from '../../../../testing/library/stage-texts.ts'
-import { trialDoubled } from '../../../../testing/runs/doubled.ts'
 import { failingExtremes } from '../../../../testing/runs/extremes.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
+import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { apolloStore } from './document.ts'
 

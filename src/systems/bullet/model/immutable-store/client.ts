@@ -12,7 +12,7 @@ import {
 } from '../../../../kernel/api.ts'
 import { Request } from '../protocol.ts'
 import { PART_BYTES, partLength, partsOf } from './identifiers.ts'
-import { called, SAFE } from './server.ts'
+import { SAFE, waitForCall } from './server.ts'
 
 /** A value, or why there is none. A server that is silent may still have executed the request. */
 export type Got = { readonly value: number } | Failure
@@ -129,7 +129,7 @@ export function* copyVersions(
     if (next.value === null) return
     const version = next.value
     if (version === 0) {
-      yield* called()
+      yield* waitForCall()
       continue
     }
     const read = yield* readVersion(version, { servers: [server], into: room, pauseNs: 0 })

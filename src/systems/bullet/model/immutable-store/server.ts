@@ -268,12 +268,12 @@ export function* sweepStore(server: Pid): Program {
   for (;;) {
     const { message: answer } = yield* Send(server, message(Request.sweep))
     if (!answer) return
-    yield* Delay((answer.value || (yield* called())) * 1000)
+    yield* Delay((answer.value || (yield* waitForCall())) * 1000)
   }
 }
 
 /** Sleeps until the server calls, and returns the message's value. */
-export function* called(): Step<number> {
+export function* waitForCall(): Step<number> {
   const { from, message: word } = yield* Receive()
   yield* Reply(message(Result.ok), from)
   return word.value

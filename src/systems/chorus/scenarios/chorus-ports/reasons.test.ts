@@ -1,4 +1,8 @@
-import { stated, stays, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import {
+  statedReason,
+  stays,
+  testReasons,
+} from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons('chorus-ports', [
   [
@@ -32,7 +36,7 @@ testReasons('chorus-ports', [
     ['30.5ms:crash:S3'],
     { addressing: 'associative', removeAtMs: 30 },
     stays(/Message m1 is handled by S1/),
-    stated(/S1 stops answering for group G.*associative mode/s),
+    statedReason(/S1 stops answering for group G.*associative mode/s),
   ],
 ])
 

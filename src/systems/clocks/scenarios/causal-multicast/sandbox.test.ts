@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { document } from './document.ts'
@@ -8,12 +8,12 @@ const first = '0ms:call:P1:multicast a'
 
 test('a restarted process that has missed nothing takes part again', async () => {
   const actions = [first, '10ms:crash:P1', '11ms:reboot:P1', '12ms:call:P1:multicast b']
-  expect((await played(document, actions)).rows[1]).toBe('[2,0,0], delivered by all')
+  expect((await playSandbox(document, actions)).rows[1]).toBe('[2,0,0], delivered by all')
 })
 
 test('one that has missed a message holds back its effects, also through a crash', async () => {
   const missed = ['0ms:crash:P3', first, '10ms:reboot:P3', '11ms:call:P2:multicast b']
-  const { rows, events } = await played(document, [...missed, '20ms:crash:P3'])
+  const { rows, events } = await playSandbox(document, [...missed, '20ms:crash:P3'])
   expect(rows).toEqual(['missed by P3', 'held back at P3'])
   expect(events).toContain('an earlier message from P1 is missing')
 })
@@ -21,7 +21,7 @@ test('one that has missed a message holds back its effects, also through a crash
 test('a resent message is delivered once, and before the one that it releases', async () => {
   const missed = ['0ms:crash:P3', first, '10ms:reboot:P3', '11ms:call:P2:multicast b']
   const actions = [...missed, '20ms:call:P1:resend', '21ms:call:P1:resend', '40ms:crash:P3']
-  const { rows, events } = await played(document, actions)
+  const { rows, events } = await playSandbox(document, actions)
   expect(rows.slice(0, 2)).toEqual(['[1,0,0], delivered by all', '[1,1,0], delivered by all'])
   expect(events.match(/\w+ delivers “./g)).toEqual(['P3 delivers “a', 'P3 delivers “b'])
   const { stageAt } = await sandboxRun(document, actions)

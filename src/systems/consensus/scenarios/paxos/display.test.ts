@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { Highlights } from '../../../../analysis/lesson/highlights.ts'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
-import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'
 
 test('a proposer’s last bar says what it has learned, and answers to its former label', async () => {
   const { model } = await explainedRun(libraryDocument('paxos'), { seed: 6 })
@@ -12,7 +12,7 @@ test('a proposer’s last bar says what it has learned, and answers to its forme
 })
 
 test('by hand, a value that two ballots choose has one outline', async () => {
-  const { figure } = await played(libraryDocument('paxos'), [
+  const { figure } = await playSandbox(libraryDocument('paxos'), [
     '0ms:call:P1:propose X',
     '50ms:call:P2:propose Y',
   ])

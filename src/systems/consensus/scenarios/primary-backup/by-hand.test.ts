@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { document } from './document.ts'
 
 const byHand = (calls, values = {}) =>
-  told(document, calls, { parameters: { byHand: 'on', ...values } })
+  readExperiment(document, calls, { parameters: { byHand: 'on', ...values } })
 
 const SPLIT = [
   '1ms:call:C1:write 9',

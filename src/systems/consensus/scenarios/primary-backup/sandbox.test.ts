@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'
 import { document } from './document.ts'
 
 test('the write of a restarted client is not taken for a duplicate', async () => {
   const restart = ['20ms:crash:C1', '21ms:reboot:C1']
-  const { rows } = await played(document, [
+  const { rows } = await playSandbox(document, [
     '0ms:call:C1:write 1',
     ...restart,
     '30ms:call:C1:write 2',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { findRecord } from '../../../../analysis/matching.ts'
 import { inputsOf } from '../../../../document/rules/rule-runs.ts'
 import { NONE } from '../../../../trace/record.ts'
-import { recorded } from '../../../../what-if/recorded-run.ts'
+import { recordRun } from '../../../../what-if/recorded-run.ts'
 import { document } from './document.ts'
 import { onAppend } from './practice.ts'
 
@@ -11,7 +11,7 @@ const STATED =
 
 test.each(onAppend.situations)('$id states the fields that its message has', async (situation) => {
   const { machine, at, given } = situation
-  const { trace, unfolded } = (await recorded(document, inputsOf(document, situation))).model
+  const { trace, unfolded } = (await recordRun(document, inputsOf(document, situation))).model
   const message = unfolded.all
     .filter(({ label }) => label === at.receives)
     .flatMap(({ entity, arrivals }) => arrivals.map((arrival) => ({ entity, ...arrival })))

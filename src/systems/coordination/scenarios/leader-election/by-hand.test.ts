@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
-import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { document } from './document.ts'
 
 test('of eight processes, P7 wins when P5 notices that P8 has crashed', async () => {
   const parameters = { byHand: 'on', processes: '8' }
-  const { title, causes } = await told(document, ['1ms:crash:P8', '2ms:call:P5:elect'], {
+  const { title, causes } = await readExperiment(document, ['1ms:crash:P8', '2ms:call:P5:elect'], {
     parameters,
   })
   expect(title).toBe('P7 wins the election')
@@ -42,7 +42,7 @@ test.each([
 ])(
   'a process that is cut off has the result of its own election after %j',
   async (actions, rows) => {
-    expect((await played(document, actions)).rows).toEqual(rows)
+    expect((await playSandbox(document, actions)).rows).toEqual(rows)
   },
 )
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../../search/mutants.ts'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
@@ -26,7 +26,9 @@ test.each(['ricart-agrawala', 'central', 'ring'])('%s serves just what is asked'
 const TOGETHER = ['P3', 'P2', 'P1'].map((name) => `0ms:call:${name}:request`)
 
 test('by hand, requests of one instant state their order of entry, and what breaks the tie', async () => {
-  const { title, rows, causes } = await told(document, TOGETHER, { parameters: { byHand: 'on' } })
+  const { title, rows, causes } = await readExperiment(document, TOGETHER, {
+    parameters: { byHand: 'on' },
+  })
   expect(title).toBe('P1 enters the critical section first')
   expect(rows.map((row) => row.split('→ ')[1])).toEqual([
     'enters, at 20 ms',
@@ -40,7 +42,7 @@ test('by hand, requests of one instant state their order of entry, and what brea
 })
 
 test('the starting clocks decide the order of entry', async () => {
-  const { rows, causes } = await told(document, TOGETHER, {
+  const { rows, causes } = await readExperiment(document, TOGETHER, {
     parameters: { byHand: 'on', start: '7,11,3' },
   })
   expect(rows.map((row) => row.split('→ ')[1])).toEqual([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'
 import { columnAfter, columnOf, pageAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { document } from './document.ts'
 
@@ -7,21 +7,21 @@ test.each([
   [['0ms:crash:P1', '1ms:call:P2:request', '9ms:reboot:P1']],
   [['0ms:call:P1:request', '0ms:call:P2:request', '5ms:crash:P1', '9ms:reboot:P1']],
 ])('a request that a crash has taken says why it waits after %j', async (actions) => {
-  const { rows, events } = await played(document, actions)
+  const { rows, events } = await playSandbox(document, actions)
   expect(rows.at(-1)).toBe('will get no REPLY from P1')
   expect(events.match(/P2 waits in vain for P1, because/g)).toHaveLength(1)
 })
 
 test('a request that arrives after the restart is not given up', async () => {
   const actions = ['0ms:call:P2:request', '1ms:crash:P1', '1.5ms:reboot:P1']
-  const { rows, events } = await played(document, actions)
+  const { rows, events } = await playSandbox(document, actions)
   expect(rows).toEqual(['P2 enters first'])
   expect(events).not.toContain('in vain')
 })
 
 test('asking again frees a stranded process, and those behind it', async () => {
   const stranded = ['0ms:crash:P3', '0ms:call:P1:request', '4ms:reboot:P3', '4ms:call:P2:request']
-  const { rows, violated } = await played(document, [
+  const { rows, violated } = await playSandbox(document, [
     ...stranded,
     '9ms:call:P2:repeat',
     '12ms:call:P1:repeat',

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { valuesOf } from '../../../../document/parameters.ts'
 import { parseFault } from '../../../../search/mutants.ts'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 const byHand = (calls, values = {}) =>
-  told(document, calls, { parameters: { byHand: 'on', ...values } })
+  readExperiment(document, calls, { parameters: { byHand: 'on', ...values } })
 
 test.each([
   ['on', 'The snapshot holds $300'],
@@ -19,7 +19,7 @@ test.each([
 })
 
 test('a restart after the snapshot begins no second one', async () => {
-  const { operations } = await told(document, ['60ms:reboot:B2'])
+  const { operations } = await readExperiment(document, ['60ms:reboot:B2'])
   expect(operations).toEqual(['B1 snapshot: done, $300'])
 })
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { document } from './document.ts'
 
 const snapshotAt = (ms) => `${ms}ms:call:B1:snapshot`
 
 test('each press takes a new snapshot, which counts the money on its way', async () => {
-  const { rows, events, figure } = await played(document, [
+  const { rows, events, figure } = await playSandbox(document, [
     snapshotAt(0),
     '20ms:call:B2:transfer B1 10',
     snapshotAt(20),
@@ -18,8 +18,8 @@ test('each press takes a new snapshot, which counts the money on its way', async
 
 test('a snapshot that misses a crashed bank gives way to one after its restart', async () => {
   const broken = ['0ms:call:B1:transfer B3 10', '10ms:crash:B3', snapshotAt(11), '30ms:reboot:B3']
-  expect((await played(document, broken)).rows[1]).toBe('stuck: a marker never reached B3')
-  const { rows, violated } = await played(document, [...broken, snapshotAt(31)])
+  expect((await playSandbox(document, broken)).rows[1]).toBe('stuck: a marker never reached B3')
+  const { rows, violated } = await playSandbox(document, [...broken, snapshotAt(31)])
   expect(rows.slice(1)).toEqual(['abandoned', 'holds $300'])
   expect(violated).toEqual([])
 })
@@ -29,13 +29,13 @@ test('the markers of an abandoned snapshot do not spoil the next', async () => {
     `${ms}ms:call:B${2 + (ms % 2)}:transfer B1 10`,
     snapshotAt(ms),
   ])
-  const { rows, events } = await played(document, actions)
+  const { rows, events } = await playSandbox(document, actions)
   expect(events).toContain('ignores a marker of snapshot')
   expect(rows.at(-1)).toBe('holds $300')
 })
 
 test('after money is lost, the figure does not say that the banks own it', async () => {
-  const { figure } = await played(document, ['0ms:crash:B1', '1ms:call:B2:transfer B1 10'])
+  const { figure } = await playSandbox(document, ['0ms:crash:B1', '1ms:call:B2:transfer B1 10'])
   expect(figure('progress').notes[0].text).toBe('The banks began with $300 in all')
 })
 
@@ -44,7 +44,7 @@ test('after many actions, the figure has the latest snapshot and few transfers',
     `${20 * i}ms:call:B${1 + (i % 3)}:transfer B${1 + ((i + 1) % 3)} 10`,
     snapshotAt(20 * i),
   ])
-  const { events, messages } = (await played(document, actions.flat())).figure('progress')
+  const { events, messages } = (await playSandbox(document, actions.flat())).figure('progress')
   expect(events.filter(({ label }) => label?.startsWith('$10'))).toHaveLength(4)
   expect(messages.length).toBeLessThanOrEqual(10)
 })
@@ -53,7 +53,7 @@ test.each(['11ms:crash:B2', '11ms:lose:B1/transfer.1'])(
   'a snapshot is not blamed for the money that %s destroys',
   async (fault) => {
     const actions = ['10ms:call:B1:transfer B2 10', fault, '40ms:reboot:B2', snapshotAt(60)]
-    const { rows, violated, figure } = await played(document, actions)
+    const { rows, violated, figure } = await playSandbox(document, actions)
     expect([rows[1], violated]).toEqual(['holds the $290 that is left', []])
     expect(figure('progress').notes[0].text).toBe('$90 + $100 + $100 = $290, and $10 was lost')
   },

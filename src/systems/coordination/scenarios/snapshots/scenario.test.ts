@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { SLIDE_SIZES, slidesOf } from '../../../../testing/library/slides.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { RULES_FIGURE } from '../../../../trace/run-rules.ts'
@@ -22,7 +22,7 @@ test('balances alone miss the $20 of the first step', () => {
 
 test('a second initiator is said to give the same single snapshot', async () => {
   const before = { seed: 217, parameters: { transfers: '1' } }
-  const { text } = await told(libraryDocument('snapshots'), { initiators: '2' }, before)
+  const { text } = await readExperiment(libraryDocument('snapshots'), { initiators: '2' }, before)
   expect(text).toContain('there is one snapshot, and it holds $300')
 })
 

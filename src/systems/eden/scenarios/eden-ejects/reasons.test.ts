@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import { statedReason, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons('eden-ejects', [
   [
@@ -6,7 +6,7 @@ testReasons('eden-ejects', [
     { failure: 'none' },
     /Checkpoints:/,
     /the checksite must record a checkpoint before the node may reply/,
-    stated(/the checksite has written the mailbox to its disk/),
+    statedReason(/the checksite has written the mailbox to its disk/),
   ],
   [
     ['461ms:reboot:H1'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { ethernetCollision } from './document.ts'
 
 test.each([
@@ -18,7 +18,7 @@ test.each([
 ])(
   'the heading after %s agrees with the fates of both frames',
   async (fault, heading, ...fates) => {
-    const { title, operations } = await told(ethernetCollision, [fault])
+    const { title, operations } = await readExperiment(ethernetCollision, [fault])
     expect(title).toMatch(heading)
     expect(operations).toEqual(fates.map((fate) => expect.stringContaining(fate)))
   },

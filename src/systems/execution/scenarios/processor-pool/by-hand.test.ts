@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { processorPool } from './document.ts'
 
 const byHand = (actions, values = {}) =>
-  told(processorPool, actions, { parameters: { byHand: 'on', users: 2, pool: 2, ...values } })
+  readExperiment(processorPool, actions, {
+    parameters: { byHand: 'on', users: 2, pool: 2, ...values },
+  })
 const TWO_JOBS = ['1s:call:W1:submit 20', '2s:call:W1:submit 5']
 const PRIVATE = { processors: 'private' }
 

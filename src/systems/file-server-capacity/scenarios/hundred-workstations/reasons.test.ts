@@ -1,4 +1,8 @@
-import { stated, stays, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import {
+  statedReason,
+  stays,
+  testReasons,
+} from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons('hundred-workstations', [
   [{ workstations: 80 }, { seconds: 9 }, /Requests per second:/, /80 workstations queue/],
@@ -18,13 +22,13 @@ testReasons('hundred-workstations', [
     ['14s:crash:W1'],
     { seconds: 9, serverSpeedup: 2, workstations: 40 },
     stays(/^W1 crashes$/),
-    stated(/makes no more requests/),
+    statedReason(/makes no more requests/),
   ],
   [
     { serverSpeedup: 1 },
     { seconds: 9, serverSpeedup: 2, workstations: 10 },
     /Response time:/,
-    stated(/10 workstations queue/),
+    statedReason(/10 workstations queue/),
   ],
   [
     ['11s:isolate:W6'],

@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import { statedReason, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons(
   'file-server-cache',
@@ -21,7 +21,7 @@ testReasons(
       {},
       /Mean read time:/,
       /^(?!.*write).*must read the block from its disk/s,
-      stated(/the block is not in its cache/),
+      statedReason(/the block is not in its cache/),
     ],
   ],
   { clients: 1 },

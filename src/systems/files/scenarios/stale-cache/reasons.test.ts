@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
-import { stated, testReasons, told } from '../../../../testing/experiments/experiment-text.ts'
-import { shown } from '../../../../testing/experiments/screen-text.ts'
+import {
+  readExperiment,
+  statedReason,
+  testReasons,
+} from '../../../../testing/experiments/experiment-text.ts'
+import { readScreen } from '../../../../testing/experiments/screen-text.ts'
 import { staleCache } from './document.ts'
 
 testReasons(
@@ -53,7 +57,7 @@ testReasons(
       { policy: 'check-on-open' },
       /W2 cannot open the file/,
       /it must not use its cached v1/,
-      stated(/at every open/),
+      statedReason(/at every open/),
       /F does not answer/,
     ],
     [
@@ -61,7 +65,7 @@ testReasons(
       {},
       /W1 stores v1/,
       /no reply has come within 100 ms/,
-      stated(/INVALIDATE has been acknowledged by W2 and W3/),
+      statedReason(/INVALIDATE has been acknowledged by W2 and W3/),
     ],
     [
       ['3.15790456s:crash:F', '3.901750001s:reboot:F'],
@@ -79,7 +83,7 @@ testReasons(
       { policy: 'check-on-open' },
       {},
       /Validation frames:/,
-      stated(/validates its v\d, because .* at every open/),
+      statedReason(/validates its v\d, because .* at every open/),
     ],
     [{ policy: 'time-out' }, {}, /W2 reads the stale v0/, /trusts a copy for 30 s/],
   ],
@@ -90,7 +94,7 @@ test.each([
   ['W2', 'W1', 'a'],
   ['W1', 'W2', 'b'],
 ])('if %s closes before %s, the server holds “%s”', async (first, last, text) => {
-  const { operations, causes } = await told(
+  const { operations, causes } = await readExperiment(
     staleCache,
     [
       '1s:call:W1:write a',
@@ -107,7 +111,7 @@ test.each([
 })
 
 test('an open by hand uses the cache that the workload has filled', async () => {
-  const { title, causes } = await told(staleCache, ['2.5s:call:W2:open'], {
+  const { title, causes } = await readExperiment(staleCache, ['2.5s:call:W2:open'], {
     parameters: { opens: 0, policy: 'none' },
   })
   expect(title).toBe('W2 reads the stale v0')
@@ -115,7 +119,7 @@ test('an open by hand uses the cache that the workload has filled', async () => 
 })
 
 test('a workstation decides to fetch before the data is sent', async () => {
-  const { decisions } = await told(staleCache, ['0ms:lose:W2.user/send1/REPLY.1'], {
+  const { decisions } = await readExperiment(staleCache, ['0ms:lose:W2.user/send1/REPLY.1'], {
     parameters: { opens: 0 },
   })
   expect(decisions()).toMatch(/W2 fetches the file.*W2 resends FETCH/s)
@@ -125,7 +129,7 @@ test.each([
   ['1.30740508s:isolate:F', 'W1 cannot open the file'],
   ['3.15790456s:crash:F', 'W3 cannot open the file'],
 ])('after %s, the headline is the failure, and no mean omits it', async (fault, headline) => {
-  const { title, rows } = await told({ ...staleCache, whatIf: undefined }, [fault], {
+  const { title, rows } = await readExperiment({ ...staleCache, whatIf: undefined }, [fault], {
     parameters: { opens: 0, fanOut: 'parallel' },
   })
   expect(title).toBe(headline)
@@ -133,9 +137,13 @@ test.each([
 })
 
 test('the warning about a stale copy uses the names of the picture', async () => {
-  const { warnings } = await shown('stale-cache', ['2.00740404s:isolate:W3', '3s:heal:cable'], {
-    fanOut: 'parallel',
-    opens: 0,
-  })
+  const { warnings } = await readScreen(
+    'stale-cache',
+    ['2.00740404s:isolate:W3', '3s:heal:cable'],
+    {
+      fanOut: 'parallel',
+      opens: 0,
+    },
+  )
   expect(warnings).toContain('W3 opened v0 of the file, although v1 had been saved.')
 })

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../../../../document/loading/load.ts'
 import { measured } from '../../../../registry/catalogue.ts'
-import { known } from '../../../../runner/known.ts'
+import { knownNames } from '../../../../runner/known.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 
 test.each(measured.map((document) => [document.id, document] as const))('%s', (_, document) => {
-  const load = loadDocument(document, { hosts: HOST_LIMITS.library }, known())
+  const load = loadDocument(document, { hosts: HOST_LIMITS.library }, knownNames())
   expect(load).toMatchObject({ ok: true })
   const { summary } = trial(document, {}, 'summaries')
   expect(summary.endReason).toBe('quiescent')

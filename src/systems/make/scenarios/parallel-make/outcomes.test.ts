@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { explain } from '../../../../experiment/explain.ts'
 import { parseFault } from '../../../../search/mutants.ts'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { parallelMake as document } from './document.ts'
 
@@ -21,7 +21,7 @@ test.each([
   [{}, 'The build', 'reads an old tables.h'],
   [{ processors: 1, touched: 'one' }, 'The second build', 'keeps the outdated lexer.o'],
 ])('a missing dependency gives wrong contents with %o', async (parameters, build, decision) => {
-  const { title, causes } = await told(
+  const { title, causes } = await readExperiment(
     { ...document, outcomes: [] },
     { graph: 'missing' },
     { parameters },

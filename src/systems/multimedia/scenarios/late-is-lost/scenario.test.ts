@@ -3,9 +3,9 @@ import { recordsOf } from '../../../../analysis/lesson/records.ts'
 import { inputsOf } from '../../../../testing/library/slides.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'
 import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
-import { trialDoubled } from '../../../../testing/runs/doubled.ts'
 import { failingExtremes } from '../../../../testing/runs/extremes.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
+import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
 import { lateIsLost } from './document.ts'
 
 const run = (parameters) =>

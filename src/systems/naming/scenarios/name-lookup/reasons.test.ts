@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { testReasons } from '../../../../testing/experiments/experiment-text.ts'
-import { shown } from '../../../../testing/experiments/screen-text.ts'
+import { readScreen } from '../../../../testing/experiments/screen-text.ts'
 
 testReasons('name-lookup', [
   [
@@ -30,7 +30,7 @@ testReasons('name-lookup', [
 ])
 
 test('a name server that has lost its process holds no binding', async () => {
-  const { row, warnings } = await shown('name-lookup', ['500ms:crash:N', '800ms:reboot:N'], {
+  const { row, warnings } = await readScreen('name-lookup', ['500ms:crash:N', '800ms:reboot:N'], {
     clients: 1,
     dies: 'nobody',
     scheme: 'central',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { signed } from '../../../../share/signed.ts'
+import { signLink } from '../../../../share/signed.ts'
 import { pageUser } from '../../../../testing/page/page-user.ts'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
@@ -120,7 +120,7 @@ test('Explain dates an assumption that failed before the repair', async () => {
   ]
   const done = actions.map((each) => `!do=${each}`).join('')
   const place = '!t=2806000000!step=problem!experiment=8!account=shown'
-  await user.follow(signed(`p.name-lookup@3~byHand=on~clients=1${done}${place}`))
+  await user.follow(signLink(`p.name-lookup@3~byHand=on~clients=1${done}${place}`))
   expect(user.column()).toContain('C1 opens n0 at F2')
   expect(user.column()).toMatch(/At 2\.\d+ s: C1 could not open n0: .* had not received it/)
 })

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import {
   decides,
-  stated,
+  readExperiment,
+  statedReason,
   testReasons,
-  told,
 } from '../../../../testing/experiments/experiment-text.ts'
 import { optimisticPages } from './document.ts'
 
@@ -11,7 +11,7 @@ test.each([
   ['C1', 'C2', 'done, committed', 'C1, which committed first, wrote no page that C2 read'],
   ['C2', 'C1', 'failed, aborted', 'C1 read page 0 before C2 committed a write to it'],
 ])('C1 reads what C2 writes, and %s commits before %s', async (first, last, fate, reason) => {
-  const { operations, causes } = await told(
+  const { operations, causes } = await readExperiment(
     optimisticPages,
     [
       '100ms:call:C1:read 0',
@@ -41,7 +41,7 @@ testReasons('optimistic-pages', [
     ['379ms:crash:C1'],
     {},
     'C1 booking: done, committed, but not confirmed',
-    stated(/F commits C1/),
+    statedReason(/F commits C1/),
   ],
   [['179ms:isolate:B'], {}, /cannot tell|fail/, /from F does not reach B/],
   [
@@ -57,7 +57,7 @@ test.each([
   [{ validation: 'writes', workload: 'write-skew' }, 'write skew'],
   [{ testAndSet: 'split' }, 'a lost commit'],
 ])('%j is told as %s', async (values, harm) => {
-  expect((await told(optimisticPages, values)).title).toBe(
+  expect((await readExperiment(optimisticPages, values)).title).toBe(
     `C2’s booking commits, and causes ${harm}`,
   )
 })

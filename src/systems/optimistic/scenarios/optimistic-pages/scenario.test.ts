@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { trialDoubled } from '../../../../testing/runs/doubled.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
+import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { optimisticPages } from './document.ts'
 

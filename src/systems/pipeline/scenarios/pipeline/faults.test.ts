@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../../search/mutants.ts'
-
-import { trialDoubled } from '../../../../testing/runs/doubled.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
+import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
 import { pipeline } from './document.ts'
 
 test('two pipelines are checked and measured separately', () => {

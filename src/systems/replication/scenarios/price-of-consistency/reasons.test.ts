@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { parseFault } from '../../../../search/mutants.ts'
 import {
   faultsIn,
+  readExperiment,
   stays,
   testReasons,
-  told,
 } from '../../../../testing/experiments/experiment-text.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { priceOfConsistency } from './document.ts'
@@ -57,7 +57,9 @@ test.each([
   ['each', 'done, y'],
 ])('with writers=%s, B’s write on the majority side is %s', async (writers, fate) => {
   const parameters = { ...THREE_REPLICAS, writers }
-  const { title, operations } = await told(priceOfConsistency, PARTITIONED, { parameters })
+  const { title, operations } = await readExperiment(priceOfConsistency, PARTITIONED, {
+    parameters,
+  })
   expect(operations).toEqual([`B write y: ${fate}`, 'A write x: failed, not written'])
   expect(title).toBe('A’s write fails, and changes nothing')
 })
@@ -96,7 +98,7 @@ test.each([
 ])(
   'during a slow write with write-back %s, a read that follows one of x returns %s',
   async (writeBack, value, reason) => {
-    const { operations, causes } = await told(
+    const { operations, causes } = await readExperiment(
       priceOfConsistency,
       [
         '200ms:call:A:write x S1 S2',
@@ -119,7 +121,7 @@ test.each([
   ['on', ['1.143392673s:lose:A.near-call4/send1/REPLY.1'], /^A reads v1$/, /A resends READ/],
   ['off', { w: 2 }, /^B reads the older v0/, /had not reached a write quorum/],
 ])('after a partial write with write-back %s: %j', async (writeBack, change, fate, reason) => {
-  const { title, causes } = await told(priceOfConsistency, change, {
+  const { title, causes } = await readExperiment(priceOfConsistency, change, {
     parameters: { fanOut: 'parallel', writeBack },
     interventions: faultsIn('206.2ms:cut:cable=125 1.05s:heal:cable'),
   })

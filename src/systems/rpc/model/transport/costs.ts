@@ -6,7 +6,7 @@ import {
 } from '../../../../hardware/ethernet/network-presets.ts'
 import { AMOEBA } from '../../../../kernel/costs/amoeba-costs.ts'
 import type { Origin, ProcessorPreset } from '../../../../kernel/costs/costs.ts'
-import { divided } from '../../../../kernel/costs/survey-costs.ts'
+import { presetFromBudget } from '../../../../kernel/costs/survey-costs.ts'
 import { AMOEBA_DIALECT, BIRRELL_NELSON_DIALECT } from './dialect.ts'
 
 const ETH10 = NETWORK_PRESETS.eth10 as NetworkPreset
@@ -21,7 +21,7 @@ function preset(
   protocolNs: number,
   nanosPerByte: number,
 ): ProcessorPreset {
-  const base = divided(
+  const base = presetFromBudget(
     { hardwareMicros: 0, schedulingMicros: schedulingNs / 1000, protocolMicros: protocolNs / 1000 },
     0,
     () => origin,

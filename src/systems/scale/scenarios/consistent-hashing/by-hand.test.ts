@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { valuesOf } from '../../../../document/parameters.ts'
 import { parseFault } from '../../../../search/mutants.ts'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 const byHand = (calls, values = {}) =>
-  told(document, calls, { parameters: { byHand: 'on', ...values } })
+  readExperiment(document, calls, { parameters: { byHand: 'on', ...values } })
 
 test.each([
   ['paper', 'N8:lookup 54', 'N56, by N8 → N42 → N51'],
@@ -43,7 +43,7 @@ test.each([
 })
 
 test('a lookup through a crashed finger gets no answer', async () => {
-  const { title, causes } = await told(document, ['1ms:crash:N42'])
+  const { title, causes } = await readExperiment(document, ['1ms:crash:N42'])
   expect(title).toContain('gets no answer')
   expect(causes).toContain('FIND K54 from N8 does not reach N42')
 })

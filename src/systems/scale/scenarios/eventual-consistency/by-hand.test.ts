@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../../search/mutants.ts'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { document } from './document.ts'
 
 const byHand = (calls, values = {}) =>
-  told(document, calls, { parameters: { byHand: 'on', ...values } })
+  readExperiment(document, calls, { parameters: { byHand: 'on', ...values } })
 
 test.each([
   ['crdt', 'milk', 'milk'],

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { played } from '../../../../testing/sandbox/play-sandbox.ts'
+import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'
 import { document } from './document.ts'
 
 test('each item of a merge has its own reason, also after an earlier conflict', async () => {
-  const { events } = await played(document, [
+  const { events } = await playSandbox(document, [
     '0ms:call:A:add milk',
     '100ms:isolate:A',
     '101ms:call:B:remove milk',

@@ -13,7 +13,7 @@ import {
 import type { USER } from '../arguments.ts'
 import { Code } from '../protocol.ts'
 import { type Capability, Rights, WIRE_BYTES } from './capability.ts'
-import { kept, User } from './users.ts'
+import { newCapabilityStore, User } from './users.ts'
 
 type UserArguments = Arguments<typeof USER>
 
@@ -126,7 +126,7 @@ function operationsOf(args: UserArguments, self: Pid, ...own: Action[]): Operati
       let user: User | undefined
       return function* (call) {
         user ??= new User(args, process, yield* Allocate(WIRE_BYTES))
-        const { capability: held } = yield* StableMemory(kept)
+        const { capability: held } = yield* StableMemory(newCapabilityStore)
         const { perform } = actions.find((each) => each.offer.name === call.name) as Action
         return yield* perform({ call, user, name: nameOf(self), held })
       }

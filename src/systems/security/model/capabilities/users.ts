@@ -38,7 +38,7 @@ import {
 const PAUSE_NS = 10e6
 
 /** A user keeps one capability, which survives a crash of the workstation. */
-export const kept = (): { capability: Capability | null } => ({ capability: null })
+export const newCapabilityStore = (): { capability: Capability | null } => ({ capability: null })
 
 export class User {
   /** The value in the latest reply. */
@@ -97,7 +97,7 @@ export class User {
   }
 
   *keep(from?: Pid): Step<Capability | null> {
-    const memory = yield* StableMemory(kept)
+    const memory = yield* StableMemory(newCapabilityStore)
     const capability = yield* this.take(from)
     if (capability) memory.capability = capability
     return capability

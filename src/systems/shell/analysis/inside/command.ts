@@ -10,7 +10,7 @@ import { Intervals } from '../../../../analysis/lesson/sorted.ts'
 import { SILENCE_NS } from '../../../../analysis/sandbox/labelled-rounds.ts'
 import { lastEventNs, sessionPaceOf } from '../../../../analysis/sandbox/session-pace.ts'
 import { INTERRUPTED } from '../../records.ts'
-import { cut } from '../tracks.ts'
+import { truncateLabel } from '../tracks.ts'
 import {
   attemptNameAt,
   changesOf,
@@ -196,8 +196,8 @@ export function commandLevel(
     topic,
     kind: 'command',
     name,
-    label: cut(line.trim()),
-    title: `${begun.host} runs “${cut(line.trim())}”`,
+    label: truncateLabel(line.trim()),
+    title: `${begun.host} runs “${truncateLabel(line.trim())}”`,
     about:
       'A command seems to run on one machine. Its programs and files may be on many, which work together by messages.',
     lesson: isBuild(trace, command) ? 'parallel-make' : undefined,

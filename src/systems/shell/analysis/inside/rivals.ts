@@ -13,7 +13,7 @@ import {
   transactionFinder,
   transactionWithId,
 } from '../transactions.ts'
-import { baseName, listed } from '../work.ts'
+import { baseName, listOrCount } from '../work.ts'
 import type { Message } from './messages.ts'
 import type { Extent } from './shared.ts'
 
@@ -71,7 +71,7 @@ export const locksAt = (trace: Trace, server: string, prefix: number): Lock[] =>
   locksOf(trace).filter(({ host, at, end }) => host === server && at < prefix && prefix <= end)
 
 export const lockWords = ({ paths, name }: Lock): string =>
-  `${listed(paths.map(baseName), 'files') || 'reads'} locked by ${name}`
+  `${listOrCount(paths.map(baseName), 'files') || 'reads'} locked by ${name}`
 
 /** A server's LOCKED or CONFLICT. */
 export interface Refusal {
@@ -183,7 +183,8 @@ export function rivalsOf(
     }),
   )
   const clauses = decisions.map(({ index: at, host, decision, holder, name }) => {
-    const effect = decision === 'commit' ? `, which changes ${listed(holder.writes, 'files')}` : ''
+    const effect =
+      decision === 'commit' ? `, which changes ${listOrCount(holder.writes, 'files')}` : ''
     return { at, host, say: () => `${host} ${decision}s ${name}${effect}.` }
   })
   const hosts = [

@@ -6,7 +6,7 @@ import { decisionsAt } from '../../../../analysis/lesson/work.ts'
 import { stagedBy } from '../deletions.ts'
 import { isRefusal } from '../message-names.ts'
 import { inDoubt, type Transaction } from '../transactions.ts'
-import { listed } from '../work.ts'
+import { listOrCount } from '../work.ts'
 import { isLost, type Message } from './messages.ts'
 
 /** All the copies of a request and of its reply, in order. */
@@ -26,7 +26,7 @@ function ofLoss(transaction: Transaction, message: Message, exchange: Exchange):
     isUnreachable &&
     packet.code === 'decision request' &&
     inDoubt(transaction, at).includes(node.id)
-  const files = listed(transaction.writes, 'files') || 'the files'
+  const files = listOrCount(transaction.writes, 'files') || 'the files'
   const say: Clause['say'] = (who, form) => {
     if (isBlocked)
       return `${who} cannot reach ${receiver} to ask for the decision. Having voted YES, ${form('it', 'they')} must keep ${files} locked.`
@@ -61,7 +61,7 @@ function ofChange(
   // The packet names only the first of the files that one site keeps.
   const { others } = stagedBy(model, packet)
   const named = others > 0 ? `${packet.text} and ${others} more` : packet.text
-  const files = others + 1 === writes.length ? listed(writes, 'files') : named
+  const files = others + 1 === writes.length ? listOrCount(writes, 'files') : named
   const rest = data.filter(
     (each) => each.packet.exchange === packet.exchange && each.node === node && !each.dashed,
   )

@@ -4,10 +4,10 @@ import { groupBy, NONE, recordsOf } from '../../../../analysis/api.ts'
 import type { LevelTable } from '../../../../analysis/inside/level.ts'
 import type { LessonNode } from '../../../../analysis/lesson/model.ts'
 import { kindOf } from '../../../../analysis/timeline/session-tracks.ts'
-import { ascending } from '../../../../base/arithmetic.ts'
+import { distinctAscending } from '../../../../base/arithmetic.ts'
 import { attemptName, type Transaction } from '../transactions.ts'
 import { voteReceivedAt } from '../votes.ts'
-import { byNumber, listed } from '../work.ts'
+import { byNumber, listOrCount } from '../work.ts'
 import { locksAt, locksOf, lockWords } from './rivals.ts'
 import type { Extent } from './shared.ts'
 
@@ -70,7 +70,7 @@ export function stateTables(
     const id = attempts.findLast(({ at }) => at < prefix)?.id
     const received = votes.filter(({ name, at }) => name === id && since < at && at < prefix)
     const parts = [...groupBy(received, ({ vote }) => vote)].map(([vote, own]) => {
-      const voters = listed(own.map(({ host }) => host).sort(byNumber), 'servers')
+      const voters = listOrCount(own.map(({ host }) => host).sort(byNumber), 'servers')
       return `${vote === 'readOnly' ? 'READ-ONLY' : vote.toUpperCase()} from ${voters}`
     })
     return parts.join('; ') || muted('no votes')
@@ -97,6 +97,6 @@ export function stateTables(
   // The cursor may stand before the level's first record, among others of the same instant.
   return [
     { at: 0, columns: COLUMNS, rows: rowsAt(first) },
-    ...ascending(changes).map((at) => ({ at, columns: COLUMNS, rows: rowsAt(at + 1) })),
+    ...distinctAscending(changes).map((at) => ({ at, columns: COLUMNS, rows: rowsAt(at + 1) })),
   ]
 }

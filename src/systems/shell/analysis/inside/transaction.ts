@@ -10,7 +10,7 @@ import { ROUND_SECONDS, SILENCE_NS } from '../../../../analysis/sandbox/labelled
 import { type Stretch, type TimeMap, timeMapOf } from '../../../../analysis/sandbox/time-map.ts'
 import { NS_PER_MS } from '../../../../base/time-units.ts'
 import { inDoubt, startOf, stoppedInquiries, type Transaction } from '../transactions.ts'
-import { commandTopic, listed } from '../work.ts'
+import { commandTopic, listOrCount } from '../work.ts'
 import {
   absentServers,
   isWorkRequest,
@@ -134,7 +134,7 @@ export function transactionLevel(
   const sent = (code: Packet['code']) => messages.find(({ packet }) => packet.code === code)
   const large = data.find(({ packet }) => packet.request === 'stage')
   const offered = large ?? sent('prepare') ?? sent('stage') ?? messages.find(isWorkRequest)
-  const files = writes.length > 2 ? `${writes.length} files` : listed(writes, 'files')
+  const files = writes.length > 2 ? `${writes.length} files` : listOrCount(writes, 'files')
   return {
     topic,
     kind: 'transaction',

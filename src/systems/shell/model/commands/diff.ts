@@ -1,6 +1,6 @@
 /** diff: a shortest list of changes between two files, in the normal format. */
 import { endedLines } from '../encoding.ts'
-import { parseOptions, unsupported } from '../syntax.ts'
+import { parseOptions, unsupportedSyntax } from '../syntax.ts'
 import type { Command } from './io.ts'
 import { forEachInput } from './text-commands.ts'
 
@@ -13,7 +13,8 @@ function commonLines(a: readonly string[], b: readonly string[]): [number, numbe
   while (Math.min(endA, endB) > start && a[endA - 1] === b[endB - 1])
     [endA, endB] = [endA - 1, endB - 1]
   const width = endB - start + 1
-  if ((endA - start + 1) * width > CELLS_MAX) throw unsupported('comparing so many changed lines')
+  if ((endA - start + 1) * width > CELLS_MAX)
+    throw unsupportedSyntax('comparing so many changed lines')
   const lengths = new Uint16Array((endA - start + 1) * width)
   const cell = (i: number, j: number): number => (i - start) * width + j - start
   const from = (i: number, j: number): number => lengths[cell(i, j)] ?? 0
@@ -43,11 +44,11 @@ export const diff: Command = {
   *transact(io, args, files) {
     const { flags, operands } = parseOptions(args, 'q')
     if (operands.length !== 2 || operands.every((name) => name === '-'))
-      throw unsupported('this use', 'name two files')
+      throw unsupportedSyntax('this use', 'name two files')
     const texts: string[][] = []
     yield* forEachInput(io, files, operands, (text, name, isRegular) => {
       if (!isRegular && !/^(?:-|\/dev\/null)$/.test(name))
-        throw unsupported('comparing a directory')
+        throw unsupportedSyntax('comparing a directory')
       texts.push(endedLines(text))
     })
     const [a, b] = texts

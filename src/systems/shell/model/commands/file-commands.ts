@@ -5,7 +5,7 @@ import type { FileStatus, FileSystem } from '../../../files/model/file-client.ts
 import { FileError, readWhole, writeWhole } from '../../../files/model/file-client.ts'
 import { isMistake } from '../faults.ts'
 import { baseName } from '../files/store.ts'
-import { CommandError, errorText, parseOptions, unsupported } from '../syntax.ts'
+import { CommandError, errorText, parseOptions, unsupportedSyntax } from '../syntax.ts'
 import { type Command, type Ending, type Io, requireOperands, wholeNumber } from './io.ts'
 import { resolve } from './names.ts'
 import { matchesGlob } from './patterns.ts'
@@ -52,7 +52,7 @@ function requireRemovable(io: Io, name: string, path: string): void {
   if (path === '/') throw new FileError('readOnly', path)
   // The shell knows its directory by name, where Unix follows it.
   if (isWithin(io.session.directory, path))
-    throw unsupported('removing or moving the working directory', 'leave it first')
+    throw unsupportedSyntax('removing or moving the working directory', 'leave it first')
 }
 
 const transfer = (moves: boolean): Body =>
@@ -80,8 +80,8 @@ const transfer = (moves: boolean): Body =>
             : !isDirectory && !isInto && last.endsWith('/')
         )
           throw new FileError(existing?.isDirectory ? 'isDirectory' : 'notDirectory')
-        if (isWithin(to, from)) throw unsupported(`copying '${name}' into itself`)
-        if (written.has(to)) throw unsupported(`writing ${to} twice`)
+        if (isWithin(to, from)) throw unsupportedSyntax(`copying '${name}' into itself`)
+        if (written.has(to)) throw unsupportedSyntax(`writing ${to} twice`)
         if (moves) requireRemovable(io, name, from)
         if (moves && existing?.isDirectory) yield* files.remove(to)
         try {
@@ -118,7 +118,7 @@ const ls: Body = function* (io, files, flags, operands) {
       })
     const inner = entries.filter(({ isDirectory }) => isDirectory).map(({ name }) => name)
     if (flags.has('t') && ((inner.length > 0 && names.length > 1) || directories.length > 1))
-      throw unsupported('-t with a directory among the names', 'a directory has no time')
+      throw unsupportedSyntax('-t with a directory among the names', 'a directory has no time')
     if (flags.has('t')) entries.sort((a, b) => b.modifiedMs - a.modifiedMs)
     const lines = entries.map(({ name, isDirectory, size }) => {
       const bytes =
@@ -164,7 +164,7 @@ const find: Command = {
         tests.push((_, isDirectory) => isDirectory === (value === 'd'))
       else if (test === '-maxdepth') depthMax = wholeNumber(value ?? '')
       else
-        throw unsupported(
+        throw unsupportedSyntax(
           `${test} ${value ?? ''}`.trim(),
           "use -name 'PATTERN', -type f, -type d or -maxdepth N",
         )
@@ -215,7 +215,7 @@ export const FILE_COMMANDS: Readonly<Record<string, Command>> = {
     }
     yield* io.forAll(requireOperands(names), "cannot create directory '%'", function* (name) {
       if (!flags.has('p')) return yield* create(name, yield* io.operand(files, name))
-      if (/[^./]\/+\.\.(?:\/|$)/.test(name)) throw unsupported('-p with .. inside a name')
+      if (/[^./]\/+\.\.(?:\/|$)/.test(name)) throw unsupportedSyntax('-p with .. inside a name')
       yield* ensure(name)
     })
   }),
@@ -229,7 +229,7 @@ export const FILE_COMMANDS: Readonly<Record<string, Command>> = {
   }),
   touch: fileCommand('', function* (io, files, _flags, names) {
     yield* io.forAll(requireOperands(names), "cannot touch '%'", function* (name) {
-      if (name === '-') throw unsupported('touching standard output')
+      if (name === '-') throw unsupportedSyntax('touching standard output')
       const path = yield* io.operand(files, name)
       if ((yield* files.stat(path))?.isDirectory) return
       if (name.endsWith('/')) throw new FileError('missing', path)

@@ -2,7 +2,7 @@
 import type { Step } from '../../../../kernel/api.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
 import { linesOf } from '../encoding.ts'
-import { NULL_DEVICE, parseOptions, Refusal, unsupported } from '../syntax.ts'
+import { NULL_DEVICE, parseOptions, Refusal, unsupportedSyntax } from '../syntax.ts'
 import { type Command, type Io, orInput, requireAscii, requireOperands, wholeNumber } from './io.ts'
 import { lineMatcher } from './patterns.ts'
 import { forEachInput } from './text-commands.ts'
@@ -42,13 +42,14 @@ function selector(pattern: string, flags: Map<string, string>): (line: string) =
       `'${pattern}' is malformed or not supported: a pattern can use only ^ $ . * [a-z] and \\|, or with -E, + ? and |`,
     )
   const [isWord, isOnly] = [flags.has('w'), flags.has('o')]
-  if (isWord && matcher.matches('')) throw unsupported('-w with a pattern that matches empty text')
-  if (isOnly && (flags.has('A') || flags.has('B'))) throw unsupported('-o with -A or -B')
+  if (isWord && matcher.matches(''))
+    throw unsupportedSyntax('-w with a pattern that matches empty text')
+  if (isOnly && (flags.has('A') || flags.has('B'))) throw unsupportedSyntax('-o with -A or -B')
   return (line) => {
     const isMatch = matcher.matches(line)
     const needsParts = isMatch && (isWord || isOnly)
     if (needsParts && line.length > PARTS_LINE_MAX)
-      throw unsupported(`-o or -w on a line of more than ${PARTS_LINE_MAX} characters`)
+      throw unsupportedSyntax(`-o or -w on a line of more than ${PARTS_LINE_MAX} characters`)
     const parts = needsParts ? matcher.parts(line, isWord) : []
     if ((isWord ? parts.length > 0 : isMatch) === flags.has('v')) return null
     return isOnly ? parts.map((part) => requireAscii(part, '-o')) : [line]

@@ -27,7 +27,7 @@ import {
   Refusal,
   STDERR,
   STDOUT,
-  unsupported,
+  unsupportedSyntax,
 } from '../syntax.ts'
 import { expandArguments, resolve } from './names.ts'
 
@@ -108,7 +108,7 @@ export class Io {
 
   readonly path = (name: string): string => {
     if (name === '') throw new FileError('missing', "''")
-    if (/^\/dev\/(?:null|std|tty|zero)/.test(name)) throw unsupported(`this use of ${name}`)
+    if (/^\/dev\/(?:null|std|tty|zero)/.test(name)) throw unsupportedSyntax(`this use of ${name}`)
     if (!this.session.namesHosts) return resolvePath(this.session.directory, name)
     const [, host, path = ''] = /^(\w+):(.*)/.exec(name) ?? []
     if (!host) throw new CommandError(`${name}: name the host too, as in F1:${name}`)
@@ -122,7 +122,7 @@ export class Io {
   *operand(files: FileSystem, name: string): Step<string> {
     const path = yield* resolve(files, this.path, name)
     if ([...this.outputs.keys()].some((output) => output && this.path(output) === path))
-      throw unsupported(`using ${name} as both input and output`, 'write to another file')
+      throw unsupportedSyntax(`using ${name} as both input and output`, 'write to another file')
     return path
   }
 
@@ -254,12 +254,12 @@ export function requireOperands(operands: readonly string[], count = 1): readonl
 }
 
 export function wholeNumber(word: string): number {
-  if (!/^\d{1,9}$/.test(word)) throw unsupported(`'${word}'`, 'write a whole number')
+  if (!/^\d{1,9}$/.test(word)) throw unsupportedSyntax(`'${word}'`, 'write a whole number')
   return Number(word)
 }
 
 /** Files hold whole characters, which a command that counts bytes could split. */
 export function requireAscii(text: string, what: string): string {
-  if (/\P{ASCII}/u.test(text)) throw unsupported(`${what} with text other than ASCII`)
+  if (/\P{ASCII}/u.test(text)) throw unsupportedSyntax(`${what} with text other than ASCII`)
   return text
 }

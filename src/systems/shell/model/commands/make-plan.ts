@@ -8,7 +8,7 @@ import {
   type RecipeCommand,
 } from '../../../make/model/project-graph.ts'
 import { atomically } from '../files/file-system.ts'
-import { CommandError, Refusal, unsupported } from '../syntax.ts'
+import { CommandError, Refusal, unsupportedSyntax } from '../syntax.ts'
 import type { Io } from './io.ts'
 
 const MAKEFILES = ['GNUmakefile', 'makefile', 'Makefile']
@@ -36,7 +36,7 @@ export class Plan {
     const given = new Map<string, string>()
     for (const word of operands.filter((each) => each.includes('='))) {
       const [, name, value = ''] = /^([\w.-]+)=\s*(.*)$/s.exec(word) ?? []
-      if (!name) throw unsupported(word, 'use NAME=value')
+      if (!name) throw unsupportedSyntax(word, 'use NAME=value')
       given.set(name, value)
     }
     const here = yield* files.list(io.path('.'))

@@ -20,7 +20,7 @@ import {
   parseLine,
   parseOptions,
   type SimpleCommand,
-  unsupported,
+  unsupportedSyntax,
 } from '../syntax.ts'
 import type { Command, Io } from './io.ts'
 import { Plan } from './make-plan.ts'
@@ -64,7 +64,7 @@ function* runRecipe(rpc: Rpc, { session, line, isRetry, parent, progress }: Reci
         isTimed ||
         /^(?:make|cd|exit)$/.test(stages[0]?.words[0] ?? '')
       )
-        throw unsupported('|, &, cd, exit, time or make in a recipe')
+        throw unsupportedSyntax('|, &, cd, exit, time or make in a recipe')
     for (const job of jobs.slice(progress.next)) {
       const stage = parseLine(line, progress)[progress.next]?.stages[0] as SimpleCommand
       if (!isSkipped(job, progress.status))
@@ -150,7 +150,8 @@ class Builder {
     this.io.print(...this.plan.build.printed())
     this.hasWorked ||= lines.length > 0
     if (this.flags.has('n')) {
-      if (lines.some(({ prefix }) => prefix.includes('+'))) throw unsupported('-n with a + line')
+      if (lines.some(({ prefix }) => prefix.includes('+')))
+        throw unsupportedSyntax('-n with a + line')
       this.io.print(...lines.splice(0).map(({ text }) => text))
     }
     if (lines.length === 0) return null

@@ -1,7 +1,7 @@
 /** Commands that are mostly used in pipelines: cut, tr, tee and seq. */
 import { FileError, writeWhole } from '../../../files/model/file-client.ts'
 import { linesOf, toUtf8 } from '../encoding.ts'
-import { CommandError, NULL_DEVICE, parseOptions, unsupported } from '../syntax.ts'
+import { CommandError, NULL_DEVICE, parseOptions, unsupportedSyntax } from '../syntax.ts'
 import { type Command, requireAscii, requireOperands } from './io.ts'
 import { forEachInput } from './text-commands.ts'
 
@@ -10,12 +10,12 @@ const cut: Command = {
     const { flags, operands } = parseOptions(args, 'c:d:f:')
     const separator = flags.get('d') ?? '\t'
     if (flags.has('c') ? flags.size > 1 : !flags.has('f') || !/^[ -~\t]$/.test(separator))
-      throw unsupported('this use', 'write -c LIST, or -f LIST and one character after -d')
+      throw unsupportedSyntax('this use', 'write -c LIST, or -f LIST and one character after -d')
     const ranges = (flags.get('c') ?? flags.get('f') ?? '').split(',').map((item) => {
       const [, from, dash, to] = /^(\d{0,9})(?:(-)(\d{0,9}))?$/.exec(item) ?? []
       const range = [Number(from || 1), Number(dash ? to || 1e9 : from)] as const
       if (!(from || to) || range[0] < 1 || range[0] > range[1])
-        throw unsupported(`the range '${item}'`, 'write a list such as 1,3-5')
+        throw unsupportedSyntax(`the range '${item}'`, 'write a list such as 1,3-5')
       return range
     })
     const isKept = (_: string, i: number): boolean =>
@@ -40,7 +40,7 @@ const CLASSES = new Map([
 
 function charactersOf(set: string): string {
   if (!CLASSES.has(set) && /\[(?:[:=]|.{1,2}\*)|\\(?![nt\\])/.test(set.replaceAll('\\\\', '/')))
-    throw unsupported(`the set '${set}'`, 'use characters, ranges, \\n and \\t')
+    throw unsupportedSyntax(`the set '${set}'`, 'use characters, ranges, \\n and \\t')
   return (CLASSES.get(set) ?? requireAscii(set, 'a set'))
     .replace(/\\(.)/g, (_, letter) => '\n\t\\'.charAt('nt\\'.indexOf(letter)))
     .replace(/(.)-(.)/gs, (range, from: string, to: string) => {
@@ -60,7 +60,7 @@ const tr: Command = {
     const counts = flags.has('d') ? [flags.size] : flags.has('s') ? [1, 2] : [2]
     const isCase = sets.every((set) => /^\[:(?:low|upp)er:\]$/.test(set))
     if (!counts.includes(sets.length) || to === '' || (CLASSES.has(sets[1] ?? '') && !isCase))
-      throw unsupported('this use', 'write SET1 SET2, -d SET or -s SET')
+      throw unsupportedSyntax('this use', 'write SET1 SET2, -d SET or -s SET')
     let [result, last] = ['', '']
     for (const character of yield* io.read(files, '-')) {
       const at = from.lastIndexOf(character)
@@ -86,7 +86,7 @@ const tee: Command = {
         if (name.endsWith('/')) throw new FileError('isDirectory', name)
         const path = yield* io.operand(files, name)
         if (input !== NULL_DEVICE && path === io.path(input))
-          throw unsupported(`using ${name} as both input and output`, 'write to another file')
+          throw unsupportedSyntax(`using ${name} as both input and output`, 'write to another file')
         yield* writeWhole(files, path, toUtf8(text), flags.has('a'))
       },
     )
@@ -99,7 +99,7 @@ const seq: Command = {
       requireOperands(args).length > 3 ||
       args.some((word) => !/^(?:0|-?[1-9]\d{0,14})$/.test(word))
     )
-      throw unsupported('this use', 'write [FIRST [STEP]] LAST as integers')
+      throw unsupportedSyntax('this use', 'write [FIRST [STEP]] LAST as integers')
     const numbers = args.map(Number)
     const last = numbers.pop() as number
     const [first = 1, step = 1] = numbers

@@ -26,7 +26,7 @@ import type { TaskInfo } from '../jobs/manager.ts'
 import { Request } from '../protocol.ts'
 import { gather, type Rpc } from '../rpc.ts'
 import type { Session } from '../session.ts'
-import { CommandError, parseOptions, Refusal, unsupported } from '../syntax.ts'
+import { CommandError, parseOptions, Refusal, unsupportedSyntax } from '../syntax.ts'
 import { HostName } from '../system-calls.ts'
 import { type Command, type Io, requireOperands } from './io.ts'
 
@@ -161,7 +161,7 @@ function* lpr(io: Io, args: readonly string[]): Step {
 
 function numberUpTo(args: readonly string[], most: number): number {
   const [word = '', extra] = requireOperands(args)
-  if (extra !== undefined) throw unsupported('a second operand')
+  if (extra !== undefined) throw unsupportedSyntax('a second operand')
   const number = /^\d*\.?\d+s?$/.test(word) ? Number.parseFloat(word) : Number.NaN
   if (!(number <= most)) throw new Refusal(`'${word}' is not a number from 0 to ${most}`)
   return number
@@ -169,7 +169,7 @@ function numberUpTo(args: readonly string[], most: number): number {
 
 const withoutArguments = (text: (io: Io) => Step<string>): Command => ({
   *run(io, args) {
-    if (args.length > 0) throw unsupported('an argument')
+    if (args.length > 0) throw unsupportedSyntax('an argument')
     io.print(yield* text(io))
   },
 })
@@ -229,7 +229,8 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
   },
   ps: {
     *run(io, args) {
-      if (args.some((word) => !/^-?[aAefux]+$/.test(word))) throw unsupported('selecting processes')
+      if (args.some((word) => !/^-?[aAefux]+$/.test(word)))
+        throw unsupportedSyntax('selecting processes')
       const row = (pid: string, group: string, host: string, text: string): void =>
         io.print(`${pid.padEnd(6)} ${group.padEnd(6)} ${host.padEnd(4)} ${text}`)
       row('PID', 'GROUP', 'HOST', 'COMMAND')
@@ -255,7 +256,7 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
   uname: {
     *run(io, args) {
       const { flags, operands } = parseOptions(args, 'ans')
-      if (operands.length > 0) throw unsupported('an operand')
+      if (operands.length > 0) throw unsupportedSyntax('an operand')
       const system = flags.has('a') || flags.has('s') || flags.size === 0 ? ['OneMachine'] : []
       io.print(
         [...system, ...(flags.has('a') || flags.has('n') ? [yield* HostName()] : [])].join(' '),
@@ -265,7 +266,7 @@ export const SYSTEM_COMMANDS: Readonly<Record<string, Command>> = {
   date: {
     *run(io, args) {
       if (args.some((word) => word !== '-u' && word !== '+%s'))
-        throw unsupported('an argument other than -u or +%s')
+        throw unsupportedSyntax('an argument other than -u or +%s')
       const seconds = Math.floor((yield* GetTime()) / 1e9)
       const day = Math.floor(seconds / 86_400)
       const weekday = 'Thu Fri Sat Sun Mon Tue Wed'.split(' ')[day % 7]

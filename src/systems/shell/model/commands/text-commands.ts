@@ -2,7 +2,7 @@
 import type { Step } from '../../../../kernel/api.ts'
 import type { FileSystem } from '../../../files/model/file-client.ts'
 import { endedLines, joinLines, linesOf, toUtf8 } from '../encoding.ts'
-import { NULL_DEVICE, parseOptions, unsupported } from '../syntax.ts'
+import { NULL_DEVICE, parseOptions, unsupportedSyntax } from '../syntax.ts'
 import { type Command, type Io, orInput, requireAscii, wholeNumber } from './io.ts'
 
 const wordsOf = (text: string): string[] => text.match(/[^ \t-\r]+/g) ?? []
@@ -35,10 +35,10 @@ const excerpt = (isTail: boolean): Command => ({
     const isOld = /^-\d+$/.test(args[0] ?? '') && !(isTail && args.length > 2)
     const spelled = args.map((word, i) => (isOld && i === 0 ? `-n${word.slice(1)}` : word))
     const { flags, operands } = parseOptions(spelled, 'n:c:')
-    if (flags.size > 1) throw unsupported('-c with -n')
+    if (flags.size > 1) throw unsupportedSyntax('-c with -n')
     const [, sign, digits] = /^([-+]?)(\d+)$/.exec(flags.get('n') ?? flags.get('c') ?? '10') ?? []
     if (!digits || (isTail && /^\+/.test(args[0] ?? '')))
-      throw unsupported('this count', '-n and -c need a whole number')
+      throw unsupportedSyntax('this count', '-n and -c need a whole number')
     const count = Number(digits)
     if (count === 0 && isTail && sign !== '+') return
     let gap = ''
@@ -99,7 +99,7 @@ const sort: Command = {
     const [key = '', from, to] =
       /^([1-9]\d*)[nr]*(?:,([1-9]\d*)[nr]*)?$/.exec(flags.get('k') ?? '1') ?? []
     if (!from || !/^[ -~\t]$/.test(flags.get('t') ?? ' '))
-      throw unsupported('this key', 'write -k FIELD[,FIELD][nr], and one character after -t')
+      throw unsupportedSyntax('this key', 'write -k FIELD[,FIELD][nr], and one character after -t')
     // A key's own letters replace the options.
     const own = key.replace(/[\d,]/g, '') || [...flags.keys()].join('')
     const lines: string[] = []
@@ -123,7 +123,7 @@ const sort: Command = {
 
 function withEscapes(text: string): string {
   return text.replace(/\\(?:([0EuUx])|c.*|(.))/gs, (all, numeric?: string, letter?: string) => {
-    if (numeric) throw unsupported(`the escape \\${numeric}`)
+    if (numeric) throw unsupportedSyntax(`the escape \\${numeric}`)
     return letter ? ('\x07\b\x1b\f\n\r\t\v\\'['abefnrtv\\'.indexOf(letter)] ?? all) : ''
   })
 }
@@ -158,7 +158,7 @@ export const TEXT_COMMANDS: Readonly<Record<string, Command>> = {
   uniq: {
     *transact(io, args, files) {
       const { flags, operands } = parseOptions(args, 'cdu')
-      if (operands.length > 1) throw unsupported('an output file', 'use > instead')
+      if (operands.length > 1) throw unsupportedSyntax('an output file', 'use > instead')
       yield* forEachInput(io, files, operands, (text) => {
         const lines = linesOf(text)
         let first = 0

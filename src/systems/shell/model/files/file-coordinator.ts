@@ -8,7 +8,7 @@ import {
   type CoordinatorOptions,
 } from '../../../transactions/model/commitment/coordinator.ts'
 import {
-  decided,
+  recordDecision,
   recordInWords,
   type Sites,
   type Tid,
@@ -119,7 +119,7 @@ class FileCoordinator extends Coordinator {
   /** Needs no record, since the servers' logs would give the same answer again. */
   private *recommit(tid: Tid): Step<number> {
     this.outcomes.set(tid, { commit: true, unacknowledged: 0 })
-    yield* decided(tid, true, DecidedBy.participant)
+    yield* recordDecision(tid, true, DecidedBy.participant)
     yield* Because(
       'commits after all',
       'a damaged block of its log may have held COMMIT, and no participant has aborted',

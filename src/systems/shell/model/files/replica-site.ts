@@ -13,11 +13,11 @@ import { readValues, writeValue } from './log-values.ts'
 import {
   absentEntry,
   type Change,
-  dated,
   directoryOf,
   type Entry,
   entryVersion,
-  invalidating,
+  findInvalidatingEntry,
+  stampEntry,
 } from './store.ts'
 
 export interface Assignment {
@@ -102,7 +102,10 @@ export class ReplicaSite extends Site {
 
   override *prepare(branch: Branch, sites: number): Step<boolean> {
     const { workstation, ...change } = this.staged.get(branch.tid) as Staged
-    const writes = change.writes.map((entry) => ({ ...dated(entry, this.commitMs), workstation }))
+    const writes = change.writes.map((entry) => ({
+      ...stampEntry(entry, this.commitMs),
+      workstation,
+    }))
     this.staged.set(branch.tid, { ...change, workstation, writes })
     if (!(yield* writeValue(this.log, branch.tid, this.staged.get(branch.tid), 'append')))
       return false
@@ -210,11 +213,12 @@ export class ReplicaSite extends Site {
   }
 
   private validate(change: Change): void {
-    const newer = this.options.validates && invalidating(this.entries.values(), change)
+    const newer = this.options.validates && findInvalidatingEntry(this.entries.values(), change)
     if (newer)
       throw new FileError('conflict', '', `${newer.workstation ?? 'it'} changed ${newer.path}`)
     this.requireUnlocked(
-      (other) => invalidating(other.writes, change) ?? invalidating(change.writes, other),
+      (other) =>
+        findInvalidatingEntry(other.writes, change) ?? findInvalidatingEntry(change.writes, other),
     )
   }
 

@@ -38,7 +38,7 @@ export const WRITES_MAX = 48
 export const UNCOMMITTED_MS = 1e9
 
 /** The order of the writes becomes a fraction of a millisecond. */
-export const dated = (entry: Entry, commitMs: number): Entry => ({
+export const stampEntry = (entry: Entry, commitMs: number): Entry => ({
   ...entry,
   modifiedMs: commitMs + (entry.modifiedMs - UNCOMMITTED_MS) / 65_536,
 })
@@ -59,7 +59,7 @@ export const directoryOf = (path: string): string => path.slice(0, path.lastInde
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 /** The first of the entries that is newer than what the transaction saw of it. */
-export function invalidating(entries: Iterable<Entry>, change: Change): Entry | undefined {
+export function findInvalidatingEntry(entries: Iterable<Entry>, change: Change): Entry | undefined {
   const seen = new Map(change.reads)
   return [...entries].find(
     ({ path, version }) =>

@@ -8,7 +8,7 @@ import {
   type Entry,
   type EntryVersion,
   entryVersion,
-  invalidating,
+  findInvalidatingEntry,
   type Store,
   UNCOMMITTED_MS,
   WRITES_MAX,
@@ -55,7 +55,7 @@ export class Workspace implements Store {
 
   /** Takes over the writes of a nested transaction. */
   *commit(change: Change): Step {
-    const newer = invalidating(this.writes.values(), change)
+    const newer = findInvalidatingEntry(this.writes.values(), change)
     if (newer) throw new FileError('conflict', '', `another command changed ${newer.path}`)
     const paths = new Set([...this.writes.keys(), ...change.writes.map(({ path }) => path)])
     if (paths.size > WRITES_MAX) throw new FileError('transactionTooLarge')

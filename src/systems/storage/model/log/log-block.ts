@@ -20,7 +20,7 @@ export function recordBytes({ text }: LogRecord): number {
   return RECORD_BYTES + text.length
 }
 /** How many of the leading records fit in a block. */
-export function fitting(records: readonly LogRecord[], blockBytes: number): number {
+export function countFittingRecords(records: readonly LogRecord[], blockBytes: number): number {
   let left = blockBytes - HEADER_BYTES
   let count = 0
   for (const record of records) {

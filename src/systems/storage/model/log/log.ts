@@ -12,7 +12,7 @@ import {
   V,
 } from '../../../../kernel/api.ts'
 import { Field } from '../../../../trace/fields.ts'
-import { fitting, type LogRecord, logBlock, readLogBlock } from './log-block.ts'
+import { countFittingRecords, type LogRecord, logBlock, readLogBlock } from './log-block.ts'
 
 /** The log's extent on disk. */
 export interface LogPlace {
@@ -86,7 +86,7 @@ export class Log {
 
   /** Buffers a record. Returns its number, or 0 if it is longer than a block. */
   *append(record: LogRecord): Step<number> {
-    if (fitting([record], this.blockBytes) === 0) return 0
+    if (countFittingRecords([record], this.blockBytes) === 0) return 0
     return yield* this.add(record, 'logAppended')
   }
 
@@ -94,7 +94,7 @@ export class Log {
    * Waits until the record is durable. Returns its number, or 0 if it was discarded: too long, log full or disk lost.
    */
   *force(record: LogRecord): Step<number> {
-    if (fitting([record], this.blockBytes) === 0) return 0
+    if (countFittingRecords([record], this.blockBytes) === 0) return 0
     const number = yield* this.add(record, 'logForced')
     if (yield* this.sync(number)) return number
     this.tail.pop()
@@ -139,7 +139,10 @@ export class Log {
 
   private *flush(upTo: number): Step<boolean> {
     while (this.lastDurable < upTo) {
-      const count = Math.min(upTo - this.lastDurable, fitting(this.tail, this.blockBytes))
+      const count = Math.min(
+        upTo - this.lastDurable,
+        countFittingRecords(this.tail, this.blockBytes),
+      )
       if (this.nextBlock >= this.place.blocks || count === 0) return false
       const block = logBlock(this.nextNumber, this.tail.slice(0, count), this.blockBytes)
       if (!(yield* this.writeBlock(this.nextBlock, block))) return false

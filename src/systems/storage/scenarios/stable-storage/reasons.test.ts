@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { namedInputs } from '../../../../document/story/pictures.ts'
 import { decides, testReasons } from '../../../../testing/experiments/experiment-text.ts'
-import { shown } from '../../../../testing/experiments/screen-text.ts'
+import { readScreen } from '../../../../testing/experiments/screen-text.ts'
 import { faultMapOf, runWith } from '../../../../what-if/fault-map.ts'
 import { stableStorage } from './document.ts'
 
@@ -46,7 +46,7 @@ testReasons(
 )
 
 test('blocks without checksums are drawn without them', async () => {
-  const { row, figure } = await shown('stable-storage', [], { checksums: 'off' })
+  const { row, figure } = await readScreen('stable-storage', [], { checksums: 'off' })
   expect(row('S', 'Disk 1 checksum')).toEqual(['none'])
   expect(figure('accesses').title).toBe(
     'Disk accesses (writes are solid, and numbers are values read)',
@@ -54,7 +54,7 @@ test('blocks without checksums are drawn without them', async () => {
 })
 
 test('a copy of a torn block is drawn with the same bytes', async () => {
-  const { row } = await shown('stable-storage', [], { checksums: 'off' })
+  const { row } = await readScreen('stable-storage', [], { checksums: 'off' })
   expect(row('S', 'Disk 1 block').at(-1)).toBe('new, new, old, old')
   expect(row('S', 'Disk 2 block').at(-1)).toBe('new, new, old, old')
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { instantWords } from '../../../../analysis/lesson/lane-events.ts'
-import { signed } from '../../../../share/signed.ts'
+import { signLink } from '../../../../share/signed.ts'
 import { pausedSandbox } from '../../../../testing/library/sandbox-tests.ts'
 import { pageUser } from '../../../../testing/page/page-user.ts'
 import { columnAfter, columnOf } from '../../../../testing/sandbox/sandbox-column.ts'
@@ -136,7 +136,7 @@ test('Explain tells a loss that a new write has made good as past, and its cause
   ]
   const done = actions.map((each) => `!do=${each}`).join('')
   const place = '!t=810000000!step=first-safe!experiment=8!account=shown'
-  await user.follow(signed(`p.stable-storage@2~byHand=on${done}${place}`))
+  await user.follow(signLink(`p.stable-storage@2~byHand=on${done}${place}`))
   expect(user.column()).toContain('A read returns the balance 10')
   expect(user.column()).toContain('Earlier: The balance is lost.')
   expect(user.column().match(/^!At .*Both copies of block 1 are bad/gm)).toHaveLength(1)

@@ -35,11 +35,11 @@ import {
   countSites,
   countsIn,
   type DecidedHow,
-  decided,
   except,
   hasSite,
   type IdSpace,
   NO_SITES,
+  recordDecision,
   recordInWords,
   type Sites,
   sitesIn,
@@ -136,7 +136,7 @@ function* recoverFromLog(coordinator: Coordinator): Step {
   for (const [tid, { unacknowledged }] of coordinator.outcomes) {
     yield* traceRecovered(tid, 'committed')
     if (unacknowledged === NO_SITES) continue
-    yield* decided(tid, true, DecidedBy.log)
+    yield* recordDecision(tid, true, DecidedBy.log)
     yield* Because(...RESENDS_COMMIT)
     yield* coordinator.announce(tid, true, unacknowledged)
   }
@@ -238,7 +238,7 @@ export class Coordinator {
   protected *decide(tid: Tid, commit: boolean, by: DecidedHow, unacknowledged: Sites): Step {
     this.undecided.delete(tid)
     this.outcomes.set(tid, { commit, unacknowledged })
-    yield* decided(tid, commit, by)
+    yield* recordDecision(tid, commit, by)
     yield* traceState(tid, commit ? 'committed' : 'aborted', commit && unacknowledged !== NO_SITES)
   }
 

@@ -7,8 +7,8 @@ import { Coordinator } from './coordinator.ts'
 import type { Waiting } from './locks.ts'
 import { type ParticipantOptions, voteAbort } from './participant.ts'
 import {
-  decided,
   NO_SITES,
+  recordDecision,
   type Sites,
   sitesIn,
   type Tid,
@@ -19,7 +19,7 @@ import {
 /** Sends COMMIT before the commit point. */
 export class EarlyCoordinator extends Coordinator {
   override *logCommit(tid: Tid, prepared: Sites): Step<boolean> {
-    yield* decided(tid, true, DecidedBy.votes)
+    yield* recordDecision(tid, true, DecidedBy.votes)
     yield* Because(
       'sends COMMIT too early',
       'this faulty coordinator does not first force COMMIT to its log',

@@ -17,7 +17,7 @@ import { CommitRecord, DecidedBy } from '../../records.ts'
 import { Locks, type Waiting } from './locks.ts'
 import {
   type DecidedHow,
-  decided,
+  recordDecision,
   type Sites,
   type Tid,
   traceRecovered,
@@ -206,7 +206,7 @@ export class Site {
     const { tid } = branch
     if (!(yield* write(this.log, this.outcomeWrite(true), CommitRecord.commit, tid))) return false
     this.outcomes.set(tid, 'committed')
-    yield* decided(tid, true, by)
+    yield* recordDecision(tid, true, by)
     yield* Because('commits', this.whyDecided(true, by), `commits ${by}`)
     yield* traceState(tid, 'committed', true)
     for (const [item, value] of branch.writes) {
@@ -225,7 +225,7 @@ export class Site {
     if (branch.prepared) yield* write(this.log, this.outcomeWrite(false), CommitRecord.abort, tid)
     this.outcomes.set(tid, 'aborted')
     // A read-only branch has no outcome to disagree about.
-    if (branch.writes.size > 0) yield* decided(tid, false, by)
+    if (branch.writes.size > 0) yield* recordDecision(tid, false, by)
     if (occasion) yield* Because('aborts alone', `${occasion}, and it has not voted yet`)
     else if (by !== DecidedBy.itself)
       yield* Because('aborts', this.whyDecided(false, by), `aborts ${by}`)

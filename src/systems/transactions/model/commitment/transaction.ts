@@ -92,6 +92,6 @@ export function* traceVote(tid: Tid, vote: keyof typeof Vote): Step {
 }
 
 /** Records this site's decision in the trace. */
-export function* decided(tid: Tid, commit: boolean, by: DecidedHow): Step {
+export function* recordDecision(tid: Tid, commit: boolean, by: DecidedHow): Step {
   yield* Emit('decided', { decision: commit ? 'commit' : 'abort', source: by }, branchOf(tid))
 }

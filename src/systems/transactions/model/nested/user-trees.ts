@@ -7,7 +7,7 @@ import {
   done,
   Emit,
   failed,
-  listed,
+  joinWithAnd,
   Refuse,
   Settle,
   SharedMemory,
@@ -177,7 +177,7 @@ function* close(context: Context, node: Node, wantsCommit: boolean): Step<boolea
 function* end(context: Context, node: Node, wantsCommit: boolean): Step<Fate | undefined> {
   const { name, tid, tree } = node
   const parent = name.slice(0, -1)
-  const below = listed(
+  const below = joinWithAnd(
     descendants(context, name).flatMap((each) => (each.ending === PROVISIONAL ? each.name : [])),
   )
   if (!parent) {

@@ -24,8 +24,8 @@ import { type ClientOutcome, CommitRecord, DecidedBy, Participation } from '../.
 import {
   branchOf,
   type DecidedHow,
-  decided,
   type IdSpace,
+  recordDecision,
   recordInWords,
   type Tid,
   TidSource,
@@ -350,7 +350,7 @@ class Manager {
     this.open.delete(tid)
     this.outcomes.set(tid, ending)
     // Volatile state is released either way, so only a node with recoverable state decides anything.
-    if (isRecoverable) yield* decided(tid, ending === 'committed', by)
+    if (isRecoverable) yield* recordDecision(tid, ending === 'committed', by)
     yield* traceState(
       tid,
       ending === 'unknown' ? 'none' : ending,

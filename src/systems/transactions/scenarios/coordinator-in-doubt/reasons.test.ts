@@ -1,4 +1,4 @@
-import { stated, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import { statedReason, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons(
   'coordinator-in-doubt',
@@ -21,6 +21,6 @@ testReasons('coordinator-in-doubt', [
     { rebootMs: 30000 },
     { fanOut: 'parallel' },
     /Longest time in doubt/,
-    stated(/has waited in doubt, because after voting YES it may not decide alone/),
+    statedReason(/has waited in doubt, because after voting YES it may not decide alone/),
   ],
 ])

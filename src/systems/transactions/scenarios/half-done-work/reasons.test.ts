@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../../registry/catalogue.ts'
 import {
   faultsIn,
-  stated,
+  readExperiment,
+  statedReason,
   testReasons,
-  told,
 } from '../../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 
@@ -15,7 +15,7 @@ testReasons(
       ['170ms:crash:F'],
       { atomic: 'off' },
       'C transfer: done, stores 1 of 3 writes',
-      stated(/each write goes to the disk on its own/),
+      statedReason(/each write goes to the disk on its own/),
     ],
     [['170ms:crash:F'], {}, 'C transfer: waiting, a redo', /gives up the audit/],
     // The crash comes during the journal's one sector, and just after it.
@@ -40,7 +40,11 @@ testReasons(
 test('a longer recovery is no delay for a client that has had its OK', async () => {
   const before = { parameters: { recovery: 'replay' } }
   const faults = ['290ms:crash:F', '300ms:reboot:F']
-  const { operations, rows } = await told(libraryDocument('half-done-work'), faults, before)
+  const { operations, rows } = await readExperiment(
+    libraryDocument('half-done-work'),
+    faults,
+    before,
+  )
   expect(operations).toContain('C transfer: done, stores all 3 writes')
   expect(rows).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../../search/mutants.ts'
-import { stated, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import { statedReason, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { intentionsList } from './document.ts'
 
@@ -19,7 +19,7 @@ testReasons(
       {},
       /The money moves, but the client is not told/,
       /has applied the whole intentions list/,
-      stated(/F commits, because it has written the commit flag/),
+      statedReason(/F commits, because it has written the commit flag/),
     ],
     [
       ['1450ms:crash:F'],
@@ -50,7 +50,7 @@ testReasons(
       ['1647.5ms:isolate:F'],
       { cutAfter: 9.5, cutAgainAfter: 18, intentions: 'relative' },
       'Client transfer: done, $10 missing',
-      stated(/debits account A.*cannot tell which it has already added/),
+      statedReason(/debits account A.*cannot tell which it has already added/),
       /F does not answer/,
     ],
   ],

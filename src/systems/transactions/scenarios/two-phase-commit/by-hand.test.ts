@@ -5,7 +5,7 @@ import { recordSentence } from '../../../../analysis/wording/describe-record.ts'
 import { RandomStream } from '../../../../engine/random.ts'
 import type { ExplainedRun } from '../../../../experiment/explanation.ts'
 import { parseFault } from '../../../../search/mutants.ts'
-import { told } from '../../../../testing/experiments/experiment-text.ts'
+import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'
 import { figureOf } from '../../../../testing/pictures/lesson-run.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
@@ -25,7 +25,7 @@ const schedule = (steps: string) =>
     .map((step, i) =>
       /^\d/.test(step) ? step : `${20 + 20 * i}ms:${step.includes(':') ? '' : 'call:C:'}${step}`,
     )
-const tell = (steps: string) => told(twoPhaseCommit, schedule(steps), { parameters })
+const tell = (steps: string) => readExperiment(twoPhaseCommit, schedule(steps), { parameters })
 const run = (steps: string) =>
   trial(checked, { parameters, interventions: schedule(steps).map(parseFault) })
 
@@ -91,7 +91,7 @@ test('random schedules are serializable', () => {
 })
 
 test('participants in doubt follow one that never got PREPARE', async () => {
-  const { operations, causes, decisions } = await told(
+  const { operations, causes, decisions } = await readExperiment(
     coordinatorInDoubt,
     ['0ms:lose:C.coordinator-call3/send1/SEND.1'],
     {
@@ -110,7 +110,7 @@ test('participants in doubt follow one that never got PREPARE', async () => {
 test('a lost vote is followed by the resend that recovers it', async () => {
   const vote = '61ms:lose:C.coordinator/send2/REPLY.1'
   const steps = schedule(`begin T, write T a 1, write T b 1, commit T, ${vote}`)
-  const { causes } = await told(twoPhaseCommit, steps, { parameters: { byHand: 'on' } })
+  const { causes } = await readExperiment(twoPhaseCommit, steps, { parameters: { byHand: 'on' } })
   expect(causes).toMatch(/YES from P2 to C is lost.*C resends PREPARE.*C commits T/s)
 })
 
@@ -164,7 +164,7 @@ test('beside the user’s transaction, each state names its own', async () => {
 })
 
 test('a begin that ends after the user has asked for a write is not told as that write', async () => {
-  const { causes } = await told(
+  const { causes } = await readExperiment(
     twoPhaseCommit,
     schedule('58.2ms:call:C:begin T, 115ms:call:C:write T a 1'),
     { parameters: BESIDE_LESSON.parameters },

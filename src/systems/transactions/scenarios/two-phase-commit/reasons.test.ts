@@ -1,4 +1,8 @@
-import { stated, stays, testReasons } from '../../../../testing/experiments/experiment-text.ts'
+import {
+  statedReason,
+  stays,
+  testReasons,
+} from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons(
   'two-phase-commit',
@@ -34,7 +38,7 @@ testReasons(
       ['79ms:crash:C'],
       {},
       /The transaction blocks: P1, P2 and P3 stay in doubt/,
-      stated(/P3 asks for the decision, because .* may not decide alone/),
+      statedReason(/P3 asks for the decision, because .* may not decide alone/),
     ],
     [
       ['79ms:crash:C', '600ms:reboot:C'],
@@ -53,8 +57,8 @@ testReasons(
       {},
       /The transaction commits, but P2 learns the outcome late/,
       /P2 restarts/,
-      stated(/P2 commits, because it learns/),
-      stated(/P2 is in doubt again, because its log has PREPARED/),
+      statedReason(/P2 commits, because it learns/),
+      statedReason(/P2 is in doubt again, because its log has PREPARED/),
     ],
     [
       ['79ms:crash:P2', '700ms:crash:C'],

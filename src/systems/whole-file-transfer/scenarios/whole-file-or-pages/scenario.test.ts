@@ -5,8 +5,8 @@ import {
   slidesOfStep,
   textOf,
 } from '../../../../testing/library/lesson-pages.ts'
-import { trialDoubled } from '../../../../testing/runs/doubled.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'
+import { trialDoubled } from '../../../../testing/runs/two-instances.ts'
 import { Kind } from '../../../../trace/kinds.ts'
 import { wholeFileOrPages } from './document.ts'
 

@@ -29,7 +29,7 @@ function unsplit(
   return preferred
 }
 
-export function fitted(
+export function fitMapDiagram(
   moment: Moment,
   box: Size,
   place: PagePlace,

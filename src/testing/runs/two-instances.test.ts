@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { Kind } from '../../trace/kinds.ts'
-import { trialDoubled } from './doubled.ts'
 import { records } from './trial.ts'
+import { trialDoubled } from './two-instances.ts'
 
 test.each(['lost-reply', 'two-phase-commit', 'name-lookup'])(
   'both instances of %s run, and neither receives from the other',

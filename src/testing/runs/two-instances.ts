@@ -17,12 +17,14 @@ export function trialDoubled(
   inputs: Partial<RunInputs> = {},
   doubling: Doubling = {},
 ): Trial {
-  return trial(document, inputs, 'everything', { mutate: (bound) => doubled(bound, doubling) })
+  return trial(document, inputs, 'everything', {
+    mutate: (bound) => withTwoInstances(bound, doubling),
+  })
 }
 
 const copy = (name: string): string => `X${name}`
 
-export function doubled(
+export function withTwoInstances(
   bound: BoundScenario,
   { offsetMs = 0, args }: Doubling = {},
 ): BoundScenario {

@@ -1,5 +1,5 @@
 /** Computes once for arguments that are equal as JSON. The results stay for the life of the function, so they must be small. */
-export function memoized<Args extends unknown[], Result>(
+export function memoize<Args extends unknown[], Result>(
   compute: (...args: Args) => Result,
 ): (...args: Args) => Result {
   const results = new Map<string, Result>()

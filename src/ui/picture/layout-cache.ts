@@ -10,7 +10,7 @@ const LAYOUTS_KEPT = 32
 
 const layoutsOf = cached((_: LessonModel) => new LruCache<string, unknown>(LAYOUTS_KEPT))
 
-export function remembered<T>(moment: Moment, size: Size, what: unknown, compute: () => T): T {
+export function cacheLayout<T>(moment: Moment, size: Size, what: unknown, compute: () => T): T {
   const { model, highlights, show } = moment
   const known = layoutsOf(model)
   const key = JSON.stringify([what, size.width, size.height, highlights.patterns, show])
