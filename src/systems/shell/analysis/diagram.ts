@@ -320,9 +320,7 @@ function describeOwners(lesson: Lesson): Set<string> {
   return talking
 }
 
-export function describeLesson(lesson: Lesson): void {
-  lesson.omit('variables', 'groups', 'timeouts', 'duplicates')
-  if (isLarge(lesson)) lesson.omit('housekeeping')
+function describeMessages(lesson: Lesson): void {
   const nameOf = messageNamer(lesson, lesson.packets)
   const onStage = stageLabeller(lesson)
   const arrivalsOf = finalArrivals(lesson)
@@ -340,6 +338,12 @@ export function describeLesson(lesson: Lesson): void {
       arrivals,
     }
   })
+}
+
+export function describeLesson(lesson: Lesson): void {
+  lesson.omit('variables', 'groups', 'timeouts', 'duplicates')
+  if (isLarge(lesson)) lesson.omit('housekeeping')
+  describeMessages(lesson)
   describeMachines(lesson)
   describeLoads(lesson)
   const { trace } = lesson
