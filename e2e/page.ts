@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { AxeBuilder } from '@axe-core/playwright'
 import { expect, type Locator, type Page, type Request } from '@playwright/test'
 import { fixturePath } from '../src/testing/fixtures/scenarios.ts'
-import { pressNext } from './lessons/walk.ts'
+import { pressNext } from './lessons/press-next.ts'
 import { test as base } from './tab.ts'
 
 const AXE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8')

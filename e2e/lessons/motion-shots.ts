@@ -2,7 +2,8 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test'
-import { openLesson, pressNext, waitUntilSettled } from './walk.ts'
+import { pressNext } from './press-next.ts'
+import { openLesson, waitUntilSettled } from './walk.ts'
 
 const FRAMES = 6
 /** Playback advances by no more than this in one frame. */

@@ -1,5 +1,6 @@
 // Walks through a lesson and checks its picture. Shared by the library test and `npm run shots`.
 import type { Page } from '@playwright/test'
+import { pressNext } from './press-next.ts'
 
 export const LAPTOP = { width: 1366, height: 768 }
 export const PROJECTOR = { width: 1280, height: 720 }
@@ -84,13 +85,6 @@ export async function openLesson(page: Page, idOrLink: string, presenting = fals
     await page.locator(`a[href*=".${idOrLink}@"]:not([href*="path="])`).first().press('Enter')
   await waitUntilSettled(page)
   if (presenting) await page.keyboard.press('p')
-}
-
-/** Outside Present, PageDown reveals no answer at the speed of a test, so this presses R at a question. */
-export async function pressNext(page: Page): Promise<void> {
-  const panel = page.locator('.lesson-screen:not([data-mode="presentation"]) .story-panel')
-  const isAsking = await panel.locator('.predict > h3 > small').isVisible()
-  await page.keyboard.press(isAsking ? 'r' : 'PageDown')
 }
 
 /** Goes through every step, question and reveal. Needs reduced motion, which skips playback. */
