@@ -193,11 +193,12 @@ test.each([
 
 test.each([
   ['stream-from-disk', 'bulk', /286\|266/],
-  ['eden-ejects', 'unsaved', /m1\|m2\|m3/],
+  ['eden-ejects', 'unsaved', /m3 in memory/],
   ['parallel-make', 'answer to unlimited', /\|critical path\|/],
   ['eventual-consistency', 'partition', /(CART.*){4}/],
   ['reverse-path', 'takeaway', /10 discarded/],
-  ['nested-transactions', 'restart', /crashed/],
+  ['nested-transactions', 'restart', /1, tentative\|T1\|/],
+  ['nested-transactions', 'answer to top-abort', /crashed/],
   ['mutual-exclusion', 'idle-ring', /^(?!.*(inside|waiting)).*TOKEN/],
 ])('%s %s draws what its caption argues from', async (id, name, words) => {
   const slide = (await slidesOf(libraryDocument(id))).find((each) => each.name === name)

@@ -166,6 +166,12 @@ export const lesson: Lesson = {
           'lost touch, 2 lines',
           'The exit status would have to come from G2, and a machine that has crashed sends nothing.',
         ),
+        answer(
+          'An exit status; the writes are undone',
+          '=',
+          'lost touch, 0 lines',
+          'G2 sends nothing after its crash, and without a transaction F keeps each write that it has received.',
+        ),
       ],
       because:
         'U repeats WAIT, gets no answer and gives up. Nothing undoes the two results on F. G2 has failed while U and F go on: this is a **partial failure**.',

@@ -164,7 +164,7 @@ export const lesson: Lesson = {
         answer('More than 16 s', '>', 16),
       ],
       because:
-        'The workers queue at F, so big.o spends 4 s reading, against 0.3 s with four workers. In all, file I/O stretches the critical path from {metric:criticalPathSeconds} to {metric:makespanSeconds}.',
+        'The workers queue at F, so big.o spends 4 s reading, against 0.3 s with four workers. In all, the build takes {metric:makespanSeconds}, although the critical path has only {metric:criticalPathSeconds} of work.',
     },
     {
       id: 'crash',

@@ -116,7 +116,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: WORKED,
       show: WORK,
-      text: 'Now each clerk reads both p0 and p1, but writes only one of them. C1 commits first.',
+      text: 'Now each clerk looks at both flights, but books only one: it reads p0 and p1, and writes one of them. C1 commits first.',
       note: 'If the clerks ran one after the other, the second would read the first one’s sale. That matters whenever a transaction decides by what it has read. Our clerks book regardless, but suppose that two doctors each go off duty after checking that the other is on duty. They write different records, and each is right alone, yet nobody is left. This is why reads must be validated.',
       keywords: { reads: 'Read set', writes: 'Write set' },
       suggestions: [{ label: 'Validate only the writes', set: { validation: 'writes' } }],

@@ -71,7 +71,7 @@ export const lesson: Lesson = {
       run: 'mutex',
       from: { ms: 22 },
       at: { ms: 23.6 },
-      text: 'Only one thread at a time may run this **critical section**. The **semaphore** mutex enforces this with a counter. **P** lowers the counter, or blocks at 0. P is **atomic**: no other thread runs between the test and the change. Thread 1 lowers mutex from 1 to 0, and is preempted as before. Thread 2 finds 0, so its P blocks.',
+      text: 'Only one thread at a time may run this **critical section**. A **semaphore** named mutex enforces this with a counter. **P** lowers the counter, or blocks at 0. P is **atomic**: its test and its change are one step. Thread 1 lowers mutex from 1 to 0, and is preempted as before. Thread 2 finds 0, so its P blocks.',
       note: 'Why not use an ordinary variable as a “busy” flag? Testing it and setting it are again two steps, so two threads could both find it clear. The kernel makes P atomic: nothing comes between its test and its change of the count. A blocked thread also gives up the processor, so the thread that holds the semaphore can finish.',
       invariants: ['mutual-exclusion'],
       ties: [

@@ -170,7 +170,7 @@ export const lesson: Lesson = {
       from: { ms: 50 },
       at: { ms: 99 },
       ...TREE,
-      text: 'In a new trip, T1.1 has committed. Suppose that A now crashes and restarts, unnoticed by W. W goes on to book the hotel and the car, and then tries to commit T1.',
+      text: 'In a new trip, T1.1 has committed. Suppose that A now crashes and restarts. W does not notice, so it books the hotel and the car, and then tries to commit T1.',
       note: 'A subtransaction is atomic, and isolated from its siblings, but it is not **durable**. Only the top level is. A system could force each child’s updates to the log when the child commits. They would then survive a restart, but every child would pay for a disk write, even in the many runs in which nothing fails.',
       ask: 'top-abort',
     }),
