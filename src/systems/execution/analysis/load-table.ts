@@ -8,6 +8,8 @@ export type Loads = Map<string, { readonly index: number; readonly load: number 
 const COLUMNS_SHOWN = 12
 /** The load that the table has for a host that does not answer. */
 const SILENT = -1
+/** A placed job that has not reached its host within this time has been lost or held up. */
+const DELIVERY_NS = 50e6
 
 interface Entry {
   readonly index: number
@@ -75,26 +77,34 @@ function describeEstimates(
   const changes = hosts.flatMap((host) =>
     [...(table.get(host) ?? []), ...(loads.get(host) ?? [])].map((change) => ({ ...change, host })),
   )
+  // The Sandbox's heading promises a mark on every wrong entry, also if a placed job never arrives.
+  const deadlines = (isByHand ? lesson.records('placementCounted') : []).map((placement) => ({
+    index: lesson.trace.firstAt(placement.time + DELIVERY_NS) - 1,
+    host: hostName(lesson.trace, placement.manager),
+    overdue: placement.index,
+  }))
   const crashes = lesson.records('crash')
   const [estimates, actual] = [new Map<string, number>(), new Map<string, number>()]
-  const onTheirWay = new Map<string, number>()
+  const onTheirWay = new Map<string, number[]>()
   const chipOf = (host: string): Chip => {
     const estimate = estimates.get(host)
     if (estimate === undefined) return '?'
-    return estimate === (actual.get(host) ?? 0) + (onTheirWay.get(host) ?? 0)
+    return estimate === (actual.get(host) ?? 0) + (onTheirWay.get(host)?.length ?? 0)
       ? `${estimate}`
       : { text: `${estimate} !`, tone: 'loss' }
   }
-  for (const change of changes.sort((a, b) => a.index - b.index)) {
-    const coming = onTheirWay.get(change.host) ?? 0
-    if ('load' in change) {
-      if (coming > 0 && change.load > (actual.get(change.host) ?? 0))
-        onTheirWay.set(change.host, coming - 1)
+  for (const change of [...changes, ...deadlines].sort((a, b) => a.index - b.index)) {
+    const coming = onTheirWay.get(change.host) ?? []
+    if ('overdue' in change) {
+      if (coming[0] !== change.overdue) continue
+      coming.shift()
+    } else if ('load' in change) {
+      if (change.load > (actual.get(change.host) ?? 0)) coming.shift()
       actual.set(change.host, change.load)
     } else if (change.polled === null) estimates.delete(change.host)
     else {
       const { index, host, polled, placed } = change
-      onTheirWay.set(host, placed > 0 ? coming + 1 : 0)
+      onTheirWay.set(host, placed > 0 ? [...coming, index] : [])
       const isKnown = estimates.has(host) || crashes.some((each) => each.index < index)
       if (isByHand && isKnown && placed === 0 && estimates.get(host) !== polled)
         explain(index, host, polled)

@@ -44,7 +44,12 @@ function drawJob(lesson: Lesson, changes: readonly Change[]): void {
   for (const [i, { at, job, state }] of changes.entries()) {
     if (state === 'waits') lesson.mark(at, at.host, `${job.host} queued`, 'timer')
     if (state === 'finished') lesson.mark(at, at.host, 'finished', 'reply')
-    if (state === 'lost') lesson.mark(at, at.host, `${job.host}’s job lost`, 'loss')
+    if (state === 'lost') {
+      const label = `${job.host}’s job lost`
+      // A workstation that has had no answer sends its job again.
+      const survives = i < changes.length - 1
+      lesson.mark(at, at.host, survives ? `copy of ${label}` : label, 'loss', undefined, label)
+    }
     if (at.type !== 'jobStarted') continue
     const end = changes.slice(i + 1).find((each) => each.at.entity === at.entity)?.at
     lesson.span(at, end, at.host, `${job.host}’s job`, { tone: 'request' })
@@ -94,12 +99,15 @@ function describeResults(lesson: Lesson): void {
   const records = lesson.records('jobSubmitted', 'jobRefused', 'resultReceived', 'crash')
   for (const [host, own] of groupBy(records, (each) => each.host)) {
     const due = new Set<number>()
+    const received = new Set<number>()
     for (const record of own) {
       const show = (...chips: Chip[]): void => lesson.row(record, host, 'Results', chips, ON_STAGE)
-      if (record.type === 'crash') due.clear()
+      if (record.type === 'resultReceived') received.add(record.job)
+      if (record.type === 'crash') for (const jobs of [due, received]) jobs.clear()
       else due[record.type === 'jobSubmitted' ? 'add' : 'delete'](record.job)
       if (due.size > 0) show({ text: `${count(due.size, 'result')} due`, tone: 'timer' })
-      else if (record.type === 'resultReceived') show({ text: 'has a result', tone: 'reply' })
+      else if (record.type === 'resultReceived')
+        show({ text: `has ${count(received.size, 'result')}`, tone: 'reply' })
       else show()
     }
   }

@@ -81,13 +81,20 @@ const WAITS: Partial<Record<JobStep['type'], string>> = {
 }
 
 /** A queue that dispatches a job to its own processor has thereby started it. */
-const waitsOf = (history: readonly JobStep[]): Wait[] =>
-  history.flatMap(({ type, index, host }, i) => {
+const waitsOf = (
+  history: readonly JobStep[],
+  deaths: ReadonlyMap<number, LessonRecord | undefined>,
+): Wait[] =>
+  history.flatMap(({ type, index, host, entity }, i) => {
     const next = history[i + 1]
     const startsHere = type === 'jobDispatched' && next?.type === 'jobStarted' && next.host === host
     const words = WAITS[startsHere ? 'jobStarted' : type]
     if (type === 'jobSubmitted') return { at: index, words: 'looks for a processor' }
-    return words ? { at: index, words: `${words} ${host}` } : []
+    const waits = words ? [{ at: index, words: `${words} ${host}` }] : []
+    const loss = deaths.get(entity)
+    return loss && next?.type === 'jobQueued' && loss.index < next.index
+      ? [...waits, { at: loss.index, words: 'must be sent again' }]
+      : waits
   })
 
 /** In a run without result messages, nothing else shows that a job has ended beyond its user's reach. */
@@ -145,7 +152,10 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       ({ type, index }) => type === 'jobQueued' && index <= last.index,
     )
     const finish = history.find(({ type }) => type === 'jobFinished')
-    const waits = waitsOf(history.filter(({ type }) => type !== goal))
+    const waits = waitsOf(
+      history.filter(({ type }) => type !== goal),
+      deaths,
+    )
     return { start, queued, finish, waits, ...endingOf(last, deaths.get(last.entity), goal) }
   })
 

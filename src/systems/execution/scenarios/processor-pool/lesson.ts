@@ -88,7 +88,7 @@ export const lesson: Lesson = {
       from: { ms: 101_400 },
       at: job('jobQueued', 5, 5),
       ...STAGE,
-      text: 'R learns that a job has ended only when it polls the processors, every 5 s. Between two polls, P2, P4 and P9 fall idle, but the table still says 1: these entries (marked !) are **stale**. So R sends W5’s new job to wait at the busy P5.',
+      text: 'R learns that a job has ended only when it polls the processors, every 5 s. Between two polls, P2, P4 and P9 fall idle, but the table still says 1: these entries (marked !) are **stale**. So R picks the busy P5, where W5’s job must wait.',
       note: 'R could ask every processor before each placement, but that would cost a request and a reply per processor for every job, and delay the job. Polling has a fixed cost, and the price is a table that is up to one polling interval old. Counting its own placements corrects R’s table for the jobs that start, but not for those that end.',
       ties: [
         { sentence: 'Between two', at: job('jobFinished', 8, 6), highlight: ['P2', 'P4', 'P9'] },
@@ -185,7 +185,7 @@ export const lesson: Lesson = {
         ),
       ],
       because:
-        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits only while all processors are busy, so the share falls almost to 0 %.',
+        'P4 finishes first, and takes the waiting jobs in turn. A new job, like W1’s, waits only while all processors are busy.',
     },
     {
       id: 'server-down',
@@ -217,7 +217,7 @@ export const lesson: Lesson = {
         answer('Old jobs finish; all new ones fail', '>', 5),
       ],
       because:
-        'Only R allocates processors, so every new job is rejected. The jobs that were already placed finish, and the pool falls idle. R is a **single point of failure**.',
+        'Only R allocates processors, so every new request times out (shown as “rejected”). The jobs already placed finish, and the pool falls idle. R is a **single point of failure**.',
     },
   ],
   invariants: ['job-on-one-processor', 'jobs-finish'],

@@ -30,10 +30,10 @@ test('a job is lost at its processor, its workstation is not told, and a poll fi
 })
 
 test.each([
-  [[], 'finished on P1', 'has a result'],
+  [[], 'finished on P1', 'has 1 result'],
   [['1s:crash:P1'], 'lost', '1 result due'],
   [['1s:isolate:P1'], 'result lost', '1 result due'],
-  [['1s:isolate:P1', '21s:heal:cable'], 'finished on P1', 'has a result'],
+  [['1s:isolate:P1', '21s:heal:cable'], 'finished on P1', 'has 1 result'],
 ])(
   'after %j, a job’s fate is “%s” and its workstation shows “%s”',
   async (faults, fate, screen) => {
@@ -156,6 +156,38 @@ test('an entry is marked as wrong when a job has ended, and not while it is bein
   const { history } = stageRows.find(({ label }) => label === 'Estimates')
   const wrong = history.find(({ chips }) => chips.some(({ tone }) => tone === 'loss'))
   expect(model.trace.read(wrong.at).type).toBe('jobFinished')
+})
+
+test.each(['crash:W2', 'isolate:W2'])(
+  'an entry is marked as wrong if %s keeps a placed job from arriving',
+  async (fault) => {
+    const all = [1, 2, 3, 4].map((n) => `500ms:call:W${n}:submit 20`)
+    const { stageAt } = await sandboxRun(processorPool, [...all, `503.386899ms:${fault}`])
+    expect(stageAt(503, 'R').slice(-3)).toEqual(['1', '2', '1'])
+    expect(stageAt(600, 'R').slice(-3)).toEqual(['1', '2 !', '1'])
+  },
+)
+
+test('a job that is sent again has lost only a copy, and its workstation counts its results', async () => {
+  const { model, operations, stageAt } = await sandboxRun(processorPool, [
+    ...[1, 2, 3, 4].map((n) => `500ms:call:W${n}:submit 20`),
+    '502.845519ms:crash:P1',
+    '1100ms:reboot:P1',
+    '2s:call:W1:submit 20',
+  ])
+  expect(model.unfolded.all.filter(({ label }) => label.endsWith('job lost'))).toMatchObject([
+    { label: 'copy of W1’s job lost', alias: 'W1’s job lost' },
+  ])
+  expect(operations(600)[0]).toBe('submit 20: must be sent again')
+  expect(operations()[0]).toBe('submit 20: finished on P1')
+  expect(stageAt(70_000, 'W1').at(-1)).toBe('has 2 results')
+})
+
+test('a row says why a job returns to a processor that has lost it', async () => {
+  const steps = [ALL_FOUR, { afterMs: 2.845519, do: 'crash:P1' }, { afterMs: 600, do: 'reboot:P1' }]
+  expect((await columnAfter(processorPool, steps)).join('\n')).toContain(
+    'P1 takes RUN JOB for a new request',
+  )
 })
 
 test('Details call a job as the picture does', async () => {

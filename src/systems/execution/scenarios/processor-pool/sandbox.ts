@@ -16,6 +16,7 @@ export const byHand: ByHand = {
   ],
   reasons: [
     'passes over',
+    'takes RUN JOB',
     'queues a job',
     'loses its queue',
     'loses its job',
