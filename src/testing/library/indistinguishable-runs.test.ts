@@ -71,7 +71,7 @@ describe.each([
   },
   {
     lesson: 'paxos',
-    step: 'report',
+    step: 'same-reports',
     machines: ['P2'],
     fact: 'X is chosen',
     holds: hasMajorityForX,

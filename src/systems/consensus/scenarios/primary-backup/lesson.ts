@@ -18,7 +18,7 @@ const entersView2 = (machine: string) => ({
   where: { after: '(2*' },
 })
 const ACKNOWLEDGED = { kind: 'change:text', entity: 'V/acked', where: { after: '2' } }
-const UNTIL_VIEW_2 = { from: { ms: 24.2 }, at: { ms: 60.5 } }
+const UNTIL_VIEW_2 = { from: { ms: 30 }, at: { ms: 75 } }
 
 export const lesson: Lesson = {
   runs: [
@@ -52,11 +52,11 @@ export const lesson: Lesson = {
       at: answered('C1'),
       ...onStage(...WRITE),
       highlight: WRITE,
-      text: 'The **view server** V names a primary and a backup. Each such choice is a numbered **view**. The primary S1 forwards the WRITE to its backup S2. It answers OK only after the ACK. So whatever a client has seen is on both servers.',
+      text: 'The **view server** V names a primary and a backup. Each such choice is a numbered **view**. The primary S1 forwards the WRITE to its backup S2. S1 answers OK only after the ACK. So whatever a client has seen is on both servers.',
       note: 'Answering first and forwarding later would be faster, and is called asynchronous replication. But if the primary crashed in between, the backup would take over without a write that the client had seen succeed. The wait costs one more round trip for each operation. The primary also chooses the order of the operations, so both copies go through the same states.',
       ties: [
         { sentence: 'The primary S1', at: handled('S1', 'request') },
-        { sentence: 'It answers', at: handled('S1', 'ack') },
+        { sentence: 'S1 answers', at: handled('S1', 'ack') },
       ],
       keywords: { forwards: 'FORWARD', WRITE: 'WRITE*', OK: 'OK', ACK: 'ACK' },
     }),
@@ -105,12 +105,13 @@ export const lesson: Lesson = {
       ...UNTIL_VIEW_2,
       show: {
         cards: false,
-        machines: ['S1', 'V', 'S2'],
-        messages: ['PING', 'view *:*', 'primary*'],
+        machines: ['S1', 'V'],
+        messages: ['S1: PING', 'view *:*', 'primary*'],
+        axis: 'time',
       },
       highlight: ['view 2:*'],
       compare: { run: 'cut-off', ...UNTIL_VIEW_2, highlight: ['view 2:*'], place: 'below' },
-      text: 'Why did S1 fall silent? In run 1, it has crashed. In run 2, a partition stops its PING.\n\nV receives exactly the same messages in both, so it starts view 2 in both. In run 2, it replaces a primary that is still running.',
+      text: 'We go back to when S1 fell silent. In run 1, it has crashed. In run 2, a partition stops its PING.\n\nIn both runs, V hears nothing from S1 for 30 ms, so it starts view 2. In run 2, it replaces a primary that is still running.',
       note: 'V can act only on what it has received, so no rule can replace S1 in run 1 and keep it in run 2. A longer timeout does not help, because a partition may last longer still. If V never replaced a silent primary, one crash would stop the service. The protocol must therefore stay correct when V’s suspicion is wrong.',
       keywords: { PING: 'PING' },
     }),
@@ -142,7 +143,7 @@ export const lesson: Lesson = {
       from: sent('C2/request.1'),
       at: answered('C2'),
       ...READS,
-      text: 'Suppose that S1 answers a READ from its own copy. C2 gets the stale x = 1, although C1 wrote x = 2 before it asked.\n\nNo single server could do that: the clients’ history is not **linearizable**.',
+      text: 'Suppose that S1 answers a READ from its own copy. C2 gets the stale x = 1, although C1 wrote x = 2 before C2 asked.\n\nNo single server could do that: the clients’ history is not **linearizable**.',
       note: 'A history is linearizable if each operation seems to take effect at one instant between its call and its reply. A read that begins after a write has completed must therefore see that write, or a later one.\n\nA read changes nothing, so forwarding it looks wasteful. Its purpose is to confirm that the primary has not been replaced.',
       highlight: ['READ', 'x = 1'],
       ties: [{ sentence: 'C2 gets', at: answered('C2') }],

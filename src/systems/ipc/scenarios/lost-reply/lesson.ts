@@ -74,8 +74,8 @@ export const lesson: Lesson = {
       aliases: ['frames'],
       from: CALLED,
       at: { kind: 'lost', entity: 'A.client/send1/REPLY.1', where: { reason: 'intervention' } },
-      text: 'S sends its REPLY. It never reaches A, which stays blocked.\n\nIn run 2, the request is lost instead, and S executes nothing. To A, the two runs look the same: it has sent a request and heard nothing. It cannot tell whether S executed the request.',
-      note: 'A must act alike in both runs, and also if S has crashed. If it gives up, the request of run 2 is never executed. If it sends the request again, S receives it twice in run 1.\n\nCould acknowledgements make both sides certain? This is the **two generals problem**. Any message between two generals may be lost. Neither may attack alone, and both must attack if nothing is lost. The second general learns of the plan only from a message.\n\nSuppose that a protocol solves this. Of its runs in which both attack, take one with the fewest delivered messages. Now let the last of these be lost, and let nothing arrive later. Its sender sees no difference, and still attacks, so the other general must attack too. But that run has one delivered message fewer, which is a contradiction. So no number of acknowledgements is enough.',
+      text: 'In run 1, S sends its REPLY. It never reaches A, which stays blocked.\n\nIn run 2, the request is lost instead, and S executes nothing. A hears nothing in either run, just as if S had crashed. It cannot tell whether S executed the request.',
+      note: 'A must do the same in both runs, and also if S has crashed. If it gives up, the request of run 2 is never executed. If it sends the request again, S receives it twice in run 1.\n\nCould acknowledgements make both sides certain? This is the **two generals problem**. Any message between two generals may be lost. Neither may attack alone, and both must attack if nothing is lost. The second general learns of the plan only from a message.\n\nSuppose that a protocol solves this. Of its runs in which both attack, take one with the fewest delivered messages. Now let the last of these be lost, and let nothing arrive later. Its sender sees no difference, and still attacks, so the other general must attack too. But that run has one delivered message fewer, which is a contradiction. So no number of acknowledgements is enough.',
       show: { cards: false },
       compare: {
         run: 'request-lost',
@@ -85,7 +85,7 @@ export const lesson: Lesson = {
         place: 'below',
       },
       ties: [
-        { sentence: 'S sends', at: REPLIED, highlight: ['REPLY*'] },
+        { sentence: 'In run 1', at: REPLIED, highlight: ['REPLY*'] },
         { sentence: 'It never', at: LOST, highlight: ['lost'] },
       ],
       keywords: { REPLY: 'REPLY*', 'never reaches': 'lost' },

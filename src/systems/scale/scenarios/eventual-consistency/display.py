@@ -27,7 +27,8 @@ def tombstones(state):
 def bar(r):
     """The cart, after the replica's own write if that was the last change"""
     text, tone = chip(r.cart)
-    own = [write for node, write, _, seen in history("writes") if node == r.id and seen == r.seen]
+    last = [w for w in history("writes") if w[0] == r.id][-1:]
+    own = [write for _, write, state, _ in last if state == r.state]
     return (f"{own[0][0]}s {own[0][1]} → {text}" if own else text, tone)
 
 

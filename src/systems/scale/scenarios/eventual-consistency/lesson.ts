@@ -14,18 +14,18 @@ const STAGE = { figures: ['topology'] }
 const LWW = { merge: 'lww', removal: 'off' }
 /** With this seed A sends its cart to B, and then B sends its own to A. */
 const PLAIN_SETS = { seed: 4, overrides: { tombstones: 'off', removal: 'off' } }
-const UNTIL_EMPTY_CART = { from: { ms: 0 }, at: handled('A', 'push'), highlight: ['CART(empty)'] }
+const UNTIL_EMPTY_CART = { from: { ms: 9 }, at: { ms: 27 }, highlight: ['CART(empty)'] }
 
 export const lesson: Lesson = {
   runs: [
     run('lww', 'Last writer wins', { overrides: LWW }),
     run('vectors', 'Version vectors', { overrides: { merge: 'vectors', removal: 'off' } }),
     run('removal', 'Version vectors', { overrides: { merge: 'vectors' } }),
-    run('removed', 'Run 1: B has removed the milk', {
+    run('removed', 'Run 1: B removes the milk', {
       ...PLAIN_SETS,
       interventions: [call(15, 'B', 'remove milk')],
     }),
-    run('never-added', 'Run 2: B has never had the milk', {
+    run('never-added', 'Run 2: A’s first CART is lost', {
       ...PLAIN_SETS,
       interventions: [fault(0, 'lose', 'A/push.1')],
     }),
@@ -91,13 +91,13 @@ export const lesson: Lesson = {
       suggestions: [],
       ask: 'removal',
     }),
-    step.withoutButtons('absent', 'Removed, or never added?', {
+    step.withoutButtons('absent', 'Removed, or never received?', {
       run: 'removed',
       ...UNTIL_EMPTY_CART,
-      show: { cards: false, machines: ['A', 'B'], messages: ['CART', 'B: *'] },
+      show: { cards: false, machines: ['A', 'B'], axis: 'time' },
       compare: { run: 'never-added', ...UNTIL_EMPTY_CART, place: 'below' },
-      text: 'Could a better rule merge carts by their items alone? A has milk. In run 1, B gets the milk and removes it. In run 2, B never gets it.\n\nA receives the same empty CART in both runs, so it must act alike. Here it keeps the milk and sends it back, which is wrong in run 1. Dropping the milk would be wrong in run 2.',
-      note: 'A union is wrong in run 1, an intersection is wrong in run 2, and any other rule fails in one of them too. B has to send more than its items.\n\nThese carts have no version vectors. A vector would settle this small case, because B’s cart in run 1 is newer than A’s. But if A has also added tea, the two carts are siblings, and the application must again merge their items.',
+      text: 'Suppose that carts have only items, and no version vectors. In run 1, B gets A’s CART and removes the milk. In run 2, that CART is lost.\n\nA receives the same empty CART in both runs. It keeps the milk and sends it back, which is wrong in run 1. Dropping the milk would be wrong in run 2.',
+      note: 'A union is wrong in run 1, an intersection is wrong in run 2, and any other rule fails in one of them too. B has to send more than its items.\n\nA version vector would tell these two runs apart. But between siblings, as in the previous step, it does not say which items were added or removed.',
       keywords: { CART: 'CART' },
       invariants: [],
     }),
@@ -106,19 +106,19 @@ export const lesson: Lesson = {
       from: WRITTEN,
       at: MERGED,
       ...STATES,
-      text: 'We repeat the three writes with an observed-remove set, one kind of conflict-free replicated data type (**CRDT**). Each addition gets a unique tag: A2 is the second one at A. Removing an item leaves a **tombstone** for the tags seen so far. Merging keeps all tags and tombstones, so the milk stays removed.',
+      text: 'We repeat the three writes with an observed-remove set, one kind of conflict-free replicated data type (**CRDT**). Each addition gets a unique tag: A’s second addition is A2. Removing an item leaves a **tombstone** for the tags seen so far. Merging keeps all tags and tombstones, so the milk stays removed.',
       note: 'The merge is a union of sets, whose result depends on neither order, grouping nor repetition. Replicas that have received the same updates therefore have the same state.',
       ties: [{ sentence: 'Merging', at: handled('A', 'push', 2) }],
       keywords: { Merging: 'tea, eggs' },
       suggestions: [{ label: 'Delete without a tombstone', set: { tombstones: 'off' } }],
       invariants: ['removals_stay'],
     }),
-    step.withoutButtons('added-again', 'A new tag lets an item be added again', {
+    step.withoutButtons('added-again', 'An addition wins over a concurrent removal', {
       run: 'added-again',
       from: { ms: 25 },
       at: BEFORE_WRITES,
       ...STATES,
-      text: 'Why are the tags needed? In a new run, C adds milk again, with the tag C1, while B removes the milk. B’s tombstone covers only A1, the addition that B has seen.\n\nWhen B and C merge their carts, C1 has no tombstone, so the milk stays. An addition wins over a concurrent removal.',
+      text: 'Why are the tags needed? In a new run, C adds milk again, with the tag C1, while B removes the milk. B’s tombstone covers only A1, the addition that B has seen.\n\nWhen B and C merge their carts, C1 has no tombstone, so the milk stays.',
       note: 'If a tombstone named only the item, it would cancel every addition of milk, and the customer could never buy milk again. With tags, a removal cancels exactly the additions that its replica has observed, which gives the set its name.',
       ties: [{ sentence: 'When B and C', at: handled('C', 'reply') }],
     }),
@@ -137,17 +137,27 @@ export const lesson: Lesson = {
       suggestions: [],
       invariants: ['converged'],
     }),
-    step('partition', 'A partition only delays convergence', {
+    step.withoutButtons('healed', 'After the partition, the carts merge', {
       run: 'partition',
-      from: { ms: 57 },
-      at: { ms: 76 },
-      show: { cards: false },
-      highlight: ['tea, eggs'],
-      text: 'The partition heals. C sends its CART to B, which takes the eggs. The tombstone keeps the milk from coming back. B answers C, and later A, with the result, so all three carts converge.',
+      from: { ms: 55.5 },
+      at: handled('C', 'reply'),
+      ...STAGE,
+      highlight: ['CART'],
+      text: 'The partition heals. C sends its CART to B, which takes the eggs. B’s tombstone keeps the milk from coming back. B answers with the result, so C drops the milk too.',
       ties: [
         { sentence: 'C sends', at: handled('B', 'push', 2) },
-        { sentence: 'B answers', at: handled('A', 'reply') },
+        { sentence: 'B answers', at: handled('C', 'reply') },
       ],
+      keywords: { CART: 'CART' },
+    }),
+    step('partition', 'A partition only delays convergence', {
+      run: 'partition',
+      from: { ms: 69 },
+      at: { ms: 76 },
+      ...STAGE,
+      highlight: ['B: CART'],
+      text: 'A still lacks the eggs until its next exchange with B. B answers with the merged CART, so all three carts converge.',
+      ties: [{ sentence: 'B answers', at: handled('A', 'reply') }],
       keywords: { CART: 'CART', converge: 'tea, eggs' },
       suggestions: [{ label: 'Send each write only once', set: { gossip: 'once' } }],
       invariants: ['converged'],
@@ -250,7 +260,7 @@ export const lesson: Lesson = {
       ...figuresWithoutCards('result'),
       compare: { run: 'crdt', at: MERGED, place: 'below' },
     },
-    text: 'Anti-entropy makes replicas converge, and the merge rule decides the result. **Last writer wins** keeps only one concurrent write. **Version vectors** keep them all as siblings, but a union undoes the removal. This **CRDT** keeps all three writes. Had C added milk again, it would stay: an addition wins over a concurrent removal.',
+    text: 'Anti-entropy makes replicas converge, and the merge rule decides the result. **Last writer wins** keeps only one concurrent write. **Version vectors** keep them all as siblings, but a union undoes the removal. This **CRDT** keeps all three writes, but an addition wins over a concurrent removal of the same item.',
     today: 'Riak offers all three of these merge rules.',
     omits:
       'Whole states are sent, where real stores compare Merkle trees first. Tombstones are never collected. Clocks are exact; with skew, even a later write can lose. Clients are not simulated.',
