@@ -22,7 +22,7 @@ const missesB1 = (site: string) =>
     (type) => ({ time: 0, action: 'lose', target: `R2.site/letter1/${type}.1@${site}` }) as const,
   )
 const GAP_SEEN = { ms: 31.9 }
-const NEW_TOKEN = { ...takesToken('R1'), after: { kind: 'suspected' } }
+const ANNOUNCED = { ms: 576.6 }
 const RECOVERED = { ms: 603 }
 const ALL_DELIVERED = { kind: 'logged', nth: 4 }
 
@@ -86,7 +86,7 @@ export const lesson: Lesson = {
       run: 'token-waits',
       from: sent('R2'),
       at: GAP_SEEN,
-      text: 'This time R3 misses B1 and its ACK. The next ACK numbers C1 as #2, which shows R3 a **gap** in its history.\n\nThat ACK also offers the token to R3. But a site may take the token only if it has every numbered message, so for now nobody holds it.',
+      text: 'This time R3 misses B1 and its ACK. The next ACK numbers R3’s own message C1 as #2, which shows R3 a **gap** in its history.\n\nThat ACK also offers the token to R3. But a site may take the token only if it has every numbered message, so for now nobody holds it.',
       show: only('DATA *', 'ACK *', 'gap *'),
       ties: [{ sentence: 'The next', at: { kind: 'gapSeen' }, highlight: ['R3: ?'] }],
       keywords: { misses: 'lost', ACK: 'ACK *' },
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
       run: 'idle',
       from: { ms: 21.3 },
       at: { kind: 'logged', nth: 4 },
-      text: 'To outlast L crashes, a message needs L + 1 copies. A site delivers it once it knows that L + 1 token sites have it.\n\nHere L = 1, and R1 has numbered B1. R2 takes the token, and delivers. Its next ACK would tell the others, but no message comes within 20 ms, so it sends CONFIRM.',
+      text: 'To outlast L crashes, a message needs L + 1 copies. A site delivers it once it knows that L + 1 token sites have it.\n\nWe replay B1 with L = 1, no loss and less traffic. R2 takes the token, and delivers. Its next ACK would tell the others, but no message comes within 20 ms, so it sends CONFIRM.',
       note: 'To deliver a message is to hand it to the application, which cannot be undone. The protocol counts only the sites that have held the token since the message was numbered. Others may have it too, but they have not said so. Even its sender does not count until it takes the token, because it may have missed the number. After L passes of the token, L + 1 different sites have the message.',
       show: only('ACK *', 'CONFIRM', '*deliver B1'),
       ties: [
@@ -124,29 +124,6 @@ export const lesson: Lesson = {
       text: 'Now the sites broadcast in quick succession, and nothing is lost. Each message must be sent, acknowledged and numbered. The token must be passed on, and its arrival confirmed.',
       show: only('DATA *', 'ACK *'),
       ask: 'frames',
-    }),
-    step('failure', 'What if the token site crashes?', {
-      aliases: ['dies', 'unanswered', 'cut-off', 'crash', 'partition'],
-      from: sent('R1'),
-      at: { ms: 15 },
-      text: 'R1 broadcasts its own message X1 and numbers it, but both frames are lost and R1 crashes.',
-      note: 'Losing X1 does no harm to consistency, because no application has seen it. Had R1 delivered X1 at once, it might have acted on a message that the survivors would never get.\n\nWaiting for L + 1 copies makes delivery uniform: whatever any site delivers, even one that then crashes, the survivors deliver too, provided that at most L sites fail.',
-      // The logs would give the answer away.
-      show: { ...only('DATA X1', 'ACK * X1', '*deliver X1'), cards: false },
-      keywords: { lost: 'lost' },
-      ask: 'survives',
-    }),
-    step('new-list', 'Delivering at once is not safe', {
-      aliases: ['others-go-on', 'two-lists', 'back', 'end', 'majority'],
-      run: 'crash',
-      from: sent('R1'),
-      at: RECOVERED,
-      text: 'The survivors recover from that crash, and deliver further messages.\n\nWith L = 1, X1 is lost, but no application has seen it. With L = 0, R1 has delivered a message that no other site will ever get.',
-      figures: ['delivery-logs'],
-      show: { cards: false },
-      invariants: [],
-      compare: { run: 'one-copy', from: sent('R1'), at: RECOVERED, place: 'below' },
-      suggestions: [{ label: 'Crash R3 as well', action: 'crash', target: 'R3', at: { ms: 36 } }],
     }),
     step.withoutButtons('two-copies', 'A site delivers, and then crashes', {
       run: 'two-copies',
@@ -165,26 +142,49 @@ export const lesson: Lesson = {
       aliases: ['suspected'],
       run: 'two-copies',
       from: { kind: 'suspected' },
-      at: NEW_TOKEN,
-      text: 'The token is lost with R2. After resending its ACK ten times, R1 suspects R2 and starts a **reformation**. Each JOIN tells it how long that site’s history is. Three sites of four are a majority, so they may form a new ring. R1 has the longest history, so it takes a new token, and offers it to R3.',
-      note: 'The new ring must continue from the longest history among its members. A shorter one might lack a message that some site has already delivered, and its number would then be given to another message.\n\nThe ring needs every site to take its turn, so the crash of any site forces a reformation, even if it did not hold the token.',
-      show: only('timeout*', 'REFORM', 'JOIN', 'takes the token'),
+      at: ANNOUNCED,
+      text: 'The token is lost with R2. R1 resends its ACK ten times, to R2 alone, and then starts a **reformation**. R3 and R4 answer with JOIN. Three sites of four are a majority, so they may form a new ring. R1 has the longest history, so it creates a new token. It announces the ring with NEW-LIST.',
+      note: 'A site reports the length of its history when it joins. The new ring must continue from the longest history among its members. A shorter one might lack a message that some site has already delivered, and its number would then be given to another message. R1 offers the new token to R3 straight after NEW-LIST, so no site holds it at this moment.\n\nThe ring needs every site to take its turn, so the crash of any site forces a reformation, even if it did not hold the token.',
+      show: only(...REFORMATION, 'takes the token'),
       ties: [
-        { sentence: 'Each JOIN', at: { ms: 574.8 } },
+        { sentence: 'R3 and', at: { ms: 574.8 } },
         { sentence: 'Three sites', at: { kind: 'installed' } },
-        { sentence: 'R1 has', at: NEW_TOKEN },
+        { sentence: 'R1 has', at: ANNOUNCED },
       ],
-      keywords: { JOIN: 'JOIN' },
+      keywords: { JOIN: 'JOIN', 'NEW-LIST': 'NEW-LIST' },
     }),
     step.withoutButtons('survivors', 'The delivered message survives', {
       run: 'two-copies',
-      from: NEW_TOKEN,
+      from: ANNOUNCED,
       at: { ms: 603 },
-      text: 'R1 announces the new ring, and R3 and R4 fetch B1 from it. All three survivors deliver it as #1, just as R2 did before its crash.\n\nWhatever a site delivers has L + 1 copies, so at least one outlasts L crashes.',
-      figures: ['delivery-logs'],
-      show: only('NACK *', 'DATA #1 *', 'CONFIRM'),
-      ties: [{ sentence: 'All three', at: ALL_DELIVERED }],
+      text: 'R3 and R4 now see their gap, and fetch B1 from R1. As the new token is passed on, all three deliver B1 as #1, just as R2 did before its crash.\n\nWhatever a site delivers has L + 1 copies, so at least one outlasts L crashes.',
+      figures: ['sequence', 'delivery-logs'],
+      show: { ...only('NACK *', 'DATA #1 *'), cards: false },
+      ties: [{ sentence: 'As the', at: ALL_DELIVERED }],
       invariants: ['prefix-logs'],
+    }),
+    step('failure', 'What if the crash comes earlier?', {
+      aliases: ['dies', 'unanswered', 'cut-off', 'crash', 'partition'],
+      from: sent('R1'),
+      at: { ms: 15 },
+      text: 'In a new run, R1 broadcasts its own message X1 and numbers it, but both frames are lost and R1 crashes.',
+      note: 'Losing X1 does no harm to consistency, because no application has seen it. Had R1 delivered X1 at once, it might have acted on a message that the survivors would never get.\n\nWaiting for L + 1 copies makes delivery uniform: whatever any site delivers, even one that then crashes, the survivors deliver too, provided that at most L sites fail.',
+      // The logs would give the answer away.
+      show: { ...only('DATA X1', 'ACK * X1', '*deliver X1'), cards: false },
+      keywords: { lost: 'lost' },
+      ask: 'survives',
+    }),
+    step('new-list', 'Delivering at once is not safe', {
+      aliases: ['others-go-on', 'two-lists', 'back', 'end', 'majority'],
+      run: 'crash',
+      from: sent('R1'),
+      at: RECOVERED,
+      text: 'The survivors form a new ring, and deliver further messages.\n\nWith L = 1, X1 is lost, but no application has seen it. With L = 0, R1 has delivered a message that no other site will ever get.',
+      figures: ['delivery-logs'],
+      show: { cards: false },
+      invariants: [],
+      compare: { run: 'one-copy', from: sent('R1'), at: RECOVERED, place: 'below' },
+      suggestions: [{ label: 'Crash R3 as well', action: 'crash', target: 'R3', at: { ms: 36 } }],
     }),
   ],
   predictions: [

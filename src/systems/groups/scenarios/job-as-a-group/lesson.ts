@@ -11,11 +11,12 @@ const BOUND_LOST = { time: 0, action: 'lose', target: 'W2.worker/bound6/BOUND.1@
 const ACK_DELAYED = {
   time: 0,
   action: 'delay',
-  target: 'O.operator/end*/REPLY.1',
+  target: 'O.operator/end*/REPLY.2',
   amount: 1000,
 } as const
 const BEST_FOUND = { ms: 285.3 }
 const SEARCHED = { kind: 'searchEnded' }
+const RESULT_ASKED = { kind: 'sendOpen', entity: 'O.operator/send1' }
 const DESTROY = { kind: 'controlAsked', entity: 'O.operator/end*' }
 const LANES = ['O', 'W*']
 const ENDING = { lanes: LANES, messages: ['DESTROY', 'ACK', 'late ACK', 'job ended', 'orphaned'] }
@@ -71,7 +72,7 @@ export const lesson: Lesson = {
       run: 'small',
       from: { ms: 0 },
       at: { ms: 10.5 },
-      text: 'A master and three workers search for the shortest tour of nine cities. The master gives the first task to its local worker, and sends a TASK to each of the other two.\n\nAll four processes join one **process group**. With its identifier, a worker or the operator O can address the whole job.',
+      text: 'A master and three workers search for the shortest tour of nine cities. The master gives the first task to its local worker, and sends a TASK to each of the other two.\n\nHow can the operator O stop such a job? All four processes join one **process group**, whose identifier names the whole job.',
       note: 'The job’s processes start on whichever machines are free, and more may be added while it runs. The group’s identifier stays the same throughout, so O can address the job without knowing where its parts are. The group consists of processes, not machines: a kernel acts only on the members, and leaves its other processes alone.',
       show: { messages: ['TASK*'], lanes: LANES },
       ties: [{ sentence: 'The master', at: { kind: 'replied' } }],
@@ -116,8 +117,8 @@ export const lesson: Lesson = {
     step.withoutButtons('two-losses', 'What if a multicast is lost?', {
       from: BEST_FOUND,
       at: { ms: 288 },
-      text: 'In a new run, W3 misses this BOUND. W1 will miss the first DESTROY that O sends. Nothing else is lost.',
-      note: 'An orphan is a process that keeps running, or keeps its memory, although nobody wants its result any more.\n\nOne ACK is enough when any member will do, as in a search for a server. DESTROY makes a claim about every member, and the ACK of one kernel says nothing about another. Repeating the multicast would make orphans less likely, but O still could not know that none was left.',
+      text: 'In a new run, W3 misses this BOUND, which only slows the search. O waits until the search is over, and then sends DESTROY. That frame is lost at W1.',
+      note: 'The search still finds the shortest tour, but takes {metric:searchMs@two-losses} instead of {metric:searchMs@sharing}. An orphan is a process that keeps running, or keeps its memory, although nobody wants its result any more.\n\nOne ACK is enough when any member will do, as in a search for a server. DESTROY makes a claim about every member, and the ACK of one kernel says nothing about another. Repeating the multicast would make orphans less likely, but O still could not know that none was left.',
       show: { lanes: LANES, messages: ['BOUND 66'] },
       keywords: { BOUND: 'BOUND*', misses: 'lost' },
       ask: 'missed',
@@ -157,7 +158,7 @@ export const lesson: Lesson = {
       run: 'small',
       from: { kind: 'controlAsked', entity: 'O.operator/suspend*' },
       at: { ms: 110 },
-      text: 'In a new run, O only pauses the job, with one multicast of SUSPEND. Each kernel stops its own members of the group. It then answers with an ACK, which O again checks against its list.',
+      text: 'In a new run, O only pauses the job, with one multicast of SUSPEND. Each kernel stops its own members of the group. It then sends one ACK for all of them. The four processes on O’s list are on three hosts, so O waits for three ACKs.',
       note: 'There are three ACKs for four processes because W1 runs both the master and a worker, and its kernel answers for both.',
       show: { messages: ['SUSPEND', 'ACK'] },
       ties: [
@@ -187,30 +188,31 @@ export const lesson: Lesson = {
     {
       id: 'missed',
       run: 'two-losses',
-      question: 'What becomes of the job?',
+      question: 'What becomes of W1’s two processes?',
       metric: 'jobState',
       choices: [
         answer(
-          'It ends, after a retransmission',
+          'They end, after a retransmission',
           '=',
           'ended',
           'O’s kernel resends DESTROY only until the first ACK, which W2 or W3 supplies.',
         ),
         answer(
-          'It waits for ever for a message',
+          'They live on, and O keeps waiting',
           '=',
           'running',
-          'No worker waits for a BOUND, and O does not wait for W1 once another kernel has answered.',
+          'O does not wait for W1 once another kernel has answered.',
         ),
-        answer('Only part of it ends', '=', 'orphaned'),
+        answer('They live on, and O does not notice', '=', 'orphaned'),
       ],
       because:
-        'The lost BOUND costs only time: the search still finds the shortest tour. But W3’s ACK completes DESTROY, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
+        'W2’s ACK completes DESTROY, so O believes that the job has ended. The two processes on W1 live on as **orphans**.',
       reveal: {
         historyFrom: BEST_FOUND,
         from: SEARCHED,
         to: { ms: 422 },
         show: { lanes: LANES, messages: ['BOUND 66', ...ENDING.messages] },
+        waits: [{ lane: 'O', from: RESULT_ASKED, to: DESTROY }],
         ties: [{ sentence: 'The two', at: ENDED, highlight: ['* orphan'] }],
         keywords: { ACK: 'ACK', orphans: 'orphaned' },
       },

@@ -98,14 +98,22 @@ export const lesson: Lesson = {
       at: { ms: 2858 },
       show: { lanes: ['W', 'B', 'R*'], messages: ['B: PROBE', 'ABORT', 'abort'] },
       waits: [B_WAITS],
-      text: 'B has been probing at the same time as A, and aborts too. Its ABORT travels down the tree to R1, which never talked to W. All five resources are free {metric:cleanupMs@crash} after the crash. Most of that time passed before the PROBE was due.',
+      text: 'B has been probing at the same time as A, and aborts too. Its ABORT travels down the tree to R1, which never talked to W. All five resources are now free, and no server needed a timer of its own.',
+      note: 'The clean-up ends {metric:cleanupMs@crash} after the crash. Most of that time passes before B’s PROBE is due. The diagram leaves out R1’s own PROBE, which B answers while T1 is still undecided.',
       ties: [
         { sentence: 'Its ABORT', at: { ms: 2855 } },
         { sentence: 'All five', at: RELEASED, highlight: ['Resources'] },
       ],
       keywords: { free: 'R1: Resources' },
       highlight: ['B: ABORT'],
-      suggestions: [{ label: 'Crash W during the commit', set: { failure: 'commit' } }],
+      // In the lesson's own run this would answer the last question. Released links need it for their outcome.
+      suggestions: [
+        {
+          label: 'Crash W during the commit',
+          set: { failure: 'commit' },
+          when: [isNot('failure', 'crash')],
+        },
+      ],
     }),
     step.withoutButtons('vote', 'A commit follows the tree', {
       run: 'commit',
@@ -113,7 +121,7 @@ export const lesson: Lesson = {
       at: VOTED,
       show: { lanes: ['*'], messages: ['PREPARE', 'log PREPARED'] },
       assumes: [is('cleanup', 'on')],
-      text: 'If the program ends without a crash, the managers run **two-phase commit**. W asks its children in turn, B first. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. The open file need not survive, so B simply frees it.',
+      text: 'If the program ends without a crash, the managers run **two-phase commit**. W asks its children in turn, B first. PREPARE travels down to R1. The update must survive a crash, so R1 and B log it before they vote YES. Each server chooses when it is told. The file server is told now, and frees the file.',
       note: 'In this model, B frees the open file as soon as it is asked to prepare. The program has ended, so the file is not needed, whichever way T1 is decided. The servers at A are told only at the end. QuickSilver let each server choose when it wanted to be told.',
       ties: [
         { sentence: 'PREPARE travels', at: { ms: 504.3 } },
@@ -129,7 +137,7 @@ export const lesson: Lesson = {
       figures: ['node'],
       show: { cards: false },
       assumes: [is('cleanup', 'on')],
-      text: 'W then turns to A, whose window and lock are **volatile**: they need not survive a crash. A’s manager votes VOLATILE, a yes that needs no log. Once W has logged COMMIT, it announces the outcome with END.\n\nThe servers get no PREPARE, and are only told that T1 has ended. For them it is a **one-phase commit**.',
+      text: 'W then turns to A, whose window and lock are **volatile**: they need not survive a crash. A’s manager votes VOLATILE, a yes that needs no log. W commits, and announces this with END.\n\nA’s servers have chosen to get only END, and then free the lock and the window. For them it is a **one-phase commit**.',
       note: 'A window need not survive a crash, and is removed whether T1 commits or aborts. Its server needs only to hear that T1 has ended. Between machines, the managers still run both phases. The vote tells W that A has nothing to log, and END tells A that T1 is over.',
       highlight: ['END'],
     }),
@@ -138,7 +146,7 @@ export const lesson: Lesson = {
       from: { kind: 'ownerCommits' },
       at: ASKED,
       show: { lanes: ['*'], messages: ['PREPARE'] },
-      text: 'We return to the first message of that commit. Five servers take part, one for each resource.',
+      text: 'Here is the same commit again, from the start. Five servers take part, one for each resource.',
       ask: 'links',
     }),
     step.withoutButtons('in-commit', 'W crashes during the commit', {
