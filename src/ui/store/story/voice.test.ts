@@ -100,18 +100,18 @@ test('a keyword has the tone of its thing, once that has appeared', async () => 
 
 test('if one tied event does not occur, no sentence waits', async () => {
   const ties = [
-    { sentence: 'S sends', at: { kind: 'lost' } },
-    { sentence: 'To A', at: { kind: 'crash' } },
+    { sentence: 'In run 1', at: { kind: 'lost' } },
+    { sentence: 'A hears', at: { kind: 'crash' } },
   ]
   expect(tiedEventsHere((await after(2, withLostStep({ ties }))).state())).toEqual([])
 })
 
 test.each([
-  [{ ties: [{ sentence: 'To A', at: { kind: 'crash' } }] }, 'does not occur'],
-  [{ ties: [{ sentence: 'To A', at: { kind: 'received' } }] }, 'outside the motion'],
-  [{ ties: [{ sentence: 'To A', at: { kind: 'sendClose' } }] }, 'outside the motion'],
+  [{ ties: [{ sentence: 'A hears', at: { kind: 'crash' } }] }, 'does not occur'],
+  [{ ties: [{ sentence: 'A hears', at: { kind: 'received' } }] }, 'outside the motion'],
+  [{ ties: [{ sentence: 'A hears', at: { kind: 'sendClose' } }] }, 'outside the motion'],
   [
-    { ties: [{ sentence: 'To A', at: { kind: 'lost' }, highlight: ['timeout'] }] },
+    { ties: [{ sentence: 'A hears', at: { kind: 'lost' }, highlight: ['timeout'] }] },
     'lights up nothing',
   ],
   [{ keywords: { REPLY: 'ANSWER' } }, 'nothing labelled “ANSWER”'],
