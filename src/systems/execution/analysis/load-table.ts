@@ -11,6 +11,13 @@ const SILENT = -1
 /** A placed job that has not reached its host within this time has been lost or held up. */
 const DELIVERY_NS = 50e6
 
+const deliveryDeadlines = (lesson: Lesson): { index: number; host: string; overdue: number }[] =>
+  lesson.records('placementCounted').map((placement) => ({
+    index: lesson.trace.firstAt(placement.time + DELIVERY_NS) - 1,
+    host: hostName(lesson.trace, placement.manager),
+    overdue: placement.index,
+  }))
+
 interface Entry {
   readonly index: number
   readonly polled: number | null
@@ -78,11 +85,7 @@ function describeEstimates(
     [...(table.get(host) ?? []), ...(loads.get(host) ?? [])].map((change) => ({ ...change, host })),
   )
   // The Sandbox's heading promises a mark on every wrong entry, also if a placed job never arrives.
-  const deadlines = (isByHand ? lesson.records('placementCounted') : []).map((placement) => ({
-    index: lesson.trace.firstAt(placement.time + DELIVERY_NS) - 1,
-    host: hostName(lesson.trace, placement.manager),
-    overdue: placement.index,
-  }))
+  const deadlines = isByHand ? deliveryDeadlines(lesson) : []
   const crashes = lesson.records('crash')
   const [estimates, actual] = [new Map<string, number>(), new Map<string, number>()]
   const onTheirWay = new Map<string, number[]>()

@@ -152,10 +152,8 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       ({ type, index }) => type === 'jobQueued' && index <= last.index,
     )
     const finish = history.find(({ type }) => type === 'jobFinished')
-    const waits = waitsOf(
-      history.filter(({ type }) => type !== goal),
-      deaths,
-    )
+    const beforeGoal = history.filter(({ type }) => type !== goal)
+    const waits = waitsOf(beforeGoal, deaths)
     return { start, queued, finish, waits, ...endingOf(last, deaths.get(last.entity), goal) }
   })
 
