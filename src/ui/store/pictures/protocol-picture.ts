@@ -14,7 +14,9 @@ export function inPlaceOfHistory(
   const own = step.figures?.find(
     (name) => name !== RULES_FIGURE && !figures.includes(name) && model.figures.has(name),
   )
-  const hasStage = model.stage !== undefined && (show.cards !== false || own === undefined)
+  // A run with a title is one of a pair, which hid the stage to make room for both.
+  const hidesStage = show.cards === false && own !== undefined && run.title === undefined
+  const hasStage = model.stage !== undefined && !hidesStage
   const figure = hasStage ? undefined : own
   const fills = step.figures?.join() === 'topology' || seating?.fills
   const stageShare = fills ? document.byHand?.layout?.share : undefined
