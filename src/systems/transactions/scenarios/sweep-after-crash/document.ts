@@ -104,8 +104,8 @@ export const sweepAfterCrash = scenarioDocument({
     metric('cleanupMs', 'From the failure to the last release', 'ms'),
     metric('messagesPerLink', 'Most commit messages on a link'),
     metric('fewestLinkMessages', 'Fewest commit messages on a link'),
-    metric('treeMessages', 'Commit messages on all links'),
     metric('forcedWrites', 'Forced writes'),
+    metric('treeMessages', 'Commit messages on all links'),
   ],
   figures: [
     referenceValue('fewestLinkMessages', 4, '', {
