@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { slideOf } from '../../testing/library/lesson-pages.ts'
 import { SLIDE_SIZES, slidesOf } from '../../testing/library/slides.ts'
 import { drawsRules } from './draws-rules.ts'
 import { legibleSize, sizeBeforeZoom } from './legible-height.ts'
 import { scaleFor, sceneOf } from './scene.ts'
+import { boxAround, overlap } from './sketch.ts'
 
 /** The picture's least size on a phone of 390×664, and the height between that phone's header and foot. */
 const PHONE = { width: 390, height: 328 }
@@ -25,6 +27,20 @@ test.each(['two-phase-commit', 'stale-cache', 'lost-reply'])(
     }
   },
 )
+
+test.each([
+  ['primary-backup', 'silence'],
+  ['eventual-consistency', 'absent'],
+])('in %s, no label lies on the sign of a message that fails', async (id, step) => {
+  const { runs } = await slideOf(id, step)
+  for (const size of [legibleSize(runs, PHONE), ...SLIDE_SIZES]) {
+    const { targets, tips } = sketchesOf(runs, size).at(-1)
+    const labels = targets.filter(({ type }) => type === 'message')
+    expect(Math.min(labels.length, tips.size)).toBeGreaterThan(1)
+    for (const tip of tips.values())
+      expect(labels.filter(({ box }) => overlap(box, boxAround(tip, 14, 14)))).toEqual([])
+  }
+})
 
 test('on a phone, a triangle of machines keeps its shape above the rules', async () => {
   const { runs } = (await slidesOf(libraryDocument('snapshots'))).find(

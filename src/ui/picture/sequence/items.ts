@@ -37,6 +37,8 @@ import { writeBoxOf } from './writes.ts'
 
 /** A label this near to the start of its arrow needs no leader. */
 const NEXT_TO = 20
+/** The size of the part of an arrow's end that must stay visible. */
+const END_SIZE = 14
 
 interface Placed extends Slot {
   readonly rays: readonly Ray[]
@@ -229,10 +231,17 @@ const breakBoxesOf = ({ breaks = [], grid }: Layout): Box[] =>
 const roundsOf = ({ cycle }: Bracket, until: number): number =>
   countWhile(cycle.rounds, (at) => at < until)
 
+/** Whether a label lies on its own arrowhead, or on the sign of its message's loss. */
+const coversEnd = ({ box, rays }: Placed): boolean =>
+  !!box &&
+  rays.some(
+    ({ tip, isInFlight }) => !isInFlight && overlap(box, boxAround(tip, END_SIZE, END_SIZE)),
+  )
+
 /** A phone's picture grows until every label has room on its own arrow. */
 function needsHeight({ grows, show, range, prefix }: Moment, shown: readonly Placed[]): boolean {
   if (!grows || show.history || !range || prefix < range.prefix) return false
-  return shown.some((each) => isMisplaced(each, shown))
+  return shown.some((each) => isMisplaced(each, shown) || coversEnd(each))
 }
 
 export function drawItems(sketch: Sketch, moment: Moment, layout: Layout, playhead: number): void {

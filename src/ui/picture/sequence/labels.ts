@@ -15,7 +15,7 @@ import { crosses, type Grid, isStopped, type Line, linesOf, pointAt, type Slot }
 /** From a lane to a label beyond it. The first distance also clears a highlighted mark. */
 const OUTSIDE = [18, 14]
 /** The size of an arrowhead or of the sign of a failure. */
-const TIP = 20
+export const TIP = 20
 
 export const touches = (box: Box, line: Line): boolean =>
   Math.abs(pointAt(line, centreOf(box)[1])[0] - centreOf(box)[0]) <= box.width / 2

@@ -9,6 +9,7 @@ import { NOTE_TYPE, textWidth } from '../text.ts'
 import {
   crosses,
   type Grid,
+  isStopped,
   type Line,
   labelSize,
   laneY,
@@ -18,7 +19,7 @@ import {
   type Spacing,
 } from './grid.ts'
 import { entriesOf, type Selection, type Sharing } from './groups.ts'
-import { isFree, outerPlaces, touches } from './labels.ts'
+import { isFree, outerPlaces, TIP, touches } from './labels.ts'
 import { departureOf } from './timing.ts'
 
 export interface TimeAxis {
@@ -54,6 +55,15 @@ function cuts({ x, y, width, height }: Box, line: Line): boolean {
   return Math.max(...xs) > x && Math.min(...xs) < x + width
 }
 
+/** A partition's line runs through the middle of the gap, so a message that it stops is named beside its arrow. */
+function placesBesideStop([from, to]: Line, gap: number, [width, height]: Point): Box[] {
+  const room = Math.abs(gap)
+  if (room < height + 2) return []
+  // The label hides a part of the line rather than the bar on the sender's lane.
+  const y = from[1] + Math.sign(gap) * Math.max(height + 1, room - height / 2 - 2)
+  return [-1, 1].map((side) => boxAround([to[0] + (side * (width + TIP)) / 2, y], width, height))
+}
+
 function placesOf(slot: Slot, slots: readonly Slot[], grid: Grid, textSize: number): Box[] {
   const size = labelSize(slot, grid, textSize)
   const [width, height] = size
@@ -74,7 +84,12 @@ function placesOf(slot: Slot, slots: readonly Slot[], grid: Grid, textSize: numb
     const slid = [0, 0.4, -0.4].flatMap((part) =>
       rows.map(centreOf).map(([x, y]) => at(x + part * width, y)),
     )
-    const onArrow = [...slid.filter((box) => !others.some((each) => cuts(box, each))), ...rows]
+    const atStop = isStopped(slot.item, grid) ? placesBesideStop(line, gap, size) : []
+    const onArrow = [
+      ...atStop,
+      ...slid.filter((box) => !others.some((each) => cuts(box, each))),
+      ...rows,
+    ]
     const outer = outerPlaces(slot, slots, grid, size)
     return slot.group.type === 'single' && !slot.text
       ? [...onArrow, ...outer]
