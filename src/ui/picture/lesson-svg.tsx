@@ -29,6 +29,12 @@ export interface PictureProps {
 
 const KeptShapes = memo(Shapes)
 
+/** The events of a read-only run have no buttons to name them, so the description of their panel does. */
+function descriptionOf({ sketch, comparedRun }: Panel, runs: readonly PictureRun[]): string {
+  if (sketch.description || !runs[comparedRun - 1]?.isReadOnly) return sketch.description
+  return sketch.targets.flatMap(({ list, description }) => (list ? [] : description)).join(' ')
+}
+
 export function LessonSvg({
   runs,
   step,
@@ -67,7 +73,7 @@ export function LessonSvg({
       }
       transform={`translate(${panel.x} ${panel.y}) scale(${panel.scale})`}
     >
-      <desc>{panel.sketch.description}</desc>
+      <desc>{descriptionOf(panel, runs)}</desc>
       <KeptShapes
         sketch={
           onPick
