@@ -22,6 +22,16 @@ test('a named wait is one bar with its duration, and its retries are drawn once'
   expect(layout.waits).toEqual([])
 })
 
+test('the event that begins a wait is drawn before its bar', async () => {
+  const [slide] = await slidesOfStep('token-site', 'delivered')
+  const [{ texts, layout }] = diagramsOf(slide.runs, panelsOf(slide))
+  const [delivery, wait] = ['mark', 'span'].map((type) =>
+    layout.slots.find(({ item }) => item.node.name === 'R2' && item.type === type),
+  )
+  expect(texts).toContain('waited 20.5 ms')
+  expect(wait.x).toBeGreaterThanOrEqual(delivery.box.x + delivery.box.width)
+})
+
 test('a wait that is under way tells neither its duration nor its later retries', () => {
   const { texts } = diagramWith({ cursor: { time: 400e6, ordinal: -1 } })
   expect(texts).toContain('waiting')

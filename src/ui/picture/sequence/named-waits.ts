@@ -42,7 +42,9 @@ export function withNamedWaits(
     const node = model.lanes.find(({ name }) => name === lane)
     const [start, end] = [findRecord(model.trace, from), findRecord(model.trace, to)]
     if (!node || end === NONE || end <= start || start >= prefix || end < first) continue
-    const isDuring = ({ at }: Item): boolean => start <= at && at < end
+    // The mark of the event that begins a wait stands before the bar, or it would seem to end the wait.
+    const isDuring = ({ type, at }: Item): boolean =>
+      (type === 'mark' ? start < at : start <= at) && at < end
     const retries = foldRepeats(drawn.filter(isDuring), { barriers: model.phases, fewest: 3 }).map(
       inBracket,
     )

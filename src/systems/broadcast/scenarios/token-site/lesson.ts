@@ -110,6 +110,9 @@ export const lesson: Lesson = {
       text: 'To outlast L crashes, a message needs L + 1 copies. A site delivers it once it knows that L + 1 token sites have it.\n\nWe replay B1 with L = 1, no loss and less traffic. R2 takes the token, and delivers. Its next ACK would tell the others, but no message comes within 20 ms, so it sends CONFIRM.',
       note: 'To deliver a message is to hand it to the application, which cannot be undone. The protocol counts only the sites that have held the token since the message was numbered. Others may have it too, but they have not said so. Even its sender does not count until it takes the token, because it may have missed the number. After L passes of the token, L + 1 different sites have the message.',
       show: only('ACK *', 'CONFIRM', '*deliver B1'),
+      waits: [
+        { lane: 'R2', from: { kind: 'logged' }, to: { kind: 'packetOut', entity: '*/CONFIRM.*' } },
+      ],
       ties: [
         { sentence: 'R2 takes', at: { kind: 'logged' }, highlight: ['R2: B1'] },
         { sentence: 'Its next', at: { kind: 'logged', nth: 4 }, highlight: ['B1'] },
@@ -143,8 +146,8 @@ export const lesson: Lesson = {
       run: 'two-copies',
       from: { kind: 'suspected' },
       at: ANNOUNCED,
-      text: 'The token is lost with R2. R1 resends its ACK ten times, to R2 alone, and then starts a **reformation**. R3 and R4 answer with JOIN. Three sites of four are a majority, so they may form a new ring. R1 has the longest history, so it creates a new token. It announces the ring with NEW-LIST.',
-      note: 'A site reports the length of its history when it joins. The new ring must continue from the longest history among its members. A shorter one might lack a message that some site has already delivered, and its number would then be given to another message. R1 offers the new token to R3 straight after NEW-LIST, so no site holds it at this moment.\n\nThe ring needs every site to take its turn, so the crash of any site forces a reformation, even if it did not hold the token.',
+      text: 'The token is lost with R2. R1 resends its ACK ten times, to R2 alone, and then starts a **reformation**. R3 and R4 answer with JOIN. Three sites of four are a majority, so they may form a new ring. R1 has the longest history, so it creates a new token. It announces the ring with NEW-LIST, and offers the token to R3.',
+      note: 'A site reports the length of its history when it joins. The new ring must continue from the longest history among its members. A shorter one might lack a message that some site has already delivered, and its number would then be given to another message. R3 has not yet taken the new token, so no site holds it at this moment.\n\nThe ring needs every site to take its turn, so the crash of any site forces a reformation, even if it did not hold the token.',
       show: only(...REFORMATION, 'takes the token'),
       ties: [
         { sentence: 'R3 and', at: { ms: 574.8 } },
