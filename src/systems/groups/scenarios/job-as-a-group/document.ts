@@ -23,11 +23,6 @@ const worker = {
 }
 const after = (off: number) => parameter('byHand', { off, on: 0 })
 const calm = { lossPercent: 0 }
-const BY_SHARING = {
-  x: { switch: 'share', values: ['never', 'on-improvement'] },
-  seeds: 1,
-  set: { workers: 3, suspendAtMs: 0 },
-}
 
 export const jobAsAGroup = scenarioDocument({
   id: 'job-as-a-group',
@@ -134,15 +129,11 @@ export const jobAsAGroup = scenarioDocument({
   ],
   sweeps: [
     {
-      ...BY_SHARING,
-      id: 'steps',
-      title: 'Sharing bounds: steps of the search',
-      metrics: ['nodesExpanded'],
-    },
-    {
-      ...BY_SHARING,
       id: 'time',
       title: 'Sharing bounds: search time',
+      x: { switch: 'share', values: ['never', 'on-improvement'] },
+      seeds: 1,
+      set: { workers: 3, suspendAtMs: 0 },
       metrics: ['searchMs'],
     },
   ],

@@ -95,7 +95,7 @@ export const lesson: Lesson = {
       assumes: [is('share', 'on-improvement')],
       text: 'A worker skips every route that cannot beat the shortest tour that it knows of. With the others’ bounds it can skip more, so the search takes {metric:nodesExpanded@sharing} steps instead of {metric:nodesExpanded@not-sharing}. It ends after {metric:searchMs@sharing} instead of {metric:searchMs@not-sharing}.',
       note: 'This method is called branch and bound. A worker builds a route city by city, and abandons it as soon as it cannot beat the bound.',
-      figures: ['plot:steps', 'plot:time'],
+      figures: ['plot:time'],
       show: { cards: false },
     }),
     step.withoutButtons('destroy', 'O does not wait for every ACK', {
