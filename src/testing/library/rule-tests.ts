@@ -22,9 +22,10 @@ export function testRules(document: ScenarioDocument, { mutants }: LibraryEntry)
 
   test('its last steps show each part of the protocol, over runs of their own', () => {
     const isDivided = declaredRules(document).some(({ part }) => part === 'failure')
-    const parts = isDivided ? ['normal', 'failure'] : ['normal']
+    // Unless a step names its part, a faulty variant opens the other one under that step's title.
+    const parts = isDivided ? ['normal', 'failure'] : [undefined]
     const last = document.story.slice(-parts.length)
-    expect(last.map(({ show }) => show?.rules ?? 'normal')).toEqual(parts)
+    expect(last.map(({ show }) => show?.rules)).toEqual(parts)
     for (const step of last) {
       expect(step.figures).toContain(RULES_FIGURE)
       expect(document.story.filter(({ run }) => run === step.run)).toEqual([step])

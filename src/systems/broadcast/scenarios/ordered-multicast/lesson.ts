@@ -184,6 +184,7 @@ export const lesson: Lesson = {
       from: START,
       at: ROUND,
       figures: ['protocol-rules'],
+      show: { rules: 'normal' },
       text: 'R1 is the sequencer, and r is the resilience degree. If no member crashes or is cut off, all deliver every message once, and in the same order. Nobody delivers a message before r\u00a0+\u00a01 members have it.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),

@@ -186,7 +186,7 @@ export const lesson: Lesson = {
       at: answered('C1'),
       // Beside the stage, the rules would have too small a type on a slide.
       figures: ['protocol-rules'],
-      show: { cards: false },
+      show: { cards: false, rules: 'normal' },
       text: 'A view has a number, a primary and at most one backup. All machines begin in view 1, and both copies of the data are equal.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),

@@ -150,7 +150,7 @@ export const lesson: Lesson = {
       from: { ms: 51.5 },
       at: { ms: 58.4 },
       figures: ['terms', 'protocol-rules'],
-      show: { cards: false },
+      show: { cards: false, rules: 'normal' },
       text: 'Every log begins with the same empty entry at index 0. Leaders are elected as in the previous lesson, and every AppendEntries counts as a heartbeat.',
       try: '\n\nA server’s name marks the last rule that it followed.',
     }),

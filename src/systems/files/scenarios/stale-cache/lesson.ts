@@ -175,6 +175,7 @@ export const lesson: Lesson = {
       from: { ms: 1000 },
       at: opened(2),
       figures: ['protocol-rules'],
+      show: { rules: 'normal' },
       text: 'An open that begins after a store’s ACK gets that version or a newer one, if the server stays up and can reach every holder in time. A workstation does one open or close at a time. The kernels match replies to requests, and deliver no request twice or out of order.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),

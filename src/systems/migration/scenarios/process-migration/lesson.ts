@@ -194,6 +194,7 @@ export const lesson: Lesson = {
       at: MOVED,
       figures: ['protocol-rules'],
       show: {
+        rules: 'normal',
         messages: [
           'ALLOCATE MEMORY',
           'PAGES',

@@ -160,6 +160,7 @@ export const lesson: Lesson = {
       from: BEGUN,
       at: { kind: 'forgotten' },
       figures: ['protocol-rules'],
+      show: { rules: 'normal' },
       text: 'These rules decide one transaction among a fixed set of participants. Each of them begins with its update in memory, under a lock, and handles one event at a time. A forced record is on disk before the next action.',
       try: '\n\nA machine’s name marks the last rule that it followed.',
     }),
