@@ -2,7 +2,9 @@
 
 import { BEGIN } from '../../analysis/cursors.ts'
 import { cursorAt } from '../../analysis/lesson/position.ts'
+import { indexesOf } from '../../analysis/lesson/records.ts'
 import { clamp, sum } from '../../base/arithmetic.ts'
+import type { Cursor } from '../../trace/cursor.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { contentOf } from './content.ts'
 import { QUOTED_RULES, quotedRules } from './figures/quoted-rules.ts'
@@ -151,6 +153,12 @@ function stageHeight(run: PictureRun, box: Size): number {
   return leastHeight([run], box, hasFigure ? STAGE_AND_FIGURE : STAGE)
 }
 
+/** A figure shows an action at once, and the user's first one may come at the run's first instant. */
+function beforeActions({ model: { trace } }: PictureRun): Cursor {
+  const [first] = indexesOf(trace, 'intervention')
+  return first !== undefined && trace.time(first) === 0 ? trace.cursorAfter(first - 1) : BEGIN
+}
+
 /** The height that the machines are laid out for. No action may change it, so it is that of the step, or of the run's beginning. */
 function steadyHeight(run: PictureRun, box: Size): number | undefined {
   const { step } = run
@@ -162,11 +170,14 @@ function steadyHeight(run: PictureRun, box: Size): number | undefined {
   const width = box.width / scaleFor(box)
   const origin = originOf(contentOf(run, undefined, AT_REST, width), width) && seating.origin
   if (origin) return stageHeight(origin, box)
-  const beginning = { ...step, first: undefined, until: undefined, to: BEGIN }
-  const atBeginning = { ...run, cursor: BEGIN, step: beginning }
+  const at = (cursor: Cursor): PictureRun => ({
+    ...run,
+    cursor,
+    step: { ...step, first: undefined, until: undefined, to: cursor },
+  })
   return step.show?.cards === false
-    ? leastHeight([atBeginning], box, MACHINES)
-    : stageHeight(atBeginning, box)
+    ? leastHeight([at(beforeActions(run))], box, MACHINES)
+    : stageHeight(at(BEGIN), box)
 }
 
 /** Sentences need larger type than labels. Returns the height to add for it, if the rules stand alone below the machines. */

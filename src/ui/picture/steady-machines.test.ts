@@ -7,6 +7,7 @@ import { withFaults } from '../../testing/experiment-sweep/plans.ts'
 import { explainedOnce, explainedRun } from '../../testing/experiments/experiments.ts'
 import { movesIn, SIZES } from '../../testing/library/machine-moves.ts'
 import { inputsOf } from '../../testing/library/slides.ts'
+import { sandboxStep } from '../store/pictures/sandbox-focus.ts'
 import { sceneOf } from './scene.ts'
 import { overlap, Sketch } from './sketch.ts'
 import { drawHistoryButton, startingPicture } from './stage/seating.ts'
@@ -29,6 +30,22 @@ test('no command or fault moves a machine of the typed session', { timeout: 120_
   }
   expect(movesIn(frames, [...SIZES, { width: 1006, height: 480 }])).toEqual([])
 })
+
+test.each([{ action: 'call', text: 'leave' }, { action: 'crash' }])(
+  'a $action at the first instant does not resize the ring of a Sandbox',
+  async (action) => {
+    const document = libraryDocument('consistent-hashing')
+    const parameters = { ...document.byHand.values, byHand: 'on' }
+    const cursor = { time: 1, ordinal: -1 }
+    const frames = []
+    for (const interventions of [[], [{ time: 0, target: 'N14', ...action }]]) {
+      const run = await explainedRun(document, { parameters, interventions })
+      const step = sandboxStep(document, run, cursor)
+      frames.push({ name: JSON.stringify(interventions), run: { model: run.model, cursor, step } })
+    }
+    expect(movesIn(frames)).toEqual([])
+  },
+)
 
 test('where the stage has the whole picture, a button opens the history of an experiment', async () => {
   const document = libraryDocument('paxos')
