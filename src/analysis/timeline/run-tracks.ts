@@ -74,21 +74,29 @@ function arrowOf({ trace, unfolded }: LessonModel, frame: EntityId): Item | unde
     .findLast(({ type }) => type === 'message')
 }
 
+/** The arrow that the diagram draws for a transmission, if there is one. */
+export function carriedArrow(model: LessonModel, open: RecordIndex): Item | undefined {
+  const { trace } = model
+  const frame = trace.within(trace.entity(open), EntityType.frame)
+  // One arrow may stand for a transfer, whose frames belong to the same exchange.
+  const isTransfer = (item: Item): boolean =>
+    trace.typeOf(item.entity) !== EntityType.frame &&
+    trace.parentOf(item.entity) === trace.parentOf(frame)
+  return (
+    arrowOf(model, frame) ??
+    (isAnswer(packetType(trace, frame))
+      ? undefined
+      : messagesOf(model).overlapping(open, open, NONE).find(isTransfer))
+  )
+}
+
 /** A transmission has the label and colour of its arrow, if the diagram draws one. */
 export function transmissionLook(model: LessonModel, open: RecordIndex, prefix = NONE): Look {
   const { trace } = model
   const entity = trace.within(trace.entity(open), EntityType.frame)
-  const tone = isAnswer(packetType(trace, entity)) ? 'reply' : 'request'
-  // One arrow may stand for a transfer, whose frames belong to the same exchange.
-  const isTransfer = (item: Item): boolean =>
-    trace.typeOf(item.entity) !== EntityType.frame &&
-    trace.parentOf(item.entity) === trace.parentOf(entity)
-  const item =
-    arrowOf(model, entity) ??
-    (tone === 'request'
-      ? messagesOf(model).overlapping(open, open, NONE).find(isTransfer)
-      : undefined)
+  const item = carriedArrow(model, open)
   if (item) return { label: item.label, tone: item.tone, entity }
+  const tone = isAnswer(packetType(trace, entity)) ? 'reply' : 'request'
   return { label: frameShort(trace, entity, prefix), tone, entity }
 }
 

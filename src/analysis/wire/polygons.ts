@@ -46,6 +46,13 @@ export function clipPolygon(polygon: Polygon, from: number, to: number): Polygon
   )
 }
 
+/** The part of a polygon between two positions on the cable. */
+export const clipToMetres = (polygon: Polygon, from: number, to: number): Polygon =>
+  halfPlane(
+    halfPlane(polygon, (_, metre) => metre - from),
+    (_, metre) => to - metre,
+  )
+
 function halfPlane(polygon: Polygon, inside: (time: number, metre: number) => number): Polygon {
   const kept: number[] = []
   const n = polygon.length

@@ -1,13 +1,15 @@
 /** The Wire of one run: time runs across, and position on the cable runs down. */
 
-import { scaleLinear } from 'd3-scale'
+import { type ScaleLinear, scaleLinear } from 'd3-scale'
 import { rivalOf } from '../../analysis/inside/frame-events.ts'
 import { type Level, levelName } from '../../analysis/inside/level.ts'
 import { carriedLook } from '../../analysis/inside/message.ts'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { transmissionLook } from '../../analysis/timeline/run-tracks.ts'
+import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
+import { carriedArrow, transmissionLook } from '../../analysis/timeline/run-tracks.ts'
+import { spansIn } from '../../analysis/timeline/track.ts'
 import { MOST_SIGNALS } from '../../analysis/wire/pages.ts'
-import { clipPolygon, type Polygon } from '../../analysis/wire/polygons.ts'
+import { clipPolygon, clipToMetres, type Polygon } from '../../analysis/wire/polygons.ts'
 import { acrossNs } from '../../analysis/wire/signal.ts'
 import {
   cableOf,
@@ -20,7 +22,7 @@ import {
   type WireSignal,
 } from '../../analysis/wire/signals.ts'
 import { tapTracks } from '../../analysis/wire/tap-events.ts'
-import { count, metresWords, moment as timeText } from '../../analysis/wording/numbers.ts'
+import { count, metresWords } from '../../analysis/wording/numbers.ts'
 import { clamp } from '../../base/arithmetic.ts'
 import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -42,14 +44,15 @@ import {
   type Plot,
   placeLabel,
 } from './plot.ts'
+import { type DrawnSignal, labelSignals, MOST_LABELLED, type TapRoom } from './signal-labels.ts'
 
-const MOST_LABELLED = 40
 /** With more, a frame that contends for the cable has rows only for the contenders. */
 const FEW_TAPS = 8
 /** With more contenders, only the sender and those whose signals it detects have rows. */
 const FEW_RIVALS = 5
 
-type Position = (metre: number) => number
+/** Its domain is the part of the cable that is drawn. */
+type Position = ScaleLinear<number, number>
 
 /** The machines of other networks have no tap on the cable. */
 const onOwnCable = cached((model: LessonModel): LessonModel => {
@@ -64,40 +67,59 @@ const tracksOfRun = cached((model: LessonModel) =>
 )
 
 function outlineOf({ past, x }: Plot, y: Position, polygon: Polygon): string {
-  const corners = clipPolygon(polygon, past.from, past.to).flatMap((value, i, all): Point[] =>
+  const metres = y.domain()
+  const drawn = clipToMetres(polygon, metres[0] ?? 0, metres.at(-1) ?? 0)
+  const corners = clipPolygon(drawn, past.from, past.to).flatMap((value, i, all): Point[] =>
     i % 2 ? [] : [[x(value), y(all[i + 1] ?? 0)]],
   )
   return corners.length < 3 ? '' : `${pathThrough(...corners)}Z`
+}
+
+/** Beside the step's own messages, the traffic that it hides has neither a colour nor a label. */
+function withLooks(
+  plot: Plot,
+  signals: readonly WireSignal[],
+  y: Position,
+  whole: LessonModel,
+  level?: Level,
+): DrawnSignal[] {
+  const { model, prefix, highlights } = plot.moment
+  const hasSubject =
+    !level &&
+    spansIn(model.trace, messagesOf(model), plot.range, MOST_SIGNALS).some(
+      ({ entity }) => model.trace.typeOf(entity) === EntityType.frame,
+    )
+  const lookOf = whole.whole ? carriedLook : transmissionLook
+  const lastAttempt = signals.findLast(({ frame }) => !isOtherFrame(whole.trace, level, frame))
+  return signals.flatMap((signal) => {
+    const { open, frame, host, polygons } = signal
+    const path = polygons.map((polygon) => outlineOf(plot, y, polygon)).join('')
+    if (path === '') return []
+    const { label, tone } = lookOf(whole.whole ?? whole, open, prefix)
+    const matches = highlights.of(label, host.name)
+    const isHidden = hasSubject
+      ? matches.length === 0 && !carriedArrow(model, open)
+      : isOtherFrame(whole.trace, level, frame)
+    const isLabelled = level?.kind === 'frame' ? signal === lastAttempt : !isHidden
+    return { ...signal, path, label, matches, isLabelled, tone: isHidden ? 'muted' : tone }
+  })
 }
 
 /** Draws the signals, their overlaps and the points at which they collide. Returns a function that labels them. */
 function drawSignals(
   plot: Plot,
   signals: readonly WireSignal[],
-  y: Position,
+  { y, roomOf }: Taps,
   whole: LessonModel,
   level?: Level,
 ): () => void {
   const { sketch, past, x } = plot
   const { cable } = whole.setup
-  const isOther = (frame: number): boolean => isOtherFrame(whole.trace, level, frame)
-  const drawn = signals
-    .map((signal) => ({
-      ...signal,
-      ...(whole.whole ? carriedLook : transmissionLook)(
-        whole.whole ?? whole,
-        signal.open,
-        plot.moment.prefix,
-      ),
-      path: signal.polygons.map((polygon) => outlineOf(plot, y, polygon)).join(''),
-    }))
-    .filter(({ path }) => path !== '')
-  for (const [tone, alike] of groupBy(drawn, (signal) =>
-    isOther(signal.frame) ? 'muted' : signal.tone,
-  ))
+  const drawn = withLooks(plot, signals, y, whole, level)
+  for (const [tone, alike] of groupBy(drawn, (signal) => signal.tone))
     sketch.path(alike.map(({ path }) => path).join(''), TONES[tone])
   const isFrame = level?.kind === 'frame'
-  const attempts = signals.filter(({ frame }) => !isOther(frame))
+  const attempts = signals.filter(({ frame }) => !isOtherFrame(whole.trace, level, frame))
   const colliding = isFrame
     ? attempts.map((own) => firstCollisionOf(own, signals, cable))
     : [signals]
@@ -118,23 +140,7 @@ function drawSignals(
           [-1, 1].map((side): Point => [x(time) + side * (width / 2 + 10), y(metre) + dy]),
         ),
       )
-    for (const { host, from, to, open, frame, label, tone, path } of drawn.slice(
-      drawn.length > MOST_LABELLED ? -MOST_LABELLED / 4 : 0,
-    )) {
-      const middle = (x(Math.max(from, past.from)) + x(Math.min(to, past.to))) / 2
-      const inwards = host.metre > cable.metres / 2 ? -1 : 1
-      const places = [34, 56, 78, 100].map(
-        (away): Point => [middle, y(host.metre) + inwards * away],
-      )
-      const entity = whole.trace.nameOf(frame)
-      const matches = plot.moment.highlights.of(label, host.name)
-      const isLabelled = !isFrame || open === attempts.at(-1)?.open
-      const box =
-        (isLabelled ? placeLabel(plot, { label, tone, matches }, () => places) : undefined) ??
-        boxAround(places[0] as Point, 12, 12)
-      const description = `${host.name} transmits ${label} at ${timeText(from)}.`
-      sketch.targets.push({ type: 'message', entity, record: open, label, description, box, path })
-    }
+    labelSignals(plot, whole.whole ?? whole, drawn, roomOf)
   }
 }
 
@@ -167,14 +173,29 @@ function spread(wanted: readonly number[], pitch: number, bottom: number): numbe
   return placed
 }
 
+interface Taps {
+  readonly y: Position
+  readonly middles: readonly number[]
+  readonly pitch: number
+  roomOf(signal: WireSignal): TapRoom
+}
+
+/** The cable is drawn only as far as it has a tap, a repeater or a cut, so that the rows use the height. */
+function usedMetres(model: LessonModel, hosts: readonly HostSetup[]): [from: number, to: number] {
+  const { repeaters = [], partitions } = cableOf(model)
+  const used = [...repeaters, ...[...hosts, ...partitions].map(({ metre }) => metre)]
+  const [from, to] = [Math.min(...used), Math.max(...used)]
+  return from < to ? [from, to] : [0, model.setup.cable.metres]
+}
+
 /** Close taps are moved apart, and the cable stretches with them, so that a signal begins on its sender's row. */
 function placeTaps(
   hosts: readonly HostSetup[],
-  metres: number,
+  [from, to]: readonly [number, number],
   highest: number,
   lowest: number,
-): { y: Position; middles: number[]; pitch: number } {
-  const even = scaleLinear([0, metres], [highest, lowest])
+): Taps {
+  const even = scaleLinear([from, to], [highest, lowest])
   const pitch = Math.min(22, (lowest - highest) / Math.max(1, hosts.length - 1))
   const middles = spread(
     hosts.map(({ metre }) => even(metre)),
@@ -182,19 +203,22 @@ function placeTaps(
     lowest,
   )
   const places = new Map([
-    [0, highest],
-    [metres, lowest],
+    [from, highest],
+    [to, lowest],
   ])
   for (const [i, { metre }] of hosts.entries()) places.set(metre, middles[i] ?? 0)
   const known = [...places].sort(([a], [b]) => a - b)
-  return {
-    y: scaleLinear(
-      known.map(([metre]) => metre),
-      known.map(([, y]) => y),
-    ),
-    middles,
-    pitch,
+  const y = scaleLinear(
+    known.map(([metre]) => metre),
+    known.map(([, place]) => place),
+  )
+  const roomOf = ({ host }: WireSignal): TapRoom => {
+    const own = middles[hosts.indexOf(host)] ?? y(host.metre)
+    const previous = Math.max(highest - LABEL_HEIGHT, ...middles.filter((each) => each < own))
+    const next = Math.min(lowest + LABEL_HEIGHT, ...middles.filter((each) => each > own))
+    return { y: own, above: (own - previous) / 2, below: (next - own) / 2 }
   }
+  return { y, middles, pitch, roomOf }
 }
 
 /** Inside a frame, only its own attempts and collisions have a colour and a label. */
@@ -257,22 +281,18 @@ export function drawWire(
   const whole = onOwnCable(model)
   const { trace, setup } = whole
   const hosts = hostsOf(plot, whole, level)
-  const { y, middles, pitch } = placeTaps(
-    hosts,
-    setup.cable.metres,
-    top + AXIS_HEIGHT + 24,
-    bottom - 24,
-  )
+  const taps = placeTaps(hosts, usedMetres(whole, hosts), top + AXIS_HEIGHT + 24, bottom - 24)
+  const { y, middles, pitch } = taps
   const opens = transmissionsSince(
     whole,
     past.from,
     Math.min(moment.prefix, trace.firstAt(past.to + 1)),
   )
   const isDense = opens.length > MOST_SIGNALS
-  const labelSignals = drawSignals(
+  const writeLabels = drawSignals(
     plot,
     isDense ? [] : signalsOf(whole, opens, past.from),
-    y,
+    taps,
     whole,
     level,
   )
@@ -305,5 +325,5 @@ export function drawWire(
   drawCable(plot, y)
   for (const [states] of rows) labelInside(plot, states)
   labelEvents(plot, rows, middles, level)
-  labelSignals()
+  writeLabels()
 }
