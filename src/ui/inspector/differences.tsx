@@ -1,6 +1,6 @@
 /** Two runs: what differs, and from when. */
 import { type ReactElement, useMemo } from 'react'
-import { blockRows, type PromiseRow, promiseRows } from '../../analysis/disks/differing.ts'
+import { blockRows } from '../../analysis/disks/differing.ts'
 import { type MetricRow, metricRows } from '../../analysis/metrics-view.ts'
 import { firstDifference } from '../../analysis/timeline/first-difference.ts'
 import { moment } from '../../analysis/wording/numbers.ts'
@@ -12,7 +12,6 @@ export function Differences(): ReactElement | null {
   const run = useApp((s) => s.run)
   const other = useApp((s) => s.other)
   const named = useApp((s) => s.document?.metrics)
-  const checks = useApp((s) => s.document?.checks)
   const cursor = useSettledCursor()
   const found = useMemo(
     () => (run?.summary && other?.summary ? firstDifference(run.trace, other.trace, true) : null),
@@ -23,13 +22,9 @@ export function Differences(): ReactElement | null {
   const one = { ...run, prefix: run.trace.prefix(cursor) }
   const two = { ...other, prefix: other.trace.prefix(cursor) }
   const blocks = blockRows(one, two).filter(({ differs }) => differs)
-  const promises = promiseRows(one, two).filter(
-    ({ id, ...its }) => checks?.includes(id) || its.one === 'violated' || its.two === 'violated',
-  )
   const rows = metricRows(run.summary.metrics, named ?? [], other.summary.metrics)
   const isOwn = ({ name }: MetricRow) => named?.some((each) => each.name === name)
-  const own = rows.filter(isOwn)
-  const rest = rows.filter((row) => !isOwn(row))
+  const own = rows.filter((row) => isOwn(row) || row.differs)
   return (
     <>
       <p className="inspect-note">
@@ -53,10 +48,10 @@ export function Differences(): ReactElement | null {
               <span className="aside">measure</span>
             </th>
             <th scope="col">
-              <span className="aside">future </span>1
+              <span className="aside">run </span>1
             </th>
             <th scope="col">
-              <span className="aside">future </span>2
+              <span className="aside">run </span>2
             </th>
           </tr>
         </thead>
@@ -75,12 +70,6 @@ export function Differences(): ReactElement | null {
             <Measure key={row.name} row={row} />
           ))}
         </tbody>
-        {promises.length > 0 ? <Promises rows={promises} /> : null}
-        <tbody>
-          {rest.map((row) => (
-            <Measure key={row.name} row={row} />
-          ))}
-        </tbody>
       </table>
     </>
   )
@@ -96,41 +85,5 @@ function Measure({ row }: { readonly row: MetricRow }): ReactElement {
       <td className="num">{row.value}</td>
       <td className="num">{row.other}</td>
     </tr>
-  )
-}
-
-const SIGNS = {
-  'not yet exercised': 'e-none',
-  'not exercised in this run': 'e-none',
-  'not judged': 'e-none',
-  'assumption failed': 'e-none',
-  'not violated so far': 'e-none',
-  'met so far': 'e-ok',
-  pending: 'e-none',
-  holds: 'e-ok',
-  violated: 'e-drop',
-} as const
-
-/** What each run has kept up to the cursor, one sign for each. */
-function Promises({ rows }: { readonly rows: readonly PromiseRow[] }): ReactElement {
-  return (
-    <tbody>
-      <tr>
-        <th scope="rowgroup" colSpan={3}>
-          Properties so far
-        </th>
-      </tr>
-      {rows.map(({ id, label, one, two }) => (
-        <tr key={id} className={one === two ? '' : 'diff'}>
-          <th scope="row">{label}</th>
-          {[one, two].map((state, i) => (
-            <td key={i === 0 ? 'one' : 'two'} className="num">
-              <Glyph name={SIGNS[state]} size={14} />
-              <span className="aside">{state}</span>
-            </td>
-          ))}
-        </tr>
-      ))}
-    </tbody>
   )
 }

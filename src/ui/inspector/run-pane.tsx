@@ -4,7 +4,7 @@ import { part } from '../loading/part.tsx'
 import { loadDisks } from '../loading/parts.ts'
 import { useApp } from '../store/context.ts'
 import { InvariantList } from '../story/invariant-list.tsx'
-import { Numbers } from '../story/numbers.tsx'
+import { Measurements, Numbers } from '../story/numbers.tsx'
 import { Differences } from './differences.tsx'
 import { RunFigures } from './run-figures.tsx'
 import './inspector.css'
@@ -17,10 +17,10 @@ export function RunPane(): ReactElement | null {
   if (!run) return null
   return (
     <>
-      {other ? <Differences /> : null}
+      {other ? <Differences /> : <Measurements />}
       <RunFigures />
-      {run.setup.hosts.some(({ disks }) => disks !== undefined) ? <Disks /> : null}
       <InvariantList failedOnly={false} listsAll />
+      {run.setup.hosts.some(({ disks }) => disks !== undefined) ? <Disks /> : null}
       <Numbers />
       <p className="inspect-note">
         Run checksum:{' '}

@@ -13,6 +13,7 @@ import {
 import { inPictureWords } from '../../analysis/lesson/picture-words.ts'
 import { capital } from '../../analysis/wording/names.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
 import { namedInputs, type Picture, runKey, stepPicture } from '../../document/story/pictures.ts'
 import { listedInvariants } from '../../experiment/listed-invariants.ts'
 import { isByHand } from '../../trace/calls.ts'
@@ -39,11 +40,6 @@ const SIGNS: Partial<Record<InvariantState, string>> = {
   violated: '✕',
   'assumption failed': '!',
 }
-
-/** The signs alone say that an invariant holds, or has not been put to the test. */
-const needsWords = (status: InvariantStatus | null): boolean =>
-  hasFailed(status) ||
-  ['pending', 'met so far', 'not violated so far', 'not judged'].includes(status?.state ?? '')
 
 /** Waiting breaks no rule, so a liveness goal is never called violated. */
 function stateWords(status: InvariantStatus | null): string {
@@ -134,18 +130,16 @@ function Invariant({
       ? sentence
       : undefined
   return (
-    <details data-state={status?.state}>
+    <details data-state={status?.state ?? 'not checked'}>
       <summary>
         <i aria-hidden="true">{(status && SIGNS[status.state]) ?? '○'}</i>
         {happened ? (
           <span>{happened}</span>
         ) : (
           <span>
-            <span className={statuses.some(needsWords) ? '' : 'aside'}>
-              {capital(states)}
-              {!other && !composed && hasFailed(status ?? null) && failsAnyway ? ', as before' : ''}
-              {': '}
-            </span>
+            {capital(states)}
+            {!other && !composed && hasFailed(status ?? null) && failsAnyway ? ', as before' : ''}
+            {': '}
             {capital(label)}
           </span>
         )}
@@ -164,6 +158,51 @@ function Invariant({
         </p>
       ) : null}
     </details>
+  )
+}
+
+/** The simulator checks itself in every run on machines. That matters to a reader only if a check fails. */
+const isRoutine = (
+  { protocol, checks = [], invariants = [] }: ScenarioDocument,
+  { id, statuses }: ComparedInvariant,
+): boolean =>
+  protocol === undefined && ![...checks, ...invariants].includes(id) && !statuses.some(hasFailed)
+
+function Rows({
+  rows,
+  folded,
+  composed,
+  failsAnyway,
+}: {
+  readonly rows: readonly ComparedInvariant[]
+  readonly folded: readonly ComparedInvariant[]
+  readonly composed: readonly ComposedRun[] | null
+  readonly failsAnyway: (invariant: ComparedInvariant) => boolean
+}): ReactElement {
+  const listOf = (invariants: readonly ComparedInvariant[]): ReactElement[] =>
+    invariants.map((each, i) => (
+      <Invariant
+        key={each.id}
+        invariant={each}
+        composed={composed}
+        failsAnyway={failsAnyway(each)}
+        isRepeat={invariants
+          .slice(0, i)
+          .some((above) => assumptionOf(above) === assumptionOf(each))}
+      />
+    ))
+  return (
+    <>
+      {listOf(rows.filter((each) => !folded.includes(each)))}
+      {folded.length > 0 ? (
+        <details className="drawer">
+          <summary>
+            The simulator’s own checks<small>{folded.length}</small>
+          </summary>
+          {listOf(folded)}
+        </details>
+      ) : null}
+    </>
   )
 }
 
@@ -235,15 +274,12 @@ export function InvariantList({
   return (
     <div className="invariant-list" data-awaited={awaited.length > 0}>
       <h3>Properties{challenge ? ' at the end of the run' : ''}</h3>
-      {[...shown, ...awaited].map((each, i, rows) => (
-        <Invariant
-          key={each.id}
-          invariant={each}
-          composed={composed}
-          failsAnyway={failsAnyway(each)}
-          isRepeat={rows.slice(0, i).some((above) => assumptionOf(above) === assumptionOf(each))}
-        />
-      ))}
+      <Rows
+        rows={[...shown, ...awaited]}
+        folded={listsAll ? all.filter((each) => isRoutine(document, each)) : []}
+        composed={composed}
+        failsAnyway={failsAnyway}
+      />
     </div>
   )
 }

@@ -5,6 +5,9 @@ import { CATEGORIES } from '../../analysis/wording/provenance.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { useApp } from '../store/context.ts'
+import { secondRunOf } from '../store/pictures/step-focus.ts'
+import { isAsking } from '../store/story/questions.ts'
+import { useComposedRuns } from './use-composed-runs.ts'
 
 export function valuesNow(
   document: ScenarioDocument,
@@ -14,6 +17,21 @@ export function valuesNow(
   for (const { key, default: fallback } of document.switches)
     values[key] = changed?.[key] ?? fallback
   return values
+}
+
+/** The names of the two runs on screen, or none if there is only one. */
+function useRunNames(): string[] {
+  const composed = useComposedRuns()
+  if (useApp((s) => s.other !== null)) return ['Run 1', 'Run 2']
+  // A step may also compare two parts of one run.
+  return composed && composed[0]?.trace !== composed[1]?.trace
+    ? composed.map(({ title }) => `“${title}”`)
+    : []
+}
+
+/** The metrics that the scenario names. */
+export function Measurements(): ReactElement | null {
+  return useApp((s) => s.hiddenFrom !== null || isAsking(s)) ? null : <MetricTable />
 }
 
 export function Numbers(): ReactElement | null {
@@ -41,20 +59,20 @@ export function Numbers(): ReactElement | null {
       ) : (
         figures.map((row) => <Figure key={`${row.label} ${row.published} ${row.when}`} row={row} />)
       )}
-      {metrics ? <MetricTable metrics={metrics} named={document.metrics} /> : null}
+      {veiled ? null : <MetricTable listsAll />}
     </details>
   )
 }
 
 function Figure({ row }: { readonly row: FigureRow }): ReactElement {
-  const two = useApp((s) => s.other !== null)
+  const [first] = useRunNames()
   return (
     <div className="figure">
       <p>
         <b>{row.label}</b> <span className="num">{row.published}</span>
         {row.simulated === '' ? null : (
           <span className="num figure-run">
-            {two ? 'run 1' : 'simulated'} {row.simulated}
+            {first ?? 'simulated'} {row.simulated}
             {row.difference === '' ? '' : `, ${row.difference}`}
           </span>
         )}
@@ -83,21 +101,36 @@ export function ConfidenceSign({ badge }: { readonly badge: string }): ReactElem
   )
 }
 
-interface MetricsProps {
-  readonly metrics: Parameters<typeof metricRows>[0]
-  readonly named: Parameters<typeof metricRows>[1]
-}
-
-function MetricTable({ metrics, named }: MetricsProps): ReactElement {
-  const two = useApp((s) => s.other !== null)
+function MetricTable({ listsAll = false }: { readonly listsAll?: boolean }): ReactElement | null {
+  const named = useApp((s) => s.document?.metrics) ?? []
+  const metrics = useApp((s) => s.run?.summary?.metrics)
+  const second = useApp((s) => secondRunOf(s)?.summary?.metrics)
+  const names = useRunNames()
+  const isPair = names.length > 0
+  const rows = metricRows(metrics ?? {}, named, second).filter(
+    (row) => listsAll || named.some(({ name }) => name === row.name),
+  )
+  if (rows.length === 0) return null
   return (
-    <table className="measures">
-      <caption>Measured in {two ? 'run 1' : 'this run'}</caption>
+    <table className="measures run-metrics">
+      <caption>Measured over {isPair ? 'each' : 'this'} whole run</caption>
+      {isPair ? (
+        <thead>
+          <tr>
+            {['Metric', ...names].map((name) => (
+              <th key={name} scope="col">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+      ) : null}
       <tbody>
-        {metricRows(metrics, named).map((row) => (
+        {rows.map((row) => (
           <tr key={row.name}>
             <th scope="row">{row.label}</th>
             <td className="num">{row.value}</td>
+            {isPair ? <td className="num">{row.other}</td> : null}
           </tr>
         ))}
       </tbody>
