@@ -181,13 +181,6 @@ export class AppPage {
     return this.page.getByRole('group', { name: 'Place' }).getByRole('button', { name })
   }
 
-  /** Lists the things to try, and presses one of them. */
-  async tryThing(name: string): Promise<void> {
-    await this.more('Things to try')
-    const list = this.story.getByRole('group', { name: 'Things to try' })
-    await list.getByRole('button', { name }).click()
-  }
-
   /** Opens the plain account beneath a written case. */
   unfoldAccount(): Promise<void> {
     return this.story.getByRole('button', { name: 'What happens in this run' }).press('Enter')

@@ -112,6 +112,7 @@ test('the Timeline, the Wire and the map are saved as they are on screen, and th
   }
   await page.getByRole('button', { name: 'Copy link' }).press('Escape')
   for (const tab of ['Timeline', 'Wire']) {
+    if (tab === 'Wire') await page.getByRole('button', { name: 'More', exact: true }).click()
     await page.getByRole('button', { name: tab, exact: true }).click()
     const svg = await expectSaved(page.locator(`section[aria-label="${tab}"] > svg`))
     expect(svg).toContain('>Coordinator<')

@@ -25,7 +25,7 @@ test('the header has few controls, and the rest is under More', async ({ app, pa
   ])
   await button(page, 'More').press('Enter')
   const entries = page.getByRole('group', { name: 'More' }).getByRole('button')
-  await expect(entries).toContainText(['Things to try', 'Parameter sweep'])
+  await expect(entries).toContainText(['Parameter sweep', 'Wire'])
   await page.keyboard.press('ArrowUp')
   await expect(entries.last()).toBeFocused()
   expect(await app.findings()).toEqual([])
@@ -109,7 +109,11 @@ test('on a phone the tabs, the inspector and More fit', async ({ app, page }) =>
   await app.tab('Timeline')
   await card(app, /P2/).click()
   await choose(page, 'Details')
-  for (const control of [button(app.inspector, 'Why?'), button(page, 'Wire'), button(page, 'Play')])
+  for (const control of [
+    button(app.inspector, 'Why?'),
+    button(page, 'Timeline'),
+    button(page, 'Play'),
+  ])
     await expect(control).toBeInViewport({ ratio: 1 })
   expect(await app.tooWide()).toBe(0)
   expect(await app.findings()).toEqual([])

@@ -81,6 +81,7 @@ const FLOW = {
     await click(browser, 'button', 'More')
     await click(browser, 'button', 'Results and state')
     await find(browser, '[aria-label="Run checksum"]', inNode(lesson, inputs))
+    await browser.press('v')
     for (const tab of ['Wire', 'Timeline']) {
       await click(browser, '.tabs button', tab)
       await find(browser, '.tabs [aria-pressed=true]', tab)

@@ -95,6 +95,10 @@ export const view = objectOf({
     v.boolean('must be true or false'),
     'Whether an older link to Details opens the Wire tab instead of the Timeline.',
   ),
+  wireTab: optional(
+    v.boolean('must be true or false'),
+    'Whether the Wire is a tab, as it is by default in your own scenario. Otherwise it is under More.',
+  ),
   figure: optional(kebab, 'The figure that steps show by default.'),
   stage: optional(stagePlan, 'The places, shapes and drawn state of the machines.'),
   figuresByHand: optional(

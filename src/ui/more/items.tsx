@@ -8,10 +8,12 @@ import { editText } from '../loading/edit-text.ts'
 import { FILES, fileStem } from '../share/files.ts'
 import type { Store } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { onlyTab } from '../store/inside/level-here.ts'
 import { linkOf } from '../store/links/link.ts'
-import { runToCompare } from '../store/runs/on-screen.ts'
+import { hasWire, hasWireTab, runToCompare } from '../store/runs/on-screen.ts'
 import { draftOf, isRound, showsCode } from '../store/scenario.ts'
 import { startAnnotating } from '../store/story/annotating.ts'
+import { hasUnseenSuggestions } from '../story/suggestions.tsx'
 
 /** False if it does not apply. */
 type Item = readonly [label: string, act: () => unknown] | false
@@ -41,12 +43,14 @@ function runItems(state: Store): Item[] {
   const isSwept = !authored && !embed && !presenting && (document?.switches.length ?? 0) > 0
   // On a phone these lie out of sight, below the story's buttons.
   const isNarrow = isNarrowWindow()
+  const showsTabs = state.mode.kind !== 'map' && !onlyTab(state)
   return [
-    ['Things to try', () => state.listSuggestions(true)],
+    hasUnseenSuggestions(state) && ['Things to try', () => state.listSuggestions(true)],
     (isNarrow || presenting) && ['Parameters', () => state.setPane('parameters')],
     !other && runToCompare(state) !== null && ['Compare runs', () => state.compare(true)],
     isSwept && ['Parameter sweep', () => state.openLab(`view=sweep&scenario=${document?.id}`)],
     ['Results and state', () => state.setPane('run')],
+    showsTabs && hasWire(state) && !hasWireTab(state) && ['Wire', () => state.setTab('wire')],
     ['List of events', () => state.setPane('events')],
     ['Why this event?', () => state.setPane('why')],
     !presenting && ['Notes', () => state.setPane('about')],

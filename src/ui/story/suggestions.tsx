@@ -11,8 +11,9 @@ import { bringIntoView } from '../controls/keep-in-view.ts'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
 import { leftExperiment, returnToExperiment } from '../store/modes/experiment.ts'
+import { experimentHere } from '../store/modes/mode.ts'
 import { sceneHere } from '../store/modes/shell.ts'
-import { hasStory } from '../store/scenario.ts'
+import { hasStory, showsCode } from '../store/scenario.ts'
 import { isAsking } from '../store/story/questions.ts'
 import { stepHere } from '../store/story/steps.ts'
 import { hasMakefile, Makefiles } from './makefiles.tsx'
@@ -84,6 +85,11 @@ const hasMore = (state: AppState): boolean =>
   allSuggestions(state).length > stepSuggestions(state).length ||
   hasMakefile(state) ||
   leftExperiment(state) !== undefined
+
+/** An experiment and a protocol's code take the place of the step, and so of its suggestions. */
+export const hasUnseenSuggestions = (state: AppState): boolean =>
+  hasMore(state) ||
+  ((!!experimentHere(state) || showsCode(state)) && allSuggestions(state).length > 0)
 
 export function SuggestionsButton({ look }: { readonly look?: 'line' }): ReactElement | null {
   const listSuggestions = useApp((s) => s.listSuggestions)

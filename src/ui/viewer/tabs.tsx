@@ -13,7 +13,7 @@ import { isProtocolTab, type ProtocolTab } from '../store/pictures/protocol-tabs
 import { stepFocus } from '../store/pictures/step-focus.ts'
 import { coversProtocol, hasTab, tabHere, withholdsProtocol } from '../store/pictures/tab.ts'
 import { shownState } from '../store/runs/held.ts'
-import { hasWire } from '../store/runs/on-screen.ts'
+import { hasWireTab } from '../store/runs/on-screen.ts'
 import { scrollToChart } from '../story/page-scrolling.ts'
 import { hasShell } from '../story/system-panels.tsx'
 import { TimelineButtons } from '../timeline/buttons.tsx'
@@ -79,7 +79,7 @@ function ProtocolButton({
 export function Tabs({ terminal }: Props): ReactElement {
   const { setState } = useAppStore()
   const tab = useApp(tabHere)
-  const isWired = useApp(hasWire)
+  const isWired = useApp(hasWireTab) || tab === 'wire'
   const isShell = useApp(hasShell)
   const figure = useApp(
     (s) => isShell && tab === 'diagram' && (stepFocus(s).figures?.[0] ?? 'sequence'),

@@ -27,6 +27,10 @@ export function endOnScreen(state: Pick<AppState, 'run' | 'other'>): number {
 export const hasWire = ({ run }: Pick<AppState, 'run'>): boolean =>
   run !== null && hasMainCable(run.setup) && run.setup.hosts.length > 1
 
+/** Where the cable does not matter to a lesson, the Wire is under More. A teacher's steps keep their lesson's tabs. */
+export const hasWireTab = (state: AppState): boolean =>
+  hasWire(state) && (state.document?.view?.wireTab ?? (state.base ?? state).authored)
+
 /** The run without the user's latest change, or the story's while an answer is shown. Null if nothing was changed. */
 export function runToCompare(state: AppState): RunInputs | null {
   const { document, inputs, comparisonCandidate: previous } = state

@@ -161,6 +161,6 @@ export const orderedMulticast = scenarioDocument({
       note: 'It disagrees with the published 1.5 ms.',
     }),
   ],
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

@@ -150,6 +150,6 @@ export const tokenSite = scenarioDocument({
       note: 'With L above 1 the token must also be passed on without a message, L − 1 times.',
     }),
   ],
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

@@ -60,6 +60,6 @@ export const circuitOrMessages = scenarioDocument({
     metric('straddles', 'Packets that mix writes', ''),
     metric('setupMs', 'Set-up time', 'ms'),
   ],
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

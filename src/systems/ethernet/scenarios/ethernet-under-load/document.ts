@@ -188,6 +188,6 @@ export const ethernetUnderLoad = scenarioDocument({
       seeds: 1,
     },
   ],
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

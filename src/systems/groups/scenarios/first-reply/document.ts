@@ -118,6 +118,9 @@ export const firstReply = scenarioDocument({
       when: { lossPercent: 0 },
     }),
   ],
-  view: { stage: replicaStage([{ state: 'Counted', as: 'cells', label: 'first ACK' }]) },
+  view: {
+    wireTab: true,
+    stage: replicaStage([{ state: 'Counted', as: 'cells', label: 'first ACK' }]),
+  },
   ...lesson,
 })

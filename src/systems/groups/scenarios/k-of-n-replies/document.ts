@@ -120,6 +120,7 @@ export const kOfNReplies = scenarioDocument({
     }),
   ],
   view: {
+    wireTab: true,
     stage: replicaStage([
       { state: 'Needs' },
       { state: 'Counted', as: 'cells', room: 3, vacant: false },

@@ -149,6 +149,6 @@ export const multicastOrUnicast = scenarioDocument({
       when: { filter: 'none' },
     }),
   ],
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

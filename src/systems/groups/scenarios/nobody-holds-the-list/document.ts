@@ -148,6 +148,6 @@ export const nobodyHoldsTheList = scenarioDocument({
       source: 'Two members crash with their host, and the founder is not notified',
     }),
   ],
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

@@ -120,6 +120,6 @@ export const replyImplosion = scenarioDocument({
       note: 'We have no published timing for a group Send, so compare shapes only. Lost replies are not counted; k is 4.',
     },
   ],
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

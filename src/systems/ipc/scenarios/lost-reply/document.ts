@@ -106,6 +106,6 @@ export const lostReply = scenarioDocument({
     }),
   ],
   cuts: { target: 'S', action: 'crash', restartMs: 50, outcome: 'executions' },
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

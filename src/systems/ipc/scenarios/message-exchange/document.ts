@@ -129,5 +129,6 @@ export const messageExchange = scenarioDocument({
       note: 'One over the server’s processor time for an exchange, 1.79 ms. Two clients keep the server at work all the time, so that more of them add nothing.',
     }),
   ],
+  view: { wireTab: true },
   ...lesson,
 })

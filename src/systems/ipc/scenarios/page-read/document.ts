@@ -130,6 +130,6 @@ export const pageRead = scenarioDocument({
       tolerancePercent: 8,
     }),
   ],
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

@@ -117,6 +117,6 @@ export const programLoad = scenarioDocument({
       tolerancePercent: 20,
     }),
   ],
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

@@ -97,5 +97,6 @@ export const whereTheMillisecondGoes = scenarioDocument({
       note: 'One over a leg of 700 µs; the survey says only “more than 1,000”.',
     }),
   ],
+  view: { wireTab: true },
   ...lesson,
 })

@@ -81,6 +81,6 @@ export const lateIsLost = scenarioDocument({
     metric('framesSpoiled', 'Frames spoiled'),
     metric('retransmissions', 'Retransmissions'),
   ],
-  view: { figure: 'playout' },
+  view: { wireTab: true, figure: 'playout' },
   ...lesson,
 })

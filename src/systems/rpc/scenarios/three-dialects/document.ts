@@ -168,6 +168,6 @@ export const threeDialects = scenarioDocument({
       when: { dialect: 'v', moveAfter: 1, requests: 3 },
     }),
   ],
-  view: { stage },
+  view: { wireTab: true, stage },
   ...lesson,
 })

@@ -185,6 +185,6 @@ export const wholeSystem = scenarioDocument({
       },
     ],
   },
-  view: { figure: 'activity' },
+  view: { wireTab: true, figure: 'activity' },
   ...lesson,
 })

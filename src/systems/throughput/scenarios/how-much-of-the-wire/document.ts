@@ -110,5 +110,6 @@ export const howMuchOfTheWire = scenarioDocument({
       seeds: 1,
     },
   ],
+  view: { wireTab: true },
   ...lesson,
 })
