@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { intentionsList } from '../../systems/transactions/scenarios/intentions-list/document.ts'
 import { trial } from '../../testing/runs/trial.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
-import { blockRows, type ComparedRun, promiseRows } from './differing.ts'
+import { blockRows, type ComparedRun } from './differing.ts'
 
 const at = (ms: number, parameters: Readonly<Record<string, ParameterValue>>): ComparedRun => {
   const { trace, setup } = trial(intentionsList, { parameters })
@@ -19,14 +19,4 @@ test('two runs differ in what is on their disks: by one flag at first', () => {
   ])
   const rest = differing(at(2500, before), at(2500, after))
   expect(rest).toContainEqual(['page A, disk 2', '10', '5'])
-})
-
-test('and in their promises', () => {
-  const rows = promiseRows(at(3000, { flag: 'before' }), at(3000, {}))
-  expect(rows.find(({ id }) => id === 'list-complete-at-flag')).toEqual({
-    id: 'list-complete-at-flag',
-    label: 'the list is complete before the flag',
-    one: 'violated',
-    two: 'holds',
-  })
 })

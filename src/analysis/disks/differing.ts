@@ -1,7 +1,6 @@
-/** Compares the disk contents and invariant states of two runs at one instant. */
+/** Compares the disk contents of two runs at one instant. */
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { type InvariantState, invariantsAt } from '../invariants.ts'
 import { rackAt } from './rack.ts'
 
 export interface ComparedRun {
@@ -42,19 +41,4 @@ function blocksOf({ trace, setup, prefix }: ComparedRun): ReadonlyMap<string, st
     found.set(`memory${of}`, rack.memory ? 'there' : 'lost')
   }
   return found
-}
-
-export interface PromiseRow {
-  readonly id: string
-  readonly label: string
-  readonly one: InvariantState
-  readonly two: InvariantState
-}
-
-export function promiseRows(one: ComparedRun, two: ComparedRun): readonly PromiseRow[] {
-  const second = new Map(invariantsAt(two, two.prefix).map((lamp) => [lamp.id, lamp.state]))
-  return invariantsAt(one, one.prefix).flatMap(({ id, label, state }) => {
-    const other = second.get(id)
-    return other === undefined ? [] : [{ id, label, one: state, two: other }]
-  })
 }

@@ -9,7 +9,6 @@ export type GlyphName =
   | 'e-copy'
   | 'e-user'
   | 'e-diff'
-  | 'e-none'
   | 'i-mark'
   | 'i-share'
   | 'i-present'

@@ -64,17 +64,6 @@ export function GlyphSprite(): ReactElement {
         <symbol id="e-diff" viewBox="0 0 20 20">
           <path d="M10 1.2 18.8 10 10 18.8 1.2 10z" fill="var(--ink)" />
         </symbol>
-        <symbol id="e-none" viewBox="0 0 20 20">
-          <circle
-            cx="10"
-            cy="10"
-            r="7.6"
-            fill="none"
-            stroke="var(--edge)"
-            strokeWidth="1.6"
-            strokeDasharray="3 2.6"
-          />
-        </symbol>
         {/* chrome */}
         <symbol id="i-mark" viewBox="0 0 24 24">
           <circle cx="12" cy="12" r="10.5" fill="none" stroke="currentColor" strokeWidth="2" />
