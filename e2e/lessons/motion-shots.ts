@@ -86,7 +86,8 @@ export async function shoot(
     page.getByRole('button', { name, exact: true, includeHidden: true }).dispatchEvent('click')
   await page.clock.install()
   await openLesson(page, lesson, presenting)
-  if (tab) await press(tab)
+  if (tab === 'Wire') await page.keyboard.press('v')
+  else if (tab) await press(tab)
   await waitUntilSettled(page)
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000)
   // Only Play moves through the first step. If that has no motion, Play goes on to the second page.

@@ -57,7 +57,8 @@ export async function shoot(
   const images: Buffer[] = []
   try {
     await openLesson(page, lesson, presenting)
-    if (tab) await page.getByRole('button', { name: tab, exact: true }).click()
+    if (tab === 'Wire') await page.keyboard.press('v')
+    else if (tab) await page.getByRole('button', { name: tab, exact: true }).click()
     for await (const { stop, title, problems } of walkLesson(page)) {
       const found = tab ? await page.locator('.timeline > svg').evaluate(pictureProblems) : problems
       for (const problem of found) report(`${stop} (${title}): ${problem}`)
