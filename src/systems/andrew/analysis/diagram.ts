@@ -236,6 +236,18 @@ function describeBenchmark(lesson: Lesson): void {
     if (!record.isSuccess && hosts.includes(record.host))
       lesson.status(record, record.host, 'failed', 'loss')
   if (phases[0]) lesson.phase(phases[0], 'Andrew benchmark')
+  const ends = lesson
+    .records('benchmarkPhase', 'fileCallEnded', 'crash')
+    .filter((record) =>
+      record.type === 'benchmarkPhase'
+        ? record.phase === 'done'
+        : record.type === 'crash' || !record.isSuccess,
+    )
+  const running = new Set(hosts)
+  const last = ends.find(
+    ({ host, time }) => time >= start && running.delete(host) && running.size === 0,
+  )
+  if (last) lesson.phase(last, '')
   lesson.figure('phases', (now) => ({
     type: 'bars',
     title: 'Time in each phase of the benchmark',

@@ -377,9 +377,8 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of lesson.records('stablePutClose', 'stableGetClose', 'cleanupClose')) {
     lesson.status(record, record.host, 'idle', 'muted')
   }
-  if (isRunByHand(lesson))
-    for (const end of lesson.records('stablePutClose', 'stableGetClose', 'cleanupClose', 'crash'))
-      lesson.phase(end, '')
+  for (const end of lesson.records('stablePutClose', 'stableGetClose', 'cleanupClose', 'crash'))
+    if (servers.has(trace.find(end.host))) lesson.phase(end, '')
   for (const record of lesson.records('cleanupRule')) {
     const label = REPAIRS[record.rule]
     if (label) lesson.mark(record, record.host, label, 'strong')

@@ -41,6 +41,20 @@ function barOf(label: string, reads: readonly Read[]): Bars['rows'][number] {
   }
 }
 
+/** A phase lasts until its client has read or closed the file, has given up, or has crashed. */
+function describePhase(lesson: Lesson, start: LessonRecord, label: string): void {
+  const end = lesson
+    .records('sampleRead', 'sampleEdited', 'fileCallEnded', 'crash')
+    .filter(({ index, host }) => index > start.index && host === start.host)
+    .find((record) =>
+      record.type === 'sampleEdited'
+        ? record.isClosed
+        : record.type !== 'fileCallEnded' || !record.isSuccess,
+    )
+  lesson.phase(start, label)
+  if (end) lesson.phase(end, '')
+}
+
 function describeReads(lesson: Lesson): void {
   const reads: Read[] = []
   const services = new Set(lesson.records('sampleOpening').map(serviceOf))
@@ -63,7 +77,7 @@ function describeReads(lesson: Lesson): void {
     }
     if (record.type === 'sampleOpening') {
       open.set(record.entity, { start: record, bytes: 0, calls: 0 })
-      lesson.phase(record, nameOf(record))
+      describePhase(lesson, record, nameOf(record))
     } else if (session) {
       const server = serverOf(lesson, record)
       const total = (sent.get(server) ?? 0) + session.bytes
@@ -86,7 +100,7 @@ function describeReads(lesson: Lesson): void {
     return { type: 'bars', title: 'Time to open and read a file', unit: 'ms', rows }
   })
   const edit = editOf(lesson)
-  if (edit) lesson.phase(edit, 'Rewriting the file')
+  if (edit) describePhase(lesson, edit, 'Rewriting the file')
 }
 
 export function describeLesson(lesson: Lesson): void {
