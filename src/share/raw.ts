@@ -122,6 +122,7 @@ function viewToRaw(view: LinkView): Raw {
     part: view.rulePart,
     zoom,
     range,
+    fit: timeRange?.fitsRun && 'run',
     rows: unfolded?.join(),
   })
 }
@@ -144,7 +145,7 @@ function viewFromRaw(raw: v.InferOutput<typeof rawSchema>): Partial<LinkView> {
     chosenEvent: raw.event,
     rulePart: raw.part,
     diagramZoom: raw.zoom && { zoom, pan },
-    timeRange: raw.range && { from, to },
+    timeRange: raw.range && { from, to, ...(raw.fit && { fitsRun: true }) },
     unfolded: raw.rows?.split(','),
     whatIf: raw.whatif && { kind: raw.whatif, window: raw.window ?? null },
   })
@@ -207,6 +208,7 @@ const rawSchema = objectOf({
   rec: v.exactOptional(matching(/^\d{1,9}$/, 'the number of a record')),
   zoom: v.exactOptional(matching(/^\d\d?(\.\d{1,3})?,\d{1,9}$/, 'a factor and a distance')),
   range: v.exactOptional(matching(/^\d{1,16}-\d{1,16}$/, 'two moments')),
+  fit: v.exactOptional(oneOf(['run'] as const)),
   rows: v.exactOptional(text(4000)),
   wire: v.exactOptional(oneOf(['on', 'off'] as const)),
   view: v.exactOptional(oneOf(['details', 'code'] as const)),

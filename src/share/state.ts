@@ -109,8 +109,8 @@ export interface LinkView {
   /** The part of the rules that the user has opened. */
   readonly rulePart?: RulePart
   readonly diagramZoom?: { readonly zoom: number; readonly pan: number }
-  /** The range of the timeline in ns, unless it is the step's. */
-  readonly timeRange?: { readonly from: number; readonly to: number }
+  /** The range of the timeline, unless it is the step's. */
+  readonly timeRange?: ChosenRange
   /** The timeline's unfolded rows. */
   readonly unfolded?: readonly string[]
   /** Shows a protocol's code in place of its story. */
@@ -126,3 +126,11 @@ export interface OtherRun {
 }
 
 export const USUAL_VIEW: LinkView = { layer: 'message', compare: null }
+
+/** A range of the timeline that the user has chosen, in ns. */
+export interface ChosenRange {
+  readonly from: number
+  readonly to: number
+  /** The user has pressed Fit run. A lesson's chart then finds its own range at each step, and folds its waits. */
+  readonly fitsRun?: boolean
+}

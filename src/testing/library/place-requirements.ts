@@ -6,21 +6,22 @@ import { sizeBeforeZoom } from '../../ui/picture/legible-height.ts'
 import { momentOf } from '../../ui/picture/moment.ts'
 import { type Panel, scaleFor, sceneOf } from '../../ui/picture/scene.ts'
 import { overlap } from '../../ui/picture/sketch.ts'
-import { timelineScale, timelineScenes } from '../../ui/timeline/scene.ts'
+import { type Settings, timelineScale, timelineScenes } from '../../ui/timeline/scene.ts'
 import { SLIDE_SIZES, type Slide } from './slides.ts'
 
 const TIMELINE = { width: 860, height: 399 }
 const LEAST_TYPE = 14
-const SETTINGS = { tab: 'timeline', timeRange: null, unfolded: [] } as const
+const SETTINGS = { tab: 'timeline', unfolded: [] } as const
+const FIT_RUN = { from: 0, to: 1, fitsRun: true }
 /** In px: the room that an arrow and its label use. */
 const ARROW_ROOM = 30
 const LEAST_PERCENT = 15
 
-function timelineProblems({ runs: all }: Slide): string[] {
+function timelineProblems({ runs: all }: Slide, timeRange: Settings['timeRange']): string[] {
   const runs = withoutExtraFigure(all)
   const scale = timelineScale(runs, TIMELINE)
   const size = { width: TIMELINE.width / scale, height: TIMELINE.height / scale }
-  const { panels, left, right, height } = timelineScenes()(runs, size, SETTINGS)
+  const { panels, left, right, height } = timelineScenes()(runs, size, { ...SETTINGS, timeRange })
   const problems = panels.flatMap(({ rows }, i) => {
     const hosts = runs[i].model.cards.map(({ host }) => host)
     const places = rows.map(({ node }) => hosts.indexOf(node?.host)).filter((each) => each >= 0)
@@ -106,7 +107,8 @@ export function placeProblems(slides: readonly Slide[]): string[] {
     known.set(slide.run.trace, new Map([...before, ...cards]))
     const moved = [...cards].filter(([name, x]) => Math.abs((before.get(name) ?? x) - x) > 1)
     return [
-      ...timelineProblems(slide),
+      ...timelineProblems(slide, null),
+      ...timelineProblems(slide, FIT_RUN).map((problem) => `after Fit run, ${problem}`),
       ...stageProblems(slide),
       ...panels.flatMap(smallLabels),
       ...moved.map(([name]) => `the card of ${name} moves`),

@@ -176,7 +176,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['f'],
     shown: ['F'],
-    does: 'Fit the whole run in the timeline.',
+    does: 'Fit the run so far in the timeline.',
     act: (s) => s.fitTimeline(),
   },
   {

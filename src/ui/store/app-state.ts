@@ -7,7 +7,7 @@ import type { Annotation } from '../../document/schema/annotation-schema.ts'
 import type { LessonPage } from '../../document/story/pages.ts'
 import type { Explanation } from '../../experiment/explanation.ts'
 import type { OwnLecture } from '../../share/lecture.ts'
-import type { LinkState, MapView } from '../../share/state.ts'
+import type { ChosenRange, LinkState, MapView } from '../../share/state.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import type { Layer, RecordIndex } from '../../trace/record.ts'
 import type { Intervention, RunInputs } from '../../trace/run-inputs.ts'
@@ -217,7 +217,7 @@ export interface AppState {
   /** The lowest layer that the list of events shows. */
   readonly layer: Layer
   /** The range to which the user has zoomed the Timeline and the Wire, in ns; null for the step's own. */
-  readonly timeRange: { readonly from: number; readonly to: number } | null
+  readonly timeRange: ChosenRange | null
   /** The bar of the Timeline that the selection stands for. */
   readonly selectedBar: {
     readonly title: string

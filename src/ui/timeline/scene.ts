@@ -9,6 +9,7 @@ import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
 import { wirePage } from '../../analysis/wire/pages.ts'
 import { clamp } from '../../base/arithmetic.ts'
+import type { ChosenRange } from '../../share/state.ts'
 import type { Cursor } from '../../trace/cursor.ts'
 import { hasMainCable } from '../../trace/networks.ts'
 import { keepLast } from '../picture/last-scene.ts'
@@ -36,12 +37,15 @@ const LEAST_WIRE_HEIGHT = 200
 export interface Settings {
   readonly tab: 'timeline' | 'wire'
   /** Null for the step's range. */
-  readonly timeRange: TimeRange | null
+  readonly timeRange: ChosenRange | null
   readonly unfolded: readonly string[]
   readonly lanesFirst?: View['lanesFirst']
   /** The user is typing commands, so the axis must not come from the future. */
   readonly isLive?: boolean
 }
+
+/** After Fit run, the layout finds the range, as it does for a step. */
+type Layout = Settings & Pick<ChosenRange, 'fitsRun'>
 
 export interface TimelinePanel extends Panel {
   readonly rows: readonly Row[]
@@ -178,7 +182,7 @@ function messagesIn({ moment: { model }, range }: View, isZoomed: boolean): Item
 function arrange(
   runs: readonly FramedRun[],
   { width, height }: Size,
-  { tab, timeRange, unfolded, lanesFirst }: Settings,
+  { tab, timeRange, unfolded, lanesFirst, fitsRun }: Layout,
 ): LaidOut[] {
   const rowsIn = (view: View, top: number): Row[] =>
     (isSession(runs) ? sessionRows : rowsOf)(
@@ -191,7 +195,7 @@ function arrange(
     const ofStep = momentOf({ ...run, model }, run.step)
     const isWire = tab === 'wire' && hasMainCable(model.setup)
     const given = run.frame ?? rangeOfStep(forLayout(ofStep), run.step)
-    const own = isWire ? given : withWholeRounds(model, given)
+    const own = fitsRun ? { from: 0, to: given.to } : isWire ? given : withWholeRounds(model, given)
     const moment = unfolded.includes(EVERYTHING) ? momentOf(run, run.step) : ofStep
     return { ...run, own, isWire, moment }
   })
@@ -221,7 +225,8 @@ function arrange(
     const rows = isWire ? [] : rowsIn(view, top)
     return { view, moment, rows, offset, work, chosen, title, isWire, top }
   })
-  const isLinear = runs[0]?.isGrowing || placed.some((run) => run.chosen || run.isWire)
+  const isLinear =
+    runs[0]?.isGrowing || placed.some((run) => run.chosen || (run.isWire && !fitsRun))
   const shared = isLinear ? [] : foldsOf(placed, { from: start, to: start + duration }, width)
   return placed.map(({ view, rows: detailed, offset, work, chosen, title, isWire, top }) => {
     const { whole, moment } = view
@@ -289,7 +294,7 @@ function arrangeLevel(
 function layOut(
   runs: readonly FramedRun[],
   size: Size,
-  settings: Settings,
+  settings: Layout,
 ): { run: LaidOut; plotAt(now: Now): Plot }[] {
   const alone = (run: FramedRun): LaidOut[] => {
     const level = levelOf(run)
@@ -344,10 +349,13 @@ export function timelineScenes(): (
 ) => TimelineScene {
   const kept = keepLast(layOut)
   return (runs, { width, height }, settings) => {
+    const layout = settings.timeRange?.fitsRun
+      ? { ...settings, timeRange: null, fitsRun: true }
+      : settings
     const all = kept(
-      runs.map((run) => paged(framed(run, settings), settings, run.cursor.time)),
+      runs.map((run) => paged(framed(run, layout), settings, run.cursor.time)),
       { width, height: height / runs.length },
-      settings,
+      layout,
     )
     let y = 0
     const panels = all.map(({ run: { title, isWire, rows }, plotAt }, i) => {

@@ -46,6 +46,7 @@ function useFollowing(time: number, isSandbox: boolean, view: string): void {
     const { time: previous, view: previousView } = before.current
     before.current = { time, view }
     if (previous === time || previousView !== view || !timeRange) return
+    if (timeRange.fitsRun && !isSandbox) return
     const duration = timeRange.to - timeRange.from
     const shareOf = (each: number): number => (each - timeRange.from) / duration
     const scrolls = isSandbox && time > previous

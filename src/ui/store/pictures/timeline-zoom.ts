@@ -45,7 +45,8 @@ const withWaits = ({ waits = [] }: Drawn, time: number): number =>
   waits.reduce((sum, { from, to }) => (sum > from ? sum + to - from : sum), time)
 
 function foldedRange(store: StoreApi<Store>, drawn: Drawn): TimeRange {
-  const { from, to } = store.getState().timeRange ?? drawn.range
+  const { timeRange } = store.getState()
+  const { from, to } = timeRange && !timeRange.fitsRun ? timeRange : drawn.range
   const start = withoutWaits(drawn, from)
   return { from: start, to: Math.max(start + 1, withoutWaits(drawn, to)) }
 }
@@ -67,8 +68,9 @@ export function zoomTimeline(store: StoreApi<Store>, factor: number): void {
   moveTimeline(store, factor, (1 - factor) * (share >= 0 && share <= 1 ? share : 0.5))
 }
 
-/** Shows the whole run. */
+/** Shows all that has happened. */
 export function fitTimeline(store: StoreApi<Store>): void {
   const drawn = drawnTimeline.get(store)
-  if (drawn) store.setState({ timeRange: { from: 0, to: Math.max(SHORTEST, drawn.end) } })
+  if (drawn)
+    store.setState({ timeRange: { from: 0, to: Math.max(SHORTEST, drawn.end), fitsRun: true } })
 }
