@@ -25,7 +25,7 @@ function useRunNames(): string[] {
   if (useApp((s) => s.other !== null)) return ['Run 1', 'Run 2']
   // A step may also compare two parts of one run.
   return composed && composed[0]?.trace !== composed[1]?.trace
-    ? composed.map(({ title }) => `“${title}”`)
+    ? composed.map(({ title }) => title)
     : []
 }
 
@@ -72,7 +72,7 @@ function Figure({ row }: { readonly row: FigureRow }): ReactElement {
         <b>{row.label}</b> <span className="num">{row.published}</span>
         {row.simulated === '' ? null : (
           <span className="num figure-run">
-            {first ?? 'simulated'} {row.simulated}
+            {first ? `${first}:` : 'simulated'} {row.simulated}
             {row.difference === '' ? '' : `, ${row.difference}`}
           </span>
         )}
