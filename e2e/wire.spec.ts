@@ -49,7 +49,9 @@ test('by keyboard: zoom, pan, unfold a machine and select its disk access', asyn
   const whole = await rangeOf(page)
   await page.keyboard.press('PageUp')
   await app.settled()
-  expect(await rangeOf(page)).toEqual(whole)
+  const [from, to] = await rangeOf(page)
+  expect(from).toBe(0)
+  expect(to).toBeLessThan(whole[1])
   await button(page, 'Fit step').press('Enter')
   await expect.poll(async () => (await rangeOf(page))[0]).toBeGreaterThan(0)
 })
@@ -90,6 +92,14 @@ test('the wire shows a collision, and a signal can be selected', async ({ app, p
   await signal.press('Enter')
   await choose(app.page, 'Details')
   await expect(signal).toHaveAttribute('aria-current', 'true')
+})
+
+test('where the cable does not matter, More opens the Wire', async ({ app, page }) => {
+  await openStep(app, 'two-phase-commit', 'One NO aborts everywhere')
+  await expect(button(page, 'Wire')).toBeHidden()
+  await app.more('Wire')
+  await expect(region(page, 'Wire')).toContainText('P1 → C: NO')
+  await expect(button(page, 'Wire')).toHaveAttribute('aria-pressed', 'true')
 })
 
 test.describe('on a phone', () => {

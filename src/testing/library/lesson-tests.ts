@@ -22,6 +22,7 @@ import { placeProblems } from './place-requirements.ts'
 import { askedInputsOf, inputsOf, SLIDE_SIZES, slideProblems, slidesOf } from './slides.ts'
 import { hasVoice, tieProblems } from './tie-requirements.ts'
 import { playProblems } from './timeline-play.ts'
+import { wireLabels } from './wire-labels.ts'
 
 function finishedRun(document, inputs) {
   const { trace, summary } = cachedTrial(document, inputs)
@@ -92,6 +93,13 @@ export function testLesson(document) {
       expect(panels.flatMap(({ sketch }) => sketch.targets)).not.toEqual([])
     },
   )
+
+  test('on the Wire of its middle slide, each label stands at its sender', async () => {
+    const slides = await slidesOf(document)
+    expect(
+      wireLabels(slides[slides.length >> 1].runs).filter(({ row, sender }) => row !== sender),
+    ).toEqual([])
+  })
 
   test('its frames open as levels that agree with the trace', async () => {
     checkFrames(await loadLessonModel(cachedTrial(document, {})))

@@ -77,8 +77,11 @@ export function withWholeRounds(model: LessonModel, range: TimeRange): TimeRange
   const { trace } = model
   const messages = spansIn(trace, messagesOf(model), range, MOST_MESSAGES + 1)
   if (messages.length > MOST_MESSAGES) return range
-  const starts = messages
-    .filter(({ at }) => trace.time(at) >= range.from)
-    .map((item) => trace.time((roundsOf(model)(item)[0] ?? item).at))
+  const sent = messages.filter(({ at }) => trace.time(at) >= range.from)
+  const arriving = messages.filter(({ end }) => end >= trace.firstAt(range.from + 1))
+  // A step in which nothing is sent is about the messages that arrive.
+  const starts = (sent.length > 0 ? sent : arriving).map((item) =>
+    trace.time((roundsOf(model)(item)[0] ?? item).at),
+  )
   return { from: Math.min(range.from, ...starts), to: range.to }
 }

@@ -23,7 +23,10 @@ export const MOST_MESSAGES = 500
 
 const TRACK_BAR = 22
 const PART_BAR = 17
+const REST_HEIGHT = PART_BAR + 5
 export const LEAST_PITCH = 21
+/** Lanes move this close together if that brings them all into view. */
+const TIGHT_PITCH = 17
 /** Up to this many busy machines all have rows, even if those must scroll. Two runs must be seen together. */
 const MOST_BUSY = 16
 /** It leaves room between two lanes for the label of an arrow. */
@@ -136,6 +139,8 @@ function chooseNodes(view: View, height: number): LessonNode[] {
   )
   const messages = spansIn(model.trace, messagesOf(model), range, MOST_MESSAGES)
   if (view.unfolded.includes(EVERYTHING) || all.length * GOOD_PITCH <= height) return all
+  // The two runs are compared on the lanes that the author names, also where one leaves them idle.
+  if (view.isCompared && asked && all.length * TIGHT_PITCH + REST_HEIGHT <= height) return all
   const marked = new Set([...highlighted.values()].flat().flatMap(nodesOf))
   const talking = new Set(messages.flatMap((item) => [...nodesOf(item), ...(item.via ?? [])]))
   const rankOf = (node: LessonNode): number => {
@@ -292,17 +297,24 @@ export function rowsOf(view: View, top: number, height: number): Row[] {
     ...(fits([...shown, ...lanes]) ? lanes : laneRows(view, nodes, true)),
     ...rest,
   ]
-  return placeRows(all, top, height)
+  return placeRows(all, top, height, TIGHT_PITCH)
 }
 
 /** The lanes share the height that the other rows leave. */
-export function placeRows(all: readonly Unplaced[], top: number, height: number): Row[] {
+export function placeRows(
+  all: readonly Unplaced[],
+  top: number,
+  height: number,
+  leastPitch = LEAST_PITCH,
+): Row[] {
   const lanes = all.filter(({ type }) => type === 'lane').length
-  const pitch = clamp((height - besidesPitch(all)) / lanes, LEAST_PITCH, WIDEST_PITCH)
+  const share = (height - besidesPitch(all)) / lanes
+  const pitch = share >= leastPitch ? Math.min(share, WIDEST_PITCH) : LEAST_PITCH
   let y = top
   return all.map((row, i): Row => {
     const { type, stack } = row
-    const laneBar = levelsOf(row) > 1 ? PART_BAR : clamp(pitch - 22, PART_BAR, 26)
+    const laneBar =
+      levelsOf(row) > 1 ? PART_BAR : clamp(pitch - 22, Math.min(PART_BAR, pitch - 3), 26)
     const bar = { track: TRACK_BAR, lane: laneBar, part: PART_BAR, rest: PART_BAR }[type]
     const own = type === 'lane' ? pitch + (levelsOf(row) - 1) * (PART_BAR + 2) : fixedHeight(row)
     const half = (levelsOf(row) * (bar + 2)) / 2

@@ -19,6 +19,7 @@ export function describeLesson(lesson: Lesson): void {
   const viewers = lesson.processes('film-viewer').map(name)
   const [server] = lesson.processes('film-server').map(name)
   const chart = new Schedule(['disk', ...viewers], (row) => (row === 'disk' ? server : row))
+  const ends = lesson.records('filmReadEnded', 'crash')
   for (const record of lesson.records(
     'filmReadBegan',
     'filmReadEnded',
@@ -29,14 +30,14 @@ export function describeLesson(lesson: Lesson): void {
     'crash',
   )) {
     const { type, host } = record
-    if (type === 'filmReadBegan')
-      chart.begin(
-        record,
-        'disk',
-        record.viewer === record.entity ? 'bulk' : `${name(record.viewer)} #${record.block}`,
-        record.viewer === record.entity ? 'muted' : 'request',
-      )
-    else if (type === 'filmBuffered') {
+    if (type === 'filmReadBegan') {
+      const isBulk = record.viewer === record.entity
+      const label = isBulk ? 'bulk' : `${name(record.viewer)} #${record.block}`
+      const tone = isBulk ? 'muted' : 'request'
+      const end = ends.find((each) => each.index > record.index && each.host === host)
+      chart.begin(record, 'disk', label, tone)
+      lesson.span(record, end, host, label, { tone })
+    } else if (type === 'filmBuffered') {
       const { block } = record
       if (block === 1) lesson.status(record, host, '#1 buffered')
       else lesson.status(record, host, `plays #${block - 1}, holds #${block}`, 'strong')

@@ -1,0 +1,70 @@
+// The Timeline and the Wire of a step show what the step is about.
+import { expect, test } from 'vitest'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { signLink } from '../../share/signed.ts'
+import { wireLabels } from '../../testing/library/wire-labels.ts'
+import { pageUser, userOf } from '../../testing/page/page-user.ts'
+import { linkOf } from '../store/links/link.ts'
+import { pictureRuns } from '../store/pictures/step-focus.ts'
+import { timelineScenes } from './scene.ts'
+
+const SIZE = { width: 1100, height: 380 }
+
+const stateAt = async (lesson, step) => (await userOf(lesson, { page: { step } })).state()
+const timelineOf = (state) =>
+  timelineScenes()(pictureRuns(state), SIZE, {
+    tab: 'timeline',
+    timeRange: state.timeRange,
+    unfolded: [],
+  })
+
+test('the Wire names senders and receivers, and leaves hidden traffic unlabelled', async () => {
+  const labels = wireLabels(pictureRuns(await stateAt('two-phase-commit', 'aborted')))
+  expect(labels.map(({ row, text }) => [row, text])).toEqual([
+    ['C', 'C → P1, P2, P3: PREPARE'],
+    ['P1', 'P1 → C: NO'],
+    ['P2', 'P2 → C: YES'],
+    ['P3', 'P3 → C: YES'],
+    ['C', 'C → P2, P3: ABORT'],
+  ])
+})
+
+test('a link keeps Fit run, which ends with the step, and a released link keeps its range', async () => {
+  const { revision } = libraryDocument('sweep-after-crash')
+  const link = `p.sweep-after-crash@${revision}!page=in-commit!question=in-commit!answer=shown!tab=timeline!range=0-130000000000`
+  const { follow, state } = pageUser({ plays: false })
+  await follow(signLink(link))
+  expect(timelineOf(state()).range).toEqual({ from: 0, to: 130e9 })
+  await follow(signLink(`${link}!fit=run`))
+  const { range, panels } = timelineOf(state())
+  expect([range.from, range.to / state().cursor.time]).toEqual([0, expect.closeTo(1, 1)])
+  expect(panels[0].sketch.description).toContain('The axis skips')
+  expect(linkOf(state())).toContain('!fit=run')
+})
+
+test('all sixteen members are in view, with the replies that are under way', async () => {
+  const { height, panels } = timelineOf(await stateAt('reply-implosion', 'implosion'))
+  const [{ rows, sketch }] = panels
+  expect(height).toBeCloseTo(SIZE.height)
+  expect(rows.filter(({ name }) => /^M\d+$/.test(name))).toHaveLength(16)
+  expect(sketch.targets.filter(({ label }) => label === 'REPLY')).toHaveLength(16)
+})
+
+test('the film server’s lane says for whom its disk reads', async () => {
+  const [{ sketch }] = timelineOf(await stateAt('stream-from-disk', 'edf')).panels
+  const reads = sketch.targets.filter(({ bar }) => bar?.owner === 'F').map(({ label }) => label)
+  expect(reads.join()).toContain('bulk,V1 #1,V2 #1,bulk')
+})
+
+test.each([
+  ['stable-storage', /^StablePut/, 'stablePutClose'],
+  ['whole-file-or-pages', /^(?!Rewriting)./, 'sampleRead'],
+])('in %s, a phase ends with its work', async (lesson, label, kind) => {
+  const [{ model }] = pictureRuns(await stateAt(lesson, libraryDocument(lesson).story.at(-1).id))
+  const ends = model.phases
+    .flatMap(({ text }, i) =>
+      label.test(text) ? model.trace.read(model.phases[i + 1].at).type : [],
+    )
+    .filter((type) => type !== 'crash')
+  expect(new Set(ends)).toEqual(new Set([kind]))
+})
