@@ -60,6 +60,7 @@ export const SLOW = [
   'trace/named-record.',
   'ui/act/session-commands.',
   'ui/gallery/search.',
+  'ui/inspector/run-pane.',
   'ui/inspector/transaction-names.',
   'ui/lecture/',
   'ui/picture/experiment-picture.',
