@@ -8,6 +8,7 @@ import { rulesAt } from '../rules/figure.ts'
 import { hasNumbers, replaceTransactionIds } from '../wording/transaction-names.ts'
 import { bySending } from './by-sending.ts'
 import { fillChips } from './chips.ts'
+import type { DeclaredBar } from './declared-bar.ts'
 import { addDefaults, partitionsOf, splitLocalLanes } from './defaults.ts'
 import type { Lesson, LessonDescription, LessonRun } from './description.ts'
 import { Draft, type DraftItem, lessonFor } from './draft.ts'
@@ -239,9 +240,11 @@ export function buildLessonModel(
   const messages = recent.filter(({ type }) => type === 'message')
   const traffic = resolve(run, messages, (where) => nodes.find(where, 'card'), outages)
   const sentences = eventSentences(run.trace, items, cards, draft.events)
+  let bars: DeclaredBar[] | undefined
   let work: Work | undefined
   let decided: Item[] | undefined
   const model: LessonModel = withLiveFigures({
+    bars: () => (bars ??= draft.bars.flatMap((declare) => declare())),
     work: () => (work ??= replaceTransactionIds(run.trace, collectWork(model, draft.work))),
     trace: run.trace,
     setup: run.setup,

@@ -8,6 +8,7 @@ import type { RunSetup } from '../../trace/setup.ts'
 import type { StagePlan } from '../../trace/stage-plan.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { SystemLevels } from '../inside/level.ts'
+import type { DeclaredBar } from './declared-bar.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
 import type { WorkDescription } from './work.ts'
 
@@ -267,6 +268,8 @@ export interface Lesson extends LessonRun {
   /** A stop for stepping and playback where only a figure changes. */
   event(at: When, sentence: string): void
 
+  /** Declares transactions or groups for the Timeline. The function is called only when they are needed. */
+  bars(declare: () => readonly DeclaredBar[]): void
   /** Declares operations and the reasons of decisions. The function is called only when they are needed. */
   work(describe: WorkDescription): void
 

@@ -4,6 +4,7 @@ import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { StagePlan } from '../../trace/stage-plan.ts'
 import type { SystemLevels } from '../inside/level.ts'
 import { ChipDraft } from './chips.ts'
+import type { DeclaredBar } from './declared-bar.ts'
 import type {
   Arrival,
   DefaultLayer,
@@ -58,6 +59,7 @@ export class Draft {
   readonly topics = new Map<RecordIndex, readonly string[]>()
   readonly rules: Parameters<Lesson['nameMessages']>[0][] = []
   readonly figures = new Map<string, FigureSource>()
+  readonly bars: (() => readonly DeclaredBar[])[] = []
   readonly work: WorkDescription[] = []
   readonly omitted = new Set<DefaultLayer>()
   levels: SystemLevels | undefined
@@ -160,6 +162,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     },
     phase: (from, text) => draft.phases.push({ at: indexOf(from), text, tone: 'muted' }),
     event: (at, sentence) => draft.events.set(indexOf(at), sentence),
+    bars: (declare) => draft.bars.push(declare),
     work: (describe) => draft.work.push(describe),
     stage: (plan, { overrides = false } = {}) => {
       draft.stage = overrides ? plan : (run.setup.stage ?? plan)

@@ -4,6 +4,7 @@ import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { StagePlan } from '../../trace/stage-plan.ts'
 import type { Work } from '../../trace/work.ts'
 import type { SystemLevels } from '../inside/level.ts'
+import type { DeclaredBar } from './declared-bar.ts'
 import type { Arrival, GroupOptions, LessonRun, MessageStyle, Stage } from './description.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
 import type { Intervals, Timed } from './sorted.ts'
@@ -180,6 +181,8 @@ export interface LessonModel extends LessonRun {
   /** By the record at which an item begins. */
   readonly topics: ReadonlyMap<RecordIndex, readonly string[]>
   readonly levels?: SystemLevels | undefined
+  /** The declared transactions and groups. They are collected at the first call. */
+  readonly bars: () => readonly DeclaredBar[]
   /** Operations and decisions, each in order. They are collected at the first call. */
   readonly work: () => Work
   /** Every figure besides `sequence`. */
