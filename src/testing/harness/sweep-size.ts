@@ -45,6 +45,15 @@ export function sweepCases<T>(all: readonly T[], turn = TURN): T[] {
   return all.filter((_, i) => isFull() || places.includes(i))
 }
 
+/** So many cases at even distances. The first depends on the turn and on the list's name, so that similar lists give different ones. */
+export function spreadCases<T>(all: readonly T[], sizes: Sizes, name: string): T[] {
+  const length = Math.min(all.length, sweepSize(sizes))
+  const first = hashText(name, TURN) >>> 0
+  const placeOf = (i: number): number =>
+    (first + Math.floor((i * all.length) / length)) % all.length
+  return Array.from({ length }, (_, i) => all[placeOf(i)] as T)
+}
+
 /** A fifth of a sample. It moves on only after five turns, or it would meet the same fifth of the whole list each time. */
 export const sampleOfSample = <T>(sample: readonly T[]): T[] =>
   sweepCases(sample, Math.floor(TURN / TURNS))

@@ -1,0 +1,62 @@
+/** The runs in which a view is compared with the trace: a lesson's own, and each of those with a fault of its “What if?” map. */
+
+import { NS_PER_MS } from '../../base/time-units.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { FAULT_KINDS } from '../../document/schema/case-schema.ts'
+import { roundOf } from '../../document/story/case-rounds.ts'
+import { namedInputs, runKey } from '../../document/story/pictures.ts'
+import type { ExplainedRun } from '../../experiment/explanation.ts'
+import { faultPointsOf, stretchOf } from '../../experiment/fault-points.ts'
+import {
+  type Episode,
+  formatIntervention,
+  type RunInputs,
+  withFault,
+} from '../../trace/run-inputs.ts'
+import { recordRun } from '../../what-if/recorded-run.ts'
+import { spreadCases } from '../harness/sweep-size.ts'
+
+export interface TriedRun extends ExplainedRun {
+  /** The lesson, its run and the added faults, as the command line takes them. */
+  readonly name: string
+}
+
+const OUTAGE_NS = 300 * NS_PER_MS
+
+/** The default run and the named ones, each once. */
+function ownRuns(document: ScenarioDocument): [name: string, inputs: RunInputs][] {
+  const all: [string, RunInputs][] = [['default', defaultInputs(document)]]
+  for (const { id } of document.runs ?? []) all.push([id, namedInputs(document, id)])
+  return [...new Map(all.map((each) => [runKey(document, each[1]), each])).values()]
+}
+
+/** A list for each kind of fault, and one of crashes that a restart follows. */
+function faultsOf(document: ScenarioDocument, { model, inputs }: ExplainedRun): Episode[][] {
+  const round = stretchOf(model, roundOf(document, inputs))
+  return FAULT_KINDS.flatMap((kind) => {
+    const faults = faultPointsOf(model, kind, round).map(({ fault }) => fault)
+    const alone = faults.map((fault) => [fault])
+    const restarted = faults.map(
+      (fault): Episode => [fault, { ...fault, action: 'reboot', time: fault.time + OUTAGE_NS }],
+    )
+    return kind === 'crash' ? [alone, restarted] : [alone]
+  })
+}
+
+/** `faults` says how many of each kind are added to each run. The runs come one at a time, because traces are large. */
+export async function* runsAndFaults(
+  document: ScenarioDocument,
+  faults: { readonly tiers: number; readonly full?: number },
+): AsyncGenerator<TriedRun> {
+  const sizes = { full: Number.POSITIVE_INFINITY, ...faults }
+  for (const [id, inputs] of ownRuns(document)) {
+    const run = await recordRun(document, inputs)
+    yield { ...run, name: `${document.id} ${id}` }
+    for (const [kind, all] of faultsOf(document, run).entries())
+      for (const episode of spreadCases(all, sizes, `${id} ${kind}`)) {
+        const name = [document.id, id, ...episode.map(formatIntervention)].join(' ')
+        yield { ...(await recordRun(document, episode.reduce(withFault, inputs))), name }
+      }
+  }
+}
