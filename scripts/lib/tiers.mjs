@@ -55,6 +55,7 @@ export const SLOW = [
   'testing/library/stage-state.',
   'testing/reference/reference.',
   'testing/release/',
+  'testing/transactions/',
   'text-pages.',
   'tidy.',
   'trace/named-record.',

@@ -61,9 +61,21 @@ export { PacketFields } from './lesson/packet-fields.ts'
 export { argumentsOf, indexesOf, isDeclared, programsOf, recordsOf } from './lesson/records.ts'
 export { Schedule, withIdleTime } from './lesson/schedule.ts'
 export { lastBefore, pushTo, type Timed } from './lesson/sorted.ts'
+export {
+  addStretch,
+  formerLabels,
+  revealing,
+  underWay,
+  whileDown,
+} from './lesson/transaction-states.ts'
 export type { WorkDraft } from './lesson/work.ts'
 export { duration } from './wording/durations.ts'
 export { literal } from './wording/marks.ts'
+export { listOf } from './wording/member-lists.ts'
 export { capital, hostName } from './wording/names.ts'
 export { brief, count, roughLength } from './wording/numbers.ts'
-export { userNames, wholeTransactionNames } from './wording/transaction-names.ts'
+export {
+  replaceTransactionIds,
+  userNames,
+  wholeTransactionNames,
+} from './wording/transaction-names.ts'

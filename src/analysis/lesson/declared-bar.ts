@@ -3,6 +3,21 @@
 import type { EntityId, RecordIndex } from '../../trace/record.ts'
 import type { Tone } from './figure.ts'
 
+/** How far a transaction has come. */
+export interface Phase {
+  /** Such as `T1`. */
+  readonly transaction: string
+  /** The transaction in full, such as `T1 on W1: note`. */
+  readonly subject: string
+  /** What it writes, once that is known. */
+  readonly files?: string | undefined
+  /** Such as `voting` or `aborted`. */
+  readonly word: string
+  readonly reason?: string | undefined
+  /** An earlier attempt has aborted. */
+  readonly isRetry?: boolean
+}
+
 export interface BarState {
   /** From the longest form to the shortest, without the bar's name. Each must be true by itself. */
   readonly words: readonly string[]
@@ -16,6 +31,8 @@ export interface BarState {
 /** A state that holds from its record until the next stretch. */
 export interface Stretch extends BarState {
   readonly at: RecordIndex
+  /** In a shell session, whose bars are often too short to divide: the facts for a label of the whole bar. */
+  readonly phase?: Phase | undefined
   /** Former labels, by which stored steps still find it. */
   readonly aliases?: readonly string[] | undefined
 }
@@ -24,7 +41,7 @@ export interface Stretch extends BarState {
 export interface DeclaredBar {
   readonly kind: 'transaction' | 'group'
   readonly name: string
-  /** By default its name. In a row that is called otherwise, its labels begin with its name. */
+  /** A group's row, by default its name. In a row that is called otherwise, a bar's label begins with its name. */
   readonly row?: string | undefined
   /** The name of the bar under which it lies. */
   readonly parent?: string | undefined
@@ -37,4 +54,23 @@ export interface DeclaredBar {
   readonly entity?: EntityId | undefined
   /** Former labels of the whole bar, by which stored steps still find it. */
   readonly aliases?: readonly string[] | undefined
+}
+
+/** What follows a transaction's name where its outcome has no room. */
+export const SIGNS: Partial<Record<Tone, string>> = { reply: ' ✓', loss: ' ✗' }
+
+/** A bar's stretches while a question is open. Those that then say the same are joined, because a border would give away a change. */
+export function duringQuestion({ stretches }: DeclaredBar): Stretch[] {
+  const shown: Stretch[] = []
+  for (const stretch of stretches) {
+    const { at, aliases = [], phase, duringQuestion: state } = stretch
+    const last = shown.at(-1)
+    const [word = ''] = state?.words ?? []
+    if (!state) shown.push(stretch)
+    else if (last?.words[0] === word)
+      shown[shown.length - 1] = { ...last, aliases: [...(last.aliases ?? []), ...aliases] }
+    else
+      shown.push({ ...state, at, aliases, phase: phase && { ...phase, word, reason: undefined } })
+  }
+  return shown
 }

@@ -8,7 +8,7 @@ import type { RunSetup } from '../../trace/setup.ts'
 import type { StagePlan } from '../../trace/stage-plan.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { SystemLevels } from '../inside/level.ts'
-import type { DeclaredBar } from './declared-bar.ts'
+import type { DeclaredBar, Phase } from './declared-bar.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
 import type { WorkDescription } from './work.ts'
 
@@ -99,21 +99,6 @@ export interface MessageStyle {
     /** It only lights the cable, unless a step names it or it is the first that a fault stops. */
     readonly isQuiet: boolean
   }
-}
-
-/** How far a transaction has come. */
-export interface Phase {
-  /** Such as `T1`. */
-  readonly transaction: string
-  /** The transaction in full, such as `T1 on W1: note`. */
-  readonly subject: string
-  /** What it writes, once that is known. */
-  readonly files?: string | undefined
-  /** Such as `voting` or `aborted`. */
-  readonly word: string
-  readonly reason?: string | undefined
-  /** An earlier attempt has aborted. */
-  readonly isRetry?: boolean
 }
 
 /** From its record on, a stage replaces the label and the tone of a span or a summary. */

@@ -10,7 +10,6 @@ import { isCutOff, ONLY_FRAMES_BLOCKED, passesSignals } from '../lesson/cable.ts
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { indexesOf, recordsOf } from '../lesson/records.ts'
 import { frameShort, isAnswer, packetType } from '../wording/names.ts'
-import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import { groupBars, listOf, ownGroupStages } from './group-tracks.ts'
 import { messagesOf } from './lane-tracks.ts'
 import {
@@ -22,7 +21,7 @@ import {
   trackOf,
   untilNext,
 } from './track.ts'
-import { childBars, transactionBars, withPhases } from './transaction-bars.ts'
+import { transactionSpans } from './transaction-bars.ts'
 
 type Bar = Span & Look
 
@@ -143,12 +142,7 @@ export const runTracks = cached((model: LessonModel): RunTracks => {
     ({ node }) => node.name,
   )
   const partitions = partitionBars(model)
-  const transactions =
-    own.get('Transaction')?.map(withPhases) ??
-    (model.levels && model.whole
-      ? []
-      : replaceTransactionIds(model.trace, transactionBars(model.trace)))
-  const children = replaceTransactionIds(model.trace, childBars(model.trace))
+  const transactions = transactionSpans(model)
   const groups = own.get('Group')?.map((item) => ({ ...item, stages: ownGroupStages(model, item) }))
   // A phase that another track shows is not repeated. A transaction's bar has all of its phases.
   const shown = new Set(partitions.map(({ at }) => model.trace.time(at)))
@@ -165,7 +159,6 @@ export const runTracks = cached((model: LessonModel): RunTracks => {
   const overview = [
     track('Phase', phases),
     named.transactions,
-    track('↳ children', children),
     track('Group', groups ?? (hasShell ? [] : groupBars(model.trace))),
     track('Token', tokenBars(model)),
     named.partitions,

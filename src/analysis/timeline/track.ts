@@ -4,6 +4,7 @@ import { cached } from '../../base/cached.ts'
 import { countBelow, countWhile } from '../../base/search.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
+import type { DeclaredBar } from '../lesson/declared-bar.ts'
 import type { Tone } from '../lesson/figure.ts'
 import { Intervals } from '../lesson/sorted.ts'
 
@@ -17,6 +18,8 @@ export interface Span {
   readonly at: RecordIndex
   /** NONE if it never ends. */
   readonly end: RecordIndex
+  /** The transaction or group whose stretches are drawn in its place. */
+  readonly declared?: DeclaredBar
 }
 
 export interface Look {
@@ -38,6 +41,9 @@ export interface Look {
   readonly due?: number
   /** They divide the bar. One that is too narrow for that has the tone of the latest. */
   readonly stages?: readonly Stage[] | undefined
+  /** They replace the stages while a question is open. */
+  readonly stagesDuringQuestion?: () => readonly Stage[]
+  readonly commitPoint?: RecordIndex | undefined
   /** It stands for a server's part in a commit, which the row of transactions names. */
   readonly isSummary?: boolean
 }

@@ -30,7 +30,7 @@ function timelineProblems({ runs: all }: Slide, timeRange: Settings['timeRange']
       : []
   })
   const tracks = panels.flatMap(({ rows }) => rows.map(({ name }) => name))
-  if (tracks.includes('Phase') && tracks.includes('Transaction'))
+  if (tracks.includes('Phase') && tracks.some((name) => /^(Transaction|T\d+)$/.test(name)))
     problems.push('a transaction’s phase has a row of its own')
   const targets = panels.flatMap(({ sketch }) => sketch.targets)
   const arrows = targets

@@ -36,6 +36,8 @@ export interface PictureStep {
   readonly placed?: readonly string[] | undefined
   /** It belongs to a round of questions, which are answered from the labels of the stage. */
   readonly isQuestion?: boolean | undefined
+  /** Its question has not been revealed, so the Timeline withholds the outcomes of transactions. */
+  readonly isQuestionOpen?: boolean | undefined
   /** Where a second run goes. By default the scene chooses. */
   readonly place?: 'below' | 'right' | undefined
 }
@@ -92,6 +94,7 @@ export interface Moment {
   /** The picture is narrow, and is made as high as its contents need. */
   readonly grows?: boolean | undefined
   readonly isQuestion?: boolean | undefined
+  readonly isQuestionOpen?: boolean | undefined
   /** The figures that the step names. */
   readonly figures?: readonly string[] | undefined
   /** The ns that a time axis covers, if two runs share it. */
@@ -145,6 +148,7 @@ export function momentOf(
     },
     show: given?.show ?? {},
     isQuestion: given?.isQuestion,
+    isQuestionOpen: given?.isQuestionOpen,
     figures: given?.figures,
     ...matching(step?.highlight),
     reserved: step?.reserved && matching(step.reserved),

@@ -11,11 +11,12 @@ import {
   untilNext,
   workOf,
 } from '../../analysis/timeline/track.ts'
-import { length, moment } from '../../analysis/wording/numbers.ts'
 import { groupBy } from '../../base/group-by.ts'
-import type { Box, Sketch } from '../picture/sketch.ts'
+import type { Box } from '../picture/sketch.ts'
 import { TONES } from '../picture/tones.ts'
-import type { Now } from './layers.ts'
+import { addTarget, type PlacedBar } from './bar-target.ts'
+import { drawCommitPoint, drawDeclared, THINNEST } from './declared-bars.ts'
+import { hasBegun, type Now } from './layers.ts'
 import type { Plot } from './plot.ts'
 
 /** With more spans in view, a track is a histogram. */
@@ -23,7 +24,8 @@ export const MOST_SPANS = 240
 /** With more, only the bars that are wide enough to be hit can be selected. */
 const MOST_TARGETS = 30
 const MOST_LEVELS = 3
-const THINNEST = 3
+/** Declared bars never share a place. If they need more levels than this, they are a histogram. */
+export const MOST_DECLARED_LEVELS = 16
 const NARROW = 7
 /** A narrower bar is not divided into its stages. */
 const DIVIDED = 150
@@ -39,6 +41,27 @@ export interface Stack {
 
 type InView = Pick<Plot, 'moment' | 'range'>
 
+/** Each span takes the first level that is free when it begins, and a child one below its parent's. */
+export function levelsInOrder(spans: readonly Span[], most = Number.POSITIVE_INFINITY): number[] {
+  const ends: number[] = []
+  const byName = new Map<string | undefined, number>()
+  return spans.map(({ at, end, declared }) => {
+    const above = byName.get(declared?.parent) ?? -1
+    const free = ends.findIndex((each, level) => level > above && each <= at)
+    const level = free < 0 ? Math.min(ends.length, most - 1) : free
+    ends[level] = Math.max(ends[level] ?? 0, end)
+    if (declared) byName.set(declared.name, level)
+    return level
+  })
+}
+
+function declaredStack(track: Track, found: readonly Span[]): Stack {
+  const own = levelsInOrder(found)
+  const levels = Math.max(...own) + 1
+  if (levels > MOST_DECLARED_LEVELS) return { track, spans: null, levels: 1 }
+  return { track, spans: found.map((span, i) => [span, own[i] ?? 0, track]), levels }
+}
+
 /** `extras` are spans of other tracks. They take the levels that the track's own leave free. */
 export function stackOf(
   { moment, range }: InView,
@@ -49,6 +72,7 @@ export function stackOf(
   const { trace } = moment.model
   const found = spansIn(trace, track.spans, range, MOST_SPANS + 1)
   if (found.length > MOST_SPANS) return { track, spans: null, levels: 1 }
+  if (found[0]?.declared) return declaredStack(track, found)
   const levels: TimeRange[][] = []
   const spans = [...found.map((span) => [span, track] as const), ...extras].map(([span, own]) => {
     const [from, to] = [trace.time(span.at), trace.time(Math.min(span.end, trace.length - 1))]
@@ -100,16 +124,12 @@ const rectPath = ({ x, y, width, height }: Box): string =>
   `M${x.toFixed(1)} ${y.toFixed(1)}h${width.toFixed(1)}v${height.toFixed(1)}h${(-width).toFixed(1)}Z`
 
 /** A span or one of its stages, with the look that it ends with. */
-export interface Bar extends Span, Look {
-  readonly box: Box
-  readonly owner: string
+export interface Bar extends PlacedBar {
   /** It goes without a label if it is too short to hold one. */
   readonly isMinor: boolean
   readonly matches: readonly string[]
   /** While its look may change. */
   readonly life: Span
-  /** The first record of the whole span. */
-  readonly first: number
   lookAt(prefix: number): Look
 }
 
@@ -124,7 +144,7 @@ function partsOf(
   track: Track,
 ): (Span & Pick<Bar, 'lookAt'>)[] {
   const look = track.lookOf(span, moment.prefix)
-  const { stages = [] } = look
+  const stages = (moment.isQuestionOpen && look.stagesDuringQuestion?.()) || (look.stages ?? [])
   const [first] = stages
   const { at, end } = span
   if (!first) return [{ at, end, lookAt: (prefix) => track.lookOf(span, prefix) }]
@@ -166,16 +186,44 @@ function partsOf(
   })
 }
 
+const topOf = (level: number, levels: number, middle: number, height: number): number =>
+  middle + (level - levels / 2) * (height + 2) + 1
+
+function drawDeclaredBars(
+  plot: Plot,
+  { track, spans, levels }: Stack,
+  y: number,
+  height: number,
+): void {
+  const { moment, range, xOf } = plot
+  if (!spans?.[0]?.[0].declared || moment.time < range.from) return
+  const begun = spans.filter(([span]) => hasBegun(span, moment))
+  for (const [level, own] of groupBy(begun, (each) => each[1])) {
+    let { left } = plot
+    for (const [i, [span]] of own.entries()) {
+      const next = own[i + 1]?.[0]
+      const place = {
+        owner: track.name,
+        y: topOf(level, levels, y, height),
+        height,
+        left,
+        right: next ? xOf(next.at) : plot.sketch.width,
+      }
+      if (span.declared) left = drawDeclared(plot, span, span.declared, place)
+    }
+  }
+}
+
 function barsOf(plot: Plot, { track, spans, levels }: Stack, y: number, height: number): Bar[] {
   const { moment, xOf } = plot
   const { prefix, highlights, step } = moment
   return (moment.time < plot.range.from ? [] : (spans ?? []))
-    .filter(([{ at }]) => at < Math.max(1, prefix))
+    .filter(([span]) => !span.declared && hasBegun(span, moment))
     .flatMap(([span, level, own]) =>
       partsOf(plot, span, own).map((part, i, parts): Bar => {
         const { at, end } = part
         const look = part.lookAt(prefix)
-        const top = y + (level - levels / 2) * (height + 2) + 1
+        const top = topOf(level, levels, y, height)
         const box = { x: xOf(at), y: top, width: Math.max(THINNEST, xOf(end) - xOf(at)), height }
         const isMarked =
           end >= (look.isState ? prefix : (step?.from ?? 0)) && (spans?.length ?? 0) <= MOST_TARGETS
@@ -206,6 +254,7 @@ function barsOf(plot: Plot, { track, spans, levels }: Stack, y: number, height: 
 /** `y` is the middle of the stack, and `height` that of one level. */
 export function drawStack(plot: Plot, stack: Stack, y: number, height: number): Bar[] {
   if (!stack.spans) drawHistogram(plot, workOf(stack.track), y, height)
+  drawDeclaredBars(plot, stack, y, height)
   const bars = barsOf(plot, stack, y, height)
   const isNarrow = ({ box, level }: Bar): boolean => box.width < NARROW || level !== undefined
   for (const bar of bars) {
@@ -214,7 +263,8 @@ export function drawStack(plot: Plot, stack: Stack, y: number, height: number): 
       plot.layers.during(bar.life, (sketch, now) => {
         const box = boxAt(plot, bar, now)
         if (!isNarrow(bar)) sketch.chip(box, '', bar.lookAt(now.prefix).tone, bar.matches)
-        if (isTarget) addTarget(plot, sketch, { ...bar, box }, now)
+        if (isTarget)
+          addTarget(plot, sketch, { ...bar, box, label: bar.lookAt(now.prefix).label }, now)
       })
   }
   const narrow = bars.filter(isNarrow).map((bar) => ({ ...bar.life, bar }))
@@ -236,33 +286,7 @@ export function drawStack(plot: Plot, stack: Stack, y: number, height: number): 
       sketch.path(filled.join(''), { fill: TONES[tone].stroke, opacity: hasLevels ? 0.25 : 1 })
     }
   })
+  for (const { at, commitPoint, box } of bars)
+    if (at === commitPoint) drawCommitPoint(plot, at, box)
   return bars
-}
-
-/** The bars of transactions and of jobs open the levels of their topics. */
-export function levelOfBar(
-  { moment: { model } }: Plot,
-  { opens, stages, first }: Bar,
-): string | undefined {
-  return opens ?? (stages && model.levels?.ofTopic(model.topics.get(first)?.at(-1) ?? ''))
-}
-
-function addTarget(plot: Plot, sketch: Sketch, bar: Bar, { prefix }: Now): void {
-  const { trace } = plot.moment.model
-  const { at, end, box, owner, entity = trace.entity(at) } = bar
-  const { label } = bar.lookAt(prefix)
-  const duration = end < prefix ? trace.time(end) - trace.time(at) : 0
-  const times = `at ${moment(trace.time(at))}${duration > 0 ? `, for ${length(duration)}` : ''}`
-  const name = trace.nameOf(entity)
-  const description = `${owner}: ${label}, ${times}.`
-  sketch.targets.push({
-    type: 'event',
-    entity: name,
-    record: at,
-    label,
-    description,
-    box,
-    level: levelOfBar(plot, bar),
-    bar: { owner, end, first: bar.stages && bar.first },
-  })
 }

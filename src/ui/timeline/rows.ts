@@ -15,6 +15,7 @@ import { NONE } from '../../trace/record.ts'
 import type { Moment } from '../picture/moment.ts'
 import { nodesOf } from '../picture/sequence/lanes.ts'
 import { type Stack, stackOf } from './bars.ts'
+import { transactionRows } from './transaction-rows.ts'
 
 /** Among the unfolded names, this one stands for the machines and events that a step leaves out. */
 export const EVERYTHING = '*'
@@ -33,6 +34,8 @@ const MOST_BUSY = 16
 const LABELLED_PITCH = 38
 const GOOD_PITCH = 48
 const WIDEST_PITCH = 190
+/** More transactions than this share a row. */
+const MOST_TRANSACTIONS = 6
 const MOST_NETWORKS = 3
 const MOST_PROCESSES = 5
 /** A folded lane shows its disk accesses and timers if there are at most this many lanes, and this many of each. */
@@ -152,7 +155,7 @@ function chooseNodes(view: View, height: number): LessonNode[] {
       return 3
     const { bars, marks, sent } = laneTracks(model)(node)
     const isBusy =
-      [marks.spans, sent].some((spans) => spansIn(model.trace, spans, range, 1).length > 0) ||
+      [marks.spans, sent].some((spans) => spansIn<Span>(model.trace, spans, range, 1).length > 0) ||
       spansIn(model.trace, bars.spans, range, 2).some(
         (span) => model.trace.time(span.at) > range.from || !bars.lookOf(span, 0).isState,
       )
@@ -269,8 +272,16 @@ const besidesPitch = (rows: readonly Unplaced[]): number =>
 /** The rows may need more than `height`. They then scroll. */
 export function rowsOf(view: View, top: number, height: number): Row[] {
   const { model } = view.moment
-  const { overview, networks } = runTracks(view.whole)
-  const needed = rowsOfTracks(view, 'track', overview)
+  const { overview, networks, transactions } = runTracks(view.whole)
+  const needed = rowsOfTracks(
+    view,
+    'track',
+    overview.flatMap((track) =>
+      track === transactions
+        ? transactionRows(model.trace, track, view.outer, MOST_TRANSACTIONS)
+        : track,
+    ),
+  )
   const tracks = [
     ...needed,
     ...rowsOfTracks(view, 'track', [multicastTrack(model)], 2),

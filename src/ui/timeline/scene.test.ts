@@ -34,7 +34,7 @@ const timeRange = { from: 58e6, to: 96e6 }
 
 test('has the tracks that the run has, one row for each machine, and the diagram’s labels', async () => {
   const { names, texts } = await drawn(commit, { timeRange })
-  expect(names).toEqual(['Transaction', 'Ethernet', 'C', 'P1', 'P2', 'P3'])
+  expect(names).toEqual(['T1', 'Ethernet', 'C', 'P1', 'P2', 'P3'])
   expect(texts).toEqual(expect.arrayContaining(['PREPARE × 3', 'YES', 'in doubt']))
   expect(texts.filter((text) => text.startsWith('YES ×'))).toEqual([])
 })
@@ -239,8 +239,8 @@ test('a forced write has one label, and the transaction’s bar waits for its co
   expect(textsOf('yes').filter((text) => text.includes('PREPARED'))).toEqual(
     Array(3).fill('log PREPARED'),
   )
-  expect(textsOf('aborted', at(70)).filter((text) => text.startsWith('T1'))).toEqual([
-    'T1 at P1, P2, P3 · voting',
+  expect(textsOf('aborted', at(70)).filter((text) => /voting|aborted →/.test(text))).toEqual([
+    'voting',
   ])
   expect(textsOf('aborted')).not.toContain('Phase')
 })
@@ -314,7 +314,7 @@ test('a multicast names the members that it reaches, and children lie under thei
   expect(job.described).toContain('Multicast: SUSPEND reaches W1, W2, W3')
   expect(job.texts.join('|')).not.toContain('SUSPEND reaches')
   const { names } = await drawn(trial(libraryDocument('nested-transactions')))
-  expect(names.slice(0, 2)).toEqual(['Transaction', '↳ children'])
+  expect(names.slice(0, 2)).toEqual(['T1', '↳ T1.1 flight'])
 })
 
 test.each([
@@ -355,8 +355,10 @@ test('a transaction’s outcome does not label the time before it', async () => 
       ...FITTED,
       timeRange: { from: 0, to: ms * 1e6 },
     })
-      .panels[0].sketch.targets.filter(({ bar }) => bar?.owner === 'Transaction')
+      .panels[0].sketch.targets.filter(({ bar }) => bar?.owner === 'T1')
       .map(({ label }) => label.split(' · ')[1])
-  expect(labelsUpTo(200)).toEqual(['active', 'voting', 'deciding', 'committed'])
-  expect(labelsUpTo(20_000)).toEqual(['ends in commit'])
+  expect(labelsUpTo(200).join('|')).toMatch(
+    /^active\|voting\|deciding\|committed at C.*\|committed$/,
+  )
+  expect(labelsUpTo(20_000)).toEqual(labelsUpTo(200))
 })

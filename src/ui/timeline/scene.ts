@@ -123,7 +123,7 @@ function framed(run: PictureRun, { timeRange, isLive }: Settings): FramedRun {
     frame,
     isGrowing: !!growing,
     cursor: to,
-    step: { to, show: step?.show },
+    step: { to, show: step?.show, isQuestionOpen: step?.isQuestionOpen },
   }
 }
 

@@ -2,6 +2,7 @@
 
 import type { Chip, EntityId, Lesson, Now } from '../../../analysis/api.ts'
 import { firstCutOff, hostName, isRunByHand, servedExchanges } from '../../../analysis/api.ts'
+import { attemptBars } from './attempt-bars.ts'
 import { describeWork } from './booking-work.ts'
 import { describeNewestVersion, describeSets } from './stage-state.ts'
 import { accessSets, advance, pageGrid, type TreeState, treeGraph } from './trees.ts'
@@ -94,6 +95,7 @@ function describeChain(lesson: Lesson): Map<number, string> {
 
 function describeTrees(lesson: Lesson, clerks: readonly EntityId[]): void {
   const names = describeChain(lesson)
+  lesson.bars(() => attemptBars(lesson, names))
   const hostOf = (process: EntityId): string => lesson.trace.nameOf(lesson.trace.parentOf(process))
   const records = lesson
     .records(

@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest'
-import { buildLessonModel } from '../../../analysis/lesson/build.ts'
-import { runTracks } from '../../../analysis/timeline/run-tracks.ts'
 import { machinesInDetails } from '../../../testing/pictures/details-picture.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { records, type Trial, trial } from '../../../testing/runs/trial.ts'
@@ -54,17 +52,4 @@ test('a crashed machine shows its prepared state', async () => {
   const { said } = await machinesInDetails(doubt, doubt.trace.cursorAfter(waiting))
   expect(said('P2')).toMatch(/Lock x held, Waiting A B.*T1 prepared/)
   expect(said('P1')).not.toMatch(/Waiting/)
-})
-
-test('the timeline has a stage for each phase of a transaction', () => {
-  const { overview } = runTracks(buildLessonModel(trial(twoPhaseCommit), []))
-  const { spans, lookOf } = overview.find(({ name }) => name === 'Transaction')
-  expect(spans.all.map((span) => lookOf(span, 0).stages.map(({ label }) => label))).toEqual([
-    [
-      'T1 · active',
-      'T1 at P1, P2, P3 · voting',
-      'T1 at P1, P2, P3 · deciding',
-      'T1 at P1, P2, P3 · committed',
-    ],
-  ])
 })

@@ -1,11 +1,12 @@
 /** An intentions list in the Lesson view: the list, the commit flag and the accounts on stable storage. */
 
 import type { ByCode, Chip, EntityId, Lesson } from '../../../analysis/api.ts'
-import { chipText, firstCutOff, isRunByHand } from '../../../analysis/api.ts'
+import { chipText, firstCutOff, isRunByHand, replaceTransactionIds } from '../../../analysis/api.ts'
 import { type BlockChange, blockChanges } from '../../storage/analysis/diagram.ts'
 import { DiskHistory } from '../../storage/analysis/disk-history.ts'
 import { describeWork, type FlagState } from './intentions-work.ts'
 import { keepAlivesOf } from './keep-alives.ts'
+import { recoveredBars, type ServerEvent } from './recovered-bars.ts'
 
 /** Enough for a transfer and two recoveries. */
 const SHEET_ROWS = 11
@@ -97,6 +98,35 @@ function chipsOfRow(
     )
 }
 
+/** The commit point is the write after which the flag reads as set. */
+function serverEvents(lesson: Lesson, flags: readonly FlagState[]): ServerEvent[] {
+  const servers = lesson.processes('transaction-server')
+  const crashes = new Set(lesson.records('crash').map(({ time }) => time))
+  const records = lesson.records(
+    'transactionOpen',
+    'flagBegun',
+    'transactionClose',
+    'recoveryClose',
+    'processDestroyed',
+  )
+  const events = records.flatMap((record): ServerEvent | [] => {
+    const { type, index, host, entity, time } = record
+    if (type === 'flagBegun') return { type: 'committing', index, host }
+    if (type === 'processDestroyed')
+      return servers.includes(entity) && !crashes.has(time) ? { type: 'stop', index, host } : []
+    if (type === 'transactionOpen') {
+      const transaction = replaceTransactionIds(lesson.trace, `T${record.transaction}`)
+      return { type: record.isRedo ? 'redo' : 'begin', index, host, transaction }
+    }
+    const isDropped = record.outcome === 'aborted' || record.outcome === 'discarded'
+    return { type: isDropped ? 'abort' : 'applied', index, host }
+  })
+  const commits = flags
+    .filter(({ isSet }) => isSet)
+    .map(({ at, host }): ServerEvent => ({ type: 'commit', index: at, host }))
+  return [...events, ...commits]
+}
+
 function describePages(lesson: Lesson): void {
   const first = lesson.records('blockNamed')[0]?.host ?? ''
   const history = historyOf(lesson, first)
@@ -147,6 +177,7 @@ function describePages(lesson: Lesson): void {
   }
   if (firstWrite !== undefined) lesson.row(firstWrite, first, 'Total', [], TOTAL_ROW)
   lesson.work((work) => describeWork(lesson, work, flags))
+  lesson.bars(() => recoveredBars(lesson, serverEvents(lesson, flags)))
   lesson.figure('pages', ({ past }) => ({
     type: 'slots',
     title: 'Stable storage',

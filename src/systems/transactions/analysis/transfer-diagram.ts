@@ -4,6 +4,7 @@ import type { ByCode, Chip, EntityId, Lesson, LessonRecord, Where } from '../../
 import { firstCutOff, hostName } from '../../../analysis/api.ts'
 import { DISK_STATES, Field } from '../../../trace/fields.ts'
 import type { RecordName } from '../../../trace/named-record.ts'
+import { recoveredBars, type ServerEvent } from './recovered-bars.ts'
 import {
   addFigures,
   type Contents,
@@ -122,9 +123,38 @@ function commitsOf(lesson: Lesson): readonly LessonRecord[] {
   return write.outcome === 'done' || isFinished ? [write] : []
 }
 
+/** What the server does to its transactions, apart from writing and erasing its journal. */
+function serverEvents(lesson: Lesson): ServerEvent[] {
+  const recovering = new Set<string>()
+  return lesson
+    .records('change:text', 'reboot', 'diskOpen', 'mounted', 'diskLost')
+    .flatMap((record): ServerEvent | [] => {
+      const { type, index, host } = record
+      if (type === 'reboot') recovering.add(host)
+      if (type === 'diskLost') return { type: 'stop', index, host }
+      if (type === 'mounted' && recovering.delete(host)) return { type: 'applied', index, host }
+      if (type === 'diskOpen' && record.access === 'write' && recovering.has(host))
+        return { type: 'redo', index, host }
+      if (type !== 'change:text' || record.name !== 'transaction') return []
+      const [, number, change] = /^(\d+) (has begun|is aborted)$/.exec(record.after) ?? []
+      return number
+        ? {
+            type: change === 'has begun' ? 'begin' : 'abort',
+            index,
+            host,
+            transaction: `T${number}`,
+          }
+        : []
+    })
+}
+
 function describeJournal(lesson: Lesson, files: readonly number[], hold: Hold): void {
+  const events: ServerEvent[] = []
+  lesson.bars(() => recoveredBars(lesson, [...events, ...serverEvents(lesson)]))
   for (const record of commitsOf(lesson)) {
-    const { host } = record
+    const { host, index } = record
+    const transaction = 'transaction' in record ? `T${record.transaction}` : undefined
+    events.push({ type: 'commit', index, host, transaction })
     lesson.mark(record, host, 'journal on disk', 'strong')
     hold(record.index, host, 'Journal', asNew(files.keys()))
     const journal = lesson
@@ -140,7 +170,10 @@ function describeJournal(lesson: Lesson, files: readonly number[], hold: Hold): 
           accessOf(lesson, each).block === journal &&
           accessOf(lesson, each).access === 'write',
       )
-    if (erased) hold(erased.index, host, 'Journal', [])
+    if (erased) {
+      hold(erased.index, host, 'Journal', [])
+      events.push({ type: 'applied', index: erased.index, host })
+    }
     const failure = lesson
       .records('diskLost')
       .find((each) => each.host === host && each.index > record.index)

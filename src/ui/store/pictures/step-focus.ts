@@ -22,6 +22,7 @@ import { answerHere, isAtTakeaway, runModeOf } from '../modes/mode.ts'
 import { sceneHere } from '../modes/shell.ts'
 import { hasSessionPace } from '../playback/lesson-playback.ts'
 import { draftOf, replacesCards } from '../scenario.ts'
+import { questionHere } from '../story/questions.ts'
 import { preparedRun } from '../story/step-runs.ts'
 import { currentStep, outside, pictureHere, sideOfStep, storyOf } from '../story/steps.ts'
 import { comparedRunTitle } from './compared-run-title.ts'
@@ -161,7 +162,12 @@ export function pictureRuns(state: AppState, model = lessonModelOf(state.run)): 
     document && all[0] && isProtocolTab(tab)
       ? [inPlaceOfHistory(document, alone(all[0]), figuresOfTab(state, tab))]
       : all
-  const runs = ofTab.map((run) => withRulePart(state, run))
+  const isQuestionOpen = runModeOf(state).kind === 'story' && questionHere(state) !== null
+  const runs = ofTab
+    .map((run) => withRulePart(state, run))
+    .map((run) =>
+      isQuestionOpen && run.step ? { ...run, step: { ...run.step, isQuestionOpen } } : run,
+    )
   return document?.sweeps
     ? runs.map((run) => ({ ...run, plots: plotsOf(document, run.step?.figures) }))
     : runs

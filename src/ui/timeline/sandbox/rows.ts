@@ -16,7 +16,7 @@ import { cached } from '../../../base/cached.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { NONE } from '../../../trace/record.ts'
 import type { Moment } from '../../picture/moment.ts'
-import { type Stack, stackOf } from '../bars.ts'
+import { levelsInOrder, MOST_DECLARED_LEVELS, type Stack, stackOf } from '../bars.ts'
 import type { Plot } from '../plot.ts'
 import { fixedHeight, LEAST_PITCH, machineOf, placeRows, type Row, type Unplaced } from '../rows.ts'
 
@@ -31,17 +31,12 @@ const TRACKS_HEIGHT = 54
 
 type InView = Pick<Plot, 'moment' | 'range'>
 
-/** Each span takes the first level that is free when it begins. `starts` are the records at which each level is first used. */
-const levelsOf = cached(({ spans }: Track) => {
-  const [ends, starts]: [number[], number[]] = [[], []]
-  const levels = new Map<Span, number>()
-  for (const span of spans.all) {
-    const free = ends.findIndex((end) => end <= span.at)
-    const level = free < 0 ? Math.min(ends.length, MOST_LEVELS - 1) : free
-    ends[level] = Math.max(ends[level] ?? 0, span.end)
-    starts[level] ??= span.at
-    levels.set(span, level)
-  }
+/** `starts` are the records at which each level is first used. */
+const levelsOf = cached(({ spans: { all } }: Track) => {
+  const own = levelsInOrder(all, all[0]?.declared ? MOST_DECLARED_LEVELS : MOST_LEVELS)
+  const levels = new Map(all.map((span, i) => [span, own[i] ?? 0]))
+  const starts: number[] = []
+  for (const [{ at }, level] of levels) starts[level] ??= at
   return { levels, starts }
 })
 
@@ -128,7 +123,7 @@ export function sandboxRows(
   })
   const begun = overview
     .filter((track) => !OMITTED_TRACKS.includes(track.name) && hasBegun(track, moment))
-    .map((track) => rowOf(track, MOST_LEVELS))
+    .map((track) => rowOf(track, MOST_DECLARED_LEVELS))
   const rows = [
     ...begun,
     ...(hasRoom && !moment.model.setup.protocol ? networks : []).map((track) => rowOf(track, 1)),

@@ -1,0 +1,90 @@
+/** The bars of subtransactions. A child's commit is provisional until its ancestors have decided. */
+
+import type { BarState, DeclaredBar, Lesson, RecordIndex, Stretch } from '../../../analysis/api.ts'
+import {
+  countWhile,
+  formerLabels,
+  groupBy,
+  NONE,
+  replaceTransactionIds,
+  revealing,
+  underWay,
+} from '../../../analysis/api.ts'
+
+export interface TopLevel {
+  readonly name: string
+  commitPoint?: RecordIndex
+  abortPoint?: RecordIndex
+}
+
+const PROVISIONAL: BarState = {
+  words: ['provisionally committed', 'provisional'],
+  tone: 'reply',
+  isProvisional: true,
+}
+
+/** `T5`, `T5.1` and `T5.1.2` for the last of these. */
+const lineageOf = (path: string): string[] =>
+  path.split('.').map((_, i, parts) => parts.slice(0, i + 1).join('.'))
+
+export function childBars(lesson: Lesson, tops: ReadonlyMap<string, TopLevel>): DeclaredBar[] {
+  const named = (text: string): string => replaceTransactionIds(lesson.trace, text)
+  const begins = lesson.records('treeNodeBegun').filter(({ depth }) => depth > 0)
+  const byPath = new Map(begins.map((begin) => [begin.label.replace(/ .*/, ''), begin]))
+  const ends = new Map(lesson.records('clientEnded').map((end) => [end.transaction, end]))
+  const crashes = groupBy(lesson.records('crash'), ({ host }) => host)
+  const endOf = (path: string, outcome: string): RecordIndex => {
+    const end = ends.get(path)
+    return end?.outcome === outcome ? end.index : NONE
+  }
+  return [...byPath].map(([path, { index, host, label }]): DeclaredBar => {
+    const name = named(label)
+    const [root = '', ...below] = lineageOf(path)
+    const { commitPoint = NONE, abortPoint = NONE } = tops.get(root) ?? {}
+    const provisional = endOf(path, 'committed')
+    const own = crashes.get(host) ?? []
+    const crash = own[countWhile(own, (each) => each.index < index)]?.index ?? NONE
+    const stretch = (at: RecordIndex, state: BarState, former: string): Stretch => ({
+      ...state,
+      at: Math.max(at, index),
+      aliases: formerLabels(name, former),
+    })
+    const abortOf = (ancestor: string, at: RecordIndex): Stretch => {
+      if (ancestor === path) return stretch(at, revealing('loss', 'aborted'), 'aborted')
+      return provisional < at
+        ? stretch(at, revealing('loss', `undone by ${named(ancestor)}`, 'undone'), 'provisional')
+        : stretch(
+            at,
+            revealing('loss', `aborted with ${named(ancestor)}`, 'aborted'),
+            crash < at ? 'interrupted' : 'active',
+          )
+    }
+    const outcome = [
+      stretch(
+        commitPoint,
+        revealing('reply', `committed with ${named(root)}`, 'committed'),
+        'provisional',
+      ),
+      abortOf(root, abortPoint),
+      ...below.map((each) => abortOf(each, endOf(each, 'aborted'))),
+    ].reduce((first, each) => (each.at < first.at ? each : first))
+    const before = [
+      stretch(index, underWay('muted', 'active'), 'active'),
+      provisional < crash
+        ? stretch(provisional, PROVISIONAL, 'provisional')
+        : stretch(
+            crash,
+            underWay('timer', `interrupted by ${host}’s crash`, 'interrupted'),
+            'interrupted',
+          ),
+    ].filter(({ at }) => at < outcome.at)
+    const parent = named(byPath.get(below.at(-2) ?? '')?.label ?? root)
+    return {
+      kind: 'transaction',
+      name,
+      parent,
+      stretches: outcome.at === NONE ? before : [...before, outcome],
+      end: outcome.at,
+    }
+  })
+}

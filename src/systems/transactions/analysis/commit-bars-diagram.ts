@@ -1,0 +1,199 @@
+/** Declares a bar for each distributed transaction, whichever commit protocol it uses. */
+
+import type {
+  DeclaredBar,
+  Lesson,
+  LessonRecord,
+  RecordIndex,
+  Stretch,
+} from '../../../analysis/api.ts'
+import {
+  addStretch,
+  formerLabels,
+  hostName,
+  listOf,
+  NONE,
+  pushTo,
+  replaceTransactionIds,
+} from '../../../analysis/api.ts'
+import { childBars, type TopLevel } from './child-bars.ts'
+import {
+  barStateOf,
+  type Circumstances,
+  type CommitState,
+  hasAborted,
+  sitesIn,
+} from './commit-state.ts'
+
+const KINDS = [
+  'change:branchState',
+  'commitBegun',
+  'logForced',
+  'logWritten',
+  'logFound',
+  'crash',
+  'reboot',
+] as const
+
+type LogEntry = LessonRecord<'logForced' | 'logFound'>
+
+interface Transaction extends CommitState, TopLevel {
+  readonly stretches: Stretch[]
+  lastChange: RecordIndex
+  /** The sites whose COMMIT record is on disk. */
+  readonly logged: Set<string>
+  /** The phase by which stored steps know it. */
+  formerPhase: string
+}
+
+function terminationOf({ setup }: Lesson): Circumstances['termination'] {
+  const all = Object.values(setup.programs ?? {}).map(({ args }) => args)
+  if (all.some(({ variant, policy }) => variant === 'three-phase' || policy === 'impatient'))
+    return 'alone'
+  return all.some(({ policy }) => policy === 'cooperative') ? 'by asking peers' : undefined
+}
+
+function aliasesOf(transaction: Transaction): string[] {
+  const { name, sites, coordinator, formerPhase, committedAt } = transaction
+  const others = [...sites.keys()].filter((site) => site !== coordinator)
+  const isSplit = committedAt && sitesIn(transaction, 'aborted').length > 0
+  const phase = committedAt ? 'committed' : hasAborted(transaction) ? 'aborted' : formerPhase
+  const subject = phase === 'active' || others.length === 0 ? name : `${name} at ${listOf(others)}`
+  return formerLabels(subject, phase, ...(isSplit ? ['inconsistent'] : []))
+}
+
+class Reader {
+  readonly byId = new Map<string, Transaction>()
+  /** Those that a crash or a restart can still affect. */
+  readonly open = new Set<Transaction>()
+  readonly down = new Set<string>()
+  readonly termination: Circumstances['termination']
+  private readonly lesson: Lesson
+  /** By machine: the forced records that are not on its disk yet. */
+  private readonly writing = new Map<string, LogEntry[]>()
+
+  constructor(lesson: Lesson) {
+    this.lesson = lesson
+    this.termination = terminationOf(lesson)
+  }
+
+  add(record: LessonRecord<(typeof KINDS)[number]>): void {
+    const { type, host, index } = record
+    if (type === 'crash' || type === 'reboot') this.switchPower(record)
+    else if (type === 'change:branchState' || type === 'commitBegun') this.change(record)
+    else if (type === 'logWritten') {
+      const entries = this.writing.get(host) ?? []
+      this.writing.set(
+        host,
+        entries.filter(({ sequence }) => sequence > record.sequence),
+      )
+      for (const entry of entries)
+        if (entry.sequence <= record.sequence) this.log(entry, index, true)
+    } else {
+      if (type === 'logForced') pushTo(this.writing, host, record)
+      this.log(record, index, type === 'logFound')
+    }
+  }
+
+  private begin({ name: id, host, index }: LessonRecord): Transaction {
+    const transaction: Transaction = {
+      name: replaceTransactionIds(this.lesson.trace, id),
+      coordinator: host,
+      phase: 'active',
+      formerPhase: 'active',
+      isInterrupted: false,
+      sites: new Map(),
+      informed: new Set(),
+      logged: new Set(),
+      abortedAt: new Set(),
+      stretches: [],
+      lastChange: index,
+    }
+    this.byId.set(id, transaction)
+    return transaction
+  }
+
+  private change(record: LessonRecord<'change:branchState' | 'commitBegun'>): void {
+    const { name, host, index } = record
+    const transaction = this.byId.get(name) ?? this.begin(record)
+    if (record.type === 'commitBegun')
+      Object.assign(transaction, {
+        coordinator: host,
+        phase: 'voting',
+        formerPhase: 'voting',
+        isInterrupted: false,
+      })
+    else {
+      const { before, after } = record
+      transaction.sites.set(host, after)
+      if (after === 'committed') transaction.committedAt ??= host
+      if (after === 'aborted' && (host === transaction.coordinator || before === 'prepared'))
+        transaction.abortedAt.add(host)
+    }
+    this.update(transaction, index)
+  }
+
+  private log({ host, contents }: LogEntry, at: RecordIndex, isOnDisk: boolean): void {
+    const [id = '', word] = contents.split(' ')
+    const transaction = this.byId.get(id)
+    if (!transaction || (word !== 'commit' && word !== 'precommit')) return
+    if (transaction.phase === 'voting') transaction.phase = 'deciding'
+    if (word === 'precommit' && isOnDisk) transaction.phase = 'precommitted'
+    if (word === 'commit') {
+      transaction.informed.add(host)
+      if (host === transaction.coordinator) transaction.formerPhase = 'deciding'
+      if (isOnDisk) transaction.logged.add(host)
+      if (isOnDisk) transaction.committedAt ??= host
+    }
+    this.update(transaction, at)
+  }
+
+  private switchPower({ type, host, index }: LessonRecord<'crash' | 'reboot'>): void {
+    this.down[type === 'crash' ? 'add' : 'delete'](host)
+    this.writing.delete(host)
+    for (const transaction of this.open) {
+      if (host === transaction.coordinator) transaction.isInterrupted = true
+      if (!transaction.logged.has(host)) transaction.informed.delete(host)
+      this.update(transaction, index)
+    }
+  }
+
+  private update(transaction: Transaction, at: RecordIndex): void {
+    const state = barStateOf(transaction, this)
+    const isNew = addStretch(transaction.stretches, at, {
+      ...state,
+      aliases: aliasesOf(transaction),
+    })
+    if (isNew || this.open.has(transaction)) transaction.lastChange = at
+    if (transaction.committedAt) transaction.commitPoint ??= at
+    if (hasAborted(transaction)) transaction.abortPoint ??= at
+    const hasOutcome = transaction.committedAt
+      ? transaction.abortedAt.size === 0
+      : hasAborted(transaction)
+    const isOver = hasOutcome && sitesIn(transaction, 'active', 'prepared').length === 0
+    this.open[isOver ? 'delete' : 'add'](transaction)
+  }
+}
+
+function commitBars(lesson: Lesson): DeclaredBar[] {
+  const reader = new Reader(lesson)
+  // A server with an intentions list declares its own transactions.
+  const local = lesson.processes('transaction-server').map((each) => hostName(lesson.trace, each))
+  for (const record of lesson.records(...KINDS))
+    if (!local.includes(record.host)) reader.add(record)
+  const bars = [...reader.byId.values()].map((transaction): DeclaredBar => {
+    const { name, stretches, commitPoint, lastChange } = transaction
+    return {
+      kind: 'transaction',
+      name,
+      stretches,
+      commitPoint,
+      end: reader.open.has(transaction) ? NONE : lastChange,
+    }
+  })
+  return [...bars, ...childBars(lesson, reader.byId)]
+}
+
+export function describeLesson(lesson: Lesson): void {
+  lesson.bars(() => commitBars(lesson))
+}

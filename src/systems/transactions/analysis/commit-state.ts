@@ -1,0 +1,108 @@
+/** What is true of a distributed transaction at one instant, and the words of its bar for that. */
+
+import type { BarState, Tone } from '../../../analysis/api.ts'
+import { listOf, revealing, underWay, whileDown } from '../../../analysis/api.ts'
+import type { BranchState } from '../../../trace/fields.ts'
+
+export interface CommitState {
+  coordinator: string
+  phase: 'active' | 'voting' | 'deciding' | 'precommitted'
+  /** The coordinator has crashed since it began. */
+  isInterrupted: boolean
+  readonly sites: Map<string, BranchState>
+  /** The sites that know of the commit, although they may still be logging it. */
+  readonly informed: Set<string>
+  /** The first site to commit. */
+  committedAt?: string
+  /** Only the coordinator and prepared sites count. Any other may clean up alone, whatever the outcome. */
+  readonly abortedAt: Set<string>
+}
+
+export interface Circumstances {
+  readonly down: ReadonlySet<string>
+  /** How participants in doubt can finish without their coordinator, if at all. */
+  readonly termination: 'alone' | 'by asking peers' | undefined
+}
+
+export const sitesIn = ({ sites }: CommitState, ...states: BranchState[]): string[] =>
+  [...sites].flatMap(([site, state]) => (states.includes(state) ? site : []))
+
+/** Whether it has aborted as a whole. A coordinator's crash amounts to that once no participant is left. */
+export function hasAborted(state: CommitState): boolean {
+  const { committedAt, abortedAt, coordinator, isInterrupted, sites } = state
+  if (committedAt) return false
+  const isDeserted =
+    sites.size > 1 && sitesIn(state, 'active', 'prepared').every((site) => site === coordinator)
+  return abortedAt.has(coordinator) || (isInterrupted && isDeserted)
+}
+
+function isBlocked(
+  { coordinator, sites }: CommitState,
+  doubting: readonly string[],
+  { down, termination }: Circumstances,
+): boolean {
+  if (!down.has(coordinator) || termination === 'alone') return false
+  const running = [...sites].flatMap(([site, state]) =>
+    down.has(site) || state === 'none' ? [] : site,
+  )
+  const canAsk =
+    termination === 'by asking peers' && running.some((site) => !doubting.includes(site))
+  return !canAsk && running.some((site) => doubting.includes(site))
+}
+
+const clauses = (...all: (string | false)[]): string => all.filter(Boolean).join('; ')
+
+function wordsFor(state: CommitState, circumstances: Circumstances): BarState {
+  const { coordinator, phase, committedAt, abortedAt, informed } = state
+  const prepared = sitesIn(state, 'prepared')
+  const doubting = prepared.filter((site) => !informed.has(site))
+  const isDown = circumstances.down.has(coordinator)
+  const blocks = isBlocked(state, doubting, circumstances)
+  const waiting = doubting.length > 0 && `${listOf(doubting)} ${blocks ? 'blocked' : 'in doubt'}`
+  const outage = isDown && `${coordinator} is down`
+  const decided = (outcome: string, where: string, tone: Tone): BarState => {
+    const decision = `${outcome} at ${where}`
+    const full =
+      isDown && where === coordinator ? `${decision}, which is down` : clauses(decision, outage)
+    return revealing(
+      isDown && waiting ? 'timer' : tone,
+      clauses(full, waiting),
+      clauses(decision, waiting),
+      (blocks && waiting) || decision,
+    )
+  }
+  if (committedAt && abortedAt.size > 0) {
+    const both = `committed at ${committedAt}; aborted at ${listOf([...abortedAt])}`
+    return revealing('timer', clauses(both, outage, waiting), both, 'outcomes differ')
+  }
+  if (committedAt)
+    return prepared.length > 0
+      ? decided('committed', committedAt, 'reply')
+      : revealing('reply', 'committed')
+  if (hasAborted(state) && !waiting) return revealing('loss', 'aborted')
+  if (abortedAt.size > 0)
+    return decided(
+      'aborted',
+      abortedAt.has(coordinator) ? coordinator : listOf([...abortedAt]),
+      'loss',
+    )
+  if (blocks)
+    return revealing(
+      'timer',
+      `blocked: ${outage}; ${listOf(doubting)} in doubt`,
+      `blocked: ${outage}`,
+      'blocked',
+    )
+  if (!state.isInterrupted) return underWay(phase === 'active' ? 'muted' : 'timer', phase)
+  const word = phase === 'precommitted' ? phase : 'undecided'
+  const brief = clauses(word, outage || `${coordinator} has restarted`)
+  return revealing('timer', clauses(brief, waiting), brief, word)
+}
+
+export function barStateOf(state: CommitState, circumstances: Circumstances): BarState {
+  const words = wordsFor(state, circumstances)
+  const isOpen = sitesIn(state, 'active', 'prepared').length > 0
+  return isOpen && circumstances.down.has(state.coordinator)
+    ? whileDown(state.coordinator, words)
+    : words
+}

@@ -1,0 +1,125 @@
+/** Draws a declared transaction or group: a stretch for each of its states, and a tick at its commit point. */
+import {
+  type DeclaredBar,
+  duringQuestion,
+  SIGNS,
+  type Stretch,
+} from '../../analysis/lesson/declared-bar.ts'
+import { type Span, untilNext } from '../../analysis/timeline/track.ts'
+import type { RecordIndex } from '../../trace/record.ts'
+import type { Box } from '../picture/sketch.ts'
+import { TONES } from '../picture/tones.ts'
+import { addTarget } from './bar-target.ts'
+import { hasBegun, type Now } from './layers.ts'
+import type { Plot } from './plot.ts'
+import { labelStretches, type Room } from './stretch-labels.ts'
+
+export const THINNEST = 3
+/** The names of rows by which stored steps know a bar. */
+const FORMER_ROWS = { transaction: ['Transaction', '↳ children'], group: ['Group'] } as const
+
+type Level = Pick<Box, 'y' | 'height'>
+
+interface Place extends Level, Room {
+  readonly owner: string
+}
+
+export function drawCommitPoint(
+  { layers, moment, range, sketch, xOf }: Plot,
+  at: RecordIndex | undefined,
+  { y, height }: Level,
+): void {
+  if (at === undefined || at >= moment.prefix || moment.isQuestionOpen) return
+  const time = moment.model.trace.time(at)
+  if (time < range.from || time > range.to) return
+  layers.from(at, () =>
+    sketch.rect({ x: xOf(at) - 2, y: y - 3, width: 4, height: height + 6 }, { fill: 'ink' }, 0),
+  )
+}
+
+/** Of the states of one instant, only the last is drawn. */
+function stretchesIn({ moment, range }: Plot, bar: DeclaredBar, span: Span): (Stretch & Span)[] {
+  const { trace } = moment.model
+  const begun = (moment.isQuestionOpen ? duringQuestion(bar) : bar.stretches).filter(
+    (stretch) => hasBegun(stretch, moment) && trace.time(stretch.at) <= range.to,
+  )
+  return untilNext(begun)
+    .filter(
+      ({ at, end }, i) =>
+        i === begun.length - 1 || trace.time(end) > Math.max(range.from, trace.time(at)),
+    )
+    .map((stretch) => ({ ...stretch, end: Math.min(stretch.end, span.end) }))
+}
+
+/** The names of the whole bar mean its latest stretch. */
+function matchesOf(
+  { moment }: Plot,
+  bar: DeclaredBar,
+  stretch: Stretch & Span,
+  isLatest: boolean,
+  owner: string,
+): string[] {
+  const { highlights, step } = moment
+  if (highlights.patterns.length === 0 || stretch.end < (step?.from ?? 0)) return []
+  const { words, aliases = [] } = stretch
+  const names = [
+    ...words.flatMap((each) => [each, `${bar.name} · ${each}`]),
+    ...aliases,
+    ...(isLatest ? [bar.name, ...(bar.aliases ?? [])] : []),
+  ]
+  const rows = [owner, ...FORMER_ROWS[bar.kind]]
+  return [...new Set(rows.flatMap((row) => names.flatMap((name) => highlights.of(name, row))))]
+}
+
+/** Returns where the bar or its label ends. */
+export function drawDeclared(plot: Plot, span: Span, declared: DeclaredBar, place: Place): number {
+  const { layers, xOf } = plot
+  const { kind, name, entity } = declared
+  const { y, height, owner } = place
+  const stretches = stretchesIn(plot, declared, span)
+  const boxOf = ({ at, end }: Span, now: Now): Box => ({
+    x: xOf(at),
+    y,
+    width: Math.max(THINNEST, xOf(end, now) - xOf(at)),
+    height,
+  })
+  for (const stretch of stretches) {
+    const { at, end, words, tone, isProvisional } = stretch
+    const { fill, stroke } = TONES[tone]
+    const matches = matchesOf(plot, declared, stretch, stretch === stretches.at(-1), owner)
+    const target = {
+      at,
+      end,
+      tone,
+      owner,
+      declared,
+      first: span.at,
+      label: `${name} · ${words[0]}`,
+      ...(entity !== undefined && { entity }),
+    }
+    layers.during(stretch, (sketch, now) => {
+      const box = boxOf(stretch, now)
+      sketch.rect(box, { fill, stroke, dashed: isProvisional }, 3)
+      sketch.highlight(box, matches)
+      addTarget(plot, sketch, { ...target, box }, now)
+    })
+  }
+  drawCommitPoint(plot, declared.commitPoint, place)
+  const isShared = !owner.endsWith(name)
+  let reach = place.left
+  layers.during(span, (sketch, now) => {
+    const begun = stretches
+      .filter((each) => hasBegun(each, now))
+      .map((each) => ({ ...each, box: boxOf(each, now) }))
+    const { tone = 'plain', words = [] } = begun.at(-1) ?? {}
+    const lastResorts = kind === 'group' ? [...words, name] : [name + (SIGNS[tone] ?? '')]
+    // Written beside a group that has ended, its last members would seem to remain.
+    const room = kind === 'group' && span.end < now.prefix ? undefined : place
+    reach = labelStretches(sketch, begun, {
+      name: isShared ? name : undefined,
+      lastResorts: isShared ? lastResorts : [],
+      room,
+    })
+  })
+  return reach
+}

@@ -1,0 +1,131 @@
+/** Labels the stretches of a declared bar. The latest one comes first, because a step often ends just as it begins. */
+import type { Stretch } from '../../analysis/lesson/declared-bar.ts'
+import { clamp } from '../../base/arithmetic.ts'
+import { type Box, centreOf, type Sketch } from '../picture/sketch.ts'
+import { textWidth } from '../picture/text.ts'
+import { TONES } from '../picture/tones.ts'
+
+const PADDING = 5
+const SMALLEST_TYPE = 11
+
+export interface PlacedStretch extends Stretch {
+  readonly box: Box
+}
+
+/** How far a label may reach beyond its bar. */
+export interface Room {
+  readonly left: number
+  readonly right: number
+}
+
+export interface Labelling {
+  /** The bar's name, unless its row has it. */
+  readonly name: string | undefined
+  /** What the latest stretch says if none of its words fit after the name. */
+  readonly lastResorts: readonly string[]
+  /** Without any, every label stays inside its stretch. */
+  readonly room: Room | undefined
+}
+
+interface Label {
+  readonly text: string
+  readonly x: number
+  readonly width: number
+  readonly isOutside?: boolean
+}
+
+const sizeIn = ({ height }: Box): number => clamp(height - 3, SMALLEST_TYPE, 13)
+const endOf = ({ x, width }: Box): number => x + width
+
+function between(
+  forms: readonly string[],
+  size: number,
+  from: number,
+  to: number,
+): Label | undefined {
+  const text = forms.find((form) => textWidth(form, size) <= to - from - 2 * PADDING)
+  return text ? { text, x: from + PADDING, width: textWidth(text, size) } : undefined
+}
+
+/** It stands inside its stretch, or after it, or else before it with an arrow. */
+function latestLabel(
+  { box, words }: PlacedStretch,
+  isFirst: boolean,
+  { name, lastResorts, room }: Labelling,
+): Label | undefined {
+  const size = sizeIn(box)
+  const named = (text: string): string => (name ? `${name} · ${text}` : text)
+  const place = (forms: readonly string[], pointers: readonly string[]): Label | undefined => {
+    const inside = between(forms, size, box.x, endOf(box))
+    if (inside || !room) return inside
+    const after = (own: readonly string[], from = endOf(box)): Label | undefined =>
+      between(own, size, from, room.right)
+    const before = (own: readonly string[], from: number): Label | undefined => {
+      const label = between(own, size, from, box.x)
+      return label && { ...label, x: box.x - PADDING - label.width }
+    }
+    // After a bar that still grows, a long form would give way to a short one as soon as that fits inside.
+    const following = name ? forms : forms.slice(-1)
+    const hasRoomAfter = after(forms.slice(0, 1)) !== undefined
+    const outside =
+      (hasRoomAfter ? undefined : before(pointers.slice(0, -1), (room.left + box.x) / 2)) ??
+      after(following) ??
+      after(following, box.x) ??
+      before(pointers.slice(-1), room.left)
+    return outside && { ...outside, isOutside: true }
+  }
+  const pointers = words.map((text) => named(`${isFirst ? '' : 'then '}${text} →`))
+  return (
+    place(words.map(named), pointers) ??
+    place(
+      lastResorts,
+      lastResorts.map((text) => `${text} →`),
+    )
+  )
+}
+
+function write(
+  sketch: Sketch,
+  { box, tone }: PlacedStretch,
+  { text, x, width, isOutside }: Label,
+): void {
+  const [size, y] = [sizeIn(box), centreOf(box)[1]]
+  const { fill, ink } = TONES[tone]
+  const height = Math.min(size + 2, box.height - 2)
+  if (isOutside || x + width > endOf(box))
+    sketch.rect(
+      { x: x - 2, y: y - height / 2, width: width + 4, height },
+      { fill: isOutside ? 'surface' : fill },
+      2,
+    )
+  sketch.text([x, y], text, { size, bold: true, ink })
+}
+
+/** Returns where the bar or its label ends. */
+export function labelStretches(
+  sketch: Sketch,
+  stretches: readonly PlacedStretch[],
+  labelling: Labelling,
+): number {
+  const latest = stretches.at(-1)
+  if (!latest || latest.box.height < SMALLEST_TYPE - 1) return 0
+  const last = latestLabel(latest, stretches.length === 1, labelling)
+  const limit = Math.min(latest.box.x, last?.x ?? latest.box.x)
+  let taken = 0
+  for (const [i, stretch] of stretches.slice(0, -1).entries()) {
+    const { box, words, tone } = stretch
+    if (box.x < taken) continue
+    // Short stretches share the words that are true of them all.
+    const different = stretches.find(
+      (each, n) => n > i && (each.words.at(-1) !== words.at(-1) || each.tone !== tone),
+    )
+    const label =
+      between(words, sizeIn(box), box.x, Math.min(limit, endOf(box))) ??
+      between(words.slice(-1), sizeIn(box), box.x, Math.min(limit, different?.box.x ?? limit))
+    if (!label) continue
+    write(sketch, stretch, label)
+    taken = label.x + label.width
+  }
+  if (last) write(sketch, latest, last)
+  return Math.max(endOf(latest.box), last ? last.x + last.width : 0)
+}
