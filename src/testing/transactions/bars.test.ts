@@ -1,0 +1,120 @@
+/** At each change of state, every attempt has exactly one bar, whose drawn label agrees with the trace. */
+
+import { describe, expect, test } from 'vitest'
+import type { DeclaredBar } from '../../analysis/lesson/declared-bar.ts'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import type { ScenarioDocument } from '../../document/document.ts'
+import { namedInputs } from '../../document/story/pictures.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
+import { loadLessonModel } from '../../ui/picture/load-model.ts'
+import { onlyInFull, spreadSeeds } from '../harness/sweep-size.ts'
+import { cachedTrial } from '../library/cached-runs.ts'
+import { drawCalls } from '../library/random-calls.ts'
+import { runsAndFaults } from '../library/runs-and-faults.ts'
+import { trial } from '../runs/trial.ts'
+import { barProblems } from './bar-problems.ts'
+import { distributedAttempts } from './distributed-attempts.ts'
+import type { Attempt } from './expected.ts'
+import { intentionsAttempts, journalAttempts, optimisticAttempts } from './server-attempts.ts'
+
+const FULL_SWEEP_MS = 3_600_000
+
+const LESSONS: [id: string, attemptsOf: (model: LessonModel) => Attempt[], reached: string[]][] = [
+  ['two-phase-commit', distributedAttempts, ['blocked', 'in doubt', 'aborted']],
+  ['coordinator-in-doubt', distributedAttempts, ['blocked', 'outcomes differ']],
+  ['commit-bill', distributedAttempts, ['precommitted', 'blocked']],
+  ['sweep-after-crash', distributedAttempts, ['blocked', 'aborted']],
+  ['nested-transactions', distributedAttempts, ['provisional', 'undone']],
+  ['intentions-list', intentionsAttempts, ['redoing', 'aborted', 'done']],
+  ['half-done-work', journalAttempts, ['redoing', 'done']],
+  ['optimistic-pages', optimisticAttempts, ['validating', 'aborted', 'committed']],
+]
+
+/** Compares wherever the expected state or the bar changes. It adds the expected states to `seen`. */
+function problemsOf(model: LessonModel, attempts: Attempt[], seen = new Set<string>()): string[] {
+  const bars = model.bars()
+  const strangers = bars.filter(({ name }) => !attempts.some((each) => each.name === name))
+  const problems = attempts.flatMap((attempt) => {
+    const states = attempt.changes.map((at) => Object.values(attempt.stateAt(at)).join())
+    for (const state of states) seen.add(state)
+    const changes = attempt.changes.filter((_, i) => states[i] !== states[i - 1])
+    const claimed =
+      bars.find(({ name }) => name === attempt.name)?.stretches.map(({ at }) => at) ?? []
+    return [...new Set([...changes, ...claimed])].flatMap((at) => barProblems(model, attempt, at))
+  })
+  return [...problems, ...strangers.map(({ name }) => `${name} is no attempt`)]
+}
+
+/** A run that gathers statistics repeats one round hundreds of times, so its faults would only repeat those of a short run. */
+const isLong = ({ overrides }: ScenarioDocument['runs'][number]): boolean =>
+  Number(overrides?.rounds) > 10
+
+describe.each(LESSONS)('the bars of %s', (id, attemptsOf, reached) => {
+  const document = libraryDocument(id)
+
+  test('agree with its runs and their faults', { timeout: FULL_SWEEP_MS }, async () => {
+    const runs = document.runs.filter((run) => !isLong(run))
+    const seen = new Set<string>()
+    const failures: string[] = []
+    for await (const { name, model } of runsAndFaults({ ...document, runs }, { tiers: 1 })) {
+      const [problem] = problemsOf(model, attemptsOf(model), seen)
+      if (problem) failures.push(`${name}: ${problem}`)
+    }
+    expect(failures).toEqual([])
+    for (const word of reached) expect([...seen].join()).toContain(word)
+  })
+
+  for (const run of onlyInFull(document.runs.filter(isLong)))
+    test(`agree with the long run ${run.id}`, { timeout: FULL_SWEEP_MS }, async () => {
+      const model = await loadLessonModel(cachedTrial(document, namedInputs(document, run.id)))
+      expect(problemsOf(model, attemptsOf(model))).toEqual([])
+    })
+
+  if (document.byHand)
+    test('agree with random calls in its Sandbox', { timeout: FULL_SWEEP_MS }, async () => {
+      const { values, readyMs = 0 } = document.byHand
+      const parameters = { ...values, byHand: 'on' }
+      const { offers } = trial(document, { parameters }, 'nothing').setup
+      const seen = new Set<string>()
+      for (const seed of spreadSeeds({ tiers: 4, full: 20 })) {
+        const interventions = drawCalls(offers, seed).map((call) => ({
+          ...call,
+          time: call.time + readyMs * NS_PER_MS,
+        }))
+        const model = await loadLessonModel(trial(document, { parameters, interventions }))
+        expect(problemsOf(model, attemptsOf(model), seen), `seed ${seed}`).toEqual([])
+      }
+      expect(seen.size).toBeGreaterThan(0)
+    })
+})
+
+const MUTANTS: [fault: string, mutate: (bar: DeclaredBar) => DeclaredBar[], problem: string][] = [
+  [
+    'a wrong state',
+    (bar) => [{ ...bar, stretches: bar.stretches.toSpliced(1, 1) }],
+    'says “active” instead of /^voting$/',
+  ],
+  [
+    'an early ending',
+    (bar) => [
+      {
+        ...bar,
+        stretches: bar.stretches.toSpliced(-2, 2, {
+          ...bar.stretches.at(-1),
+          at: bar.stretches.at(-2).at,
+        }),
+      },
+    ],
+    'says “T1 · committed” instead of',
+  ],
+  ['a doubled bar', (bar) => [bar, { ...bar }], 'has several bars'],
+  ['a missing bar', () => [], 'has no bar'],
+  ['a missing tick', (bar) => [{ ...bar, commitPoint: undefined }], 'has 0 ticks'],
+]
+
+test.each(MUTANTS)('the comparison finds %s', async (_, mutate, problem) => {
+  const model = await loadLessonModel(cachedTrial(libraryDocument('two-phase-commit'), {}))
+  const mutant = { ...model, bars: () => model.bars().flatMap(mutate) }
+  expect(problemsOf(mutant, distributedAttempts(model)).join('\n')).toContain(problem)
+})
