@@ -1,7 +1,6 @@
 /** The bars of transactions on the lessons' own pages, in a teacher's steps, and in the whole system. */
 
 import { expect, test } from 'vitest'
-import { recordsOf } from '../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
@@ -70,7 +69,7 @@ test.each([
   ).not.toBeNull()
 })
 
-test('the whole system’s bar follows the logs, wherever its coordinator crashes', async () => {
+test('the whole system’s bar follows the logs, if its coordinator crashes during or after the write of COMMIT', async () => {
   const document = libraryDocument('whole-system')
   const modelWith = (...faults: string[]) =>
     loadLessonModel(
@@ -85,13 +84,12 @@ test('the whole system’s bar follows the logs, wherever its coordinator crashe
   const { trace: usual } = await modelWith()
   const seen = new Set<string>()
   for (const { index } of logEntries(usual).filter(({ host }) => host === 'W1')) {
-    const crash = usual.time(index) + 1e6
+    const crash = usual.time(index) + 1000
     const model = await modelWith(`${crash}ns:crash:W1`)
     const isCommitted = logEntries(model.trace).some(
       ({ word, isOnDisk }) => word === 'commit' && isOnDisk,
     )
-    const hasVotes = recordsOf(model.trace, ['voted']).length > 0
-    const word = isCommitted ? 'commit' : hasVotes ? 'blocked' : 'abort'
+    const word = isCommitted ? 'committed at W1; F1, F2, F3 in doubt' : 'blocked'
     seen.add(word)
     const to = { time: crash + 60e6, ordinal: -1 }
     for (const width of [1000, 390]) {
@@ -102,5 +100,5 @@ test('the whole system’s bar follows the logs, wherever its coordinator crashe
     const [asked] = sketchesOf([{ model, cursor: to, step: { to, isQuestionOpen: true } }])
     expect(stretchesIn(asked).at(-1).label).toContain('after Reveal')
   }
-  expect([...seen]).toEqual(expect.arrayContaining(['commit', 'blocked']))
+  expect(seen.size).toBe(2)
 })

@@ -1,16 +1,9 @@
 /** Process groups and transactions as tracks above the lanes, and as marks and chips on their members. */
 
-import type {
-  DeclaredBar,
-  Lesson,
-  LessonRecord,
-  RecordIndex,
-  Stage,
-  Stretch,
-  Tone,
-} from '../../../analysis/api.ts'
-import { NONE, revealing, underWay } from '../../../analysis/api.ts'
+import type { Lesson, LessonRecord, RecordIndex, Stage, Tone } from '../../../analysis/api.ts'
+import { NONE } from '../../../analysis/api.ts'
 import { overWholeBar, withReason } from '../../../analysis/lesson/whole-bar.ts'
+import { transactionBar } from './transaction-bar.ts'
 import {
   attemptName,
   heardAt,
@@ -164,24 +157,6 @@ const renewedDoubts = (lesson: Lesson, ids: readonly string[]): LessonRecord<'re
     .records('recovered')
     .filter(({ state, name }) => state === 'prepared' && ids.includes(name))
 
-/** The Timeline's bar has the stages of the Diagram's. */
-function declaredBar(transaction: Transaction, stages: readonly Stage[]): DeclaredBar {
-  const { name, to, outcome } = transaction
-  const stretches = stages
-    .filter(({ at }) => at >= startOf(transaction))
-    .map(({ at, tone, phase, text, alias }): Stretch => {
-      const state = (tone === 'timer' ? underWay : revealing)(tone, phase?.word ?? text)
-      return { ...state, at, phase, aliases: alias ? [alias] : [] }
-    })
-  return {
-    kind: 'transaction',
-    name,
-    stretches,
-    end: to,
-    commitPoint: outcome === 'committed' ? to : undefined,
-  }
-}
-
 function describeTransactions(lesson: Lesson): void {
   const laneFor = trackOf(lesson, 'Transaction', -1)
   const prepares = new Map<string, RecordIndex>(
@@ -208,7 +183,7 @@ function describeTransactions(lesson: Lesson): void {
       writes.length > 0 ? `${name}: ${verb} ${truncateLabel(writes.join(', '))}` : name
     const style = { tone: 'timer', durable: true, stages, alias: labelWith('write') } as const
     lesson.span(from, to, laneFor(from, to), labelWith(verbsOf(transaction)[0]), style)
-    lesson.bars(() => [declaredBar(transaction, stages)])
+    lesson.bars(() => [transactionBar(lesson, transaction, stages)])
     topics(from)
     const decision = decisions.find(
       ({ host, name: id }) => host === coordinator && id === ids.at(-1),

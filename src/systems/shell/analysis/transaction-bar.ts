@@ -1,0 +1,56 @@
+/** The Timeline's bar for one attempt of a session's transaction. */
+
+import type { DeclaredBar, Lesson, Stage, Stretch } from '../../../analysis/api.ts'
+import { listOf, NONE, recordsOf, revealing, underWay } from '../../../analysis/api.ts'
+import { inDoubt, startOf, type Transaction } from './transactions.ts'
+
+/** If the coordinator crashes before every server knows its decision, the bar goes on until they do. */
+function afterDecision(
+  { trace }: Lesson,
+  transaction: Transaction,
+  { phase, text, tone }: Stage,
+): Stretch[] {
+  const { to, coordinator, decisions } = transaction
+  const isOwn = decisions.some(({ index, host }) => index === to && host === coordinator)
+  const crash = isOwn && recordsOf(trace, ['crash'], to).find(({ host }) => host === coordinator)
+  if (!crash || !phase) return []
+  const stretches: Stretch[] = []
+  for (const { index: at } of [crash, ...decisions.filter(({ index }) => index > crash.index)]) {
+    const servers = listOf([...new Set(inDoubt(transaction, at + 1))])
+    if (!servers)
+      return at === crash.index ? [] : [...stretches, { ...revealing(tone, phase.word), at, phase }]
+    const word = `${phase.word} at ${coordinator}; ${servers} in doubt`
+    if (word !== stretches.at(-1)?.words[0])
+      stretches.push({
+        ...revealing('timer', word),
+        at,
+        phase: { ...phase, word, reason: undefined },
+        aliases: [text],
+      })
+  }
+  return stretches
+}
+
+/** `stages` are those of the Diagram's bar. */
+export function transactionBar(
+  lesson: Lesson,
+  transaction: Transaction,
+  stages: readonly Stage[],
+): DeclaredBar {
+  const { name, to, outcome } = transaction
+  const stretches = stages
+    .filter(({ at }) => at >= startOf(transaction))
+    .map(({ at, tone, phase, text, alias }): Stretch => {
+      const state = (tone === 'timer' ? underWay : revealing)(tone, phase?.word ?? text)
+      return { ...state, at, phase, aliases: alias ? [alias] : [] }
+    })
+  const later = stages.slice(-1).flatMap((last) => afterDecision(lesson, transaction, last))
+  const last = later.at(-1)
+  return {
+    kind: 'transaction',
+    name,
+    stretches: [...stretches, ...later],
+    end: last && last.words[0] !== outcome ? NONE : (last?.at ?? to),
+    commitPoint: outcome === 'committed' ? to : undefined,
+  }
+}
