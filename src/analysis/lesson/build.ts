@@ -208,6 +208,9 @@ function builtInFigures(
   return hasOneCable ? figures.set('space-time', spaceTimeOf(run)) : figures
 }
 
+const leavesMachine = ({ node, arrivals, underWayTo = [] }: Item): boolean =>
+  underWayTo.length > 0 || arrivals.some(({ to }) => to.host !== node.host)
+
 export function buildLessonModel(
   run: LessonRun,
   descriptions: readonly LessonDescription[],
@@ -267,12 +270,7 @@ export function buildLessonModel(
       )),
     overview: overviewOf(run, resolve(run, draft.summaries, laneOf, outages), all),
     sections: draft.sections.sort(byRecord),
-    traffic: new Intervals(
-      traffic.filter(
-        ({ node, arrivals, underWayTo }) =>
-          underWayTo?.[0] || arrivals.some(({ to }) => to.host !== node.host),
-      ),
-    ),
+    traffic: new Intervals(traffic.filter(leavesMachine)),
     events: [...sentences.keys()].filter((at) => at >= since).sort((a, b) => a - b),
     figures: new Map([...builtInFigures(run, lanes, all, () => model), ...draft.figures]),
     stage: draft.stage ?? run.setup.stage,
