@@ -24,6 +24,7 @@ export const SLOW = [
   'lab/curves.',
   'lab/plot-plan.',
   'marking/exercise.',
+  'marking/former-run.',
   'marking/layout.',
   'marking/long-outage.',
   'protocol/faults.',

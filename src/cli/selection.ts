@@ -23,6 +23,7 @@ import { library, libraryDocument, practices } from '../registry/catalogue.ts'
 import { derivedMetrics } from '../search/derive.ts'
 import { withLesson } from '../share/edited-lesson.ts'
 import { editionsOf } from '../share/editions.ts'
+import { formerRunOf } from '../share/former-run.ts'
 import {
   type ParsedIntervention,
   parseIntervention,
@@ -165,8 +166,10 @@ function linked(link: string): Selection {
     return { document, inputs: inputsOfQuestion(document, page) }
   if (page) return { document, inputs: inputsOfPage(document, page) }
   if (revision.note) process.stderr.write(`${revision.note}\n`)
+  const former = annotation && formerRunOf(decoded.state, document, editionsOf(document.id))
+  if (former?.isCertain) process.stderr.write(`${former.notice}\n`)
   return {
-    document,
+    document: former?.isCertain ? former.document : document,
     inputs: { ...inputs, revision: document.revision },
     challenge: challenge === undefined ? undefined : challengeNamed(document, challenge),
   }

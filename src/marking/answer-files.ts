@@ -20,7 +20,8 @@ export function openAnswerFile(
   { name, kind, text }: AnswerFile,
   teacher: TeacherLink,
 ): OpenedLink | string {
-  const { state } = teacher
+  // The fingerprint is that of the teacher's own run.
+  const { fingerprint, ...state } = teacher.state
   const isExercise = state.challenge === undefined
   if (kind === 'code') {
     if (!isExercise)

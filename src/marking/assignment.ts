@@ -22,6 +22,8 @@ export interface Judgement {
   readonly met: boolean
   /** The answer exceeded its budget of steps, so the teacher must look at it. */
   readonly isTooSlow?: boolean
+  /** It solves the run that an earlier version showed to its student. */
+  readonly deservesCredit?: boolean
   /** Another reason why the teacher must look at it. */
   readonly doubt?: string | undefined
   readonly faultsUsed: number | null
@@ -49,3 +51,6 @@ export interface Assignment {
 
 /** Null if the teacher's link is of another kind. */
 export type AssignmentKind = (state: LinkState, document: ScenarioDocument) => Assignment | null
+
+export const sentenceOf = (error: unknown): string =>
+  (error instanceof Error ? error.message : 'The run failed').replace(/\.?$/, '.')

@@ -1,29 +1,49 @@
 /** A challenge as an assignment. The student's work is the faults and the seed; changed parameters break its rules. */
+import { boldParts } from '../base/marked-text.ts'
 import type { ScenarioDocument } from '../document/document.ts'
-import { valuesOf, withDefaults } from '../document/parameters.ts'
+import { valuesOf } from '../document/parameters.ts'
 import { startOf, type Verdict } from '../search/results/challenge.ts'
+import { type FormerRun, formerRunOf } from '../share/former-run.ts'
 import { formatIntervention } from '../share/interventions.ts'
 import { USUAL_VIEW } from '../share/state.ts'
-import type { AssignmentKind } from './assignment.ts'
+import { type AssignmentKind, type Judgement, sentenceOf } from './assignment.ts'
 
-function reasonOf({ met, goalReached, problems, conditions }: Verdict): string {
+export function reasonOf({ met, goalReached, problems, conditions }: Verdict): string {
   if (met) return 'The goal is reached within the rules.'
   const outcome = goalReached
     ? 'The goal is reached, but against the rules.'
     : 'The goal is not reached.'
-  const unmet = conditions.flatMap((each) => (each.met ? [] : `Not met: “${each.says}”`))
+  const unmet = conditions.flatMap((each) =>
+    each.met ? [] : `Not met: “${boldParts(each.says).join('')}”`,
+  )
   return [outcome, ...problems, ...unmet].join(' ')
 }
 
-const SOLVED_AS_SHOWN =
-  'This answer solves the challenge with the code’s own parameters, which versions before 1.7.0 gave to students in place of yours.'
+type Outcome = Pick<Judgement, 'met' | 'faultsUsed' | 'reason'>
 
-/** A Python protocol's challenge as those versions showed it. */
-function withFirstValues(document: ScenarioDocument): ScenarioDocument {
-  const values = document.switches.flatMap((each) =>
-    each.kind === 'choice' ? [[each.key, each.values[0]?.value]] : [],
-  )
-  return withDefaults(document, Object.fromEntries(values))
+const outcomeOf = (verdict: Verdict): Outcome => ({
+  met: verdict.met,
+  faultsUsed: verdict.faultsUsed,
+  reason: reasonOf(verdict),
+})
+
+/** The verdict stays that of the teacher's run. A review is needed if the former run gives another. */
+function withFormerVerdict(
+  outcome: Outcome,
+  { isCertain, values }: FormerRun,
+  solvesFormer: boolean,
+): Outcome & Pick<Judgement, 'doubt' | 'deservesCredit'> {
+  const solves = solvesFormer ? 'solves' : 'does not solve'
+  const differs = solvesFormer !== outcome.met
+  if (!isCertain) {
+    const doubt = `The link does not show which version made it. Versions before 1.7.0 showed the run with ${values}, which this answer solves. Ask which run the student saw.`
+    return solvesFormer && differs ? { ...outcome, doubt } : outcome
+  }
+  const seen = `A version before 1.7.0 showed this student the run with ${values}, and the answer ${solves} that run.`
+  if (!differs) return { ...outcome, reason: `${outcome.reason} ${seen}` }
+  return solvesFormer
+    ? { ...outcome, deservesCredit: true, doubt: `Give credit. ${seen}` }
+    : { ...outcome, doubt: `${seen} It solves only yours.` }
 }
 
 export const challengeAssignment: AssignmentKind = (teacher, document) => {
@@ -32,6 +52,7 @@ export const challengeAssignment: AssignmentKind = (teacher, document) => {
   const definition = JSON.stringify(document)
   const start = startOf(document, challenge)
   const { lecture, fingerprint, step, selectedIn, ...source } = teacher
+  let editions: readonly ScenarioDocument[] | undefined
   return {
     title: challenge.goal,
     isUnchanged: (student) =>
@@ -44,25 +65,37 @@ export const challengeAssignment: AssignmentKind = (teacher, document) => {
         return { met: false, faultsUsed: null, reason, solution: null, run: null }
       }
       const inputs = { ...start, parameters, seed, interventions }
-      const verdict = await simulator.judgeAttempt({ document, challenge, inputs })
-      const former =
-        !verdict.met && teacher.annotation && document.protocolDefaults
-          ? await simulator
-              .judgeAttempt({ document: withFirstValues(document), challenge, inputs })
-              // A fault may name a machine that only the teacher's parameters create.
-              .catch(() => null)
-          : null
       const faults = interventions.map(formatIntervention).sort()
       const isUntouched = faults.length === 0 && seed === start.seed
+      const solution = isUntouched
+        ? null
+        : JSON.stringify([seed, faults, valuesOf(document, parameters)])
+      const run = { ...source, inputs, cursor: student.cursor, selection: null, view: USUAL_VIEW }
+      const outcomeIn = (its: ScenarioDocument): Promise<Outcome> =>
+        simulator.judgeAttempt({ document: its, challenge, inputs }).then(outcomeOf)
+      let former = formerRunOf(student, document, [])
+      if (former && !former.isCertain) {
+        editions ??= (await import('../share/editions.ts')).editionsOf(document.id)
+        former = formerRunOf(student, document, editions)
+      }
+      const asShown = former && (await outcomeIn(former.document).catch(() => null))
+      if (!former || !asShown) return { ...(await outcomeIn(document)), solution, run }
+      // A fault may name a machine that only the former run has.
+      const outcome = await outcomeIn(document).catch((error: unknown) => ({
+        ...asShown,
+        met: false,
+        reason: `This solution cannot be run with your parameters: ${sentenceOf(error)}`,
+      }))
+      // With the student's fingerprint and revision, the row's link opens the former run too.
+      const origin = former.isCertain &&
+        student.fingerprint && {
+          fingerprint: student.fingerprint,
+          inputs: { ...inputs, revision: student.inputs.revision },
+        }
       return {
-        met: verdict.met,
-        doubt: former?.met ? SOLVED_AS_SHOWN : undefined,
-        faultsUsed: verdict.faultsUsed,
-        reason: reasonOf(verdict),
-        solution: isUntouched
-          ? null
-          : JSON.stringify([seed, faults, valuesOf(document, parameters)]),
-        run: { ...source, inputs, cursor: student.cursor, selection: null, view: USUAL_VIEW },
+        ...withFormerVerdict(outcome, former, asShown.met),
+        solution,
+        run: { ...run, ...origin },
       }
     },
   }

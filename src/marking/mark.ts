@@ -5,7 +5,14 @@ import { withLesson } from '../share/edited-lesson.ts'
 import { decodeLink, offerLink } from '../share/link.ts'
 import { resolveRevision } from '../share/revision.ts'
 import { openAnswerFile, type TeacherLink } from './answer-files.ts'
-import type { Assignment, AssignmentKind, OpenedLink, Simulator, Work } from './assignment.ts'
+import {
+  type Assignment,
+  type AssignmentKind,
+  type OpenedLink,
+  type Simulator,
+  sentenceOf,
+  type Work,
+} from './assignment.ts'
 import { type AttemptPolicy, chooseAnswer, chooseAttempt, HOLDS, type Judged } from './attempts.ts'
 import { challengeAssignment } from './challenge.ts'
 import { changesOf } from './changes.ts'
@@ -55,9 +62,6 @@ export interface MarkOptions {
   /** The number of rows done, with a fraction for the current one. */
   readonly progress?: (done: number) => void
 }
-
-export const sentenceOf = (error: unknown): string =>
-  (error instanceof Error ? error.message : 'The run failed').replace(/\.?$/, '.')
 
 /** A sentence if the link cannot be read. */
 async function open(link: string, simulator: Simulator): Promise<OpenedLink | string> {
@@ -112,15 +116,16 @@ async function markOne(
   work: Work,
 ): Promise<Result> {
   const unchanged = assignment.isUnchanged(student)
-  const { met, isTooSlow, doubt, faultsUsed, reason, solution, run } = await assignment
-    .judge(student.state, work)
-    // The teacher's scenario may refuse a fault or a parameter.
-    .catch((error: unknown) => ({
-      ...unjudged('not solved', `This solution cannot be run: ${sentenceOf(error)}`),
-      isTooSlow: false,
-      doubt: undefined,
-      run: null,
-    }))
+  const { met, deservesCredit, isTooSlow, doubt, faultsUsed, reason, solution, run } =
+    await assignment
+      .judge(student.state, work)
+      // The teacher's scenario may refuse a fault or a parameter.
+      .catch((error: unknown) => ({
+        ...unjudged('not solved', `This solution cannot be run: ${sentenceOf(error)}`),
+        isTooSlow: false,
+        doubt: undefined,
+        run: null,
+      }))
   const { revision } = student.state.inputs
   const offer = run && offerLink(run)
   const notes = [
@@ -136,6 +141,7 @@ async function markOne(
   const [fitting, other] = hasWork ? [HOLDS.work, HOLDS.otherWork] : [HOLDS.task, HOLDS.nothing]
   const result: Result = {
     met,
+    deservesCredit,
     verdict: met ? 'solved' : isTooSlow ? 'not marked: too slow' : 'not solved',
     faultsUsed,
     reason: [reason, ...notes.filter(Boolean)].join(' '),
@@ -203,7 +209,11 @@ export async function markClass(
       for (const attempt of [...earlier, submission])
         results.push(await markAttempt(assignment, attempt, site, work))
       if (signal?.aborted) return
-      const { holds, review, ...result } = chooseAttempt(results, policy, isUnordered)
+      const { holds, deservesCredit, review, ...result } = chooseAttempt(
+        results,
+        policy,
+        isUnordered,
+      )
       marked[index] = { name, id, ...result, review: [...review, ...doubts].join(' ') }
       done++
       report(0)

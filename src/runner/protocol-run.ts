@@ -1,6 +1,7 @@
 /** Builds the ordinary, recorded run of a scenario whose machines are a Python protocol. */
 
 import type { BoundScenario } from '../document/binding/bound.ts'
+import { setupFingerprint } from '../document/binding/setup-fingerprint.ts'
 import { stageOfProtocol } from '../document/schema/stage-schema.ts'
 import { AssertionFailure, BadInput } from '../engine/assert.ts'
 import type { Simulation } from '../engine/simulation.ts'
@@ -26,7 +27,6 @@ import type { RunInputs } from '../trace/run-inputs.ts'
 import type { RunSetup } from '../trace/setup.ts'
 import { checkEntities } from './folding.ts'
 import type { Registry } from './registry.ts'
-import { setupFingerprint } from './setup.ts'
 import type { SimulatedSystem } from './simulated-system.ts'
 
 /** With these parameters, a file may fail that loads with its defaults. */

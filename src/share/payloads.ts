@@ -2,6 +2,7 @@
  * How a link carries a document, annotation or lecture: packed, and validated when it is read. Few links do, so the
  * page loads this on demand.
  */
+
 import * as v from 'valibot'
 import { applyAnnotation } from '../document/annotation/annotation.ts'
 import type { ScenarioDocument } from '../document/document.ts'
@@ -13,6 +14,7 @@ import { objectOf, text } from '../document/schema/base-schemas.ts'
 import { parseWithSchema } from '../document/schema/parse-with-schema.ts'
 import type { RunInputs } from '../trace/run-inputs.ts'
 import { documentForLink, editsCurrent, withLesson } from './edited-lesson.ts'
+import { formerRunOf } from './former-run.ts'
 import { lecture, type OwnLecture } from './lecture.ts'
 import { formatPacked, INFLATED_MAX, OWN_INFLATED_MAX, parsePacked } from './packed.ts'
 import type { Packed, PackedRaw, Raw } from './raw.ts'
@@ -27,6 +29,7 @@ export interface Carrier {
   readonly annotated: typeof applyAnnotation
   readonly carried: typeof documentForLink
   readonly editsCurrent: typeof editsCurrent
+  readonly formerRunOf: typeof formerRunOf
   readonly withLesson: typeof withLesson
 }
 
@@ -71,5 +74,6 @@ export const CARRIER: Carrier = {
   annotated: applyAnnotation,
   carried: documentForLink,
   editsCurrent,
+  formerRunOf,
   withLesson,
 }

@@ -1,5 +1,6 @@
 /** The marking page's inputs and results. They outlive the screen, but are never stored: they name students. */
 import { create } from 'zustand'
+import { sentenceOf } from '../../marking/assignment.ts'
 import type { AttemptPolicy } from '../../marking/attempts.ts'
 import { type ClassList, readClassList } from '../../marking/class-list.ts'
 import type { ColumnChoice } from '../../marking/intake/columns.ts'
@@ -12,7 +13,7 @@ import {
   TOO_MANY_FILES,
 } from '../../marking/intake/limits.ts'
 import type { ListFile } from '../../marking/intake/zip.ts'
-import { type Mark, markClass, openAssignment, sentenceOf } from '../../marking/mark.ts'
+import { type Mark, markClass, openAssignment } from '../../marking/mark.ts'
 import { pageAddress, parseBase } from '../share/addresses.ts'
 import { readPreference } from '../store/memory.ts'
 import { pageSimulator } from './simulator.ts'

@@ -30,6 +30,7 @@ import { demonstrationBehind, experimentHere, runModeOf, STORY } from '../modes/
 import { isOnlyCode, isRound } from '../scenario.ts'
 import { restingPage } from '../story/pages.ts'
 import { currentStep, outside, storyOf } from '../story/steps.ts'
+import { withFormerRun } from './former-opening.ts'
 import {
   courseLink,
   EDITOR_LINK,
@@ -248,9 +249,10 @@ export function readLink(
     }
   if (state.practice) return roundOpening(state, found)
   const paged = mayBeReleasedPage(state) ? withReleasedPage(state) : state
-  if (!(found instanceof Promise || paged instanceof Promise)) return openingOf(paged, found)
+  if (!(found instanceof Promise || paged instanceof Promise))
+    return withFormerRun(carrier, paged, openingOf(paged, found))
   return Promise.all([paged, found]).then(
-    ([link, document]) => openingOf(link, document),
+    ([link, document]) => withFormerRun(carrier, link, openingOf(link, document)),
     () => ({ ok: false, ...notLoaded(scenario) }),
   )
 }

@@ -117,25 +117,6 @@ test('links of earlier releases get their parameters back', async () => {
   expect(setup.hosts.filter(({ name }) => name.startsWith('A'))).toHaveLength(5)
 })
 
-test('an answer to the challenge that an earlier release showed is flagged for the teacher', async () => {
-  const paxos = libraryDocument('paxos')
-  const interventions = [fault(2, 'crash', 'A1')]
-  const { messagesSent } = resultOf(paxos, { interventions }).metrics
-  const link = sharedLink(
-    paxos,
-    { parameters: { acceptors: '5' } },
-    challengeFor('messagesSent', messagesSent, ['crash']),
-  )
-  expect(await markOf(link, { interventions })).toMatchObject({
-    met: false,
-    review: expect.stringContaining('before 1.7.0'),
-  })
-  expect(await markOf(link, { interventions: [fault(0, 'crash', 'P1')] })).toMatchObject({
-    met: false,
-    review: '',
-  })
-})
-
 test('an edit of a parameter’s first value takes effect, and leaves the other defaults', () => {
   const codeWith = (sizes) =>
     `SIZE = param("size", [${sizes}])\nFAST = param("fast", True)\nclass Server(Node):\n    count = SIZE\n`
