@@ -1,10 +1,11 @@
 /** The `challenge` field of `sim run`, for marking. */
 
+import { filledText } from '../analysis/story/placeholders.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import { either } from '../document/refusal.ts'
 import type { Challenge } from '../document/schema/challenge-schema.ts'
 import { BadInput } from '../engine/assert.ts'
-import { type Attempt, judge, type Verdict } from '../search/results/challenge.ts'
+import { type Attempt, figuresOfAttempt, judge, type Verdict } from '../search/results/challenge.ts'
 import { checksum } from '../share/encoding.ts'
 
 export function challengeNamed({ id, challenges = [] }: ScenarioDocument, name: string): Challenge {
@@ -28,12 +29,12 @@ export function challengeReport(
   attempt: Attempt,
 ): Report {
   const verdict = judge(document, challenge, attempt)
-  const { explanation } = challenge
+  const explanation = filledText(challenge.explanation, figuresOfAttempt(document, attempt))
   return {
     id: challenge.id,
     goal: challenge.goal,
     definition: checksum(JSON.stringify(document)),
     ...verdict,
-    ...(verdict.met && explanation && { explanation }),
+    ...(verdict.met && challenge.explanation && { explanation }),
   }
 }

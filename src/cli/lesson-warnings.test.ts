@@ -2,11 +2,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { applyAnnotation } from '../document/annotation/annotation.ts'
 import { defaultInputs } from '../document/default-inputs.ts'
-import { loadDocument } from '../document/loading/load.ts'
+import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
+import { libraryDocument } from '../registry/catalogue.ts'
+import { testPage } from '../testing/page/page.ts'
 import { command } from '../testing/runs/command.ts'
 import { trial } from '../testing/runs/trial.ts'
-import { nameWarnings } from '../ui/editor/warnings.ts'
+import { highlightWarnings, nameWarnings } from '../ui/editor/warnings.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'warnings-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -24,7 +27,7 @@ async function warningsOf(text: string, name = 'mine.json'): Promise<string[]> {
 
 /** Each warning of the editor, with the text that it underlines. */
 async function markedIn(text: string): Promise<string[]> {
-  const { document } = loadDocument(text, { hosts: 8 })
+  const { document } = loadDocument(text, { hosts: HOST_LIMITS.file })
   const simulate = async (inputs) => ({ ...trial(document, inputs), inputs })
   const run = await simulate(defaultInputs(document))
   const problems = await nameWarnings(text, { document, run }, simulate)
@@ -69,4 +72,69 @@ stage("ring", [{"names": ["S"], "inside": [{"state": "totl"}, {"state": "retry",
   expect(await warningsOf(protocol, 'mine.py')).toEqual([
     expect.stringMatching(/^protocol: stage.*"totl"; the nearest is total/),
   ])
+})
+
+const COMMIT = libraryDocument('two-phase-commit')
+const RULE_STEP = { time: 60e6, title: '', text: 'Look.', tab: 'rules', figure: 'sequence' }
+const GOAL = { goal: 'Block it.', hint: '', metric: 'participantState', is: '=', value: 'in-doubt' }
+
+function savedCopy(parts) {
+  const run = { switches: { fanOut: 'parallel' }, seed: 1, interventions: [] }
+  return applyAnnotation(COMMIT, { title: '', steps: [], takeaway: '', run, ...parts }).document
+}
+
+test.each([
+  ['lesson', { steps: [RULE_STEP] }],
+  ['challenge', { challenge: { ...GOAL, faults: 1, actions: ['crash'] } }],
+])('in a teacher’s saved %s, only a rule with an example must be followed', async (_, parts) => {
+  const text = JSON.stringify({ ...savedCopy(parts), id: 'mine' })
+  expect([await warningsOf(text), await markedIn(text)]).toEqual([[], []])
+  const withExample = text.replace('"id":"vote-no"', '$&,"example":{}')
+  expect(await warningsOf(withExample)).toContainEqual(expect.stringContaining('"vote-no"'))
+})
+
+test('a step’s highlights are looked for in its own tab', async () => {
+  const steps = ['rule:vote-yes', 'nope'].map((highlight) => ({ ...RULE_STEP, highlight }))
+  const document = savedCopy({ steps })
+  const { open, state } = testPage()
+  await open(document, { authored: true })
+  expect(await highlightWarnings(JSON.stringify(document), state())).toMatchObject([
+    { message: expect.stringContaining('“nope”') },
+  ])
+})
+
+const CRASH = { time: 110e6, action: 'crash', target: 'C' }
+const says = 'It is **{metric:participantState}**.'
+const CHALLENGE = {
+  id: 'block',
+  goal: 'Block it.',
+  budget: { faults: 1, actions: ['crash'], at: ['C'] },
+  metWhen: [{ metric: 'participantState', is: '=', value: 'in-doubt', says }],
+  explanation: 'It stays {metric:participantState}.',
+  solution: [CRASH],
+}
+const PLAIN = savedCopy({ steps: [RULE_STEP], run: { switches: {}, seed: 1, interventions: [] } })
+const withChallenge = (change) =>
+  JSON.stringify({ ...PLAIN, challenges: [{ ...CHALLENGE, ...change }] })
+
+test.each([
+  [{ solution: [{ ...CRASH, target: 'Cc' }] }, /solution: .*cannot be run.*“Cc”; the nearest is C/],
+  [{ solution: [{ ...CRASH, target: 'P1' }] }, /solution: .*Only C may fail/],
+  [{ solution: [CRASH, { ...CRASH, time: 200e6 }] }, /solution: .*budget is 1 fault/],
+  [{ solution: [{ ...CRASH, time: 110 }] }, /solution: .*not reached.*nanoseconds/],
+  [{ showMe: false }, /solution: Students can read/],
+  [{ explanation: 'It is {metric:nope}.' }, /explanation: There is no metric "nope"/],
+  [{ metWhen: [{ ...CHALLENGE.metWhen[0], says: '{switch:fanOt}' }] }, /says: .*nearest is fanOut/],
+])('a challenge with %j has one warning', async (change, warning) => {
+  expect(await warningsOf(withChallenge(change))).toEqual([expect.stringMatching(warning)])
+})
+
+test('a right challenge has no warning, and its sentences have the run’s values', async () => {
+  expect(await warningsOf(withChallenge({}))).toEqual([])
+  const attempt = ['--challenge', 'block', '--at', '110ms:crash:C']
+  const { out } = await command('run', '--file', join(folder, 'mine.json'), ...attempt)
+  expect(JSON.parse(out).challenge).toMatchObject({
+    conditions: [{ says: 'It is **in-doubt**.', met: true }],
+    explanation: 'It stays in-doubt.',
+  })
 })

@@ -1,10 +1,8 @@
 /** `sim run`: one run as a JSON object, and its exports. */
 
 import { resolve } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import type { ScenarioDocument } from '../document/document.ts'
 import { valuesOf } from '../document/parameters.ts'
-import { withoutRuns } from '../document/rules/rule-runs.ts'
 import { scriptWarnings } from '../document/script/script-warnings.ts'
 import { mainSteps } from '../document/story/pictures.ts'
 import { gatewayWarnings } from '../document/validate/gateway-warnings.ts'
@@ -128,13 +126,9 @@ async function warningsOfLesson(
   document: ScenarioDocument,
   setup: RunSetup | undefined,
 ): Promise<Warning[]> {
-  const lesson = libraryDocument(document.id)
-  if (document === lesson) return []
+  if (document === libraryDocument(document.id)) return []
   const { simulatedWarnings } = await import('./lesson-warnings.ts')
-  const warnings = await simulatedWarnings(document, setup?.stage !== undefined)
-  // An annotated lesson has the library's rules without the runs that show them, which is no mistake of its author's.
-  const isInherited = lesson?.rules && isDeepStrictEqual(document.rules, withoutRuns(lesson.rules))
-  return warnings.filter(({ place }) => !(isInherited && place.startsWith('rules')))
+  return simulatedWarnings(document, setup?.stage !== undefined)
 }
 
 function warningsOf(

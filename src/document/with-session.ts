@@ -11,6 +11,17 @@ const SAVED_STEP = 'saved-session'
 
 export const isSavedSession = ({ story }: ScenarioDocument): boolean => story[0]?.id === SAVED_STEP
 
+/**
+ * Whether the page made this scenario from another, as a saved session or a teacher's lesson or challenge. Such a copy has the
+ * original's rules, but not the runs in which they are followed. Saved files have no other mark than these ids.
+ */
+export function lacksOriginalRuns(document: ScenarioDocument): boolean {
+  const { story, storyOrder, challenges } = document
+  if (story.length === 0) return challenges?.[0]?.id === 'challenge'
+  const hasTeachersSteps = storyOrder === 'listed' && story.some(({ id }) => /^step-\d+$/.test(id))
+  return hasTeachersSteps || isSavedSession(document)
+}
+
 /** The story is left out, because it describes other commands. */
 export function withSession(
   document: ScenarioDocument,

@@ -1,4 +1,4 @@
-/** The likely mistakes in a scenario's rules that show without a run. The texts stay as they were typed. */
+/** The likely mistakes in a scenario's rules and challenges that show without a run. The texts stay as they were typed. */
 
 import { boldParts } from '../../base/marked-text.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
@@ -20,6 +20,7 @@ interface PlacedText {
 const LONE_MARK = /(?<![\p{L}\d)\]])\*\*\p{L}+|\p{L}+\*\*(?![\p{L}\d(-])/gu
 const PLACEHOLDER = /\{([A-Za-z]{3,}):([^\s{}]+)(\}?)/g
 const WORDED_FIELDS: readonly unknown[] = ['text', 'write', 'scene']
+const VERDICT_FIELDS: readonly unknown[] = ['says', 'violationSays', 'explanation']
 
 function textsIn(value: unknown, path: PlacedText['path'] = []): PlacedText[] {
   if (typeof value === 'string') return [{ path, text: value }]
@@ -58,7 +59,7 @@ function markWarnings(document: ScenarioDocument, { path, text }: PlacedText): W
 function citationWarnings(document: ScenarioDocument, { path, text }: PlacedText): Warning[] {
   const isHighlight = path.at(-2) === 'highlight' && /^rule:\S/.test(text)
   const ids = declaredRules(document).map(({ id }) => id)
-  const isLeftOut = !isHighlight && path[0] !== 'rules'
+  const isLeftOut = !isHighlight && path[0] !== 'rules' && path[0] !== 'challenges'
   const lack = isLeftOut ? 'A sentence is left out, because there is no rule' : 'There is no rule'
   return (isHighlight ? [text.slice('rule:'.length)] : citedRules(text))
     .filter((id) => !ids.includes(id))
@@ -90,3 +91,9 @@ export function ruleTextWarnings(document: ScenarioDocument): Warning[] {
     ...placedRules(document).flatMap((each) => lineNumberWarnings(protocol, each)),
   ]
 }
+
+/** A caption with such a placeholder is refused, but challenges have been stored with them. */
+export const challengeTextWarnings = (document: ScenarioDocument): Warning[] =>
+  textsIn({ challenges: document.challenges })
+    .filter(({ path }) => VERDICT_FIELDS.includes(path.at(-1)))
+    .flatMap((each) => [...markWarnings(document, each), ...citationWarnings(document, each)])

@@ -1,4 +1,5 @@
 /** The rules that nobody follows, and the names in rules and demonstrations that match nothing in their runs. */
+
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { followingsOf, matchesOf } from '../../analysis/rules/followings.ts'
 import { rangeStart } from '../../analysis/story/story-steps.ts'
@@ -11,6 +12,7 @@ import { exampleOf, inputsOf } from '../../document/rules/rule-runs.ts'
 import type { RuleEnding, RuleNeed } from '../../document/schema/rule-schema.ts'
 import { activeSteps } from '../../document/story/active-steps.ts'
 import { type Picture, stepPicture } from '../../document/story/pictures.ts'
+import { lacksOriginalRuns } from '../../document/with-session.ts'
 import { NONE } from '../../trace/record.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { RULES_FIGURE, rulesIn } from '../../trace/run-rules.ts'
@@ -168,7 +170,9 @@ export function ruleWarnings(document: ScenarioDocument, modelOf: ModelOf): Warn
   const runs = new Set(runsOfRules(document).map(modelOf))
   const models = [...runs].filter((model) => model !== null)
   const rules = placedRules(document)
+  const isCopy = lacksOriginalRuns(document)
   const ofRules = rules.flatMap((each) => {
+    if (isCopy && !each.rule.example) return []
     const example = modelOf(exampleOf(document, each.rule.id))
     return example ? evidenceWarnings(document, models, example, each) : []
   })
@@ -186,6 +190,6 @@ export function ruleWarnings(document: ScenarioDocument, modelOf: ModelOf): Warn
     const model = modelOf(inputs)
     return model ? figureWarnings(model, step, `story ${quoteValue(step.id)}`) : []
   })
-  const ofRoles = runs.has(null) ? [] : machineWarnings(document, models)
+  const ofRoles = isCopy || runs.has(null) ? [] : machineWarnings(document, models)
   return [...ofRoles, ...ofRules, ...ofNeeds, ...ofSteps]
 }

@@ -5,7 +5,7 @@ import { runKey } from '../../document/story/pictures.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import type { Warning } from '../../trace/setup.ts'
 import { inputsToInspect, lessonWarnings, type RunName, runsToInspect } from './lesson.ts'
-import { ruleTextWarnings } from './rule-texts.ts'
+import { challengeTextWarnings, ruleTextWarnings } from './rule-texts.ts'
 import { type ModelOf, ruleWarnings, runsOfRules } from './rules.ts'
 
 /** Each run by its key. */
@@ -24,12 +24,16 @@ export function scenarioWarnings(
   runs: ReadonlyMap<string, LessonModel>,
 ): Warning[] {
   const modelOf: ModelOf = (inputs) => runs.get(runKey(document, inputs)) ?? null
-  const ofRules = [...ruleTextWarnings(document), ...ruleWarnings(document, modelOf)]
+  const warnings = [
+    ...challengeTextWarnings(document),
+    ...ruleTextWarnings(document),
+    ...ruleWarnings(document, modelOf),
+  ]
   const models = new Map<RunName, LessonModel>()
   for (const run of runsToInspect(document, hasStage)) {
     const model = modelOf(inputsToInspect(document, run))
-    if (!model) return ofRules
+    if (!model) return warnings
     models.set(run, model)
   }
-  return [...lessonWarnings(document, models), ...ofRules]
+  return [...lessonWarnings(document, models), ...warnings]
 }

@@ -1,6 +1,7 @@
 /** Judges an attempt at a challenge. The page, the command line and the search for a solution share it. */
 
 import { isTrue } from '../../analysis/story/facts.ts'
+import { type Figures, fillKnownSentences } from '../../analysis/story/placeholders.ts'
 import { count } from '../../analysis/wording/numbers.ts'
 import { machineOf } from '../../document/binding/crash-points.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
@@ -139,6 +140,18 @@ export function checksLeft(
   return violates.filter((id) => !failures.some(({ check }) => check === id))
 }
 
+/** The values for the placeholders in a challenge's sentences. */
+export const figuresOfAttempt = (
+  { metrics: named, switches }: ScenarioDocument,
+  { inputs, setup, summary }: Attempt,
+): Figures => ({
+  metrics: summary.metrics,
+  named,
+  switches,
+  turned: inputs.parameters,
+  rules: setup.rules,
+})
+
 export function judge(document: ScenarioDocument, challenge: Challenge, attempt: Attempt): Verdict {
   const { inputs, setup, summary, trace } = attempt
   const { metWhen = [], violates = [], seed = inputs.seed } = challenge
@@ -170,7 +183,8 @@ export function judge(document: ScenarioDocument, challenge: Challenge, attempt:
   const goalReached = hasOutcome && parts.every(({ met }) => met)
   // Facts that share a sentence form one condition.
   const conditions = [...new Set(parts.flatMap(({ says }) => says ?? []))].map((says) => ({
-    says,
+    // A condition needs its line even if a value is unknown.
+    says: fillKnownSentences(says, figuresOfAttempt(document, attempt)) || says,
     met: parts.every((part) => part.says !== says || part.met),
   }))
   return {

@@ -1,10 +1,12 @@
 /** A teacher's own challenge, judged on the run on screen while it is written. */
+
 import { type ReactElement, useMemo } from 'react'
 import { capital } from '../../analysis/wording/names.ts'
 import { challengeOf } from '../../document/annotation/annotation.ts'
 import { LIMITS } from '../../document/limits.ts'
 import { orRefused } from '../../document/refusal.ts'
 import { type AnnotatedChallenge, TEXT_LIMITS } from '../../document/schema/annotation-schema.ts'
+import { challengeTextWarnings } from '../../experiment/warnings/rule-texts.ts'
 import { budgetProblems, faultsUsed } from '../../search/results/challenge.ts'
 import { ACTION_TABLE, type ActionInfo } from '../../trace/actions.ts'
 import type { ActionName } from '../../trace/kinds.ts'
@@ -146,8 +148,14 @@ function Trial({ challenge, onChange }: Props): ReactElement | null {
     [challenge, set, seed],
   )
   if (!document || !trial.ok) return null
+  const [mistake] = challengeTextWarnings({ ...document, challenges: [trial] })
   return (
     <>
+      {mistake ? (
+        <p className="form-note" role="status">
+          ⚠ Check the explanation. {mistake.says}
+        </p>
+      ) : null}
       <VerdictBox document={document} challenge={trial} explain={whyNotReached} />
       {budgetProblems(trial, faults).length > 0 ? (
         <Button look="line" onClick={() => onChange({ ...challenge, ...budgetFor(faults) })}>

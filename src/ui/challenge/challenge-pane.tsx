@@ -2,12 +2,14 @@
 
 import { type ReactElement, useEffect, useMemo, useRef } from 'react'
 import { count } from '../../analysis/wording/numbers.ts'
+import { directionOf } from '../../base/text-direction.ts'
 import { defaultInputs } from '../../document/default-inputs.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { Challenge } from '../../document/schema/challenge-schema.ts'
 import { type Attempt, budgetWords, judge, startOf } from '../../search/results/challenge.ts'
 import { MenuButton } from '../act/menu-button.tsx'
 import { OperationBar } from '../act/operations.tsx'
+import { Bold } from '../controls/bold.tsx'
 import { Button } from '../controls/button.tsx'
 import { NumberField } from '../controls/fields.tsx'
 import { bringIntoView } from '../controls/keep-in-view.ts'
@@ -44,7 +46,7 @@ export function ChallengeGoal(): ReactElement | null {
   return (
     <div className="challenge-goal">
       <p className="step-count">Challenge</p>
-      <h2>{challenge.goal}</h2>
+      <h2 dir={directionOf(challenge.goal)}>{challenge.goal}</h2>
       <p className="told">
         <b>Budget:</b> {budgetWords(challenge)}
       </p>
@@ -95,7 +97,7 @@ export function ChallengePane(): ReactElement | null {
       {challenge.hint ? (
         <details className="drawer">
           <summary>Hint</summary>
-          <p>{challenge.hint}</p>
+          <p dir={directionOf(challenge.hint)}>{challenge.hint}</p>
         </details>
       ) : null}
       {challenge.showMe === false ? null : (
@@ -178,7 +180,10 @@ export function VerdictBox({ document, challenge, explain }: VerdictProps): Reac
         <ul className="challenge-conditions">
           {conditions.map((condition) => (
             <li key={condition.says} data-met={condition.met}>
-              <b>{condition.met ? '✓ Met:' : '✕ Not met:'}</b> {condition.says}
+              <b>{condition.met ? '✓ Met:' : '✕ Not met:'}</b>{' '}
+              <bdi dir={directionOf(condition.says)}>
+                <Bold text={condition.says} />
+              </bdi>
             </li>
           ))}
         </ul>

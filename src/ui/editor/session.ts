@@ -1,14 +1,17 @@
 /** Keeps the problems and the preview up to date with the current draft. It outlives the screen, for Back. */
+
 import { create } from 'zustand'
 import type { ScenarioDocument } from '../../document/document.ts'
+import { solutionWarnings } from '../../marking/solution-warnings.ts'
 import type { RunInputs } from '../../trace/run-inputs.ts'
 import { SimulationClient } from '../../worker/client.ts'
+import { pageSimulator } from '../marking/simulator.ts'
 import type { RunView } from '../store/app-state.ts'
 import { collect } from '../store/runs/run-view.ts'
 import { checkDraft, type Verdict } from './check.ts'
 import { useDrafts } from './drafts.ts'
 import { PreviewStore } from './preview-store.ts'
-import type { Problem } from './problem.ts'
+import { type Problem, problemAt } from './problem.ts'
 import { highlightWarnings, nameWarnings, warningsOf } from './warnings.ts'
 
 /** The pause in typing after which the draft is checked. */
@@ -42,6 +45,20 @@ function simulate(document: ScenarioDocument, inputs: RunInputs): Promise<RunVie
   })
 }
 
+let judging: AbortController | undefined
+
+/** A newer draft stops the worker of the one before. */
+async function solutionProblems(text: string, document: ScenarioDocument): Promise<Problem[]> {
+  judging?.abort()
+  const controller = new AbortController()
+  judging = controller
+  const { judgeAttempt } = pageSimulator(controller.signal, () => controller.abort())
+  const warnings = await solutionWarnings(document, judgeAttempt)
+  if (controller.signal.aborted) return []
+  controller.abort()
+  return warnings.map(({ place, says }) => problemAt(text, place, says, 'warning'))
+}
+
 function take(text: string, verdict: Verdict): void {
   useChecked.setState({ text, problems: verdict.ok ? [] : [verdict.problem], isStale: !verdict.ok })
   if (!verdict.ok) return
@@ -57,7 +74,9 @@ function take(text: string, verdict: Verdict): void {
     const names = await nameWarnings(text, shown, async (inputs) =>
       isCurrent() ? simulate(document, inputs) : null,
     ).catch(() => [])
-    if (isCurrent() && names.length > 0) useChecked.setState({ problems: [...problems, ...names] })
+    if (!isCurrent()) return
+    const later = [...names, ...(await solutionProblems(text, document))]
+    if (isCurrent() && later.length > 0) useChecked.setState({ problems: [...problems, ...later] })
   })
 }
 

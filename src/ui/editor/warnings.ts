@@ -12,6 +12,8 @@ import { formatIntervention, type RunInputs } from '../../trace/run-inputs.ts'
 import { stepOfPicture } from '../picture/composition.ts'
 import { loadLessonModel } from '../picture/load-model.ts'
 import type { AppState, RunView } from '../store/app-state.ts'
+import { isProtocolTab } from '../store/pictures/protocol-tabs.ts'
+import { figuresOfTab } from '../store/pictures/tab.ts'
 import { storyOf } from '../store/story/steps.ts'
 import { highlightProblem } from '../timeline/unmatched-highlights.ts'
 import { endedWords } from '../transport/end-reason.ts'
@@ -59,8 +61,10 @@ export async function highlightWarnings(text: string, state: Shown): Promise<rea
   if (!run?.summary || !story.some(({ highlight }) => highlight)) return []
   const model = await loadLessonModel(run)
   return story.flatMap((step, i) => {
-    const [{ id }, to] = [step, storySteps[i]]
-    const problem = to && highlightProblem(model, stepOfPicture(document, step, run, to))
+    const [{ id, tab = 'diagram' }, to] = [step, storySteps[i]]
+    const ofTab = isProtocolTab(tab) && { figures: figuresOfTab(state, tab) }
+    const problem =
+      to && highlightProblem(model, { ...stepOfPicture(document, step, run, to), ...ofTab }, tab)
     return problem ? problemAt(text, `story "${id}": highlight`, problem, 'warning') : []
   })
 }

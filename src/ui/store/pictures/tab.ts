@@ -11,7 +11,10 @@ import { stepHere } from '../story/steps.ts'
 import { isProtocolTab, type ProtocolTab } from './protocol-tabs.ts'
 
 /** Empty if the run on screen has no such tab. */
-export function figuresOfTab({ document, run }: AppState, tab: ProtocolTab): string[] {
+export function figuresOfTab(
+  { document, run }: Pick<AppState, 'document' | 'run'>,
+  tab: ProtocolTab,
+): string[] {
   if (tab === 'rules') return run?.setup.rules ? [RULES_FIGURE] : []
   return document?.view?.states?.filter((name) => lessonModelOf(run)?.figures.has(name)) ?? []
 }

@@ -1,9 +1,11 @@
 // What the form of a teacher's challenge says about the run on screen.
+
 import { expect, test } from 'vitest'
+import { libraryDocument } from '../../../registry/catalogue.ts'
 import { ChallengeSearch } from '../../../search/challenge-search.ts'
 import { pageUser, userOf } from '../../../testing/page/page-user.ts'
 import { ChallengeForm } from '../../annotate/challenge-form.tsx'
-import { ChallengePane } from '../../challenge/challenge-pane.tsx'
+import { ChallengePane, VerdictBox } from '../../challenge/challenge-pane.tsx'
 import { linkOf } from '../links/link.ts'
 import '../links/own-document.ts'
 import { finishDraft } from './annotating.ts'
@@ -54,4 +56,18 @@ test('a failed assumption is a goal that the search finds, and a student’s lin
   for (const { pane } of [student, marker]) expect(pane()).toMatch(/✓ Solved.*Only C knows/)
   await student.act((s) => s.change({ seed: 2 }))
   expect(student.pane()).toContain('The seed must be 1.')
+})
+
+test('a condition is drawn like a caption', async () => {
+  const { markup } = await userOf('two-phase-commit')
+  const document = libraryDocument('two-phase-commit')
+  const metWhen = [{ occurs: { kind: 'crash' }, says: 'C **קורס** באמצע הסבב.' }]
+  const challenge = { ...document.challenges[0], metWhen }
+  expect(markup(VerdictBox, { document, challenge })).toContain('<bdi dir="rtl">C <b>קורס</b>')
+})
+
+test('the form reports a misspelt placeholder in the explanation', async () => {
+  const challenge = { ...FAILED, explanation: 'It is {metric:nope}.' }
+  const { text } = await drafting(challenge)
+  expect(text(ChallengeForm, { challenge })).toContain('There is no metric "nope"')
 })
