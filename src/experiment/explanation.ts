@@ -72,6 +72,8 @@ export interface Experiment {
   readonly challenge?: Challenge | null | undefined
   /** Explains this record in one step, instead of the run's result. */
   readonly subject?: RecordIndex | undefined
+  /** The name of the selected entity. If several machines change at the subject's record, it says which is meant. */
+  readonly selected?: string | undefined
 }
 
 export type Verdict = 'violation' | 'changed' | 'tolerated' | 'no effect'
@@ -199,4 +201,14 @@ export function fromSteps(
   const { title } = steps.at(-1) as ExplanationStep
   const lists = { failed: [], comparison: [], harms: [], next: [] }
   return { title, verdict, subject: null, steps, witness, ...lists }
+}
+
+/** Whether an answer to “Why?” does more than repeat its event. */
+export function givesReason(answer: Explanation | null | undefined): boolean {
+  const causes = answer?.steps.at(-1)?.causes ?? []
+  return (
+    causes.length > 1 ||
+    !!answer?.failed.length ||
+    causes.some(({ kind, reason, at }) => kind === 'decision' || reason || at !== answer?.witness)
+  )
 }

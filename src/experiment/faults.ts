@@ -200,11 +200,17 @@ function onLinkOrClock(model: LessonModel, what: Intervention, record: RecordInd
   return item && label ? { at: item.at, label, drawn: [item.at], node: item.node, item } : null
 }
 
-function onCall({ cards, trace }: LessonModel, what: Intervention, at: RecordIndex): Effect {
+function onCall(
+  { cards, trace }: LessonModel,
+  what: Intervention,
+  at: RecordIndex,
+  isChange: boolean,
+): Effect {
   const node = cards.find(({ host }) => host === trace.find(what.target))
+  const name = node?.name ?? what.target
   return {
     at,
-    label: `You tell ${node?.name ?? what.target}: “${literal(what.text ?? '')}”.`,
+    label: `${isChange ? `You tell ${name}` : `${name} is told`}: “${literal(what.text ?? '')}”.`,
     drawn: [at],
     node,
   }
@@ -215,7 +221,7 @@ function onTimer({ cards, trace }: LessonModel, { target }: Intervention, at: Re
   return { at, label: `${capital(timerWords(target))} fires early.`, drawn: [at], node }
 }
 
-const EFFECTS: Readonly<Record<string, typeof onMessage>> = {
+const EFFECTS: Readonly<Record<string, (...given: Parameters<typeof onCall>) => Effect | null>> = {
   ...{ crash: onMachine, halt: onMachine, reboot: onMachine, pause: onMachine, stall: onSender },
   ...{ cut: onNetwork, isolate: onNetwork, heal: onNetwork },
   ...{ disconnect: onLinkOrClock, reconnect: onLinkOrClock },
@@ -277,7 +283,7 @@ export function faultsOf(run: ExplainedRun, baseline: ExplainedRun | null | unde
     if (isTyped(intervention) && !isChange) return []
     const describe = EFFECTS[intervention.action] ?? onMessage
     const effect =
-      describe(model, intervention, record) ??
+      describe(model, intervention, record, isChange) ??
       inGeneral(model, intervention, record, isChange && index >= (run.given ?? 0))
     return [{ type: 'fault', intervention, record, isChange, ...effect }]
   })

@@ -60,10 +60,14 @@ function handlersBehind(context: Context, record: RecordIndex): Point[] {
 /** The event at a record, and the messages and the timeout that set it off. */
 export function chainTo(context: Context, record: RecordIndex): Point[] {
   const chain: PictureEvent[] = []
-  const own = eventsAt(context, record)
+  const isAsked = context.subject !== undefined
+  const all = eventsAt(context, record).filter(({ label }) => label || !isAsked)
+  const selected = all.filter(({ node }) => node && node.id === context.selected)
+  const own = selected.length > 0 ? selected : all
   let event = own.findLast(({ item }) => item) ?? own[0] ?? triggerBehind(context, record)
   while (event?.node && event.type !== 'fault' && chain.length < MOST_EVENTS) {
-    chain.unshift(event)
+    // A timer that has no name and is not drawn answers no question.
+    if (event.label || !isAsked) chain.unshift(event)
     if (event.type === 'timeout') break
     const isArrival = event.type === 'arrival' || event.type === 'loss'
     event = isArrival

@@ -1,7 +1,14 @@
 /** Answers “Why this event?” with the decisions in the event's backward slice. */
 import { hasFailed, invariantsAt } from '../analysis/invariants.ts'
-import { decisionsBehind, originOf, sliceOf } from '../analysis/lesson/slice.ts'
+import {
+  isOfHiddenService,
+  operationOf,
+  reasonsOf,
+  verdictsAt,
+} from '../analysis/lesson/own-reasons.ts'
+import { decisionsBehind, isRequest, originOf, sliceOf } from '../analysis/lesson/slice.ts'
 import { machineName } from '../analysis/lesson/work.ts'
+import { Kind } from '../trace/kinds.ts'
 import type { RecordIndex } from '../trace/record.ts'
 import type { Decision, Operation } from '../trace/work.ts'
 import { type Context, cursorAfter } from './context.ts'
@@ -13,8 +20,9 @@ import type { Fault } from './faults.ts'
 import { decisionPoints, firstLoss, stoppedBy } from './list.ts'
 import { pictureFor } from './picture.ts'
 import { chainTo, withEventsBehind } from './plain-account.ts'
-import { eventPoint, faultPoint, numberPoints, type Point } from './points.ts'
+import { decisionPoint, eventPoint, faultPoint, numberPoints, type Point } from './points.ts'
 import { asTitle } from './sentences.ts'
+import { silenceBehind } from './silence.ts'
 
 /** The decision that a record carries out, or that a mark begins, as the forced write of a commit does. */
 function decisionShownBy(context: Context, record: RecordIndex): Decision | undefined {
@@ -24,34 +32,85 @@ function decisionShownBy(context: Context, record: RecordIndex): Decision | unde
     .work()
     .decisions.find(({ at, host }) => at >= record && host === mark?.node?.host)
   const trigger = mark && triggerOfEvent(context, mark)
-  const isBegun = next && trigger && triggerBehind(context, next.at)?.at === trigger.at
-  return decisionsBehind(model, record).at(-1) ?? (isBegun ? next : undefined)
+  const isOwn = next && !next.isTiming && originOf(model, next.at) === originOf(model, record)
+  const isNext =
+    isOwn &&
+    !model.unfolded.all.some(
+      ({ type, at, node }) =>
+        type === 'message' && node.host === next.host && at > record && at < next.at,
+    )
+  const isBegun = isNext && trigger && triggerBehind(context, next.at)?.at === trigger.at
+  return reasonsOf(model, record, record + 1).at(-1) ?? (isBegun ? next : undefined)
+}
+
+interface Scope {
+  /** The start of the operation in question. Undefined for a violation or a wrong result, which come from several together. */
+  readonly since: RecordIndex | undefined
+  readonly until: RecordIndex
+  /** The operation, if the question is about its fate. */
+  readonly operation: Operation | undefined
+}
+
+/** Of the decisions in a slice, those since the operation's start, and the earlier ones on which they say that they rest. */
+function ownDecisions(context: Context, latestFirst: Decision[], scope: Scope): Decision[] {
+  const { model } = context.run
+  const { since, until, operation } = scope
+  if (since === undefined) return latestFirst
+  const carriedOut = decisionsBehind(model, until).map(({ at }) => at)
+  const named = new Set([...carriedOut, ...(operation?.restsOn ?? [])])
+  let first = since
+  return latestFirst.filter((each) => {
+    if (!named.has(each.at) && (each.at < first || isOfHiddenService(model, each))) return false
+    for (const ground of each.restsOn) named.add(ground)
+    // The account of a recovery, such as a new election, begins with the crash.
+    for (const at of operation ? [] : silenceBehind(context, each))
+      if (model.trace.kind(at) === Kind.crash) first = Math.max(first, at)
+    return true
+  })
+}
+
+/** A fault on one copy of a multicast explains nothing at the other receivers, unless the sender or that receiver reacts. */
+function recordsOfFault({ at, drawn, item }: Fault, decisions: readonly Decision[]): RecordIndex[] {
+  const struck = item?.arrivals.filter((each) => drawn.includes(each.at)) ?? []
+  const parties = [item?.node.host, ...struck.map(({ to }) => to.host)]
+  const isUnnoticed =
+    struck.length > 0 &&
+    struck.length !== item?.arrivals.length &&
+    !decisions.some((each) => each.at > at && parties.includes(each.host))
+  return isUnnoticed ? struck.map((each) => each.at) : [at, ...drawn]
 }
 
 /** The faults, stopped messages and decisions in the slice. Of one machine's decisions under one rule, the latest stands for the others. */
-function pointsBehind(
-  context: Context,
-  until: RecordIndex,
-  operation: Operation | undefined,
-): Point[] {
+function pointsBehind(context: Context, scope: Scope): Point[] {
   const { model } = context.run
+  const { since, until, operation } = scope
   const decisions = decisionsIn(model).filter(({ at }) => at <= until)
   // An attempt that leads nowhere, such as a resend that is lost too, is in no slice but still explains the fate.
   const isAttempt = (at: RecordIndex): boolean =>
     at <= until && originOf(model, at) === operation?.start
   const attempts = decisions.map(({ at }) => at).filter(isAttempt)
-  const slice = sliceOf(model, [until, ...attempts, ...(operation?.restsOn ?? [])])
+  const isMereStart = since === until && isRequest(model, until) && decisions.at(-1)?.at !== until
+  const slice = isMereStart
+    ? new Set([until])
+    : sliceOf(model, [until, ...attempts, ...(operation?.restsOn ?? [])])
+  const latestFirst = ownDecisions(
+    context,
+    decisions.filter(({ at }) => slice.has(at)).reverse(),
+    scope,
+  )
+  for (const at of latestFirst.flatMap((each) => silenceBehind(context, each))) slice.add(at)
   const matters = (at: RecordIndex): boolean => slice.has(at) || isAttempt(at)
   const pointsOf = (fault: Fault): Point[] => {
     const stopped = stoppedBy(context, fault).filter(({ at }) => at <= until && matters(at))
-    return stopped.length > 0 || [fault.at, ...fault.drawn].some(matters)
+    return stopped.length > 0 || recordsOfFault(fault, latestFirst).some(matters)
       ? [faultPoint(context, fault), ...firstLoss(context, stopped)]
       : []
   }
-  const latestFirst = decisions.filter(({ at }) => slice.has(at)).reverse()
+  const verdicts = operation && since !== undefined ? verdictsAt(model, until) : []
   return [
     ...context.faults.filter(({ at }) => at <= until).flatMap(pointsOf),
     ...decisionPoints(context, latestFirst, byMachineAndRule).reverse(),
+    ...verdicts.map((each) => decisionPoint(context, each)),
   ].sort((a, b) => a.at - b.at)
 }
 
@@ -72,9 +131,17 @@ export function explainEvent(context: Context, subject: RecordIndex): Explanatio
     ? `${machineName(model, decision.host)} ${decision.act}`
     : operation?.sentence
   const failed = failure && failureWords(context, failure, failure.kind !== 'liveness')
-  const behind = pointsBehind(context, until, operation)
+  const start = (operation ?? operationOf(model, subject))?.start ?? 0
+  const since = failure || operation?.isWrong ? undefined : start
+  const behind = pointsBehind(context, { since, until, operation })
   const hasReason = (stated || (failure && operations.length > 0)) && behind.length > 0
-  const found = hasReason ? behind : withEventsBehind(context, behind, until)
+  const isOwn = (point: Point): boolean => {
+    if (behind.includes(point) || point.at >= subject || !since || !isRequest(model, since))
+      return true
+    const origin = originOf(model, point.at)
+    return point.at >= since && (origin === since || !isRequest(model, origin))
+  }
+  const found = hasReason ? behind : withEventsBehind(context, behind, until).filter(isOwn)
   // An event that only a figure shows has the lesson's own sentence.
   const label = model.sentences.get(subject)
   const own = label ? [eventPoint(context, { type: 'state', at: subject, label })] : []

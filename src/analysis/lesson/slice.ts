@@ -9,6 +9,7 @@
  */
 
 import { cached } from '../../base/cached.ts'
+import { EntityType } from '../../trace/entities.ts'
 import { CHANGE } from '../../trace/fields.ts'
 import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
@@ -125,12 +126,23 @@ const BEGINNINGS: ReadonlySet<number> = new Set([
   Kind.crash,
 ])
 
+/** Whether somebody asks for an operation at a record. Nothing before that is its reason. */
+export const isRequest = (model: LessonModel, record: RecordIndex): boolean =>
+  lineageOf(model).requests.has(record)
+
 /** The decisions that a record carries out, such as the one to abort for the sending of ABORT. */
 export function decisionsBehind(model: LessonModel, record: RecordIndex): readonly Decision[] {
   const { trace } = model
-  for (let at = record; at !== NONE; at = triggerOf(trace, at)) {
+  // Of all that follows a Reply, only its message carries out the server's decision.
+  const isMessage = trace.within(trace.entity(record), EntityType.exchange) !== NONE
+  const origin = originOf(model, record)
+  const first = isRequest(model, origin) ? origin : 0
+  for (let at = record; at !== NONE && at >= first; at = triggerOf(trace, at)) {
     const found = decisionsAt(model, at)
-    if (found.length > 0 || BEGINNINGS.has(trace.kind(at)) || isWakeUp(trace, at)) return found
+    // Where an operation's time went is a verdict on that operation, and no reason for what follows it.
+    if (found.length > 0) return found.filter(({ isTiming }) => !isTiming)
+    if (trace.kind(at) === Kind.replied && at !== record && !isMessage) break
+    if (BEGINNINGS.has(trace.kind(at)) || isWakeUp(trace, at)) break
   }
   return []
 }

@@ -7,6 +7,7 @@ import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import { recordToExplain } from '../inspector/record-to-explain.ts'
 import { firstFailure } from '../invariants.ts'
 import type { Item, LessonModel } from './model.ts'
+import { verdictsOfBar } from './own-reasons.ts'
 
 const ITEMS_SEARCHED = 2000
 
@@ -61,7 +62,8 @@ function ofSelection(
   if (record !== undefined && record < prefix) {
     const item = model.unfolded.all.find((each) => each.at === record && each.entity === entity)
     const isEvent = model.unfolded.all.some(({ at, type }) => at === record && type !== 'message')
-    return item && !isEvent ? recordOf(item, prefix) : record
+    if (item && !isEvent) return recordOf(item, prefix)
+    return verdictsOfBar(model, record, prefix)[0]?.at ?? record
   }
   const own = recentItems(model, prefix).filter(
     (item) => item.type === 'message' && trace.within(item.entity, trace.typeOf(entity)) === entity,

@@ -1,15 +1,36 @@
 /** The causes of the selection, of the failed invariant, or of the step's event. */
 import type { ReactElement } from 'react'
+import { type Cause, givesReason } from '../../experiment/explanation.ts'
 import { EventList } from '../experiment/event-list.tsx'
 import { useApp } from '../store/context.ts'
 import { whyStep } from '../store/pictures/experiment-focus.ts'
+import { isAsking } from '../store/story/questions.ts'
 import { Prose } from './prose.tsx'
+
+/** Keeps what has happened. The rule behind it, or what a crash has erased, could answer an open question. */
+const withoutReason = (cause: Cause): Cause =>
+  cause.reason
+    ? { ...cause, sentence: cause.sentence.replace(/(, because |\. Its? ).*/s, '.') }
+    : cause
 
 export function WhyPane(): ReactElement {
   const step = useApp(whyStep)
   const isKnown = useApp((s) => s.whyAnswer !== undefined)
+  const hasReason = useApp((s) => givesReason(s.whyAnswer))
+  const isWithheld = useApp(isAsking)
   if (!step)
-    return <p className="told">{isKnown ? 'Nothing has happened here yet.' : 'Simulating…'}</p>
+    return (
+      <p className="told">{isKnown ? 'There is nothing to explain here yet.' : 'Simulating…'}</p>
+    )
+  if (isWithheld) {
+    const past = step.causes.filter(({ atNs = 0 }) => atNs <= step.picture.to.time)
+    return (
+      <div aria-live="polite">
+        <EventList label="Causes" lines={past.map(withoutReason)} countedUntil={0} />
+        <p className="told">The reasons appear when the answer is revealed.</p>
+      </div>
+    )
+  }
   const isListed = step.causes.some(
     ({ sentence }) => sentence.replaceAll('**', '') === `${step.title}.`,
   )
@@ -18,6 +39,7 @@ export function WhyPane(): ReactElement {
       {isListed ? null : <h3>{step.title}</h3>}
       <EventList label="Causes" lines={step.causes} countedUntil={Number.POSITIVE_INFINITY} />
       <Prose text={step.text} />
+      {hasReason ? null : <p className="told">The run records no earlier cause of this event.</p>}
     </div>
   )
 }

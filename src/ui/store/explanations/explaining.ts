@@ -10,7 +10,7 @@ import { activeSteps } from '../../../document/story/active-steps.ts'
 import { figuresOf, runKey, TAKEAWAY, takeawayPicture } from '../../../document/story/pictures.ts'
 import type { ExplainedRun, Omission, StartingPicture } from '../../../experiment/explanation.ts'
 import { omissionsOf } from '../../../experiment/omissions.ts'
-import { NONE, type RecordIndex } from '../../../trace/record.ts'
+import { NONE } from '../../../trace/record.ts'
 import type { RunInputs } from '../../../trace/run-inputs.ts'
 import { lessonModelOf, loadLessonModel } from '../../picture/load-model.ts'
 import { momentOf } from '../../picture/moment.ts'
@@ -67,7 +67,7 @@ function withKnownSummary(
 class Explainer {
   private readonly store: StoreApi<Store>
   private readonly requested = new WeakSet<RunView>()
-  private asked: { model: LessonModel; subject: RecordIndex } | undefined
+  private asked: { model: LessonModel; key: string } | undefined
   /** Whether the code was in view when the experiment was explained. */
   private hadCode = false
 
@@ -186,16 +186,17 @@ class Explainer {
     const subject =
       (!selection && isAtResult(state) ? experiment?.explanation?.witness : undefined) ??
       subjectOf(model, prefix, { selection, highlighted: [...highlighted.values()].flat() })
-    if (whyAnswer !== undefined && this.asked?.model === model && this.asked.subject === subject)
-      return
-    this.asked = { model, subject }
+    const selected = selection?.entity
+    const key = `${subject} ${selected}`
+    if (whyAnswer !== undefined && this.asked?.model === model && this.asked.key === key) return
+    this.asked = { model, key }
     const ofPage =
       baseline && isExperiment ? pictureOfPage(document, experiment.page, baseline) : picture
     this.store.setState({
       whyAnswer:
         subject === NONE
           ? null
-          : tryToExplain({ document, run, baseline, picture: ofPage, subject }),
+          : tryToExplain({ document, run, baseline, picture: ofPage, subject, selected }),
     })
   }
 }
