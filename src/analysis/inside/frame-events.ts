@@ -43,6 +43,26 @@ function whyShared({ trace, setup }: LessonModel, { frame, sender, address }: Se
     : ', which is a broadcast'
 }
 
+/** Says for whom a shared frame is, if the other kernels that receive it have no such process. */
+function deliveryOf(model: LessonModel, { frame }: Sending): string {
+  const records = model.trace.recordsOf(frame).map((at) => model.trace.read(at))
+  const others = records.flatMap((each) =>
+    each.type === 'ignored' && ['noSuchProcess', 'notMine'].includes(each.reason)
+      ? each.receiver
+      : [],
+  )
+  const [taker, ...further] = records.flatMap((each) =>
+    each.type === 'packetIn' && !others.includes(each.receiver) ? each.receiver : [],
+  )
+  const isDrawn = model.traffic.all.some(
+    ({ entity, arrivals }) =>
+      entity === frame && arrivals.some(({ to, lost }) => to.host === taker && !lost),
+  )
+  return taker !== undefined && isDrawn && further.length === 0 && others.length > 0
+    ? ` Its message is delivered only to ${machineName(model, taker)}, and every other kernel discards it.`
+    : ''
+}
+
 /** The first attempt is told in full, and each later one in one sentence. `backoffs` are those so far, in slots. */
 function sentenceOf(
   model: LessonModel,
@@ -88,7 +108,7 @@ function sentenceOf(
       return () => 'No machine on this cable takes the frame.'
     case 'accepted':
       return (who, form) =>
-        `${who} ${form('has', 'have')} received the frame${whyShared(model, sending)}.`
+        `${who} ${form('has', 'have')} received the frame${whyShared(model, sending)}.${deliveryOf(model, sending)}`
     case 'overrun':
       return (who, form) => `${who} ${form('has', 'have')} no free buffer for the frame.`
     case 'damaged':
