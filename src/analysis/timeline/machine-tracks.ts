@@ -199,6 +199,7 @@ export interface MachineTracks {
   timers(): Track
   networkInterface(): Track
   processes(): readonly Track[]
+  pipes(): readonly Track[]
   /** All but the processes. */
   resources(): readonly Track[]
 }
@@ -207,6 +208,7 @@ export const machineTracks = cached((trace: Trace) =>
   cached((host: HostSetup): MachineTracks => {
     const { entity } = host
     const processors = lazy(() => processorTracks(trace, entity))
+    const pipes = lazy(() => pipeTracks(trace, entity))
     const disks = lazy(() => diskTracks(trace, host))
     const timers = lazy(() => timerTrack(trace, entity))
     const networkInterface = lazy(() =>
@@ -214,12 +216,13 @@ export const machineTracks = cached((trace: Trace) =>
     )
     return {
       processors,
+      pipes,
       disks,
       timers,
       networkInterface,
       processes: lazy(() => processTracks(trace, entity)),
       resources: lazy(() => [
-        ...pipeTracks(trace, entity),
+        ...pipes(),
         ...processors(),
         ...disks(),
         timers(),

@@ -1,5 +1,6 @@
 /** Chooses the rows that have something in the range, and divides the height among them. */
 
+import { isProcessStatus } from '../../analysis/lesson/chips.ts'
 import type { LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
 import { identityMatcher } from '../../analysis/matching.ts'
@@ -103,6 +104,23 @@ export function partsOf(view: View, node: LessonNode): Unplaced[] {
     ...processes.filter((row) => busiest.includes(row)),
     ...rowsOfTracks(view, 'part', machine?.resources() ?? []),
   ]
+}
+
+/** The machine's own programs, pipes, disks and timers. The rest is folded below, unless the lesson shows the kernel's states. */
+function unfoldedParts(view: View, node: LessonNode): Unplaced[] {
+  const all = partsOf(view, node)
+  const machine = machineOf(view.whole, node)
+  const host = view.whole.setup.hosts.find(({ entity }) => entity === node.host)
+  if (!machine || host?.station || node.statuses.some(({ text }) => isProcessStatus(text)))
+    return all
+  const programs = machine.processes().filter(({ name }) => host?.processes.includes(name))
+  const own = [...programs, ...machine.pipes(), ...machine.disks(), machine.timers()]
+  const rest = all.filter(({ stack }) => !own.some((track) => track === stack?.track))
+  const first = rowsOfTracks(view, 'part', own)
+  if (rest.length === 0 || first.length === 0) return all
+  const id = `${node.name} kernel`
+  const isOpen = view.unfolded.includes(id)
+  return [...first, { type: 'part', name: id, fold: { id, isOpen } }, ...(isOpen ? rest : [])]
 }
 
 /** The diagram's lanes, and among them, in the order of the cards, the machines that have no lane. */
@@ -244,7 +262,7 @@ function laneRows(view: View, nodes: readonly LessonNode[], isFlat: boolean): Un
     const changing = hasEvents ? [] : states().filter(({ stack }) => stack?.spans?.length !== 1)
     return [
       { ...lane, fold },
-      ...(isOpen && fold ? [...states(), ...partsOf(view, node)] : changing),
+      ...(isOpen && fold ? [...states(), ...unfoldedParts(view, node)] : changing),
     ]
   })
 }

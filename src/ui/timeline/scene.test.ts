@@ -41,7 +41,9 @@ test('has the tracks that the run has, one row for each machine, and the diagram
 
 test('an unfolded machine has its disk access where and for as long as it happened', async () => {
   const { names, sketch, x } = await drawn(commit, { timeRange, unfolded: ['C'] })
-  expect(names).toEqual(expect.arrayContaining(['coordinator', 'processor', 'disk', 'timers']))
+  expect(names).toEqual(expect.arrayContaining(['coordinator', 'disk', 'timers', 'C kernel']))
+  const opened = await drawn(commit, { timeRange, unfolded: ['C', 'C kernel'] })
+  expect(opened.names.filter((name) => !names.includes(name))).toContain('processor')
   const { trace } = commit
   const { box, record } = sketch.targets.find(({ description }) => description.startsWith('disk:'))
   expect(trace.kind(record)).toBe(Kind.diskOpen)
