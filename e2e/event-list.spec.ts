@@ -20,7 +20,7 @@ test('every press of an arrow goes on by one event, however fast they come, and 
   expect(await app.findings()).toEqual([])
   const last = list.getByRole('option').last()
   const before = await last.innerText()
-  await app.page.getByLabel('Down to the layer').selectOption('signal')
+  await app.page.getByRole('combobox', { name: 'Show' }).selectOption('signal')
   await expect(last).not.toHaveText(before, { useInnerText: true })
   await list.press('Enter')
   await expect(app.inspector).toBeVisible()

@@ -6,6 +6,9 @@ import type { Item, LessonNode } from './model.ts'
 import { labelAt } from './repeats.ts'
 import { Intervals } from './sorted.ts'
 
+/** The fates of a message that does reach its receiver, but in vain. */
+const TURNED_AWAY: readonly string[] = ['ignored', 'refused', 'discarded']
+
 function names(arrivals: readonly { readonly to: LessonNode }[]): string {
   const all = [...new Set(arrivals.map(({ to }) => to.name))]
   return all.length > 4 ? `${all.length} machines` : all.join(', ')
@@ -14,12 +17,14 @@ function names(arrivals: readonly { readonly to: LessonNode }[]): string {
 function outcome({ arrivals, label }: Item, prefix: number): string {
   const past = arrivals.filter(({ at }) => at < prefix)
   const reached = names(past.filter(({ lost }) => !lost))
-  const missed = names(past.filter(({ lost }) => lost && lost !== 'ignored'))
-  const ignored = names(past.filter(({ lost }) => lost === 'ignored'))
+  const missed = names(past.filter(({ lost }) => lost && !TURNED_AWAY.includes(lost)))
   return [
     reached && `${label} reaches ${reached}.`,
     missed && `${label} does not reach ${missed}.`,
-    ignored && `${label} is ignored by ${ignored}.`,
+    ...TURNED_AWAY.map((fate) => {
+      const receivers = names(past.filter(({ lost }) => lost === fate))
+      return receivers && `${label} is ${fate} by ${receivers}.`
+    }),
   ]
     .filter(Boolean)
     .join(' ')

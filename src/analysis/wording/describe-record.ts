@@ -21,7 +21,7 @@ import { recordName } from '../../trace/named-record.ts'
 import type { JoinRefusal, LeaveReason } from '../../trace/outcomes.ts'
 import { partitionMetre } from '../../trace/partition-place.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Intervention } from '../../trace/run-inputs.ts'
+import { formatIntervention, type Intervention } from '../../trace/run-inputs.ts'
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { groupOf } from '../sent-to.ts'
@@ -51,6 +51,8 @@ export interface DescribedRun {
   readonly interventions?: readonly Intervention[]
   /** How many of the interventions come from the document. */
   readonly given?: number
+  /** Those that a step or a question has added, and that are not the user's either. */
+  readonly lessonFaults?: readonly Intervention[]
 }
 
 /** Some core sentences need the run's setup or interventions as well as the record. */
@@ -174,13 +176,15 @@ function intervention({
   amount,
   interventions,
   given = 0,
+  lessonFaults = [],
 }: InRun<'intervention'>): string {
   const number = Number(/@(\d+)$/.exec(trace.localName(entity))?.[1] ?? 0)
   const what = interventions?.[number - 1]
   const isTarget = trace.typeOf(entity) !== EntityType.intervention
   const target = what ? targetName(trace, what) : isTarget ? entityTitle(trace, entity) : 'it'
   const act = ACTS[action]?.(target, what?.amount ?? amount)
-  const who = number > 0 && number <= given ? 'the scenario' : 'you'
+  const isOfLesson = what && lessonFaults.map(formatIntervention).includes(formatIntervention(what))
+  const who = isOfLesson || (number > 0 && number <= given) ? 'the scenario' : 'you'
   return act ? `${describeAction(who, act)}.` : 'you injected a fault.'
 }
 

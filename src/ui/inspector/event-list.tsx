@@ -1,16 +1,25 @@
-/** The records around the cursor as sentences. Choosing one moves the cursor there. */
-import { type KeyboardEvent, type ReactElement, useEffect, useId } from 'react'
+/** The picture's events around the cursor as sentences, or on request the records. Choosing one moves the cursor there. */
+import { type KeyboardEvent, type ReactElement, useEffect, useId, useState } from 'react'
+import { listedEventsOf } from '../../analysis/lesson/listed-events.ts'
 import { withMessageLabels } from '../../analysis/lesson/message-labels.ts'
 import { recordText } from '../../analysis/wording/describe-record.ts'
 import { moment } from '../../analysis/wording/numbers.ts'
+import { countWhile } from '../../base/search.ts'
 import { CHANGE, fieldInfo } from '../../trace/fields.ts'
 import { kindInfo } from '../../trace/kinds.ts'
 import { LAYERS, type Layer, type RecordIndex } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
+import { useLessonModel } from '../picture/use-lesson-model.ts'
+import { lessonFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
+import { isAsking } from '../store/story/questions.ts'
 import './inspector.css'
 
+/** The choice above all layers. */
+const PICTURE = 'picture'
+/** A link or a step that names another layer than this asks for the records. */
+const USUAL_LAYER: Layer = 'message'
 const AROUND = 25
 /** The most records to look at, so that a stretch without any of the layer does not hold up the page. */
 const FAR = 20_000
@@ -43,7 +52,21 @@ export function EventList(): ReactElement | null {
   const hiddenFrom = useApp((s) => s.hiddenFrom) ?? Number.POSITIVE_INFINITY
   const cursor = useSettledCursor(1000)
   const prefix = run?.trace.prefix(cursor) ?? 0
-  const past = run ? gather(run.trace, prefix - 1, -1, layer).reverse() : []
+  const isWithheld = useApp(isAsking)
+  const [wantsRecords, setWantsRecords] = useState(false)
+  const showsRecords = wantsRecords || layer !== USUAL_LAYER
+  const model = useLessonModel(run, lessonModelOf(run)?.since)
+  const events = model && !showsRecords ? listedEventsOf(model) : []
+  const happened = countWhile(events, ({ at }) => at < prefix)
+  const near = events.slice(Math.max(0, happened - AROUND), happened + AROUND)
+  const around =
+    run && showsRecords
+      ? [
+          ...gather(run.trace, prefix - 1, -1, layer).reverse(),
+          ...gather(run.trace, prefix, 1, layer),
+        ]
+      : near.map(({ at }) => at)
+  const past = around.filter((at) => at < prefix)
   const current = past.at(-1)
   useEffect(() => {
     const line = document.getElementById(`${id}${current}`)
@@ -52,8 +75,17 @@ export function EventList(): ReactElement | null {
   }, [id, current])
   if (!run) return null
   const { trace } = run
-  const ahead = gather(trace, prefix, 1, layer).filter((i) => trace.time(i) <= hiddenFrom)
-  const records = [...past, ...ahead]
+  // Later records of a question's own instant may hold its answer.
+  const isKnown = (at: RecordIndex): boolean =>
+    trace.time(at) < hiddenFrom && !(isWithheld && hiddenFrom === Number.POSITIVE_INFINITY)
+  const records = around.filter((at) => at < prefix || isKnown(at))
+  const described = { ...run, lessonFaults: lessonFaults(getState()) }
+  const textOf = (record: RecordIndex): string =>
+    near.find(({ at }) => at === record)?.text ?? recordText(described, record)
+  const choose = (choice: string): void => {
+    setWantsRecords(choice !== PICTURE)
+    getState().setLayer(choice === PICTURE ? USUAL_LAYER : (choice as Layer))
+  }
   const go = (record: RecordIndex | undefined): void => {
     if (record === undefined) return
     getState().seek(trace.cursorAfter(record))
@@ -76,16 +108,22 @@ export function EventList(): ReactElement | null {
       aria-selected={record === current}
       onClick={() => go(record)}
     >
-      <time>{moment(trace.time(record))}</time> {recordText(run, record)}
+      <time>{moment(trace.time(record))}</time> {textOf(record)}
     </div>
   )
   return (
     <>
       <label className="switch">
-        Down to the layer
-        <select value={layer} onChange={({ target }) => getState().setLayer(target.value as Layer)}>
+        Show
+        <select
+          value={showsRecords ? layer : PICTURE}
+          onChange={({ target }) => choose(target.value)}
+        >
+          <option value={PICTURE}>the picture’s events</option>
           {LAYERS.map((each) => (
-            <option key={each}>{each}</option>
+            <option key={each} value={each}>
+              records down to the {each} layer
+            </option>
           ))}
         </select>
       </label>
@@ -97,7 +135,7 @@ export function EventList(): ReactElement | null {
         onKeyDown={onKeyDown}
         aria-activedescendant={current === undefined ? undefined : `${id}${current}`}
       >
-        {withMessageLabels(lessonModelOf(run), () => records.map(option))}
+        {withMessageLabels(model, () => records.map(option))}
       </div>
     </>
   )
