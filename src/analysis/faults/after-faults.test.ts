@@ -101,7 +101,7 @@ function askedFor(...holders: string[]): Trial {
 
 test('a broadcast is ignored only if all ignore it', () => {
   const badge = (run: Trial) => inspect(at(run), 'A.client/getpid1/GETPID.1')?.badge?.word
-  expect([badge(askedFor('S')), badge(askedFor())]).toEqual(['processed', 'ignored'])
+  expect([badge(askedFor('S')), badge(askedFor())]).toEqual(['received', 'ignored'])
 })
 
 test('the answer of a second machine to a GetPid is no copy', () => {

@@ -41,7 +41,7 @@ export const lookFrame: Look = (at, frame) => {
     facts.push(...ANALYSES.flatMap((system) => system.groupFrameFacts?.(at, frame) ?? []))
   if (bits)
     facts.push({
-      term: 'sent',
+      term: 'transmitted',
       value: `${groupDigits(bits.sent)} of ${count(bits.planned, 'bit')}`,
     })
   return {
@@ -124,7 +124,6 @@ function frameBadge({ trace }: Looked, records: readonly RecordIndex[]): Badge |
       case Kind.ignored:
         return { word: 'ignored', tone: 'plain' }
       case Kind.packetIn:
-        return { word: 'processed', tone: 'reply' }
       case Kind.accepted:
         return { word: 'received', tone: 'reply' }
     }

@@ -173,7 +173,7 @@ function hardwareFacts(at: Looked, host: HostSetup): Fact[] {
       ...sinceLastChange(at, host.interface, Field.nicState),
     },
     {
-      term: 'buffers',
+      term: 'interface buffers',
       value: `${used} of ${host.buffers}`,
       ...sinceLastChange(at, host.interface, Field.buffersUsed),
     },

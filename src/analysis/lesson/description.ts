@@ -151,6 +151,8 @@ export interface Durability {
 export interface RowOptions extends Durability {
   /** It is on no card, and its changes are no events. Only a declared stage draws it. */
   readonly stageOnly?: boolean
+  /** It only names what the stage draws below it, so Details leave it out. */
+  readonly isHeading?: boolean
   /** How many chips the row can ever hold. The stage's cells then account for exactly that many. */
   readonly capacity?: number
   /** For a timer or a progress bar on the stage: the ns at which it begins and ends. */

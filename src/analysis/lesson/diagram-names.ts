@@ -5,7 +5,7 @@ import { drawnNetworkName, exchangeName, frameName, networkName } from '../wordi
 import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import type { Item, LessonModel } from './model.ts'
 
-function messageName({ label, node, arrivals }: Item): string {
+export function messageName({ label, node, arrivals }: Item): string {
   const [to, ...others] = new Set(arrivals.map((arrival) => arrival.to.name))
   return `${label} from ${node.name}${to && others.length === 0 ? ` to ${to}` : ''}`
 }

@@ -24,6 +24,7 @@ export interface RowState extends Timed {
   /** The last few of `total`. */
   readonly chips: readonly Chip[]
   readonly total: number
+  readonly isHeading?: boolean
   /** The ns between which a timer drains or a task progresses. */
   readonly during?: readonly [from: number, to: number]
 }

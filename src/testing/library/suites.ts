@@ -26,6 +26,7 @@ import { testMachines } from './machine-tests.ts'
 import { testMessages } from './message-tests.ts'
 import { testNotes } from './notes-tests.ts'
 import { testOutages } from './outage-tests.ts'
+import { testPanels } from './panel-tests.ts'
 import { testParameters } from './parameter-tests.ts'
 import { testPhonePictures } from './phone-tests.ts'
 import { testPlaceInCourse } from './place-in-course-tests.ts'
@@ -63,6 +64,7 @@ const SUITES: readonly Suite[] = [
   testPages,
   testRenderer,
   testMessages,
+  testPanels,
   testRules,
   testCases,
   testPractice,

@@ -2,6 +2,7 @@
 
 import { type ReactElement, type ReactNode, useState } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { rowOf } from '../../analysis/lesson/row-of.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
 import { machineName } from '../../analysis/lesson/work.ts'
 import { identityMatcher } from '../../analysis/matching.ts'
@@ -11,7 +12,6 @@ import { isByHand, type Offer, type OfferedArgument, offersOf } from '../../trac
 import { pendingTimers } from '../../trace/timers.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { ringTimerOf } from '../picture/stage/slots.ts'
-import { rowOf } from '../picture/stage/state.ts'
 import type { AppState } from '../store/app-state.ts'
 import { isByHandHere, presentOf } from '../store/changes/by-hand.ts'
 import { useApp, useAppStore } from '../store/context.ts'

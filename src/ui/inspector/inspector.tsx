@@ -2,14 +2,9 @@
 
 import type { ReactElement } from 'react'
 import { faultMenu } from '../../analysis/faults/fault-menu.ts'
-import { inspect } from '../../analysis/inspector/inspect.ts'
 import type { Fact, Inspection } from '../../analysis/inspector/inspection.ts'
-import { withDiagramNames } from '../../analysis/lesson/diagram-names.ts'
-import { withMessageLabels } from '../../analysis/lesson/message-labels.ts'
-import { latest } from '../../analysis/lesson/sorted.ts'
-import type { Span } from '../../analysis/timeline/track.ts'
-import { capital } from '../../analysis/wording/names.ts'
-import { length, moment } from '../../analysis/wording/numbers.ts'
+import { type Details, selectionDetails } from '../../analysis/inspector/selection-details.ts'
+import { stageOf } from '../../analysis/lesson/subject.ts'
 import { EntityType } from '../../trace/entities.ts'
 import { NONE } from '../../trace/record.ts'
 import { LookInsideAct } from '../act/look-inside-act.tsx'
@@ -24,58 +19,40 @@ import {
   useSelectedRun,
   useSelectHere,
 } from '../store/context.ts'
+import { stepFocus } from '../store/pictures/step-focus.ts'
+import { isAsking } from '../store/story/questions.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 import { ByteStrip } from './byte-strip.tsx'
 import { ComparedRunLabel } from './compared-run-label.tsx'
 import { CostCard } from './cost-card.tsx'
 import { Reasons } from './reasons.tsx'
+import { WhyButton } from './why-button.tsx'
 import './inspector.css'
-
-const FIRST_FACTS = 4
-
-/** Machines and messages have the names that the picture gives them. */
-function titleOf({ run, prefix, cursor }: SelectedRun, name: string): string {
-  const model = lessonModelOf(run)
-  const card = model?.cards.find(({ id }) => id === name && !name.includes('.'))
-  const role = card && latest(card.roles, prefix)?.text
-  if (role) return `${capital(role)} ${name}`
-  const title = inspect({ ...run, prefix, time: cursor.time }, name)?.title
-  return title ? withDiagramNames(model, run.trace.find(name), title) : `${name} is not in this run`
-}
-
-function timesOf({ run: { trace }, prefix, cursor }: SelectedRun, { at, end }: Span): Fact[] {
-  if (at >= prefix) return []
-  const from = trace.time(at)
-  if (end === at) return [{ term: 'at', value: moment(from) }]
-  const to = end < prefix ? trace.time(end) : cursor.time
-  return [
-    { term: 'from', value: moment(from) },
-    { term: 'to', value: end < prefix ? moment(to) : 'still going on' },
-    { term: end < prefix ? 'duration' : 'so far', value: length(to - from) },
-  ]
-}
 
 export function Inspector({
   isFloating = false,
 }: {
   readonly isFloating?: boolean
 }): ReactElement | null {
-  const { select, setPane } = useAppStore().getState()
+  const state = useAppStore().getState()
+  const { select } = state
+  const isWithheld = useApp(isAsking)
   const selection = useApp((s) => s.selection)
   const bar = useApp((s) => s.selectedBar)
   const here = useSelectedRun()
   if (!selection || !here) return null
   const { run, prefix, cursor } = here
-  const inspection = withMessageLabels(lessonModelOf(run), () =>
-    inspect({ ...run, prefix, time: cursor.time }, selection.entity, selection.record),
-  )
-  const hasFaults = faultMenu({ ...run, prefix, time: cursor.time }, selection.entity) !== null
+  const model = lessonModelOf(run)
+  const now = { ...run, prefix, time: cursor.time }
+  const isOnCard = !model || !stageOf(model, stepFocus(state).show)
+  const details = selectionDetails(model, now, { ...selection, bar, isOnCard })
+  const hasFaults = faultMenu(now, selection.entity) !== null
   return (
     <section className="inspector" aria-label="Inspector" data-floating={isFloating}>
       <header>
-        <h2 aria-live="polite">{bar?.title ?? titleOf(here, selection.entity)}</h2>
+        <h2 aria-live="polite">{details?.title ?? `${selection.entity} is not in this run`}</h2>
         <ComparedRunLabel />
-        {inspection?.badge && !bar ? <StateBadge badge={inspection.badge} /> : null}
+        {details?.badge ? <StateBadge badge={details.badge} /> : null}
         <Button
           look="icon"
           aria-label="Close the inspector"
@@ -84,20 +61,17 @@ export function Inspector({
           ×
         </Button>
       </header>
-      {bar ? <Facts facts={timesOf(here, bar)} prefix={prefix} /> : null}
-      {inspection ? (
+      {details ? (
         <>
-          <Reasons model={lessonModelOf(run)} record={selection.record} />
-          {bar ? null : <Facts facts={inspection.facts.slice(0, FIRST_FACTS)} prefix={prefix} />}
-          {inspection.note && !bar ? <p className="inspect-note">{inspection.note}</p> : null}
-          <button type="button" className="act" onClick={() => setPane('why')}>
-            Why?
-          </button>
+          <Facts facts={details.facts} prefix={prefix} />
+          {details.note ? <p className="inspect-note">{details.note}</p> : null}
+          {isWithheld ? null : <Reasons model={model} record={selection.record} prefix={prefix} />}
+          <WhyButton key={`${selection.entity} ${selection.record}`} selection={selection} />
           <LookInsideAct subject={selection} />
           {hasFaults ? <MenuButton look="line" subject={selection} /> : null}
           <Parts here={here} name={selection.entity} />
-          <MoreFacts shown={bar ? 0 : FIRST_FACTS} inspection={inspection} prefix={prefix} />
-          <CostCard costs={inspection.costs} />
+          <MoreFacts details={details} prefix={prefix} />
+          <CostCard costs={details.costs} />
         </>
       ) : null}
     </section>
@@ -138,16 +112,14 @@ function Facts({
 }
 
 function MoreFacts({
-  inspection: { facts, strip },
+  details: { more, strip },
   prefix,
-  shown,
 }: {
-  readonly shown: number
-  readonly inspection: Inspection
+  readonly details: Details
   readonly prefix: number
 }): ReactElement | null {
   const fields = strip?.fields.map(({ name, value, mono }) => ({ term: name, value, mono })) ?? []
-  const rest = [...facts.slice(shown), ...fields]
+  const rest = [...more, ...fields]
   if (rest.length === 0) return null
   return (
     <details className="drawer">

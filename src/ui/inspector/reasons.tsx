@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
-import { decisionsBehind } from '../../analysis/lesson/slice.ts'
+import { reasonsOf } from '../../analysis/lesson/own-reasons.ts'
 import { decisionSentence } from '../../analysis/lesson/work.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import { Bold } from '../controls/bold.tsx'
@@ -10,11 +10,12 @@ import { Bold } from '../controls/bold.tsx'
 interface Props {
   readonly model: LessonModel | null | undefined
   readonly record: RecordIndex | undefined
+  readonly prefix: number
 }
 
-export function Reasons({ model, record }: Props): ReactElement | null {
+export function Reasons({ model, record, prefix }: Props): ReactElement | null {
   if (!model || record === undefined) return null
-  const sentences = decisionsBehind(model, record).map((each) => decisionSentence(model, each))
+  const sentences = reasonsOf(model, record, prefix).map((each) => decisionSentence(model, each))
   if (sentences.length === 0) return null
   return (
     <p className="told reasons">

@@ -73,7 +73,7 @@ function describeEstimates(
         { rule: `sets the load of ${host}`, changesStage: true },
       ),
     )
-  lesson.row(0, server, 'Table heading', [heading], lasting)
+  lesson.row(0, server, 'Table heading', [heading], { ...lasting, isHeading: true })
   lesson.row(
     0,
     server,

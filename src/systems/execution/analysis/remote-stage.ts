@@ -23,7 +23,7 @@ export function describeRemoteStage(lesson: Lesson, ownerOf: (file: number) => s
   }
   lesson.row(0, server, 'Files', files(), LASTING)
   lesson.row(0, server, 'Results', [], ON_STAGE)
-  lesson.row(0, server, 'Result file', ['Output file'], LASTING)
+  lesson.row(0, server, 'Result file', ['Output file'], { ...LASTING, isHeading: true })
   for (const { index, host, file } of lookups) {
     lesson.row(index, host, 'Names', [{ text: meaningAt(host), tone: toneOf(host) }], LASTING)
     const read = reads.find((each) => each.index > index)

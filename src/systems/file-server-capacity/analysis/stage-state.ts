@@ -95,7 +95,7 @@ export function describeStageState(
       name,
       'Processor speed',
       [serverSpeedup === 1 ? 'processor' : speedOf(serverSpeedup)],
-      LASTING,
+      { ...LASTING, isHeading: serverSpeedup === 1 },
     )
   }
   // The things beside a crowd are those of its first machine.

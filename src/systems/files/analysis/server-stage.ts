@@ -57,7 +57,7 @@ function describeRequests(lesson: Lesson, server: string, toneOf: (client: strin
   })
   const crashes = lesson.records('crash').filter(({ host }) => host === server)
   const [waiting, answered] = [new Set<string>(), new Set<EntityId>()]
-  lesson.row(0, server, 'Queue heading', ['open requests'], LASTING)
+  lesson.row(0, server, 'Queue heading', ['open requests'], { ...LASTING, isHeading: true })
   lesson.row(0, server, 'Requests', [], ON_STAGE)
   for (const change of [...changes, ...crashes].sort((a, b) => a.index - b.index)) {
     if (!('exchange' in change)) waiting.clear()

@@ -1,7 +1,8 @@
 /** Looks up the state that a thing on the stage draws. */
 
 import { type Chip, chipText, chipTone, type Tone } from '../../../analysis/lesson/figure.ts'
-import type { LessonNode, RowState } from '../../../analysis/lesson/model.ts'
+import type { RowState } from '../../../analysis/lesson/model.ts'
+import { rowOf } from '../../../analysis/lesson/row-of.ts'
 import { Intervals, latest } from '../../../analysis/lesson/sorted.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import { cached } from '../../../base/cached.ts'
@@ -46,9 +47,6 @@ function partOf({ during, chips }: RowState, time: number): number | undefined {
   const part = Number.parseFloat(text) / (text.endsWith('%') ? 100 : 1)
   return Number.isNaN(part) ? undefined : clamp(part, 0, 1)
 }
-
-export const rowOf = (node: LessonNode, name: string): LessonNode['rows'][number] | undefined =>
-  [...(node.stageRows ?? []), ...node.rows].find(({ label }) => label === name)
 
 /** The state that a thing draws, unless the thing is hidden at this instant. */
 export function stateOfThing(moment: Moment, view: CardView, thing: Thing): State | undefined {

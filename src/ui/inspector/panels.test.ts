@@ -1,0 +1,107 @@
+// What Details, “Why?”, the list of events and Look inside say at particular pages of the library.
+import { expect, test } from 'vitest'
+import { frameLevel } from '../../analysis/inside/frame.ts'
+import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
+import { pageUser } from '../../testing/page/page-user.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
+import { WhyPane } from '../story/why-pane.tsx'
+import { EventList } from './event-list.tsx'
+import { Inspector } from './inspector.tsx'
+
+const { store, state, act, follow, text } = pageUser()
+const model = (): LessonModel => lessonModelOf(state().run)
+
+function itemOf(machine: string, label: string): Item {
+  const prefix = model().trace.prefix(state().cursor)
+  return model().unfolded.all.findLast(
+    (item) => item.at < prefix && item.node.name === machine && item.label === label,
+  )
+}
+
+function details(subject: string | Pick<Item, 'entity' | 'at'>): string {
+  const selection =
+    typeof subject === 'string'
+      ? { entity: subject }
+      : { entity: model().trace.nameOf(subject.entity), record: subject.at }
+  store.setState({ selection })
+  return text(Inspector)
+}
+
+async function why(): Promise<string> {
+  await act((s) => s.setPane('why'))
+  return text(WhyPane)
+}
+
+test('the bar of a write says that it has waited for the disk, once it has', async () => {
+  await follow('#s=1p.file-server-cache@4!page=warm.bygn0w')
+  const { trace, cards } = model()
+  const { host, statuses } = cards.find(({ name }) => name === 'C6')
+  const { at } = statuses.find((each) => each.text === 'writing' && trace.time(each.at) > 4.07e9)
+  for (const words of [details({ entity: host, at }), await why()]) {
+    expect(words).toContain('C6 has waited for the disk')
+    expect(words).not.toMatch(/need not wait|from memory/)
+  }
+  await act((s) => s.seek(trace.cursorAfter(at)))
+  expect(details({ entity: host, at })).not.toContain('because')
+})
+
+test('an invocation borrows no reason, and an idle machine offers no “Why?”', async () => {
+  await follow('#s=1p.eden-ejects@2!page=checkpoint.jgso0w')
+  expect(details(itemOf('A', 'DELIVER m2'))).not.toContain('activation')
+  expect(details('K')).toContain('Why?')
+  expect(details('H2')).not.toContain('Why?')
+})
+
+test('an election is explained from the leader’s crash, which is not the user’s', async () => {
+  await follow('#s=1p.leader-election@2!page=second-crash.ah4312')
+  await act((s) => s.setLayer('transaction'))
+  expect(text(EventList)).toContain('The scenario crashes P5')
+  for (const subject of ['P3', itemOf('P2', 'ELECTION'), itemOf('P3', 'waiting')]) {
+    details(subject)
+    await why()
+    const [first, ...others] = state().whyAnswer.steps[0].causes.map(({ sentence }) => sentence)
+    expect(first).toMatch(/^P5 crashes/)
+    expect(others.join('\n')).not.toMatch(/^P5/m)
+  }
+  // The page asks a question.
+  expect(await why()).toMatch(/P5 crashes\.\n.*P2 holds an election\.\n.*answer is revealed/s)
+})
+
+test('the file server’s rules do not explain a worker’s job', async () => {
+  await follow('#s=1p.parallel-make@6!page=end.d2qa0r')
+  details('P1')
+  expect(await why()).toContain('P1')
+  expect(await why()).not.toContain('write-through')
+})
+
+test('a machine begins with the buffers on the stage, and folds those of its interface', async () => {
+  await follow('#s=1p.circuit-or-messages@2!page=window.r12y10')
+  expect(details('B')).toMatch(
+    /circuit open.*Buffers4, –, –.*More facts.*interface buffers0 of 32/s,
+  )
+})
+
+test('a past bar has the facts of its own time', async () => {
+  await follow('#s=1p.commit-bill@2!page=savings.numd0t')
+  expect(details(itemOf('P1', 'in doubt'))).toMatch(/^P1: in doubt.*state(prepared|in doubt)/s)
+})
+
+test('the list of events tells of the votes and the abort, and not of the scheduler', async () => {
+  await follow('#s=1p.two-phase-commit@3!page=aborted.pw290y')
+  expect(text(EventList)).toMatch(/P1 sends NO to C.*C sends ABORT/s)
+  expect(text(EventList)).not.toContain('process')
+})
+
+test('an open question withholds the reasons and the later events', async () => {
+  await follow('#s=1p.chorus-ports@1!page=left.91ot0r')
+  expect(details(itemOf('C', 'm3'))).not.toMatch(/because|processed/)
+  expect(text(EventList)).toContain('m3 reaches S1')
+  expect(text(EventList)).not.toMatch(/lost|The run ends/)
+})
+
+test('a broadcast for one process says to whom it is delivered', async () => {
+  await follow('#s=1p.byzantine-generals@1!page=twin.22s20x')
+  const { entity, arrivals } = itemOf('G1', 'ATTACK')
+  const { events } = frameLevel(model(), model().trace.nameOf(entity))
+  expect(events.at(-1).text).toContain(`delivered only to ${arrivals[0].to.name},`)
+})

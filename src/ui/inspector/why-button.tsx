@@ -1,0 +1,33 @@
+/** Offers “Why?” for the selection, if its run gives a reason. */
+import { type ReactElement, useMemo } from 'react'
+import { subjectOf } from '../../analysis/lesson/why-subject.ts'
+import { givesReason } from '../../experiment/explanation.ts'
+import { NONE } from '../../trace/record.ts'
+import { lessonModelOf } from '../picture/load-model.ts'
+import type { Mark } from '../store/app-state.ts'
+import { useApp, useAppStore, useSelectedRun } from '../store/context.ts'
+import { tryToExplain } from '../store/explanations/try-to-explain.ts'
+
+export function WhyButton({ selection }: { readonly selection: Mark }): ReactElement | null {
+  const { setPane } = useAppStore().getState()
+  const document = useApp((s) => s.document)
+  // The button must not flicker during playback, so it follows the cursor only at rest.
+  const { run: view, prefix = 0 } = useSelectedRun(Number.POSITIVE_INFINITY) ?? {}
+  const model = lessonModelOf(view)
+  const subject = useMemo(
+    () => (model ? subjectOf(model, prefix, { selection }) : NONE),
+    [model, prefix, selection],
+  )
+  const isOffered = useMemo(() => {
+    if (!document || !model || !view?.summary || subject === NONE) return false
+    const run = { ...view, model, summary: view.summary }
+    return givesReason(
+      tryToExplain({ document, run, baseline: null, subject, selected: selection.entity }),
+    )
+  }, [document, model, view, subject, selection])
+  return isOffered ? (
+    <button type="button" className="act" onClick={() => setPane('why')}>
+      Why?
+    </button>
+  ) : null
+}
