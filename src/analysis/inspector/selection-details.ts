@@ -102,8 +102,9 @@ function lastMomentOf(now: Looked, { at, end }: Span): Looked {
 }
 
 function ofBar(now: Looked, bar: NonNullable<Selected['bar']>, then: Inspection): Details {
-  const asOf = { term: 'as of', value: bar.end === bar.at ? 'this event' : 'just before its end' }
-  const more = bar.end < now.prefix && then.facts.length > 0 ? [asOf, ...then.facts] : then.facts
+  const asOf = { term: 'as of', value: bar.end === bar.at ? 'this event' : 'the bar’s last moment' }
+  const heading = [{ term: 'about', value: then.title }, ...(bar.end < now.prefix ? [asOf] : [])]
+  const more = then.facts.length > 0 ? [...heading, ...then.facts] : []
   const facts = timesOf(now, bar)
   return { ...then, title: bar.title, badge: null, note: null, costs: [], facts, more }
 }

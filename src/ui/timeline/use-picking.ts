@@ -29,7 +29,9 @@ export function usePicking(
   })
   useLayoutEffect(() => {
     if (at === undefined || end === undefined) return undefined
-    store.setState({ selectedBar: { title: `${owner}: ${label}`, at, end } })
+    // The label of a transaction or a group begins with its name, which is usually that of its row too.
+    const isNamed = label?.includes(' · ') && owner?.endsWith(label.split(' · ')[0] ?? '')
+    store.setState({ selectedBar: { title: `${isNamed ? '' : `${owner}: `}${label}`, at, end } })
     return () => store.setState({ selectedBar: null })
   }, [store, owner, label, at, end])
   return useCallback((picked) => {
