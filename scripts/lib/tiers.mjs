@@ -47,6 +47,7 @@ export const SLOW = [
   'systems/',
   'testing/audit/audit.',
   'testing/fixtures/lessons/',
+  'testing/groups/',
   'testing/library/bounds.',
   'testing/library/challenge-explanations.',
   'testing/library/indistinguishable-runs.',

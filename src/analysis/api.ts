@@ -54,10 +54,18 @@ export {
   type Slots,
   type Tone,
 } from './lesson/figure.ts'
+export { declareGroupOf, foundingsOf, PARTITIONS, sideAt } from './lesson/kernel-groups.ts'
 export { messageLabelsOf } from './lesson/message-labels.ts'
 export type { LessonModel } from './lesson/model.ts'
 export { OpenOperations } from './lesson/open-operations.ts'
 export { PacketFields } from './lesson/packet-fields.ts'
+export {
+  type GroupMember,
+  type GroupState,
+  type KernelMember,
+  kernelMembers,
+  membersAt,
+} from './lesson/process-groups.ts'
 export { argumentsOf, indexesOf, isDeclared, programsOf, recordsOf } from './lesson/records.ts'
 export { Schedule, withIdleTime } from './lesson/schedule.ts'
 export { lastBefore, pushTo, type Timed } from './lesson/sorted.ts'

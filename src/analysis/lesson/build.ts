@@ -262,6 +262,7 @@ export function buildLessonModel(
     topics: draft.topics,
     levels: draft.levels,
     groups: groupsOf(draft, nodes),
+    processGroups: draft.processGroups,
     items: items === all ? unfolded : new Intervals(items),
     unfolded,
     decidedMessages: () =>

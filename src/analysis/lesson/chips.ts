@@ -1,4 +1,5 @@
 /** Processes and transactions as chips in their machines, and the marks of their groups. */
+
 import { EntityType } from '../../trace/entities.ts'
 import { Field, PROCESS_STATES } from '../../trace/fields.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
@@ -8,6 +9,7 @@ import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import type { ChipLayer, Where } from './description.ts'
 import type { Tone } from './figure.ts'
 import type { CardChip, LessonNode, Membership } from './model.ts'
+import { kernelMembers } from './process-groups.ts'
 import { recordsOf } from './records.ts'
 import { Intervals, pushTo } from './sorted.ts'
 
@@ -87,13 +89,8 @@ function addProcesses(trace: Trace, { chips, lasting }: ChipDraft): void {
 }
 
 function addMembers(trace: Trace, draft: ChipDraft): void {
-  const departures = new Map<string, RecordIndex[]>()
-  for (const { entity, member, index } of recordsOf(trace, ['left']))
-    pushTo(departures, `${entity} ${member}`, index)
-  for (const { entity, member, index } of recordsOf(trace, ['joined'])) {
-    const end = departures.get(`${entity} ${member}`)?.find((at) => at > index) ?? NONE
-    draft.member(index, end, member, groupName(trace, entity), entity)
-  }
+  for (const { at, end, process, group } of kernelMembers(trace))
+    draft.member(at, end, process, groupName(trace, group), group)
 }
 
 const BRANCH_TONES: Readonly<Record<string, Tone>> = { active: 'request', prepared: 'timer' }

@@ -33,6 +33,8 @@ export interface Stretch extends BarState {
   readonly at: RecordIndex
   /** In a shell session, whose bars are often too short to divide: the facts for a label of the whole bar. */
   readonly phase?: Phase | undefined
+  /** Its words without the event that begins it, for a range that leaves that event out. */
+  readonly lastingWords?: readonly string[] | undefined
   /** Former labels, by which stored steps still find it. */
   readonly aliases?: readonly string[] | undefined
 }

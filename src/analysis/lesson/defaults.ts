@@ -10,6 +10,7 @@ import { capital, drawnNetworkName, groupName } from '../wording/names.ts'
 import { processStatus } from './chips.ts'
 import type { Lesson, LessonRecord, MessageStyle, Packet } from './description.ts'
 import { type Draft, type DraftItem, messageOf, styleOf } from './draft.ts'
+import { foundingsOf } from './kernel-groups.ts'
 import type { Partition } from './model.ts'
 import { addSharedReasons, markHousekeeping } from './reasons/index.ts'
 import { indexesOf } from './records.ts'
@@ -190,6 +191,16 @@ function addGroups(lesson: Lesson, draft: Draft): void {
   }
 }
 
+/** A description that omits the kernels' groups knows which ones matter, unless the scenario has scripts of its own. */
+function declareOtherGroups(lesson: Lesson, { processGroups, omitted, sections }: Draft): void {
+  // With a shell, the standing groups of servers would only hide the jobs.
+  if (sections.length > 0 || indexesOf(lesson.trace, 'commandBegun').length > 0) return
+  const declared = new Set(processGroups.map(({ entity }) => entity))
+  const isInternal = omitted.has('groups') && !lesson.setup.scripts
+  for (const group of foundingsOf(lesson))
+    if (!declared.has(group.entity)) lesson.processGroup({ ...group, isInternal })
+}
+
 /** A machine with a single process shows that process's state. */
 function addStates(lesson: Lesson): void {
   const only = new Map(
@@ -224,6 +235,7 @@ export function addDefaults(lesson: Lesson, draft: Draft): void {
     lesson.taken(record, record.entity, record.receiver)
   if (omitted.has('housekeeping')) lesson.work((work) => markHousekeeping(lesson, work))
   if (!omitted.has('groups')) addGroups(lesson, draft)
+  declareOtherGroups(lesson, draft)
   if (!omitted.has('states') && draft.statuses.length === 0) addStates(lesson)
   if (!omitted.has('variables'))
     for (const record of lesson.records('change:value', 'change:text'))

@@ -10,6 +10,7 @@ import type { Trace } from '../../trace/trace.ts'
 import type { SystemLevels } from '../inside/level.ts'
 import type { DeclaredBar, Phase } from './declared-bar.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
+import type { ProcessGroup } from './process-groups.ts'
 import type { WorkDescription } from './work.ts'
 
 /** Called once for a finished run. Calls on `lesson` may come in any order. */
@@ -189,6 +190,8 @@ export interface Lesson extends LessonRun {
   node(where: Where, options?: NodeOptions): void
   role(where: Where, role: string, from?: When): void
   group(label: string, members: readonly Where[], options?: GroupOptions): void
+  /** Declares a group that the lesson is about. Its members decide its bars, its outline and whom a multicast misses. */
+  processGroup(group: ProcessGroup): void
   /** The node's state in a few words; '' clears it. A step may also call it `alias`. */
   status(at: When, where: Where, text: string, tone?: Tone, alias?: string): void
   /**

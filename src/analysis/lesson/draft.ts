@@ -21,6 +21,7 @@ import type {
 import type { FigureSource, Tone } from './figure.ts'
 import type { Group, Item, RowState, Section, Status } from './model.ts'
 import { packetsOf } from './packets.ts'
+import type { ProcessGroup } from './process-groups.ts'
 import { programsOf, recordsOf } from './records.ts'
 import type { WorkDescription } from './work.ts'
 
@@ -47,6 +48,7 @@ export class Draft {
   readonly rows: Placed<RowState & RowOptions & { readonly label: string }>[] = []
   readonly groups: (GroupOptions &
     Pick<Group, 'label' | 'membership'> & { readonly members: readonly Where[] })[] = []
+  readonly processGroups: ProcessGroup[] = []
   readonly occupants = new ChipDraft()
   readonly items: DraftItem[] = []
   readonly summaries: DraftItem[] = []
@@ -106,11 +108,17 @@ function chipCalls(draft: ChipDraft): Pick<Lesson, 'chip' | 'member' | 'include'
   }
 }
 
+const groupCalls = (draft: Draft): Pick<Lesson, 'group' | 'processGroup'> => ({
+  group: (label, members, options) => draft.groups.push({ label, members, ...options }),
+  processGroup: (group) => draft.processGroups.push(group),
+})
+
 export function lessonFor(run: LessonRun, draft: Draft): Lesson {
   const { items } = draft
   return {
     ...run,
     ...chipCalls(draft.occupants),
+    ...groupCalls(draft),
     packets: packetsOf(run),
     records: (...types) => recordsOf(run.trace, types),
     processes: (...programs): EntityId[] =>
@@ -118,7 +126,6 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     node: (where, options) => draft.nodes.push({ where, ...options }),
     role: (where, text, from = 0) =>
       draft.roles.push({ where, text, at: indexOf(from), tone: 'plain' }),
-    group: (label, members, options) => draft.groups.push({ label, members, ...options }),
     status: (at, where, text, tone = 'plain', alias) =>
       draft.statuses.push({ at: indexOf(at), where, text, tone, ...(alias && { alias }) }),
     offered: (at, where, names) => draft.offered.push({ at: indexOf(at), where, names }),

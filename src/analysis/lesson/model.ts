@@ -7,6 +7,7 @@ import type { SystemLevels } from '../inside/level.ts'
 import type { DeclaredBar } from './declared-bar.ts'
 import type { Arrival, GroupOptions, LessonRun, MessageStyle, Stage } from './description.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
+import type { ProcessGroup } from './process-groups.ts'
 import type { Intervals, Timed } from './sorted.ts'
 
 interface OfPower {
@@ -156,6 +157,7 @@ export interface LessonModel extends LessonRun {
   readonly cards: readonly LessonNode[]
   readonly lanes: readonly LessonNode[]
   readonly groups: readonly Group[]
+  readonly processGroups: readonly ProcessGroup[]
   /** What the sequence diagram draws, with repeats collapsed. */
   readonly items: Intervals<Item>
   readonly unfolded: Intervals<Item>

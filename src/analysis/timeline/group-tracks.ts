@@ -1,99 +1,142 @@
-/** Who joins and leaves each group, and whom each multicast reaches. */
+/** The rows of the declared groups, and whom each multicast reaches. */
 
 import { cached } from '../../base/cached.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
-import type { Trace } from '../../trace/trace.ts'
+import type { Highlights } from '../lesson/highlights.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
-import { recordsOf } from '../lesson/records.ts'
-import { groupName, hostName } from '../wording/names.ts'
-import { count } from '../wording/numbers.ts'
-import { type Look, type Span, type Stage, type Track, trackOf } from './track.ts'
+import { kernelMembers, membersAt } from '../lesson/process-groups.ts'
+import { groupOf } from '../sent-to.ts'
+import { listOf, memberList, withRanges } from '../wording/member-lists.ts'
+import { hostName } from '../wording/names.ts'
+import { declaredTracks } from './declared-tracks.ts'
+import { groupBars } from './group-bars.ts'
+import { type Look, type Track, trackOf } from './track.ts'
 
-type Member = Span & { readonly host: string }
+/** Further groups share one row. */
+const MOST_ROWS = 3
 
-const NAMES_LISTED = 6
-
-export const listOf = (names: readonly string[]): string =>
-  names.length > NAMES_LISTED ? count(names.length, 'machine') : names.join(', ')
-
-/** A stage for each set of machines that the group has had. Changes at one instant are one stage. */
-function stagesOf(trace: Trace, name: string, members: readonly Member[]): Stage[] {
-  const records = members.flatMap(({ at, end }) => (end === NONE ? [at] : [at, end]))
-  const instants = new Map(records.sort((a, b) => a - b).map((at) => [trace.time(at), at]))
-  const order = [...new Set(members.map(({ host }) => host))].sort(
-    (a, b) => trace.find(a) - trace.find(b),
+/** The groups that the lesson is about. */
+export const groupTracks = cached(({ processGroups, trace, since = 0 }: LessonModel): Track[] => {
+  const bars = processGroups
+    .filter(({ isInternal, members }) => !isInternal && members.some(({ end }) => end >= since))
+    .flatMap(groupBars(trace))
+  const own = [...new Set(bars.map(({ name }) => name))].slice(0, MOST_ROWS)
+  return declaredTracks(
+    bars.map((bar) => (bar.row || own.includes(bar.name) ? bar : { ...bar, row: 'More groups' })),
   )
-  let before = ''
-  return [...instants.values()].flatMap((at): Stage[] => {
-    const present = new Set(
-      members.filter((each) => each.at <= at && at < each.end).map(({ host }) => host),
-    )
-    const hosts = order.filter((host) => present.has(host))
-    if (hosts.length === 0 || hosts.join() === before) return []
-    before = hosts.join()
-    const label = `${name}: ${listOf(hosts)}`
-    const forms = [label, listOf(hosts), count(hosts.length, 'machine')]
-    return [{ at, label, tone: 'group', brief: name, forms }]
-  })
-}
+})
 
-/** A crash ends memberships without a record of leaving. */
-export function groupBars(trace: Trace): (Span & Look)[] {
-  const crashes = recordsOf(trace, ['crash'])
-  const groups = groupBy(recordsOf(trace, ['joined', 'left']), ({ entity }) => entity)
-  return [...groups].map(([entity, changes]) => {
-    const members = [...groupBy(changes, ({ member }) => member)].flatMap(([member, own]) =>
-      own.flatMap(({ type, index: at }, i): Member[] => {
-        const host = hostName(trace, member)
-        const crash = crashes.find((each) => each.host === host && each.index > at)
-        const end = Math.min(own[i + 1]?.index ?? NONE, crash?.index ?? NONE)
-        return type === 'joined' ? [{ at, end, host }] : []
-      }),
-    )
-    const label = groupName(trace, entity)
-    const stages = stagesOf(trace, label, members)
-    const end = Math.max(0, ...members.map((each) => each.end))
-    return { at: stages[0]?.at ?? end, end, label, tone: 'group', entity, stages }
-  })
-}
-
-/** The members of a group that a system draws itself. */
-export const membersOf = ({ cards }: LessonModel, { at, end, label }: Item): Member[] =>
-  cards.flatMap(({ name: host, memberships }) =>
-    (memberships?.overlapping(at, end, NONE) ?? [])
-      .filter((each) => each.group === label && each.at >= at && each.end <= end)
-      .map((each) => ({ ...each, host })),
+/** The internal groups that a step highlights. */
+export function highlightedGroupTracks(
+  { processGroups, trace }: LessonModel,
+  highlights: Highlights,
+): Track[] {
+  if (highlights.patterns.length === 0) return []
+  const bars = processGroups.filter(({ isInternal }) => isInternal).flatMap(groupBars(trace))
+  return declaredTracks(
+    bars.filter(({ name, stretches }) =>
+      [name, ...stretches.flatMap(({ aliases = [] }) => aliases)].some(
+        (label) => highlights.of(label, 'Group').length > 0,
+      ),
+    ),
   )
-
-export const ownGroupStages = (model: LessonModel, group: Item): Stage[] =>
-  stagesOf(model.trace, group.label, membersOf(model, group))
-
-function multicastLook({ label, arrivals, entity }: Item, prefix: RecordIndex): Look {
-  const namesOf = (isLost: boolean): string[] => [
-    ...new Set(
-      arrivals.filter(({ at, lost }) => at < prefix && !!lost === isLost).map(({ to }) => to.name),
-    ),
-  ]
-  const [reached, missed] = [listOf(namesOf(false)), listOf(namesOf(true))]
-  const misses = missed && ` misses ${missed}`
-  const fate = `${reached && ` reaches ${reached}${missed && ';'}`}${misses}`
-  // The arrows name the message, so the bar says only what became of it.
-  const forms = [fate.trim() || 'sent', misses.trim() || `reaches ${namesOf(false).length}`]
-  return { label: label + fate, tone: missed ? 'loss' : 'group', entity, forms }
 }
 
-export const multicastTrack = cached(
-  ({ unfolded, setup }: LessonModel): Track =>
-    trackOf(
-      'Multicast',
-      unfolded.all
-        .filter(
-          ({ tone, arrivals, isSummary }) =>
-            (tone === 'group' || !(setup.protocol || isSummary)) &&
-            arrivals.some(({ to }) => to !== arrivals[0]?.to),
-        )
-        .map((item) => ({ ...item, end: Math.max(...item.arrivals.map(({ at }) => at)) })),
-      multicastLook,
-    ),
-)
+/** The machines that have a member when a multicast is sent; undefined if it goes to no group. */
+function addresseesOf(
+  { trace, processGroups }: LessonModel,
+  { at, entity, node }: Item,
+): string[] | undefined {
+  const all = kernelMembers(trace)
+  if (all.length === 0 || entity === NONE) return undefined
+  const group = groupOf(trace, entity)
+  // A datagram's destination is not on record, but a protocol with views sends only to its own group.
+  const declared = processGroups.filter(
+    ({ isInternal, states, members, entity: own, address = own }) =>
+      group === NONE
+        ? states && members.some(({ host }) => host === hostName(trace, node.host))
+        : address === group && !isInternal,
+  )
+  if (group === NONE && declared.length === 0) return undefined
+  const members = declared[0]
+    ? declared.flatMap((each) => each.members)
+    : all.filter((each) => each.group === group)
+  return membersAt(members, at).map(({ host }) => host)
+}
+
+type Arrivals = Item['arrivals']
+
+/** A member that is down is missed too, although its interface records no loss. */
+function outcomesOf(model: LessonModel, item: Item): Arrivals {
+  const { trace, cards, outages, unfolded } = model.whole ?? model
+  // A step may leave out the lanes of some receivers.
+  const { arrivals } =
+    unfolded
+      .overlapping(item.at, item.at + 1, NONE)
+      .find(({ at, type }) => at === item.at && type === 'message') ?? item
+  const members = addresseesOf(model, item)
+  const isMember = (host: number): boolean => members?.includes(hostName(trace, host)) ?? true
+  const at = Math.min(...arrivals.map((arrival) => arrival.at))
+  const down = (members ? cards : []).filter(
+    ({ host }) =>
+      host !== item.node.host &&
+      outages.some((outage) => outage.host === host && outage.at < at && at < outage.end) &&
+      arrivals.every(({ to }) => to.host !== host),
+  )
+  return [...arrivals, ...down.map((to) => ({ to, at, lost: 'host down' }))]
+    .filter(({ to, lost }) => !lost || (lost !== 'ignored' && isMember(to.host)))
+    .sort((a, b) => a.to.host - b.to.host)
+}
+
+const namesOf = (arrivals: Arrivals, prefix: RecordIndex, isLost: boolean): string[] => [
+  ...new Set(
+    arrivals.filter(({ at, lost }) => at < prefix && !!lost === isLost).map(({ to }) => to.name),
+  ),
+]
+
+function fateOf(arrivals: Arrivals, prefix: RecordIndex, list: typeof listOf): string {
+  const [reached, missed] = [false, true].map((isLost) => list(namesOf(arrivals, prefix, isLost)))
+  return [reached && `reaches ${reached}`, missed && `misses ${missed}`].filter(Boolean).join('; ')
+}
+
+function multicastLook(
+  { label, arrivals, entity, end }: Item,
+  outcomes: Arrivals,
+  prefix: RecordIndex,
+): Look {
+  const isVain = outcomes.length === 0 && end < prefix
+  const fate = isVain ? 'reaches no member' : fateOf(outcomes, prefix, memberList)
+  const missed = withRanges(namesOf(outcomes, prefix, true))
+  return {
+    label: `${label} ${fate}`.trim(),
+    alias: `${label} ${fateOf(arrivals, prefix, listOf)}`,
+    tone: missed ? 'loss' : 'group',
+    entity,
+    // The arrows name the message, so the bar says only what became of it.
+    forms: [
+      fate || 'sent',
+      missed ? `misses ${missed}` : `reaches ${namesOf(outcomes, prefix, false).length}`,
+    ],
+  }
+}
+
+/** A message to a group counts even if only one member is left. */
+function isMulticast(
+  { trace, setup }: LessonModel,
+  { tone, arrivals, isSummary, entity }: Item,
+): boolean {
+  const hasSeveral = arrivals.some(({ to }) => to !== arrivals[0]?.to)
+  if (setup.protocol || isSummary) return hasSeveral && tone === 'group'
+  return hasSeveral || (tone === 'group' && arrivals.length > 0 && groupOf(trace, entity) !== NONE)
+}
+
+export const multicastTrack = cached((model: LessonModel): Track => {
+  const outcomes = cached((item: Item) => outcomesOf(model, item))
+  return trackOf(
+    'Multicast',
+    model.unfolded.all
+      .filter((item) => isMulticast(model, item))
+      .map((item) => ({ ...item, end: Math.max(...item.arrivals.map(({ at }) => at)) })),
+    (item, prefix) => multicastLook(item, item.isSummary ? item.arrivals : outcomes(item), prefix),
+  )
+})

@@ -9,8 +9,9 @@ import { levelName } from '../inside/level.ts'
 import { isCutOff, ONLY_FRAMES_BLOCKED, passesSignals } from '../lesson/cable.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { indexesOf, recordsOf } from '../lesson/records.ts'
+import { listOf } from '../wording/member-lists.ts'
 import { frameShort, isAnswer, packetType } from '../wording/names.ts'
-import { groupBars, listOf, ownGroupStages } from './group-tracks.ts'
+import { groupTracks } from './group-tracks.ts'
 import { messagesOf } from './lane-tracks.ts'
 import {
   countBefore,
@@ -136,14 +137,8 @@ interface RunTracks {
 }
 
 export const runTracks = cached((model: LessonModel): RunTracks => {
-  // A system that draws groups or transactions on lanes of their own knows them by better names.
-  const own = groupBy(
-    model.unfolded.all.filter(({ node }) => isTrack(node)),
-    ({ node }) => node.name,
-  )
   const partitions = partitionBars(model)
   const transactions = transactionSpans(model)
-  const groups = own.get('Group')?.map((item) => ({ ...item, stages: ownGroupStages(model, item) }))
   // A phase that another track shows is not repeated. A transaction's bar has all of its phases.
   const shown = new Set(partitions.map(({ at }) => model.trace.time(at)))
   const phases = untilNext(transactions.length > 0 ? [] : model.phases)
@@ -154,12 +149,10 @@ export const runTracks = cached((model: LessonModel): RunTracks => {
     transactions: track('Transaction', transactions),
     partitions: track('Partition', partitions),
   }
-  // With a shell, the standing groups of servers would only hide the jobs.
-  const hasShell = indexesOf(model.trace, 'commandBegun').length > 0 || model.sections.length > 0
   const overview = [
     track('Phase', phases),
     named.transactions,
-    track('Group', groups ?? (hasShell ? [] : groupBars(model.trace))),
+    ...groupTracks(model),
     track('Token', tokenBars(model)),
     named.partitions,
   ]

@@ -5,11 +5,10 @@ import { NONE } from '../../trace/record.ts'
 import type { RunSetup } from '../../trace/setup.ts'
 import type { Trace } from '../../trace/trace.ts'
 import type { LessonModel, LessonNode } from '../lesson/model.ts'
-import { count } from '../wording/numbers.ts'
-import { membersOf } from './group-tracks.ts'
+import { groupTracks } from './group-tracks.ts'
 import { laneTracks } from './lane-tracks.ts'
 import { isTrack } from './run-tracks.ts'
-import { type Span, spansIn, type TimeRange, type Track, trackOf } from './track.ts'
+import { ownLook, type Span, spansIn, type TimeRange, type Track, trackOf } from './track.ts'
 
 export type MachineKind = 'workstation' | 'pool' | 'file-server' | 'remote' | 'other'
 
@@ -31,31 +30,15 @@ export function kindOf({ setup }: LessonModel, { host }: LessonNode): MachineKin
   return role === 'workstation' || role === 'pool' ? role : 'other'
 }
 
-/** A job has one bar. It names the present members, and after its end all that it has had. */
+/** The chart of a command has only some of the jobs. */
 export const jobTrack = cached((model: LessonModel): Track => {
-  const jobs = model.unfolded.all
-    .filter(({ node }) => isTrack(node) && node.name === 'Group')
-    .map((item) => ({ ...item, members: membersOf(model, item) }))
-  return trackOf('Group', jobs, ({ label: name, end, members, entity }, prefix) => {
-    const hasEnded = end < prefix
-    const named = members.filter((each) => hasEnded || (each.at < prefix && prefix <= each.end))
-    const hosts = [...new Set(named.map(({ host }) => host))]
-    const start = `${name} ${hasEnded ? 'ran' : 'is now'} on`
-    const label = `${start} ${hosts.join(', ').replace(/, (?=[^,]*$)/, ' and ')}`
-    const number = name.split(' ', 2).join(' ')
-    const forms = [
-      label,
-      `${name}: ${hosts.join(', ')}`,
-      `${number}: ${hosts.join(', ')}`,
-      `${start} ${count(hosts.length, 'machine')}`,
-      name,
-      number,
-    ]
-    const look = { tone: 'group', entity, stages: [] } as const
-    // A job whose program is lost would seem to have moved to its workstation.
-    if (!hasEnded && hosts.length === 1) return { ...look, label: name, forms: [name, number] }
-    return { ...look, label, forms }
-  })
+  const starts = new Set(model.unfolded.all.filter(({ node }) => isTrack(node)).map(({ at }) => at))
+  const [{ spans, lookOf } = trackOf('Group', [], ownLook)] = groupTracks(model)
+  return trackOf(
+    'Group',
+    spans.all.filter(({ at }) => starts.has(at)),
+    lookOf,
+  )
 })
 
 /** A machine's bars without statuses such as “idle”. A program in the pool is filled, as its processor is on the stage. */

@@ -135,7 +135,7 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
   })
   // A session's transactions follow each other closely, so a full name would run past the next ones.
   const namesOf = (look: Look): readonly string[] =>
-    formsOf(look).slice(model.overview && bar.stages?.length && bar.tone !== 'group' ? 1 : 0)
+    formsOf(look).slice(model.overview && bar.stages?.length ? 1 : 0)
   const obstacles = [...row.map((each) => each.box), ...plot.signs]
   const placesOf = (forms: readonly string[]): Box[] =>
     [true, false].flatMap((isLeft) =>

@@ -150,13 +150,13 @@ function partsOf(
   if (!first) return [{ at, end, lookAt: (prefix) => track.lookOf(span, prefix) }]
   const whole = (prefix: number): Look => {
     const stage = latest(stages, prefix) ?? first
-    const { label, alias, tone, brief, forms = [] } = { ...stage, ...stage.whole }
+    const { label, alias, tone, brief } = { ...stage, ...stage.whole }
     return {
       ...look,
       label,
       alias,
       tone,
-      forms: tone === 'group' ? forms : [label, brief, brief.replace(/ [^✓✗]*/, ' ').trim()],
+      forms: [label, brief, brief.replace(/ [^✓✗]*/, ' ').trim()],
     }
   }
   const begin = Math.max(at + 1, moment.model.trace.firstAt(range.from))
@@ -164,13 +164,7 @@ function partsOf(
     (stage) =>
       stage.end >= begin && stage.at < moment.prefix && !(stages.length === 2 && stage.at === end),
   )
-  if (xOf(end) - xOf(at) < DIVIDED) {
-    // No list of members holds for the whole of a bar during which they change.
-    const isChanging = first.tone === 'group' && shown.length > 1
-    const { brief } = first
-    const named = { ...whole(at), label: brief, forms: [brief, ...brief.split(' ', 1)] }
-    return [{ at, end, lookAt: isChanging ? () => named : whole }]
-  }
+  if (xOf(end) - xOf(at) < DIVIDED) return [{ at, end, lookAt: whole }]
   return shown.map((stage, i) => {
     const next = i === 0 && stages[1]?.at === end ? stages[1] : undefined
     return {
@@ -229,13 +223,11 @@ function barsOf(plot: Plot, { track, spans, levels }: Stack, y: number, height: 
           end >= (look.isState ? prefix : (step?.from ?? 0)) && (spans?.length ?? 0) <= MOST_TARGETS
         const names = isMarked ? [look.label, look.alias ?? ''] : []
         const matches = [...new Set(names.flatMap((name) => highlights.of(name, track.name)))]
-        // Written beside a group that has ended, its last members would seem to remain.
-        const isState = look.isState || (look.tone === 'group' && at > span.at)
         const isMinor =
           !!look.isSummary ||
           end < span.end ||
           i < parts.length - 1 ||
-          (isState ? end < prefix : own !== track && end > at)
+          (look.isState ? end < prefix : own !== track && end > at)
         const life = { at, end: span.end }
         return {
           ...look,

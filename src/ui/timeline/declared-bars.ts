@@ -48,7 +48,11 @@ function stretchesIn({ moment, range }: Plot, bar: DeclaredBar, span: Span): (St
       ({ at, end }, i) =>
         i === begun.length - 1 || trace.time(end) > Math.max(range.from, trace.time(at)),
     )
-    .map((stretch) => ({ ...stretch, end: Math.min(stretch.end, span.end) }))
+    .map((stretch) => ({
+      ...stretch,
+      end: Math.min(stretch.end, span.end),
+      words: (trace.time(stretch.at) < range.from && stretch.lastingWords) || stretch.words,
+    }))
 }
 
 /** The names of the whole bar mean its latest stretch. */
@@ -106,18 +110,23 @@ export function drawDeclared(plot: Plot, span: Span, declared: DeclaredBar, plac
   }
   drawCommitPoint(plot, declared.commitPoint, place)
   const isShared = !owner.endsWith(name)
+  const groupNames = kind === 'group' && isShared ? [name, name.split(' ', 2).join(' ')] : []
   let reach = place.left
   layers.during(span, (sketch, now) => {
     const begun = stretches
       .filter((each) => hasBegun(each, now))
       .map((each) => ({ ...each, box: boxOf(each, now) }))
     const { tone = 'plain', words = [] } = begun.at(-1) ?? {}
-    const lastResorts = kind === 'group' ? [...words, name] : [name + (SIGNS[tone] ?? '')]
+    const lastResorts =
+      kind === 'group'
+        ? [...words.map((text) => `${groupNames.at(-1)} · ${text}`), ...words]
+        : [name + (SIGNS[tone] ?? '')]
     // Written beside a group that has ended, its last members would seem to remain.
     const room = kind === 'group' && span.end < now.prefix ? undefined : place
     reach = labelStretches(sketch, begun, {
       name: isShared ? name : undefined,
       lastResorts: isShared ? lastResorts : [],
+      groupNames,
       room,
     })
   })

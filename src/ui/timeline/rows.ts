@@ -4,7 +4,7 @@ import { isProcessStatus } from '../../analysis/lesson/chips.ts'
 import type { LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
 import { latest } from '../../analysis/lesson/sorted.ts'
 import { identityMatcher } from '../../analysis/matching.ts'
-import { multicastTrack } from '../../analysis/timeline/group-tracks.ts'
+import { highlightedGroupTracks, multicastTrack } from '../../analysis/timeline/group-tracks.ts'
 import { laneTracks, messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { type MachineTracks, machineTracks } from '../../analysis/timeline/machine-tracks.ts'
 import { isTrack, runTracks } from '../../analysis/timeline/run-tracks.ts'
@@ -294,7 +294,7 @@ export function rowsOf(view: View, top: number, height: number): Row[] {
   const needed = rowsOfTracks(
     view,
     'track',
-    overview.flatMap((track) =>
+    [...overview, ...highlightedGroupTracks(view.whole, view.moment.highlights)].flatMap((track) =>
       track === transactions
         ? transactionRows(model.trace, track, view.outer, MOST_TRANSACTIONS)
         : track,

@@ -216,7 +216,10 @@ test('a build has one layout from its start until the next command with messages
   expect(bars(/^Transaction: T1 on P1: main\.o · ends in commit/)).toHaveLength(1)
   const texts = panels[0].sketch.shapes.map(({ text }) => text)
   expect(texts).toEqual(
-    expect.arrayContaining(['T2 eval.o ✓', 'job 1 “make” ran on W1, P1, P2, P3, P4, P5 and P6']),
+    expect.arrayContaining([
+      'T2 eval.o ✓',
+      expect.stringMatching(/^job 1.* · W1, P1, P2, P4, P6$/),
+    ]),
   )
   expect(model.sections.map(({ figure }) => figure)).toEqual(['activity', 'activity'])
 })
@@ -319,16 +322,17 @@ test('a multicast names the members that it reaches, and children lie under thei
   expect(names.slice(0, 2)).toEqual(['T1', '↳ T1.1 flight'])
 })
 
-test.each([
-  ['The job behaves like one process', 'job: W1, W2, W3'],
-  ['O does not wait for every ACK', 'job'],
-])('in “%s”, the ended group is not named after its last member', async (title, label) => {
-  const slides = await slidesOf(libraryDocument('job-as-a-group'))
-  const { runs } = slides.find((slide) => slide.title === title)
-  const [{ sketch }] = timelineScenes()(runs, { ...SIZE, width: 900 }, FITTED).panels
-  const texts = sketch.shapes.map(({ text }) => text)
-  expect(texts.filter((text) => /job(:|$)/.test(text))).toEqual([label])
-})
+test.each(['The job behaves like one process', 'O does not wait for every ACK'])(
+  'in “%s”, the ended group is not named after its last member',
+  async (title) => {
+    const slides = await slidesOf(libraryDocument('job-as-a-group'))
+    const { runs } = slides.find((slide) => slide.title === title)
+    const [{ sketch, rows }] = timelineScenes()(runs, { ...SIZE, width: 900 }, FITTED).panels
+    const { y } = rows.find(({ name }) => name === 'Job’s group')
+    const texts = sketch.shapes.filter(({ at }) => at?.[1] === y).map(({ text }) => text)
+    expect(texts).toEqual(['Job’s group', expect.stringMatching(/^W1(, W2, |–)W3/)])
+  },
+)
 
 test('ticks before a fold of seconds stay in milliseconds', async () => {
   const runs = await multicastRuns({

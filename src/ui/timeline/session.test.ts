@@ -86,14 +86,14 @@ describe.each([
     [type(100, 'cat main.c | sort | wc')],
     fault(150, 'crash', 'P2'),
     200,
-    [/^sort$/m, /ran on W1, P1, P2 and P4/],
+    [/^sort$/m, /job 1 “cat/, /W1, P1, P2, P4/],
   ],
   [
     'a migration',
     [type(100, 'primes 100000 @ P1 &'), type(400, 'migrate %1 P3')],
     fault(600, 'crash', 'P3'),
     1000,
-    [/PAGE ×/, /now on W1 and P3/],
+    [/PAGE ×/, /then W1, P3/],
   ],
   ['Ctrl-C', [...MAKE, type(800, '^C')], fault(600, 'crash', 'P2'), 900, [/KILL/, /killed/]],
   ['a conflict', CONFLICT, fault(650, 'crash', 'F1'), 1200, [/T1.*commit/, /CONFLICT/, /abort T2/]],
@@ -117,20 +117,18 @@ test('a build has its group, its starts, its transactions and the Ethernet’s c
   expect(names.join(' ')).toBe(
     'Group W1 W2 P1 P2 P3 P4 P5 P6 P7 P8 RS, L1 F1 F2 F3 Transactions Ethernet',
   )
-  expect(barsOf('Group').map(({ label }) => label)).toEqual([
-    'job 1 “make” is now on W1, P2 and P5',
-  ])
+  expect(barsOf('Group').at(-1).label).toMatch(/^job 1 “make” · W1, P2, P5 \(/)
   expect(arrows.map(({ label }) => label)).toEqual(Array(5).fill('RUN cc'))
   expect(barsOf('Ethernet').length).toBeGreaterThan(0)
   for (const { bar } of barsOf('Ethernet'))
     expect(build.trace.field(bar.end, 'transmitClose', 'outcome')).toBe('jammed')
 })
 
-test('a job that has lost its program is not said to be on its workstation', async () => {
+test('a job that has lost its program says so', async () => {
   const model = await modelOf([type(39, 'primes 100000 @ P3 &'), fault(2000, 'crash', 'P3')])
-  const labelAt = (ms) => drawn(model, ms).barsOf('Group')[0].label
-  expect(labelAt(1900)).toMatch(/ is now on W1 and P3$/)
-  expect(labelAt(2100)).toBe('job 1 “primes 100000 @ P3 &”')
+  const labelAt = (ms) => drawn(model, ms).barsOf('Group').at(-1).label
+  expect(labelAt(1900)).toMatch(/ · W1, P3 \(P3 joins\)$/)
+  expect(labelAt(2100)).toBe('job 1 “primes 100000 @ P3 &” · W1 (P3 crashes)')
 })
 
 test('an idle pool has one row, and leaves its room to the file servers and the Ethernet', async () => {

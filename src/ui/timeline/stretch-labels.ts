@@ -23,6 +23,8 @@ export interface Labelling {
   readonly name: string | undefined
   /** What the latest stretch says if none of its words fit after the name. */
   readonly lastResorts: readonly string[]
+  /** The forms of a group's name. If the latest stretch has no room for one, the widest has it. */
+  readonly groupNames: readonly string[]
   /** Without any, every label stays inside its stretch. */
   readonly room: Room | undefined
 }
@@ -111,6 +113,15 @@ export function labelStretches(
   if (!latest || latest.box.height < SMALLEST_TYPE - 1) return 0
   const last = latestLabel(latest, stretches.length === 1, labelling)
   const limit = Math.min(latest.box.x, last?.x ?? latest.box.x)
+  const { groupNames } = labelling
+  const widest = groupNames.some((name) => last?.text.startsWith(name))
+    ? undefined
+    : stretches.reduce((a, b) => (b.box.width > a.box.width ? b : a))
+  const withName = ({ words, lastingWords = words }: Stretch): string[] => [
+    ...lastingWords.flatMap((text) => groupNames.map((name) => `${name} · ${text}`)),
+    ...groupNames,
+    ...words,
+  ]
   let taken = 0
   for (const [i, stretch] of stretches.slice(0, -1).entries()) {
     const { box, words, tone } = stretch
@@ -120,8 +131,12 @@ export function labelStretches(
       (each, n) => n > i && (each.words.at(-1) !== words.at(-1) || each.tone !== tone),
     )
     const label =
-      between(words, sizeIn(box), box.x, Math.min(limit, endOf(box))) ??
-      between(words.slice(-1), sizeIn(box), box.x, Math.min(limit, different?.box.x ?? limit))
+      between(
+        stretch === widest ? withName(stretch) : words,
+        sizeIn(box),
+        box.x,
+        Math.min(limit, endOf(box)),
+      ) ?? between(words.slice(-1), sizeIn(box), box.x, Math.min(limit, different?.box.x ?? limit))
     if (!label) continue
     write(sketch, stretch, label)
     taken = label.x + label.width

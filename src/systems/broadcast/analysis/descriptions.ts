@@ -14,7 +14,7 @@ export const descriptions = {
     `${who} **detects a gap** at ${first === last ? `number ${first}` : `numbers ${first} to ${last}`}.`,
   suspected: ({ trace, who, suspect }) => `${who} **suspects ${processName(trace, suspect)}**.`,
   installed: ({ who, view, members }) =>
-    `${who} installs **view ${view}** of the group, with ${count(members, 'member')}.`,
+    `${who} installs **a new view** of the group, with ${count(members, 'member')} and the identifier ${view}.`,
   held: ({ who, sequence, message }) => `${who} **holds ${message}** under number ${sequence}.`,
   tokenPassed: ({ trace, who, successor, timestamp }) =>
     `${who} **passes the token on** to ${processName(trace, successor)}, with timestamp ${timestamp}.`,

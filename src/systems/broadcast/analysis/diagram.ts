@@ -2,12 +2,12 @@
 
 import type { Chip, EntityId, Lesson, LessonRecord } from '../../../analysis/api.ts'
 import { hostName, isDeclared, pushTo } from '../../../analysis/api.ts'
-import { groupName } from '../../../analysis/wording/names.ts'
 import { describeWork } from './multicast-work.ts'
 import { addOrderFigures, toneOfUpdate } from './order-figures.ts'
 import { describeStageState } from './stage-state.ts'
 import { copiesNeeded, describeCopies } from './token-copies.ts'
 import { addTokenRing } from './token-ring.ts'
+import { describeViews } from './views.ts'
 
 /** The word of a datagram that holds the sequence number. */
 const NUMBER_WORD = 1
@@ -229,10 +229,7 @@ function describeToken(lesson: Lesson): void {
 export function describeLesson(lesson: Lesson): void {
   const members = lesson.processes(...PROGRAMS).map((process) => hostName(lesson.trace, process))
   lesson.omit('states', 'groups')
-  const groups = new Map<number, number[]>()
-  for (const { entity, member } of lesson.records('joined')) pushTo(groups, entity, member)
-  for (const [group, joined] of groups)
-    lesson.group(`Group of ${groupName(lesson.trace, group)}`, joined)
+  describeViews(lesson)
   for (const member of members) lesson.row(0, member, 'Delivered', [])
   for (const site of lesson.processes('token-site')) lesson.role(site, 'site')
   describeToken(lesson)

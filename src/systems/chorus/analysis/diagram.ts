@@ -1,5 +1,14 @@
 import type { ByCode } from '../../../analysis/api.ts'
-import { type Chip, callsOf, hostName, type Lesson } from '../../../analysis/api.ts'
+import {
+  type Chip,
+  callsOf,
+  type GroupMember,
+  hostName,
+  kernelMembers,
+  type Lesson,
+  membersAt,
+  NONE,
+} from '../../../analysis/api.ts'
 import { describeWork } from './port-work.ts'
 
 /** The places in a queue that the figure has room for. */
@@ -62,21 +71,36 @@ function addPortFigure(lesson: Lesson): void {
   }))
 }
 
-function addGroupFigure(lesson: Lesson): void {
+/** A site belongs to G while it has a port in it. A search for G goes to the nuclei of all sites. */
+function declarePortGroup(lesson: Lesson): GroupMember[] {
+  const changes = lesson
+    .records('portAttached', 'portDetached', 'crash')
+    .filter((record) => record.type === 'crash' || record.port === 'G')
+  const members = changes.flatMap(({ type, host, index: at }) => {
+    const end = changes.find((next) => next.host === host && next.index > at)?.index ?? NONE
+    return type === 'portAttached' ? { at, end, host } : []
+  })
+  const nuclei = lesson.processes('chorus-nucleus')
+  const address = kernelMembers(lesson.trace).find(({ process }) => nuclei.includes(process))?.group
+  lesson.processGroup({ name: 'Group G', members, address })
+  return members
+}
+
+function addGroupFigure(lesson: Lesson, members: readonly GroupMember[]): void {
   const clients = [
     ...new Set(lesson.processes('chorus-client').map((each) => hostName(lesson.trace, each))),
   ]
   const group = 'group G'
-  const records = lesson.records('portAttached', 'portDetached', 'portQueued', 'crash')
-  lesson.figure('group', (now) => {
-    const members = new Map<string, string[]>()
-    for (const record of now.past(records)) {
-      const { host } = record
-      if (record.type === 'portQueued') members.get(host)?.push(`m${record.message}`)
-      else if (record.type === 'portAttached' && record.port === 'G') members.set(host, [])
-      else if (record.type === 'crash' || record.port === 'G') members.delete(host)
-    }
-    const ports = [...members].sort().map(([site, got]) => ({ id: site, got }))
+  const queued = lesson.records('portQueued')
+  lesson.figure('group', ({ prefix, past }) => {
+    const ports = membersAt(members, prefix - 1)
+      .sort((a, b) => (a.host < b.host ? -1 : 1))
+      .map(({ host: id, at }) => ({
+        id,
+        got: past(queued)
+          .filter(({ host, index }) => host === id && index > at)
+          .map(({ message }) => `m${message}`),
+      }))
     return {
       type: 'graph',
       layout: 'down',
@@ -213,7 +237,7 @@ export function describeLesson(lesson: Lesson): void {
   for (const process of lesson.processes('chorus-nucleus'))
     lesson.node(lesson.trace.parentOf(process), { lane: true, role: 'site' })
   for (const client of lesson.processes('chorus-client')) lesson.row(0, client, 'Hint', [])
-  if (usesGroup) addGroupFigure(lesson)
+  if (usesGroup) addGroupFigure(lesson, declarePortGroup(lesson))
   addPortFigure(lesson)
   describeSites(lesson, name)
   describeActors(lesson)

@@ -1,6 +1,6 @@
 /** Host selection in the Lesson view: loads, offers and the choice. */
 
-import { type Chip, hostName, type Lesson } from '../../../analysis/api.ts'
+import { type Chip, declareGroupOf, hostName, type Lesson } from '../../../analysis/api.ts'
 import { describeRunServer, hostsOf, type Loads } from './load-table.ts'
 import { describeSelectionStage } from './selection-stage.ts'
 import { describeWork } from './selection-work.ts'
@@ -126,6 +126,7 @@ export function describeLesson(lesson: Lesson): void {
   const hosts = hostsOf(lesson, 'program-manager')
   lesson.omit('variables', 'groups', 'repeats')
   lesson.group('Program managers', hosts, { pool: true })
+  declareGroupOf(lesson, lesson.processes('program-manager'), 'Managers', 'Program managers')
   const loads = describeLoads(lesson, hosts)
   describeRunServer(lesson, loads)
   describeDelays(lesson)

@@ -1,12 +1,13 @@
 /** Job control in the Lesson view: a master, its workers, and operations on the whole group. */
 
 import type { Chip, EntityId, Lesson } from '../../../analysis/api.ts'
-import { argumentsOf, hostName, NONE, servesCalls } from '../../../analysis/api.ts'
+import { argumentsOf, declareGroupOf, hostName, NONE, servesCalls } from '../../../analysis/api.ts'
 import { machinesIn } from '../../../trace/run-inputs.ts'
 import {
   describeMember,
   describeSandboxMembers,
   HOSTS,
+  JOB,
   type Member,
   memberOf,
   sandboxMemberOf,
@@ -257,6 +258,7 @@ export function describeLesson(lesson: Lesson): void {
     ...lesson.records('isolated').flatMap(({ machines }) => machinesIn(machines)),
   ])
   for (const { name } of lesson.setup.hosts) if (!used.has(name)) lesson.node(name, { card: false })
+  declareGroupOf(lesson, [...masters, ...workers], JOB, HOSTS)
   const isSandbox = workers.some(isByHand)
   if (!isSandbox) {
     lesson.group(GROUP, [...masters, ...workers])

@@ -1,7 +1,9 @@
 /** The processes of a job and their states. A Sandbox draws them as circles within the outline of their group. */
-import type { EntityId, Lesson, StagePlan, Tone } from '../../../analysis/api.ts'
-import { argumentsOf, hostName } from '../../../analysis/api.ts'
 
+import type { EntityId, Lesson, StagePlan, Tone } from '../../../analysis/api.ts'
+import { argumentsOf, hostName, kernelMembers } from '../../../analysis/api.ts'
+
+export const JOB = 'Job’s group'
 /** The lesson's outline encloses whole machines, whereas the group consists of processes. */
 export const HOSTS = 'Hosts of the job’s process group'
 
@@ -184,11 +186,9 @@ export function describeSandboxMembers(lesson: Lesson, members: readonly Member[
         lesson.row(change, host, 'Worker', [{ text, tone }], { stageOnly: true })
     }
   }
-  const departures = lesson.records('left')
-  for (const { index, member } of lesson.records('joined')) {
-    const end = departures.find((each) => each.index > index && each.member === member)
-    lesson.member(index, end, member, 'Job’s group')
+  for (const { at, end, process, host } of kernelMembers(lesson.trace)) {
+    lesson.member(at, end, process, JOB)
     // Stored steps may highlight the hosts by this name.
-    lesson.member(index, end, hostName(lesson.trace, member), HOSTS)
+    lesson.member(at, end, host, HOSTS)
   }
 }

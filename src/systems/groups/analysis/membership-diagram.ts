@@ -1,32 +1,13 @@
 /** Group membership in the Lesson view: each kernel's table, against the list that a creator keeps. */
 
 import type { EntityId, Lesson, LessonRecord, Sets } from '../../../analysis/api.ts'
-import { hostName } from '../../../analysis/api.ts'
+import { foundingsOf, hostName, sideAt } from '../../../analysis/api.ts'
 import { describeStageState } from './membership-stage.ts'
 import { describeWork } from './membership-work.ts'
 
 const NAMES: Readonly<Record<string, string>> = { 'GROUP-QUERY': 'PROBE', 'GROUP-HERE': 'EXISTS' }
 const MEMBERS: readonly unknown[] = ['founder', 'joiner']
-export const PARTITIONS = ['isolated', 'isolationEnded', 'cableCut', 'cableHealed'] as const
 const SENDER = 'group-sender'
-
-/** Names a machine's side of each partition that is in force at a record. */
-export function sideAt(lesson: Lesson, at: number, host: string): string {
-  const metre = lesson.setup.hosts.find(({ name }) => name === host)?.metre ?? 0
-  const sides = new Map<number, boolean>()
-  let isolations: boolean[] = []
-  for (const record of lesson.records(...PARTITIONS)) {
-    if (record.index > at) break
-    if (record.type === 'isolated') isolations.push(record.machines.split(',').includes(host))
-    else if (record.type === 'isolationEnded') isolations = []
-    else {
-      const place = record.metre + record.micrometres / 1e6
-      if (record.type === 'cableCut') sides.set(place, metre >= place)
-      else sides.delete(place)
-    }
-  }
-  return [...isolations, ...sides.values()].join()
-}
 
 export function nameMessages(lesson: Lesson): void {
   const closes = new Map(lesson.records('frameDone').map(({ entity, index }) => [entity, index]))
@@ -173,21 +154,15 @@ function addFigures(lesson: Lesson, lists: ReturnType<typeof listChanges>): void
   const changes = lesson
     .records('joined', 'left')
     .filter(({ name }, _, all) => name === all[0]?.name)
-  const rivals = new Set(
-    lesson
-      .records('groupCreated')
-      .slice(1)
-      .map(({ creator }) => creator),
+  const labels = new Map(
+    foundingsOf(lesson).flatMap(({ label, members }) => members.map(({ at }) => [at, label])),
   )
   const membersOf = (past: Readonly<typeof changes>) =>
     [...new Map(past.map((record) => [record.member, record])).values()]
       .map((record) => ({
         label: labelOf(lesson, record.member),
         host: hostName(trace, record.member),
-        group: record.name.replace(
-          /^group(?=\d)/,
-          rivals.has(record.member) ? 'another group ' : 'group ',
-        ),
+        group: labels.get(record.index) ?? '',
         state: record.type === 'joined' ? 'member' : record.reason === 'crash' ? 'crashed' : 'left',
       }))
       .sort((a, b) => Number(a.host > b.host) - Number(a.host < b.host))

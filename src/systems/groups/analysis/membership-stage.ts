@@ -1,5 +1,7 @@
 /** What the stage draws of group membership: the groups' outlines, and which entries of the founder's list are stale. */
+
 import type { Chip, EntityId, Lesson } from '../../../analysis/api.ts'
+import { foundingsOf } from '../../../analysis/api.ts'
 
 export interface ListChange {
   readonly index: number
@@ -10,23 +12,9 @@ export interface ListChange {
 export function describeStageState(lesson: Lesson, lists: readonly ListChange[]): void {
   const departures = lesson.records('left')
   const joins = lesson.records('joined')
-  const creators = new Set(
-    lesson
-      .records('groupCreated')
-      .slice(1)
-      .map(({ creator }) => creator),
-  )
-  for (const { index, entity, member, name } of joins) {
-    const end = departures.find(
-      (each) => each.index > index && each.entity === entity && each.member === member,
-    )
-    const isRival = creators.has(member) && name === joins[0]?.name
-    lesson.member(
-      index,
-      end,
-      member,
-      name.replace(/^group(?=\d)/, isRival ? 'another group ' : 'group '),
-    )
+  for (const group of foundingsOf(lesson)) {
+    lesson.processGroup(group)
+    for (const { at, end, process } of group.members) lesson.member(at, end, process, group.label)
   }
   for (const { index } of [...lists, ...departures]) {
     const change = lists.findLast((each) => each.index <= index)

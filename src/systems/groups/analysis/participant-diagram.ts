@@ -1,7 +1,19 @@
 /** The processes that a user starts: their states, each kernel's table, and the group's membership over time. */
+
 import type { EntityId, Lesson, StagePlan, Tone } from '../../../analysis/api.ts'
-import { groupBy, hostName, joinWithAnd, servesCalls } from '../../../analysis/api.ts'
-import { nameMessages, PARTITIONS, sideAt } from './membership-diagram.ts'
+import {
+  foundingsOf,
+  groupBy,
+  hostName,
+  joinWithAnd,
+  kernelMembers,
+  membersAt,
+  NONE,
+  PARTITIONS,
+  servesCalls,
+  sideAt,
+} from '../../../analysis/api.ts'
+import { nameMessages } from './membership-diagram.ts'
 import { createdGroup, creatingJoins, describeWork, shortName } from './participant-work.ts'
 
 const PROCESSES_MAX = 3
@@ -164,29 +176,49 @@ function describeMachines(lesson: Lesson, changes: readonly Change[]): void {
 }
 
 /** The group's lane shows what no machine knows: the union of the kernels' tables, on each side of a partition. */
-function describeGroupLane(lesson: Lesson): void {
-  const members = new Set<EntityId>()
+function describeGroupLane(lesson: Lesson): { at: number; end: number; label: string }[] {
   lesson.node('Group', { card: false, lane: true, order: -1 })
   const states = lesson.records('joined', 'left', ...PARTITIONS).map((change) => {
-    if (change.type === 'joined') members.add(change.member)
-    if (change.type === 'left') members.delete(change.member)
-    const sides = groupBy([...members], (member) =>
-      sideAt(lesson, change.index, hostName(lesson.trace, member)),
-    )
+    const members = membersAt(kernelMembers(lesson.trace), change.index)
+    const sides = groupBy(members, ({ host }) => sideAt(lesson, change.index, host))
     const lists = [...sides.values()].map((side) =>
       side
-        .map((member) => shortName(lesson, member))
+        .map(({ process }) => shortName(lesson, process))
         .sort()
         .join(', '),
     )
     return { change, label: lists.sort().join(' cut off from ') }
   })
   const bars = states.filter(({ label }, i) => label !== states[i - 1]?.label)
-  for (const [i, { change, label }] of bars.entries()) {
+  return bars.flatMap(({ change, label }, i) => {
     const next = bars[i + 1]?.change
-    if (label && next?.time !== change.time)
-      lesson.span(change, next, 'Group', label, { tone: 'group' })
+    if (!label || next?.time === change.time) return []
+    lesson.span(change, next, 'Group', label, { tone: 'group' })
+    return { at: change.index, end: next?.index ?? NONE, label }
+  })
+}
+
+/** Every process here means the same group, so two foundings are one again when the network is whole. */
+function declareGroups(lesson: Lesson): void {
+  const lane = describeGroupLane(lesson)
+  const aliases = (from: number, to: number): string[] =>
+    lane.filter(({ at, end }) => at < to && from < end).map(({ label }) => label)
+  const merges = lesson
+    .records('isolationEnded', 'cableHealed')
+    .map(({ index }) => index)
+    .filter(
+      (at) => new Set(lesson.setup.hosts.map(({ name }) => sideAt(lesson, at, name))).size === 1,
+    )
+  for (const group of foundingsOf(lesson, merges)) {
+    const members = group.members.map((each) => ({
+      ...each,
+      name: shortName(lesson, each.process),
+    }))
+    lesson.processGroup({ ...group, members, aliases })
   }
+  // The stage tells two foundings apart by breaking their outline at the partition.
+  for (const { at, end, process, group } of kernelMembers(lesson.trace))
+    lesson.member(at, end, process, lesson.trace.localName(group).replace(/^group/, 'group '))
 }
 
 function describeGroup(lesson: Lesson): void {
@@ -196,8 +228,6 @@ function describeGroup(lesson: Lesson): void {
     const { index, member } = change
     const name = shortName(lesson, member)
     if (change.type === 'joined') {
-      const end = changes.find((each) => each.index > index && each.member === member)
-      lesson.member(index, end, member, change.name.replace(/^group/, 'group '))
       lesson.mark(
         index,
         member,
@@ -226,6 +256,6 @@ export function describeLesson(lesson: Lesson): void {
   describeProcesses(lesson, changes)
   describeSuspensions(lesson, changes)
   describeMachines(lesson, changes)
-  describeGroupLane(lesson)
+  declareGroups(lesson)
   describeGroup(lesson)
 }

@@ -1,7 +1,7 @@
 /** A query to a group in the Lesson view: members, bystanders, and what became of each reply. */
 
 import type { EntityId, Lesson } from '../../../analysis/api.ts'
-import { count } from '../../../analysis/api.ts'
+import { count, declareGroupOf } from '../../../analysis/api.ts'
 import { addProcessorTime } from './processor-time.ts'
 import { describeWork } from './query-work.ts'
 import { describeBuffers } from './receive-buffers.ts'
@@ -102,6 +102,7 @@ export function describeLesson(lesson: Lesson): void {
   const joins = lesson.records('joined')
   const members = joins.filter(({ entity }) => addressed.has(entity)).map(({ member }) => member)
   lesson.group('Process group', members, { pool: true })
+  declareGroupOf(lesson, members, 'Process group')
   for (const member of members) lesson.role(member, 'member')
   describeMembers(lesson, members, warmUps)
   describeCollection(lesson, warmUps)

@@ -13,7 +13,7 @@ import type {
   When,
   Where,
 } from '../../../analysis/api.ts'
-import { argumentsOf, chipText, hostName, NONE } from '../../../analysis/api.ts'
+import { argumentsOf, chipText, declareGroupOf, hostName, NONE } from '../../../analysis/api.ts'
 import { addCountedFigure, type Counted, countedReplies } from './counted-replies.ts'
 import { describeStageState } from './update-stage.ts'
 import { describeWork, replicasOf } from './update-work.ts'
@@ -231,6 +231,7 @@ export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables', 'groups')
   const replicas = replicasOf(lesson)
   lesson.group('Replica group', replicas, { pool: replicas.length > 5 })
+  declareGroupOf(lesson, replicas, 'Replica group')
   for (const process of replicas) lesson.role(process, 'replica')
   for (const process of lesson.processes('updater')) {
     lesson.role(process, 'client')

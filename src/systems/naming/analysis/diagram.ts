@@ -2,6 +2,7 @@
 
 import {
   argumentsOf,
+  declareGroupOf,
   type EntityId,
   EntityType,
   hostName,
@@ -92,6 +93,7 @@ export function describeLesson(lesson: Lesson): void {
     ...new Set(lesson.processes('name-client').map((each) => lesson.trace.parentOf(each))),
   ]
   lesson.group('File servers', servers)
+  declareGroupOf(lesson, servers, 'File servers')
   // The lesson's diagram follows one client; the others do the same with other names.
   const others = isRunByHand(lesson) ? [] : clients.slice(1)
   lesson.group('Other clients (messages not drawn)', others, { pool: true })

@@ -1,8 +1,16 @@
 /** Process groups and transactions as tracks above the lanes, and as marks and chips on their members. */
 
-import type { Lesson, LessonRecord, RecordIndex, Stage, Tone } from '../../../analysis/api.ts'
-import { NONE } from '../../../analysis/api.ts'
+import type {
+  GroupMember,
+  Lesson,
+  LessonRecord,
+  RecordIndex,
+  Stage,
+  Tone,
+} from '../../../analysis/api.ts'
+import { joinWithAnd, NONE } from '../../../analysis/api.ts'
 import { overWholeBar, withReason } from '../../../analysis/lesson/whole-bar.ts'
+import { listOf } from '../../../analysis/wording/member-lists.ts'
 import { transactionBar } from './transaction-bar.ts'
 import {
   attemptName,
@@ -41,6 +49,28 @@ function trackOf(
 const isSpread = ({ members }: Job): boolean =>
   members.some(({ host }) => host !== members[0]?.host)
 
+/** Stored steps may highlight a job's bar by these. */
+function formerLabels(
+  { trace }: Lesson,
+  name: string,
+  members: readonly GroupMember[],
+  from: RecordIndex,
+  to: RecordIndex,
+): string[] {
+  const hostsOf = (some: readonly GroupMember[]): string[] => [
+    ...new Set(some.map(({ host }) => host)),
+  ]
+  const sorted = members.toSorted((a, b) => trace.find(a.host) - trace.find(b.host))
+  const hosts = hostsOf(
+    sorted.filter(({ at, end }) => at < to && trace.firstAt(trace.time(from) + 1) <= end),
+  )
+  return [
+    `${name}: ${listOf(hosts)}`,
+    `${name} is now on ${joinWithAnd(hosts)}`,
+    `${name} ran on ${joinWithAnd(hostsOf(sorted))}`,
+  ]
+}
+
 function describeGroups(lesson: Lesson): void {
   const laneFor = trackOf(lesson, 'Group', -2)
   const ends = new Map<number, RecordIndex>()
@@ -61,6 +91,10 @@ function describeGroups(lesson: Lesson): void {
     const hostsAt = (at: RecordIndex): string[] => [
       ...new Set(members.filter((each) => each.from <= at && at < each.to).map(({ host }) => host)),
     ]
+    const stays = members.map(({ from: at, to: end, host }) => ({ at, end, host }))
+    const aliases = (at: RecordIndex, end: RecordIndex): string[] =>
+      formerLabels(lesson, name, stays, at, end)
+    lesson.processGroup({ name, row: 'Group', members: stays, aliases })
     const stages = members
       .flatMap((each) => [each.from, each.to])
       .filter((at) => at !== NONE)

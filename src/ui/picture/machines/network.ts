@@ -7,6 +7,7 @@ import {
   sideOf,
 } from '../../../analysis/lesson/cable.ts'
 import type { Partition } from '../../../analysis/lesson/model.ts'
+import { hasLeftOutline } from '../../../analysis/lesson/process-groups.ts'
 import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
 import { count } from '../../../analysis/wording/numbers.ts'
 import { clamp } from '../../../base/arithmetic.ts'
@@ -23,13 +24,16 @@ import { type Cable, drawTraffic, metreScale, type TappedCable } from './traffic
 
 function drawOutlines(
   sketch: Sketch,
-  { prefix, highlights }: Moment,
+  { model, prefix, highlights }: Moment,
   { outlines, cards }: Placement,
 ): void {
   for (const { group, box, isFramed } of outlines) {
     const hosts = group.membership && (latest(group.membership, prefix)?.hosts ?? [])
-    const inside = cards.filter(({ node }) => hosts?.includes(node.host))
-    const isPartial = hosts !== undefined && inside.length < group.members.length
+    const present = group.members.filter(
+      (node) => hosts?.includes(node.host) ?? !hasLeftOutline(model, group.label, node, prefix),
+    )
+    const inside = cards.filter(({ node }) => present.some(({ host }) => host === node.host))
+    const isPartial = present.length < group.members.length
     const isPlain = group.isAlike || !isFramed
     if (isFramed)
       sketch.rect(box, { fill: 'paper', stroke: isPlain ? 'edge' : 'group', dashed: isPartial }, 10)

@@ -1,6 +1,7 @@
 /** The outline of a process group: a band with its name, from which a pocket reaches around each run of neighbours. */
 
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import { hasLeftOutline } from '../../../analysis/lesson/process-groups.ts'
 import { latest, pushTo } from '../../../analysis/lesson/sorted.ts'
 import { identityMatcher } from '../../../analysis/matching.ts'
 import { clamp } from '../../../base/arithmetic.ts'
@@ -127,13 +128,16 @@ function drawName(sketch: Sketch, { band }: Outline, group: string): boolean {
 export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout): void {
   const matchers = (layout.plan.groups ?? []).map(identityMatcher)
   const groups = [...membersByGroup(moment)].flatMap(([name, nodes]) => {
-    const members = [...layout.machines.values()].filter(({ node }) => nodes.includes(node))
+    const all = [...layout.machines.values()].filter(({ node }) => nodes.includes(node))
+    const members = all.filter(
+      ({ node }) => !hasLeftOutline(moment.model, name, node, moment.prefix),
+    )
     const hasHeading = layout.plan.machines.some(({ label }) => label === name)
     const matches = hasHeading ? [] : moment.highlights.of(name)
     if (members.length > 0 && matchers.some((isNamed) => isNamed(name)))
       return { name, members, matches, outlines: outlinesOf(layout, members) }
     // A group that has neither an outline nor a heading can still be highlighted.
-    for (const part of matches.length > 0 ? clusters(layout, members) : [])
+    for (const part of matches.length > 0 ? clusters(layout, members[0] ? members : all) : [])
       sketch.highlight(around(part), matches, CORNER)
     return []
   })

@@ -1,6 +1,7 @@
 /** While a session plays, most of its stage is the same from frame to frame, and so it is not drawn again. */
 
 import type { LessonNode } from '../../../analysis/lesson/model.ts'
+import type { ProcessGroup } from '../../../analysis/lesson/process-groups.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import { cached } from '../../../base/cached.ts'
@@ -38,12 +39,20 @@ export function machineVersion(moment: Moment, node: LessonNode): unknown[] {
   return [changesSoFar(moment, node), ...progress]
 }
 
+const outlineChanges = cached((groups: readonly ProcessGroup[]): number[] =>
+  groups
+    .flatMap(({ outline, members }) => (outline ? members : []))
+    .flatMap(({ at, end }) => [at, end])
+    .sort((a, b) => a - b),
+)
+
 /** Values that change whenever a group has other members. */
 export function groupsVersion(moment: Moment): unknown[] {
-  const { cards, groups } = moment.model.whole ?? moment.model
+  const { cards, groups, processGroups } = moment.model.whole ?? moment.model
   return [
     ...cards.map((node) => changesSoFar(moment, node)),
     ...groups.map(({ membership = [] }) => latest(membership, moment.prefix)),
+    countBelow(outlineChanges(processGroups), moment.prefix),
   ]
 }
 

@@ -3,6 +3,7 @@
 import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
 import { routineOf } from '../../../analysis/sandbox/routine.ts'
+import { groupTracks } from '../../../analysis/timeline/group-tracks.ts'
 import { ownLook, type Track, trackOf } from '../../../analysis/timeline/track.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import { cached } from '../../../base/cached.ts'
@@ -88,7 +89,11 @@ export function sandboxScene(
       15,
     )
   const edges = {
-    from: clamp(names, Math.min(LEAST_NAMES, width / 5), width * 0.27),
+    from: clamp(
+      names,
+      Math.min(LEAST_NAMES, width / (groupTracks(model).length > 0 ? 4 : 5)),
+      width * 0.27,
+    ),
     to: width - MARGIN,
   }
   const strip = stripOf(model, sandbox?.paceNs)

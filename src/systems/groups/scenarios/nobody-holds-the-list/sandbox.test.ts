@@ -69,10 +69,11 @@ test('opens on a group of two, with nothing under way', async () => {
   const { trace } = model
   const prefix = trace.prefix({ time: readyMs * 1e6, ordinal: -1 })
   expect(trace.time(prefix)).toBe(1e9)
-  const [group] = runTracks(model).overview.filter(({ name }) => name === 'Group')
-  expect(group.spans.all.filter(({ at }) => at < prefix).map(({ label }) => label)).toEqual([
+  const [group] = runTracks(model).overview.filter(({ name }) => name === 'Group 256')
+  const { stretches } = group.spans.all[0].declared
+  expect(stretches.filter(({ at }) => at < prefix).map(({ words }) => words[0])).toEqual([
     'a1',
-    'a1, b1',
+    'a1, b1 (b1 joins)',
   ])
 })
 

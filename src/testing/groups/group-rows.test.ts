@@ -1,0 +1,185 @@
+import { describe, expect, test } from 'vitest'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
+import type { ProcessGroup } from '../../analysis/lesson/process-groups.ts'
+import { defaultInputs } from '../../document/default-inputs.ts'
+import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { parseFault } from '../../search/mutants.ts'
+import { NONE } from '../../trace/record.ts'
+import { loadLessonModel } from '../../ui/picture/load-model.ts'
+import { sceneOf } from '../../ui/picture/scene.ts'
+import { timelineScenes } from '../../ui/timeline/scene.ts'
+import { recordRun } from '../../what-if/recorded-run.ts'
+import { spreadCases, spreadSeeds } from '../harness/sweep-size.ts'
+import { drawCalls } from '../library/random-calls.ts'
+import { runsAndFaults } from '../library/runs-and-faults.ts'
+import { slidesOf } from '../library/slides.ts'
+import { trial } from '../runs/trial.ts'
+import { groupProblems } from './group-problems.ts'
+import { changesOf, TRUTHS } from './true-groups.ts'
+
+const SIZE = { width: 1000, height: 600 }
+const STATES = { tiers: 4, full: Number.POSITIVE_INFINITY }
+const lessons = Object.keys(TRUTHS).map(libraryDocument)
+
+async function modelOf(id: string, faults: string[] = [], parameters = {}): Promise<LessonModel> {
+  const document = libraryDocument(id)
+  const inputs = { ...defaultInputs(document), parameters, interventions: faults.map(parseFault) }
+  return (await recordRun(document, inputs)).model
+}
+
+function timelineOf(model: LessonModel, highlight: string[] = []) {
+  const cursor = { time: model.trace.time(model.trace.length - 1), ordinal: -1 }
+  const runs = [{ model, cursor, step: { to: cursor, highlight } }]
+  const timeRange = { from: 0, to: cursor.time }
+  const [{ sketch }] = timelineScenes()(runs, SIZE, {
+    tab: 'timeline',
+    timeRange,
+    unfolded: [],
+  }).panels
+  return {
+    matches: sketch.highlights.flatMap(({ matches }) => matches),
+    wordsOf: (row: string): string[] =>
+      sketch.targets
+        .filter(({ bar }) => bar?.owner === row)
+        .map(({ label }) => label.replace(`${row} · `, '')),
+  }
+}
+
+for (const document of lessons)
+  test(`${document.id}: each group has one true bar, also after a fault`, {
+    timeout: 0,
+  }, async () => {
+    const truth = TRUTHS[document.id]
+    let withGroups = 0
+    for await (const { name, model } of runsAndFaults(document, { tiers: 1 })) {
+      expect(
+        groupProblems(model, truth, (all) => spreadCases(all, STATES, name)),
+        name,
+      ).toEqual([])
+      if (changesOf(model).some(({ index }) => truth(model, index + 1).length > 0)) withGroups++
+    }
+    expect(withGroups).toBeGreaterThan(1)
+  })
+
+for (const document of library.filter(({ id, groups }) => groups?.length || id in TRUTHS))
+  test(`${document.id}: only the lesson’s groups have bars`, async () => {
+    const truth = TRUTHS[document.id] ?? (() => [])
+    const model = await modelOf(document.id)
+    expect(groupProblems(model, truth, (all) => spreadCases(all, STATES, document.id))).toEqual([])
+  })
+
+for (const document of lessons.filter(({ switches }) =>
+  switches.some(({ key }) => key === 'byHand'),
+))
+  test(`${document.id}: the bars are true after a user’s operations`, async () => {
+    const parameters = { ...document.byHand?.values, byHand: 'on' }
+    const { offers } = trial(document, { parameters }).setup
+    for (const seed of spreadSeeds({ tiers: 1, full: 20 })) {
+      const model = await loadLessonModel(
+        trial(document, { parameters, interventions: drawCalls(offers, seed) }),
+      )
+      expect(groupProblems(model, TRUTHS[document.id]), `seed ${seed}`).toEqual([])
+    }
+  })
+
+const RESTART = ['100ms:crash:S1', '400ms:reboot:S1']
+
+describe('the comparison catches a mutant', () => {
+  test.each<[string, (group: ProcessGroup) => ProcessGroup[], RegExp]>([
+    [
+      'a wrong member',
+      (group) => [
+        {
+          ...group,
+          members: group.members.map((each, i) => (i === 1 ? { ...each, host: 'A' } : each)),
+        },
+      ],
+      /“A, S1, S3, S4, S5” is false/,
+    ],
+    [
+      'a member that outlives its crash',
+      (group) => [{ ...group, members: group.members.map((each) => ({ ...each, end: NONE })) }],
+      /no bar of Replica group lists S2, S3, S4, S5.*misses S1/,
+    ],
+    [
+      'a doubled bar',
+      (group) => [group, { ...group }],
+      /the bars are \[Replica group,Replica group\]/,
+    ],
+    ['a missing bar', () => [], /the bars are \[\]/],
+  ])('with %s', async (_, mutate, problem) => {
+    const model = await modelOf('first-reply', RESTART)
+    const mutant = { ...model, processGroups: model.processGroups.flatMap(mutate) }
+    expect(groupProblems(model, TRUTHS['first-reply'])).toEqual([])
+    expect(groupProblems(mutant, TRUTHS['first-reply']).join()).toMatch(problem)
+  })
+})
+
+test('the stage’s outline leaves out a replica that has restarted without joining', async () => {
+  const model = await modelOf('first-reply', RESTART)
+  const stageAt = (ms: number): string =>
+    sceneOf([{ model, cursor: { time: ms * 1e6, ordinal: -1 } }], undefined, SIZE)[0].sketch
+      .description
+  expect(stageAt(0)).toContain('Replica group: S1, S2, S3, S4, S5.')
+  expect(stageAt(450)).toContain('Replica group: S2, S3, S4, S5.')
+})
+
+test('a crashed member stays in its view until the next is formed', async () => {
+  expect(
+    timelineOf(await modelOf('ordered-multicast', ['5ms:crash:R1'])).wordsOf('Replicas'),
+  ).toEqual([
+    'view 1: R1, R2, R3, R4, R5',
+    'view 1: R1, R2, R3, R4, R5; R1 is down',
+    'view 2: R2, R3, R4, R5',
+  ])
+})
+
+test('in the Sandbox, a second group has its own bar until the partition heals', async () => {
+  const id = 'nobody-holds-the-list'
+  const actions = [
+    '1s:isolate:C,D',
+    '2s:call:C:add',
+    '3s:call:D:join d1',
+    '4s:heal:cable',
+    '5s:crash:B',
+    '6s:call:A:multicast',
+  ]
+  const model = await modelOf(id, actions, { ...libraryDocument(id).byHand.values, byHand: 'on' })
+  const { wordsOf } = timelineOf(model)
+  expect(groupProblems(model, TRUTHS[id])).toEqual([])
+  expect(wordsOf('Another 256')).toEqual(['c1', 'c1, d1 (d1 joins)'])
+  expect(wordsOf('Group 256').slice(-2)).toEqual([
+    'a1, b1, c1, d1 (the groups merge)',
+    'a1, c1, d1 (b1 crashes)',
+  ])
+})
+
+test('a step that highlights an internal group draws it, with a gap while it is empty', async () => {
+  const { matches, wordsOf } = timelineOf(await modelOf('andrew-or-nfs'), ['Group: clients: *'])
+  expect(matches).toContain('Group: clients: *')
+  expect(wordsOf('Group clients')).toEqual([
+    expect.stringMatching(/^[ER], [ER]$/),
+    'R (E leaves)',
+    'W1',
+  ])
+})
+
+test('a step finds a bar by the kernels’ name for its group', async () => {
+  const former = 'file-servers: S2, S3, S4, S5'
+  expect(timelineOf(await modelOf('first-reply', RESTART), [former]).matches).toContain(former)
+})
+
+test('the second group has no row until the answer founds it', async () => {
+  const document = libraryDocument('nobody-holds-the-list')
+  const slides = await slidesOf(document)
+  const rowsOf = (name: string): string[] =>
+    timelineScenes()(slides.find((slide) => slide.name === name).runs, SIZE, {
+      tab: 'timeline',
+      timeRange: null,
+      unfolded: [],
+    }).panels[0].rows.map((row) => row.name)
+  expect(rowsOf(document.story.find(({ ask }) => ask === 'partition').id)).not.toContain(
+    'Another 256',
+  )
+  expect(rowsOf('answer to partition')).toContain('Another 256')
+})
