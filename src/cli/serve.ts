@@ -4,10 +4,9 @@ import { existsSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { type AddressInfo, isIPv6 } from 'node:net'
 import { join } from 'node:path'
-import sirv from 'sirv'
 import { BadInput } from '../engine/assert.ts'
 import { parseArguments } from './arguments.ts'
-import { withCompression } from './compressed-files.ts'
+import { siteFiles } from './site-files.ts'
 import { SERVE_USAGE } from './usage.ts'
 
 const DEFAULT_PORT = 4173
@@ -24,13 +23,7 @@ export async function serve(argv: readonly string[], site: string): Promise<numb
     throw new BadInput(`--port takes a number from 0 to 65535, not “${port}”.`)
   if (!existsSync(join(site, 'index.html')))
     throw new BadInput(`The built app is missing from ${site}. Install the package again.`)
-  const serveFile = withCompression(site, sirv(site, { etag: true, maxAge: 0 }))
-  const server = createServer((request, response) => {
-    // A page of text has relative links, which need the final slash of its address.
-    const [folder] = /^\/lessons(\/[\w-]+)?(?=\?|$)/.exec(request.url ?? '') ?? []
-    if (folder) response.writeHead(302, { location: `${folder}/` }).end()
-    else serveFile(request, response)
-  })
+  const server = createServer(siteFiles(site))
   await once(server.listen(Number(port), host), 'listening').catch(
     ({ code }: NodeJS.ErrnoException) => {
       throw new BadInput(

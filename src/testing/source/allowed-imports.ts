@@ -181,7 +181,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
   worker: { imports: [...runner, 'search', 'what-if', 'registry/simulation'] },
   cli: {
     imports: [...runner, 'search', 'what-if', 'practice', ...makefile, 'registry'],
-    packages: ['node:*', 'sirv'],
+    packages: ['node:*'],
   },
   ...layer(DRAWING, [...data, ...DRAWING]),
   ...layer(STORE, [...data, ...workerClients, ...DRAWING]),
