@@ -37,7 +37,7 @@ jobs:
           cache: npm
       - run: npm ci --ignore-scripts
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: npm run build
         env:
           ONE_MACHINE_SITE_URL: ${{ steps.pages.outputs.base_url }}
