@@ -1,8 +1,9 @@
 import type { ReactElement } from 'react'
 import { Button } from '../controls/button.tsx'
-import { needsUpdate, UpdateNotice } from '../loading/update-offer.tsx'
+import { UpdateNotice } from '../loading/update-offer.tsx'
 import type { AppState } from '../store/app-state.ts'
 import { useApp, useAppStore } from '../store/context.ts'
+import { needsUpdate } from '../store/links/needs-update.ts'
 
 /** A notice is meant for the lecturer, so it is projected only if there is no presenter's window. */
 export const notifiesPresenter = ({ presenting, presenterWindow }: AppState): boolean =>

@@ -1,9 +1,8 @@
 /** Offers a new version of the stored site. */
 import { type ReactElement, useEffect, useState } from 'react'
-import { NEWER_VERSION } from '../../document/refusal.ts'
 import { Button } from '../controls/button.tsx'
-import type { AppState } from '../store/app-state.ts'
 import { useApp } from '../store/context.ts'
+import { needsUpdate } from '../store/links/needs-update.ts'
 import {
   applyUpdate,
   checkForUpdate,
@@ -11,9 +10,6 @@ import {
   type UpdateCheck,
   useOffline,
 } from './offline.ts'
-
-export const needsUpdate = ({ notice }: AppState): boolean =>
-  notice?.sentence.includes(NEWER_VERSION) ?? false
 
 /** Shown in the gallery only, so that it never interrupts a lesson. */
 export function UpdateOffer(): ReactElement | null {

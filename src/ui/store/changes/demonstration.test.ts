@@ -226,7 +226,10 @@ test('a link that names only a rule opens its demonstration, and leads back to i
 })
 
 test.each([
-  ['comit', /^This lesson has no rule “comit”; the nearest is commit\.$/],
+  [
+    'comit',
+    /^This lesson has no rule “comit”; the nearest is commit\. It may need a newer One Machine\.$/,
+  ],
   ['prepare', /no run that shows why the rule “prepare” is needed/],
 ])('a link to the need of “%s” opens its page, and says why', async (rule, sentence) => {
   await follow(handwritten({ ...WITHOUT, rule }))

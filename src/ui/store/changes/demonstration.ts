@@ -1,25 +1,15 @@
 /** “Show it happen” and “Why is it needed?”: experiments whose runs the author of a rule has chosen. */
 import type { StoreApi } from 'zustand/vanilla'
-import { nearest } from '../../../base/nearest.ts'
-import type { ScenarioDocument } from '../../../document/document.ts'
-import { declaredRules } from '../../../document/rules/rule-runs.ts'
 import type { Demonstration } from '../../../share/state.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { resetFor } from '../fields.ts'
+import { missingPartNotice } from '../links/missing-part.ts'
 import { changeRun, undoBookmark } from '../modes/change-run.ts'
 import { demonstrationHere, experimentHere, newExperiment } from '../modes/mode.ts'
 import { playExperiment } from '../playback/experiment-playback.ts'
 import { mainInputs } from '../story/step-runs.ts'
 import { pageHere } from '../story/steps.ts'
 import { demonstrationInputs } from './demonstration-inputs.ts'
-
-/** Only a link can ask for a demonstration that does not exist. */
-function whyMissing(document: ScenarioDocument, { rule }: Demonstration): string {
-  const ids = declaredRules(document).map(({ id }) => id)
-  return ids.includes(rule)
-    ? `This lesson has no run that shows why the rule “${rule}” is needed.`
-    : `This lesson has no rule “${rule}”${nearest(rule, ids)}.`
-}
 
 /** However many follow each other, one Undo returns to where the user was before the first. */
 export function demonstrate(store: StoreApi<Store>, demonstration: Demonstration): void {
@@ -28,7 +18,8 @@ export function demonstrate(store: StoreApi<Store>, demonstration: Demonstration
   if (!document) return
   const isSameRule = demonstrationHere(state)?.rule === demonstration.rule
   const inputs = demonstrationInputs(document, demonstration, isSameRule ? state.inputs : null)
-  if (!inputs) return state.notify({ sentence: whyMissing(document, demonstration) })
+  // Only a link can ask for a demonstration that does not exist.
+  if (!inputs) return state.notify({ sentence: missingPartNotice(document, { demonstration }) })
   const baseline = { ...mainInputs(state, document), interventions: [] }
   // In a lecture, Next goes on after the second run of a linked demonstration.
   const isLinked = isSameRule && !!experimentHere(state)?.isLinked

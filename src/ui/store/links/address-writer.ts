@@ -14,6 +14,7 @@ import type { Store } from '../app-state.ts'
 import { rememberUnwritten, takeUnwritten } from '../memory.ts'
 import { currentEntry, type OuterEntry, storedExits } from './history-entry.ts'
 import { linkOf } from './link.ts'
+import { needsUpdate } from './needs-update.ts'
 
 /** Browsers refuse more than a hundred replacements in half a minute. */
 const WRITE_INTERVAL_MS = 600
@@ -37,6 +38,8 @@ export class AddressWriter {
   hasActed = false
   /** Whether the address must be written when playback stops. */
   private isDue = false
+  /** Whether the page has written the entry's link itself. */
+  private isOwn = false
   private timer: ReturnType<typeof setTimeout> | undefined
   /** The unwritten links that storage has refused. */
   private readonly unstored = new Map<number | undefined, string>()
@@ -50,6 +53,7 @@ export class AddressWriter {
     this.cancelPending()
     // The browser has moved to an entry that the store does not show yet.
     if (how === 'replace' && this.entry !== currentEntry().id) return
+    if (how === 'replace' && this.keepsLink(state)) return
     const url = urlOf(linkOf(state))
     // A page restored from the browser's cache has newer state than it kept.
     if (how === 'replace') takeUnwritten(currentEntry().id)
@@ -126,9 +130,14 @@ export class AddressWriter {
     return this.timer !== undefined || this.isDue
   }
 
+  /** A link that this version cannot open whole stays in its entry, so that an update or a reload opens it. */
+  private keepsLink(state: Store): boolean {
+    return !this.isOwn && needsUpdate(state)
+  }
+
   /** An entry that has been left cannot be written, so its link is kept until the user returns. */
   private keepPending(): void {
-    if (!this.isPending || !this.entry) return
+    if (!this.isPending || !this.entry || this.keepsLink(this.store.getState())) return
     const link = linkOf(this.store.getState())
     if (!rememberUnwritten(this.entry, link)) this.unstored.set(this.entry, link)
   }
@@ -148,7 +157,8 @@ export class AddressWriter {
   }
 
   private noteEntry(): void {
-    const { id, outer = [] } = currentEntry()
+    const { id, own, outer = [] } = currentEntry()
+    this.isOwn = Boolean(own)
     this.entry = id
     this.outer = outer
   }

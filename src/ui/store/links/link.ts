@@ -31,6 +31,7 @@ import { isOnlyCode, isRound } from '../scenario.ts'
 import { restingPage } from '../story/pages.ts'
 import { currentStep, outside, storyOf } from '../story/steps.ts'
 import { withFormerRun } from './former-opening.ts'
+import { missingPartNotice } from './missing-part.ts'
 import {
   courseLink,
   EDITOR_LINK,
@@ -206,7 +207,7 @@ export type LinkResult =
       readonly ok: true
       readonly opening: Opening
       readonly note: string | null
-      /** Says which parts of an older link have no effect; empty if all do. */
+      /** Says which parts of the link have no effect; empty if all do. */
       readonly ignored: string
     }
   | ({ readonly ok: false } & Notice)
@@ -343,9 +344,7 @@ function openingOf(state: LinkState, found: ScenarioDocument): LinkResult {
     return cannotOpen(`the scenario has no challenge “${challenge}”`)
   const isUnknown = state.page !== undefined && pageIndex(document, state.page) < 0
   const page = isUnknown ? undefined : state.page
-  const lost = isUnknown
-    ? `This lesson has no step “${state.page?.step}”, so it opens at its start.`
-    : ''
+  const lost = missingPartNotice(document, state)
   const details = document.view?.wire ? 'wire' : 'timeline'
   const opening: Opening = {
     ...result.source,

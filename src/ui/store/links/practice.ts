@@ -1,12 +1,13 @@
 /** Makes the round of practice that a link names. Nothing of it is loaded until a round is asked for. */
 import { pools } from 'virtual:library'
 import type { ScenarioDocument } from '../../../document/document.ts'
+import { MAY_BE_NEWER } from '../../../document/refusal.ts'
 import { drawRound, findQuestion, practiceRound } from '../../../document/story/practice-round.ts'
 import { forgetAnswers, seenQuestions } from '../story/kept-rounds.ts'
 
 export interface Round {
   readonly document: ScenarioDocument
-  /** Says so if the lesson no longer has all the questions of the link. */
+  /** Says so if the lesson lacks some questions of the link. */
   readonly notice: string
 }
 
@@ -36,6 +37,8 @@ export async function loadRound(
   if (isNew) forgetAnswers(latest.document)
   const rest = isNew ? 'so this is a new round' : 'so the round is shorter'
   const isWhole = named.length === new Set(ids).size
-  const notice = isWhole ? '' : `This lesson does not have all the questions of the link, ${rest}.`
+  const notice = isWhole
+    ? ''
+    : `This lesson does not have all the questions of the link, ${rest}. ${MAY_BE_NEWER}`
   return { document: latest.document, notice }
 }

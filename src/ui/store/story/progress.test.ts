@@ -41,7 +41,9 @@ test('a lesson is begun by turning a page, and its stored step opens again', asy
 
 test('a stored step that the lesson lacks opens its start, with a notice', async () => {
   const { opening, ignored } = await readLink(linkToStep(lesson, 'nowhere'), libraryDocument)
-  expect(ignored).toBe('This lesson has no step “nowhere”, so it opens at its start.')
+  expect(ignored).toBe(
+    'This lesson has no step “nowhere”, so it opens at its start. It may need a newer One Machine.',
+  )
   expect(linkOf((await opened(opening)).state())).toBe(linkOf((await opened()).state()))
 })
 
