@@ -112,7 +112,14 @@ export function manual(): Plugin {
           .filter((file) => /\.(md|png|svg|gif)$/.test(file))
           .map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
       )
-      const files = ['README.md', 'ARCHITECTURE.md', 'bench/README.md', EXAMPLE, ...pages]
+      const files = [
+        'README.md',
+        'CHANGELOG.md',
+        'ARCHITECTURE.md',
+        'bench/README.md',
+        EXAMPLE,
+        ...pages,
+      ]
       for (const file of files) {
         const source = file.endsWith('.md') ? render(file, files) : readFileSync(file)
         this.emitFile({ type: 'asset', fileName: pageOf(file), source })

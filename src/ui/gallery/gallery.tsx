@@ -3,6 +3,7 @@ import { lectures } from 'virtual:library'
 import type { ReactElement } from 'react'
 import { SiteLinks } from '../chrome/site-links.tsx'
 import { cardsOf } from '../loading/library.ts'
+import { IS_FULL_SITE } from '../loading/offline.ts'
 import { part } from '../loading/part.tsx'
 import { UpdateOffer } from '../loading/update-offer.tsx'
 import { Lead, Shelf } from './cards.tsx'
@@ -19,6 +20,7 @@ import { Tasks } from './tasks.tsx'
 import './gallery.css'
 import './gallery-sizes.css'
 
+const VERSION = `Version ${import.meta.env.VERSION}`
 const Results = part(() => import('./results.tsx').then((module) => module.loadResults()))
 
 export function Gallery(): ReactElement {
@@ -55,7 +57,15 @@ export function Gallery(): ReactElement {
       </main>
       <footer className="wrap gallery-footer">
         <SiteLinks />
-        <p>Version {import.meta.env.VERSION}</p>
+        <p>
+          {IS_FULL_SITE ? (
+            <a href="manual/CHANGELOG.html" target="_blank" rel="noopener">
+              {VERSION}: what has changed
+            </a>
+          ) : (
+            VERSION
+          )}
+        </p>
       </footer>
     </div>
   )
