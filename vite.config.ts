@@ -10,8 +10,10 @@ import { withContentPolicy } from './scripts/vite/content-policy.ts'
 import { editorData } from './scripts/vite/editor-data.ts'
 import { lessonWorkers } from './scripts/vite/lesson-workers.ts'
 import { drawsThumbnails, scenarioLibrary } from './scripts/vite/library.ts'
+import { licences } from './scripts/vite/licences.ts'
 import { manual } from './scripts/vite/manual.ts'
 import { offline } from './scripts/vite/offline.ts'
+import { offlinePage } from './scripts/vite/offline-page.ts'
 import { PAGE_PACKAGES } from './scripts/vite/packages.ts'
 import { previews } from './scripts/vite/previews.ts'
 import { registry } from './scripts/vite/registry.ts'
@@ -26,12 +28,6 @@ const contentPolicy: Plugin = {
   name: 'one-machine:content-policy',
   apply: 'build',
   transformIndexHtml: (html) => withContentPolicy(html),
-}
-
-// The licences of the bundled packages require that their notices accompany the code.
-const licences: Plugin = {
-  name: 'one-machine:licences',
-  config: () => ({ build: { license: { fileName: 'licences.txt' } } }),
 }
 
 // Renders the icon sprite into index.html.
@@ -97,6 +93,7 @@ export default defineConfig(({ mode }) => ({
     mode === 'site' && [
       singleFile(page([library, editor, workers])),
       manual(),
+      offlinePage(library.data),
       offline(),
       licences,
     ],

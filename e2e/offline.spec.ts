@@ -78,6 +78,12 @@ test.describe('with the service worker', () => {
     expect(loaded).toBe(README_PICTURES)
     await page.goto(`${site.url}lessons/paxos/`)
     await expect(page.locator('figure').first().locator('svg:visible')).toHaveCount(1)
+    await page.getByRole('link', { name: 'All lessons as text' }).click()
+    await expect(page.getByRole('heading')).toHaveText('This page needs a connection')
+    await expect(page.getByRole('link')).toHaveAttribute('href', site.url)
+    await page.goto(`${site.url}lessons/lost-reply/#history`)
+    await page.getByRole('link', { name: 'Run this lesson' }).click()
+    await expectRunFinished(page)
   })
 
   test('the site is stored only after the chosen lesson has opened', async ({ page, site }) => {
@@ -213,6 +219,24 @@ test.describe('with the service worker', () => {
     await site.stop()
     await page.reload()
     await expect(notice).toContainText('No update could be fetched.')
+  })
+
+  test('a link to a step that the stored site lacks is kept through the update', async ({
+    page,
+    site,
+  }) => {
+    storeOnly(site.folder, ['paxos'])
+    await page.goto(site.url)
+    await stored(page)
+    await page.goto('about:blank')
+    redeploy(site.folder)
+    const link = `${site.url}#s=1p.paxos@1!page=future-step.o33m0r`
+    await page.goto(link)
+    await expectRunFinished(page)
+    await page.getByRole('button', { name: 'Update now' }).click({ timeout: 0 })
+    await expect(entryScript(page)).toHaveAttribute('src', /\/v2-/)
+    await expect(page.locator('.notice')).toContainText(/“future-step”.*has no newer version/)
+    await expect(page).toHaveURL(link)
   })
 
   test('an update never interrupts a lesson, and starts without the server, even if the page is still fetching', async ({

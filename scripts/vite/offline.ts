@@ -1,5 +1,6 @@
 import type { Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
+import { OFFLINE_PAGE } from './offline-page.ts'
 import { SINGLE_FILE } from './single-file.ts'
 
 /** Writes sw.js, which stores the page at once and the manual and the pages of text on use. src/ui/loading/offline.ts registers it and offers updates. */
@@ -20,7 +21,11 @@ export function offline(): Plugin[] {
           urlPattern: /\/manual\/|\/lessons\/([\w-]+\/)?(index\.html|style\.css)?([?#]|$)/,
           // These addresses stay the same in a new version, so a stored page is only the fallback.
           handler: 'NetworkFirst',
-          options: { cacheName: 'one-machine-manual', networkTimeoutSeconds: 5 },
+          options: {
+            cacheName: 'one-machine-manual',
+            networkTimeoutSeconds: 5,
+            precacheFallback: { fallbackURL: OFFLINE_PAGE },
+          },
         },
       ],
       maximumFileSizeToCacheInBytes: 8 * 1024 * 1024,
