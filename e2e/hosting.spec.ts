@@ -44,7 +44,10 @@ test('the map’s worker holds no second copy of the simulator', () => {
 
 test('the site carries the licence notices of its packages', () => {
   const notices = readFileSync('dist/licences.txt', 'utf8')
-  for (const name of ['react', 'zustand', 'd3-scale', 'pptxgenjs'])
+  const ofWorkbox = readFileSync('dist/sw.js', 'utf8')
+    .match(/workbox:[\w-]+/g)
+    .map((name) => name.replace(':', '-'))
+  for (const name of ['react', 'zustand', 'd3-scale', 'pptxgenjs', 'pako', ...ofWorkbox])
     expect(notices).toContain(`## ${name} - `)
 })
 
@@ -131,6 +134,35 @@ test('the manual opens from the gallery, and its links resolve', async ({ page }
   await expect(manual.getByRole('img')).toHaveCount(README_PICTURES)
   await manual.locator('a[href="docs/hosting.html"]').first().click()
   await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Hosting')
+})
+
+test('the gallery’s version and the manual lead to the changelog', async ({ page }) => {
+  await page.goto('./')
+  const opened = page.waitForEvent('popup')
+  await page.getByRole('link', { name: /^Version \d/ }).click()
+  await expect((await opened).locator('#what-stays-compatible')).toBeVisible()
+  expect(readFileSync('dist/manual/README.html', 'utf8')).toContain('href="CHANGELOG.html"')
+})
+
+test('the site and its pages of text work on a host that does not add the final slash', async ({
+  page,
+  baseURL,
+}) => {
+  await page.route(
+    ({ pathname }) => /^\/one-machine(\/lessons\/paxos)?$/.test(pathname),
+    (route, request) => {
+      const folder = new URL(request.url()).pathname.replace('/one-machine', 'dist')
+      return route.fulfill({ path: `${folder}/index.html` })
+    },
+  )
+  await page.goto(`${baseURL.slice(0, -1)}?path=rpc${LINK}`)
+  await expectRunFinished(page)
+  expect(page.url()).toContain(`${baseURL}?path=rpc#s=1p.lost-reply`)
+  await page.goto(`${baseURL}lessons/paxos#history`)
+  await expect(page.locator('#history')).toBeInViewport()
+  await expect(page.getByRole('navigation')).toHaveCSS('display', 'flex')
+  await page.locator('footer a').click()
+  await expect(page).toHaveURL(`${baseURL}lessons/raft-election/`)
 })
 
 for (const [what, ...selectors] of [

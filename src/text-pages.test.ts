@@ -44,7 +44,7 @@ test('the development server draws a page when it is asked for', async () => {
   expect((await get('nothing/')).status).toBe(404)
 }, 240_000)
 
-test('the preview’s picture and the sitemap need the site’s address', async () => {
+test('the preview’s picture, its address and the sitemap need the site’s address', async () => {
   onTestFinished(() => vi.unstubAllEnvs())
   const filesAt = (address) => {
     vi.stubEnv('ONE_MACHINE_SITE_URL', address)
@@ -52,9 +52,13 @@ test('the preview’s picture and the sitemap need the site’s address', async 
   }
   const without = await filesAt('')
   expect(without.has('sitemap.xml')).toBe(false)
-  expect(without.get('lessons/index.html')).not.toContain('og:image')
+  expect(without.get('lessons/index.html')).not.toMatch(/og:(image|url)/)
   const files = await filesAt('https://example.org/course')
   expect(files.get('lessons/index.html')).toContain('"https://example.org/course/preview.png"')
+  expect(files.get('lessons/index.html')).toContain(
+    'og:url" content="https://example.org/course/lessons/"',
+  )
+  expect(previewTags({ title: 'The live page', description: '' })).not.toContain('og:url')
   for (const { id } of gallery)
     expect(files.get('sitemap.xml')).toContain(`<loc>https://example.org/course/lessons/${id}/<`)
   for (const wrong of ['example.org', 'ftp://example.org', 'https://example.org/#s=1'])

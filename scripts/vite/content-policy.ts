@@ -5,16 +5,27 @@ const allow = (inline?: string): string =>
     ? "'self'"
     : `'sha256-${createHash('sha256').update(inline).digest('base64')}'`
 
-/** Adds the content security policy. An inline script or style sheet is allowed by its hash, in place of the origin. */
+/**
+ * Some hosts serve a folder's index.html at an address without the final slash, from which relative addresses lead astray. This script
+ * adds the slash before the page names any file. It does not redirect, because a host that removes slashes would redirect back.
+ */
+export const FINAL_SLASH = String.raw`if (!/\/(index(\.\w+)?)?$|\.html?$|%23/i.test(location.pathname)) history.replaceState(history.state, '', location.href.replace(/[?#]|$/, '/$&'))`
+
+/**
+ * Adds the content security policy. The single file's inline script and style sheet are allowed by their hashes, in place of the origin.
+ * Any other page needs the files beside it, and so gets `FINAL_SLASH`.
+ */
 export function withContentPolicy(
   html: string,
-  inline: { script?: string; style?: string } = {},
+  inline?: { script: string; style: string },
 ): string {
+  const scripts = inline ? allow(inline.script) : `'self' ${allow(FINAL_SLASH)}`
+  const firstScript = inline ? '' : `<script>${FINAL_SLASH}</script>`
   const policy = [
     "default-src 'none'",
-    `script-src ${allow(inline.script)} blob:`,
+    `script-src ${scripts} blob:`,
     "worker-src blob: 'self'",
-    `style-src ${allow(inline.style)}`,
+    `style-src ${allow(inline?.style)}`,
     "img-src 'self' data: blob:",
     "connect-src 'self'",
     "font-src 'self'",
@@ -25,6 +36,6 @@ export function withContentPolicy(
   ].join('; ')
   return html.replace(
     '<!-- content policy -->',
-    `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
+    () => `<meta http-equiv="Content-Security-Policy" content="${policy}">${firstScript}`,
   )
 }

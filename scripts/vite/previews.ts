@@ -18,15 +18,17 @@ export function siteAddress(given = process.env.ONE_MACHINE_SITE_URL): string | 
 export interface Preview {
   readonly title: string
   readonly description: string
+  /** The page's address within the site. The live page names none, because some chats would open that in place of a link with a fragment. */
+  readonly path?: string
 }
 
-/** There is no `og:url`, because some chats would open that in place of a link with a fragment. */
-export function previewTags({ title, description }: Preview, site = siteAddress()): string {
+export function previewTags({ title, description, path }: Preview, site = siteAddress()): string {
   const properties = {
     type: 'website',
     site_name: 'One Machine',
     title,
     description,
+    ...(site && path && { url: site + path }),
     ...(site && {
       image: `${site}preview.png`,
       'image:alt':

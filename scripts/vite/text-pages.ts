@@ -9,14 +9,22 @@ import { drawnLessons } from './text-page-cache.ts'
 
 const CONTENTS = 'lessons/index.html'
 const STYLE = 'lessons/style.css'
+const TOKENS = 'src/ui/theme/tokens.css'
 const fileOf = (id: string): string => `lessons/${id}/index.html`
 
 /** No script chooses a theme here, so the dark one follows the system. */
 const styleSheet = (): string =>
-  readFileSync('src/ui/theme/tokens.css', 'utf8').replace(
+  readFileSync(TOKENS, 'utf8').replace(
     /@media screen \{\s*\[data-theme="dark"\]/,
     '@media screen and (prefers-color-scheme: dark) {\n  :root',
   ) + readFileSync('src/ui/text-page/text-page.css', 'utf8')
+
+/** Without the style sheet, every shape of a picture would be black. Each token falls back to the light theme, which is the first. */
+function withFallbacks(markup: string): string {
+  const declared = [...readFileSync(TOKENS, 'utf8').matchAll(/(--[\w-]+):\s+([^;]+);/g)]
+  const values = new Map(declared.reverse().map(([, name, value]) => [name, value]))
+  return markup.replace(/="var\((--[\w-]+)\)"/g, (_, name) => `="var(${name},${values.get(name)})"`)
+}
 
 const framed = (root: string, preview: Preview, content: string): string =>
   withContentPolicy(`<!doctype html><html lang="en"><head><meta charset="utf-8">
@@ -46,7 +54,7 @@ function contents({ lectures, gallery }: Library): string {
   )
   return framed(
     '../',
-    { title, description },
+    { title, description, path: 'lessons/' },
     `<h1>${title}</h1><p>${description}</p><ol>${chapters.join('')}</ol>${sections.join('\n')}`,
   )
 }
@@ -80,8 +88,12 @@ export async function textFiles(
     [STYLE, styleSheet()],
   ])
   for (const [i, { document }] of sources.entries()) {
-    const preview = { title: document.title, description: document.asks }
-    files.set(fileOf(document.id), framed('../../', preview, articles[i] as string))
+    const preview = {
+      title: document.title,
+      description: document.asks,
+      path: `lessons/${document.id}/`,
+    }
+    files.set(fileOf(document.id), framed('../../', preview, withFallbacks(articles[i] as string)))
   }
   const site = siteAddress()
   const paths = ['', 'lessons/', ...library.gallery.map(({ id }) => `lessons/${id}/`)]

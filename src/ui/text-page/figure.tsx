@@ -11,7 +11,7 @@ const NARROW = { width: 390, height: 328 }
 /** A Timeline or a Wire takes the height that it is given. */
 const NARROW_CHART = { ...NARROW, height: NARROW.height + 160, extra: 160 }
 
-/** The picture is drawn for both widths, and the style sheet shows one. */
+/** The picture is drawn for both widths, and the style sheet shows one. Without it, the wide one shows. */
 export function Figure({ state, name, runs, sameAs }: Illustration): ReactElement {
   const link = (
     <a className="run" href={SITE + linkOf(state)} aria-label={`Run this: ${name}`}>
@@ -24,7 +24,7 @@ export function Figure({ state, name, runs, sameAs }: Illustration): ReactElemen
     </p>
   ) : (
     <figure aria-label={`The picture of ${name}`}>
-      <div className="narrow">
+      <div className="narrow" hidden>
         <LessonSvg runs={runs} size={runs[0]?.chart ? NARROW_CHART : legibleSize(runs, NARROW)} />
       </div>
       <div className="wide">
