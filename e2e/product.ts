@@ -23,6 +23,7 @@ export const {
   runOfStep,
   runRequests,
   runScenario,
+  searchable,
   activeSteps,
   traceEvents,
   trial,

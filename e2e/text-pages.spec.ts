@@ -1,8 +1,9 @@
 // The pages of text, which only a build with thumbnails has.
 import { Parser } from 'htmlparser2'
+import { FINAL_SLASH } from '../scripts/vite/content-policy.ts'
 import { PHONE } from './lessons/phone.ts'
 import { expect, test } from './page.ts'
-import { activeSteps, decodeLink, library, libraryDocument } from './product.ts'
+import { activeSteps, decodeLink, library, libraryDocument, searchable } from './product.ts'
 
 const AS_TEXT = { name: 'Read this lesson as text' }
 
@@ -52,6 +53,20 @@ function expectLiveLinks(document, hashes) {
   }
 }
 
+const lettersOf = (text) => text.replace(/[^\p{L}\d]/gu, '')
+
+/** Whatever the search may quote stands between its anchor and the end of that section. */
+function expectQuotesInPlace(id, html) {
+  const prose = html.replace(/<svg.*?<\/svg>/gs, '')
+  const { notes } = searchable.find((record) => record.id === id)
+  const misplaced = notes.filter(({ text, anchor }) => {
+    const [section = ''] = prose.match(new RegExp(` id="${anchor}".*?</section>`, 's')) ?? []
+    const letters = lettersOf(section.replace(/<[^>]*>|&[^;\s]*;/g, ''))
+    return anchor && !text.split('…').every((part) => letters.includes(lettersOf(part)))
+  })
+  expect.soft(misplaced, id).toEqual([])
+}
+
 test('every link and anchor of the pages of text leads somewhere', async ({ request, baseURL }) => {
   const contents = `${baseURL}lessons/`
   const found = new Set([contents])
@@ -62,9 +77,11 @@ test('every link and anchor of the pages of text leads somewhere', async ({ requ
     expect(response.status(), address).toBe(200)
     if (!address.startsWith(contents) || !address.endsWith('/')) continue
     const html = await response.text()
-    const { ids, links, tags, hasStyles } = read(html)
+    const { ids, links, tags, hasStyles } = read(
+      html.replace(`<script>${FINAL_SLASH}</script>`, ''),
+    )
     titles.add(html.match(/og:title" content="(.+?)"/)[1])
-    // The content policy would refuse both.
+    // The content policy would refuse any other script, and any style.
     expect(tags.has('script') || hasStyles, address).toBe(false)
     expect(html.match(/\{(metric|switch|rule):|Simulating…|\bNaN\b/)?.[0], address).toBeUndefined()
     expect(ids, address).toEqual([...new Set(ids)])
@@ -83,6 +100,7 @@ test('every link and anchor of the pages of text leads somewhere', async ({ requ
     const live = own.flatMap(({ href, hash }) => (href.startsWith(`${baseURL}#`) ? hash : []))
     if (!document) continue
     expectLiveLinks(document, live)
+    expectQuotesInPlace(document.id, html)
     successors.set(document.id, html.match(/<footer>.*?href="\.\.\/([\w-]+)/)?.[1])
   }
   // The pages were found in the order of the contents.
@@ -135,4 +153,34 @@ test('the gallery, the opening frame and the Notes lead to the text, and Run thi
   await page.keyboard.press('n')
   await app.story.getByRole('link', AS_TEXT).click()
   await expect(page).toHaveURL(/lessons\/two-phase-commit\/$/)
+})
+
+test('without its style sheet, a page of text shows each picture once, in the same colours', async ({
+  page,
+}) => {
+  const colours = () =>
+    page.locator('svg:visible').evaluateAll((pictures) =>
+      pictures.map((picture) =>
+        [...picture.querySelectorAll('*')]
+          .map((shape) => getComputedStyle(shape))
+          .map(({ fill, stroke }) => fill + stroke)
+          .join(),
+      ),
+    )
+  await page.goto('lessons/two-phase-commit/')
+  const styled = await colours()
+  expect(styled.length).toBeGreaterThan(3)
+  await page.locator('link[rel=stylesheet]').evaluate((link) => link.remove())
+  expect(await colours()).toEqual(styled)
+})
+
+test('a result from the notes shows its sentence, and leads to it', async ({ app, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await app.open()
+  await page.getByRole('searchbox').fill('1981 Skee')
+  const result = page.locator('li:has(> #scn-coordinator-in-doubt)')
+  await expect(result.getByRole('blockquote')).toContainText('Skeen analysed it in 1981')
+  expect(await app.findings()).toEqual([])
+  await result.getByRole('link', { name: 'Read this in the lesson’s text' }).click()
+  await expect(page.getByRole('article').getByText('Skeen analysed it in 1981')).toBeInViewport()
 })

@@ -6,12 +6,13 @@
 
 import { labelOf, rangeWords } from '../analysis/wording/numbers.ts'
 import { categoryOf, isCalibrated, isRecalled } from '../analysis/wording/provenance.ts'
+import { boldParts, paragraphsOf } from '../base/marked-text.ts'
 import { hasSandbox } from '../document/by-hand.ts'
 import type { Figure, ScenarioDocument } from '../document/document.ts'
 import type { GlossaryEntry, LibraryEntry } from '../document/library-entry.ts'
 import { otherProgram } from '../document/other-program.ts'
 import type { Challenge } from '../document/schema/challenge-schema.ts'
-import { proseBesideCaptions } from '../document/story/lesson-prose.ts'
+import { anchoredProse, type Prose } from '../document/story/lesson-prose.ts'
 import type { Practice } from '../document/story/practice.ts'
 import { rejectDuplicates } from './duplicates.ts'
 import { caseStudies as studies } from './generated/caseStudies.ts'
@@ -158,11 +159,18 @@ export interface SearchRecord {
   readonly terms: readonly string[]
   /** The rest of the card, the challenges and exercises, and the story. */
   readonly text: string
-  /** All else that the lesson says: its notes, answers, takeaway, rules and readings. */
-  readonly notes: string
+  /** All else that the lesson says: its notes, answers, takeaway, rules and readings, as plain paragraphs. */
+  readonly notes: readonly Prose[]
 }
 
-const PLACEHOLDER = /\{[^{}]*\}/g
+const PLACEHOLDER = /\{[a-z]+:[^{}]*\}/g
+
+/** An ellipsis stands for each value that a run supplies. */
+const plainParagraphs = ({ text, anchor }: Prose): Prose[] =>
+  paragraphsOf(text).map((paragraph) => ({
+    text: boldParts(paragraph).join('').replace(PLACEHOLDER, '…'),
+    anchor,
+  }))
 
 export const searchable: readonly SearchRecord[] = entries.map(
   ({ document, terms, exercises = [] }) => {
@@ -173,7 +181,7 @@ export const searchable: readonly SearchRecord[] = entries.map(
       ...(document.challenges ?? []).map(({ goal }) => goal),
     ]
     const text = [subtitle, asks, section, from, ...tasks, ...steps].join(' ')
-    const notes = proseBesideCaptions(document).join(' ').replace(PLACEHOLDER, '')
+    const notes = anchoredProse(document).flatMap(plainParagraphs)
     return { id, title, terms, text, notes }
   },
 )

@@ -17,11 +17,14 @@ export function Shelf({
   title,
   about,
   entries,
+  footOf,
   children,
 }: {
   readonly title: string
   readonly about: string
   readonly entries: readonly GalleryEntry[]
+  /** What stands under a card in place of the link to its text. */
+  readonly footOf?: (id: string) => ReactNode
   /** Shown under the title. */
   readonly children?: ReactNode
 }): ReactElement | null {
@@ -47,7 +50,7 @@ export function Shelf({
                 Sandbox
               </a>
             ) : null}
-            <TextLink id={entry.id} />
+            {footOf?.(entry.id) ?? <TextLink id={entry.id} />}
           </li>
         ))}
       </ul>

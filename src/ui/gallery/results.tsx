@@ -6,6 +6,7 @@ import { Definitions } from '../glossary/glossary-list.tsx'
 import { cardsOf, gallery } from '../loading/library.ts'
 import { Shelf } from './cards.tsx'
 import { CaseStudies, caseStudiesFor } from './case-studies.tsx'
+import { Quote } from './quote.tsx'
 import { createSearch, type Found } from './search.ts'
 import { useGallery } from './state.ts'
 import { hasTasks, type TaskKind, Tasks } from './tasks.tsx'
@@ -65,6 +66,10 @@ export async function loadResults(): Promise<ComponentType<Props>> {
           title={found.approximate ? 'Closest lessons' : 'Lessons'}
           about="Best match first"
           entries={entries}
+          footOf={(id) => {
+            const quote = found.quotes?.get(id)
+            return quote && <Quote id={id} {...quote} />
+          }}
         />
         {!only && <Tasks entries={entries} only={undefined} />}
       </>

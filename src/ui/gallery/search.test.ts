@@ -48,12 +48,12 @@ test('every lesson is the first result for its title, and is found by its id and
   }
 })
 
-test('parts of words and scattered words do not match', () => {
+test('parts of words and scattered words do not match a term', () => {
   const text = 'At least once, most locks are released.'
   const find = createSearch(
     [
-      { id: 'x', title: 'Locks', terms: [], text, notes: text },
-      { id: 'y', title: 'Calls', terms: ['lease', 'at-most-once'], text: '', notes: '' },
+      { id: 'x', title: 'Locks', terms: [], text, notes: [{ text }] },
+      { id: 'y', title: 'Calls', terms: ['lease', 'at-most-once'], text: '', notes: [] },
     ],
     [],
   )
@@ -63,7 +63,7 @@ test('parts of words and scattered words do not match', () => {
 
 test('“work” is ignored only at the end of a question', () => {
   const find = createSearch(
-    [{ id: 'x', title: 'Steal policy', terms: [], text: '', notes: '' }],
+    [{ id: 'x', title: 'Steal policy', terms: [], text: '', notes: [] }],
     [],
   )
   expect(find('How does stealing work?').approximate).toBe(false)
@@ -104,10 +104,14 @@ test('every lesson is found by the words of a note, a rule and a reading', () =>
 })
 
 test('a title, a search term and a caption come before the notes', () => {
-  const blank = { title: 'Other', terms: [], text: '', notes: '' }
+  const blank = { title: 'Other', terms: [], text: '', notes: [] }
   const find = createSearch(
     [
-      { ...blank, id: 'a', notes: 'A lease protocol grants a lease, and renews the lease.' },
+      {
+        ...blank,
+        id: 'a',
+        notes: [{ text: 'A lease protocol grants a lease, and renews the lease.' }],
+      },
       { ...blank, id: 'b', text: 'The lease ends.' },
       { ...blank, id: 'c', terms: ['lease'] },
       { ...blank, id: 'd', title: 'Leases' },
@@ -116,4 +120,31 @@ test('a title, a search term and a caption come before the notes', () => {
   )
   for (const query of ['lease', 'lease protocol'])
     expect(find(query).ids).toEqual(['d', 'c', 'b', 'a'])
+})
+
+test.each(['Skeen 1981', '1981 skeen', 'Skeen 198', '1981, Ske'])(
+  '“%s” finds its sentence and its place',
+  (query) => {
+    expect(search(query).quotes.get('coordinator-in-doubt')).toEqual({
+      text: expect.stringMatching(/^[^.]*Skeen analysed it in 1981[^.]*\.$/),
+      anchor: 'history',
+    })
+  },
+)
+
+test('a name keeps its lessons while it is typed', () => {
+  const { ids } = search('Kleppmann')
+  expect(ids.length).toBeGreaterThan(5)
+  for (const query of ['Klep', 'Kleppm', 'Kleppman']) expect(search(query).ids, query).toEqual(ids)
+})
+
+test('a quote has just the sentences with the words, which must share a paragraph', () => {
+  const notes = [
+    { text: 'It is old. Özalp wrote it. That was in 1993. It works.' },
+    { text: 'Keith read it.' },
+  ]
+  const find = createSearch([{ id: 'x', title: 'Old cuts', terms: [], text: '', notes }], [])
+  expect(find('1993 ozalp').quotes.get('x').text).toBe('Özalp wrote it. That was in 1993.')
+  expect(find('Keith 1993').ids).toEqual([])
+  expect(find('old')).toMatchObject({ ids: ['x'], quotes: new Map() })
 })

@@ -3,6 +3,8 @@ import MiniSearch, { type SearchOptions } from 'minisearch'
 import { stemmer } from 'stemmer'
 import type { GlossaryEntry } from '../../document/library-entry.ts'
 import type { SearchRecord } from '../../registry/catalogue.ts'
+import { createNotesSearch, type Quotes } from './search-notes.ts'
+import { phraseOf, tokenize } from './search-words.ts'
 
 export interface Found {
   /** Scenario ids, the best first. */
@@ -10,58 +12,25 @@ export interface Found {
   /** No lesson matches the query as typed; these match similar words, or only some of them. */
   readonly approximate: boolean
   readonly definitions: readonly GlossaryEntry[]
+  /** For each lesson that matches only in its notes, what it says there. */
+  readonly quotes?: Quotes
 }
 
-const STOP_WORDS = new Set(
-  'a an and are do does for how in is of or the to versus vs what why with'.split(' '),
-)
 /** Words that say little about the topic, as in "two-phase commit algorithm" or "week 5: replication". */
 const GENERIC =
   /\b(algorithm|protocol|problem|semantic|model|system|distributed)s?\b|\b(week|lecture|chapter) \d+|\bworks?\W*$/gi
-const NUMERALS = new Map([
-  ['2', 'two'],
-  ['3', 'three'],
-])
 const TOPIC = ['title', 'terms', 'glossary', 'id']
 const BOOST = { title: 8, terms: 6, glossary: 3 }
 const APPROXIMATE_MAX = 4
 
-function tokenize(text: string): string[] {
-  const plain = text
-    .toLowerCase()
-    .replace(/['’]s\b/g, '')
-    .replace(/is(ation|ed|ab)/g, 'iz$1')
-    .replaceAll('dgment', 'dgement')
-  const words = (plain.match(/[\p{L}\p{N}]+/gu) ?? []).map((word) => NUMERALS.get(word) ?? word)
-  const telling = words.filter((word) => !STOP_WORDS.has(word))
-  return telling.length > 0 ? telling : words
-}
-
 /** Equal for "Time-outs" and "timeout". */
 const keyOf = (name: string): string => stemmer(tokenize(name).join(''))
-const phraseOf = (text: string): string => ` ${tokenize(text).map(stemmer).join(' ')} `
 /** `dsm` for "distributed shared memory"; two initials would match too much. */
 function initialsOf(name: string): string[] {
   const words = tokenize(name)
   return words.length >= 3 ? [words.map((word) => word[0]).join('')] : []
 }
 const namesOf = ({ term, aliases = [] }: GlossaryEntry): string[] => [term, ...aliases]
-
-/** Finds the lessons whose notes have the words in a row, with the most mentions first. */
-function createNotesSearch(records: readonly SearchRecord[]): (query: string) => string[] {
-  const words = records.map(({ notes }) => tokenize(notes))
-  // The notes are long, so each word is stemmed only once.
-  const stems = new Map([...new Set(words.flat())].map((word) => [word, stemmer(word)]))
-  const texts = words.map((own) => ` ${own.map((word) => stems.get(word)).join(' ')} `)
-  return (query) => {
-    const phrase = phraseOf(query)
-    return records
-      .map(({ id }, i) => ({ id, mentions: (texts[i] ?? '').split(phrase).length - 1 }))
-      .filter(({ mentions }) => mentions > 0)
-      .sort((a, b) => b.mentions - a.mentions)
-      .map(({ id }) => id)
-  }
-}
 
 export function createSearch(
   records: readonly SearchRecord[],
@@ -85,6 +54,7 @@ export function createSearch(
   const find = (query: string, options?: SearchOptions): string[] =>
     index.search(query, options).map(({ id }) => id)
   const findInNotes = createNotesSearch(records)
+  const terms = new Set(lessons.flatMap((each) => [...each.keys, ...each.glossary.map(keyOf)]))
   const unstemmed: SearchOptions = { fields: TOPIC, processTerm: (word) => word }
 
   function exact(query: string): Found {
@@ -114,13 +84,17 @@ export function createSearch(
   return (query) => {
     const topic = query.replace(GENERIC, '')
     const found = [query, topic].map(exact).find(({ ids }) => ids.length > 0)
-    const noted = [query, topic].map(findInNotes).find((each) => each.length > 0) ?? []
-    const all = [...new Set([...(found?.ids ?? []), ...noted])]
-    if (all.length > 0) return { approximate: false, definitions: [], ...found, ids: all }
+    const isTerm = [query, topic].some((each) => terms.has(keyOf(each)))
+    const noted = findInNotes(query, isTerm)
+    const quotes = new Map(noted.size > 0 ? noted : findInNotes(topic, isTerm))
+    for (const id of found?.ids ?? []) quotes.delete(id)
+    const all = [...(found?.ids ?? []), ...quotes.keys()]
+    if (all.length > 0) return { approximate: false, definitions: [], ...found, ids: all, quotes }
     const fuzzy = (word: string): number => (word.length > 4 ? 0.25 : 0)
     const relaxed: SearchOptions[] = [
       { ...unstemmed, fuzzy, maxFuzzy: 2 },
       {},
+      { processTerm: (word) => word, prefix: true },
       { fields: TOPIC, combineWith: 'OR' },
     ]
     const ids = relaxed.map((options) => find(topic, options)).find((each) => each.length > 0) ?? []

@@ -1,4 +1,5 @@
 /** Chooses the pictures of a page of text. Slides may repeat a picture, but a reader still has the earlier one. */
+import { answerAnchor, stepAnchor } from '../../document/story/lesson-prose.ts'
 import { RULES_FIGURE } from '../../trace/run-rules.ts'
 import { drawsRules } from '../picture/draws-rules.ts'
 import type { PictureRun } from '../picture/moment.ts'
@@ -25,14 +26,12 @@ export interface Illustration extends Section {
   readonly sameAs: Section | undefined
 }
 
-export const stepAnchor = (id: string | undefined): string => `step-${id}`
-
 function sectionsOf({ steps, end }: WalkedLesson): Section[] {
   const ofSteps = steps.flatMap(({ number, state, answer }): Section[] => {
     const id = stepHere(state)?.id
     const step = { state, anchor: stepAnchor(id), name: `step ${number}` }
     return answer
-      ? [step, { state: answer, anchor: `answer-${id}`, name: `the answer to step ${number}` }]
+      ? [step, { state: answer, anchor: answerAnchor(id), name: `the answer to step ${number}` }]
       : [step]
   })
   return [...ofSteps, { state: end, anchor: 'takeaway', name: 'the takeaway' }]

@@ -2,6 +2,7 @@
 import { Fragment, type ReactElement } from 'react'
 import { openPartOf } from '../../analysis/rules/open-part.ts'
 import { linesOfPart } from '../../analysis/rules/plain-text.ts'
+import { ruleAnchor } from '../../document/story/lesson-prose.ts'
 import {
   partTitle,
   RULE_PARTS,
@@ -57,7 +58,7 @@ function Part({
           <h4>{role.name}</h4>
           <ol start={role.rules[0]?.number}>
             {role.rules.map((rule) => (
-              <li key={rule.id} id={`rule-${rule.id}`}>
+              <li key={rule.id} id={ruleAnchor(rule.id)}>
                 {isolateRightToLeft(ruleText(rule))}
               </li>
             ))}
