@@ -325,5 +325,7 @@ export function drawWire(
   drawCable(plot, y)
   for (const [states] of rows) labelInside(plot, states)
   labelEvents(plot, rows, middles, level)
+  // An interface's bars tell which signals are its own.
+  plot.filled.push(...rows.flat(2).map(({ box }) => box))
   writeLabels()
 }

@@ -66,7 +66,9 @@ function labelBurst(
   const start = x(Math.max(from, past.from))
   const end = x(Math.min(past.to, Math.max(...burst.map(({ to }) => to))))
   const short = formsOf({ label })
-  const named = short.map((form) => `${host.name} → ${namesOf(receivers)}: ${form}`)
+  const named = short.map(
+    (form) => `${host.name} → ${namesOf(receivers)}: ${form.replace(`${host.name}’s `, '')}`,
+  )
   const lines = [1, -1, 2, -2]
     .map((line) => line * (LABEL_HEIGHT + 1))
     .filter((offset) => -above < offset && offset < below)
