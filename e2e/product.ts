@@ -8,6 +8,7 @@ const product: typeof import('./product-exports.ts') = await import(
 export const {
   USUAL_VIEW,
   shortTime,
+  corpus,
   decodeLink,
   defaultInputs,
   encodeLink,

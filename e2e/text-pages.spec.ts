@@ -3,7 +3,7 @@ import { Parser } from 'htmlparser2'
 import { FINAL_SLASH } from '../scripts/vite/content-policy.ts'
 import { PHONE } from './lessons/phone.ts'
 import { expect, test } from './page.ts'
-import { activeSteps, decodeLink, library, libraryDocument, searchable } from './product.ts'
+import { activeSteps, corpus, decodeLink, library, libraryDocument, searchable } from './product.ts'
 
 const AS_TEXT = { name: 'Read this lesson as text' }
 
@@ -66,6 +66,14 @@ function expectQuotesInPlace(id, html) {
   })
   expect.soft(misplaced, id).toEqual([])
 }
+
+test('every released anchor of the pages of text is still there', async ({ request }) => {
+  expect(corpus('anchors')).not.toEqual([])
+  for (const { path, anchors } of corpus('anchors')) {
+    const { ids } = read(await (await request.get(path)).text())
+    expect.soft(ids, path).toEqual(expect.arrayContaining(anchors))
+  }
+})
 
 test('every link and anchor of the pages of text leads somewhere', async ({ request, baseURL }) => {
   const contents = `${baseURL}lessons/`

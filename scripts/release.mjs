@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { bundle, npmCommand, root, run } from './lib/project.mjs'
+import { TURN } from './lib/turn.mjs'
 
 /** @param {string} path */
 const read = (path) => readFileSync(join(root, path), 'utf8')
@@ -27,6 +28,9 @@ if (!section?.slice(version.length).trim())
 if (git('status', '--porcelain') !== '')
   refuse('Commit your changes first, so that the corpus is that of a commit.')
 
+// The anchors of the pages of text are read from the built site.
+if (run(...npmCommand('run', '--silent', 'build')) !== 0) process.exit(1)
+
 const standIn = join(root, 'src/testing/release/record/vite-modules.ts')
 const entry = await bundle(
   'src/testing/release/record/record.ts',
@@ -47,5 +51,7 @@ const status =
 if (status !== 0) process.exit(status)
 const next = JSON.parse(read('package.json')).version
 writeFileSync(join(root, 'CHANGELOG.md'), changelog.replace(`## ${version}`, `## ${next}\n\n$&`))
+const turnFile = 'scripts/lib/turn.mjs'
+writeFileSync(join(root, turnFile), read(turnFile).replace(/TURN = \d+/, `TURN = ${TURN + 1}`))
 console.log(`Tag ${commit} as v${version}, and commit the result, which begins ${next}.`)
 process.exit(0)

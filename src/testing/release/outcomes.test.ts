@@ -1,9 +1,11 @@
-// Runs by hand and checks end as they did in each release.
+// Runs by hand, checks and challenges end as they did in each release.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { judgeAttempt } from '../../search/attempt.ts'
 import { memoize } from '../harness/memoize.ts'
 import { corpus } from './corpus.ts'
 import { outcomeOf } from './outcome.ts'
+import { openFile } from './sections.ts'
 
 /** Several releases have recorded the same commands. */
 const cachedOutcome = memoize(outcomeOf)
@@ -20,6 +22,22 @@ test.for(corpus('outcomes').map((each) => [each.argv.join(' '), each.release, ea
       // The reason for a failure or a wait is prose, which may be reworded.
       const kept = operation.state === 'done' ? { ...operation, result } : operation
       expect(today.operations).toContainEqual(expect.objectContaining(kept))
+    }
+  },
+)
+
+test.for(corpus('challenges'))(
+  'the challenge $challenge in the file $file of $release keeps its conditions',
+  ({ release, file, challenge: id, attempts }) => {
+    const document = openFile(
+      corpus('scenarios').find((each) => each.release === release && each.name === file),
+    )
+    const challenge = document.challenges.find((each) => each.id === id)
+    const isRevised = libraryDocument(file).revision > document.revision
+    for (const { inputs, verdict } of attempts) {
+      const sentences = { conditions: verdict.conditions.map(({ says }) => ({ says })) }
+      const today = judgeAttempt({ document, challenge, inputs })
+      expect(today).toMatchObject(isRevised ? sentences : verdict)
     }
   },
 )

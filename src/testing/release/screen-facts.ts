@@ -15,13 +15,13 @@ import {
   placeOf,
   sandboxAnswerHere,
 } from '../../ui/store/modes/mode.ts'
-import { pictureRuns, stepFocus } from '../../ui/store/pictures/step-focus.ts'
+import { figuresHere, pictureRuns, stepFocus } from '../../ui/store/pictures/step-focus.ts'
 import { tabHere } from '../../ui/store/pictures/tab.ts'
 import { isRound } from '../../ui/store/scenario.ts'
 import { sandboxScene } from '../../ui/timeline/sandbox/scene.ts'
 import { timelineScenes } from '../../ui/timeline/scene.ts'
 import { testPage } from '../page/page.ts'
-import { findMissing } from './corpus.ts'
+import { findMissing, recordsHash } from './corpus.ts'
 
 const SIZE = { width: 1200, height: 900 }
 
@@ -62,6 +62,17 @@ export function factsOf(state: AppState): object {
     round: isRound(state) ? state.document.story.map(({ id }) => id) : null,
     isAnswer: answerHere(state) !== null,
     accountPage: state.mode.kind === 'account' ? accountPage(state) : null,
+  }
+}
+
+/** The runs that a link shows side by side, and the plots of its step. */
+export function comparisonOf(state: AppState): object {
+  const { run, other, pane, cursor } = state
+  return {
+    pane,
+    time: cursor.time,
+    runs: [run, other].map((each) => each && recordsHash(each.summary.fingerprint)),
+    plots: figuresHere(state).filter((name) => name.startsWith('plot:')),
   }
 }
 

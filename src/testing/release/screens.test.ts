@@ -8,13 +8,20 @@ import { readLink } from '../../ui/store/links/link.ts'
 import { NotesPane } from '../../ui/story/notes-pane.tsx'
 import { testPage } from '../page/page.ts'
 import { corpus, findMissing } from './corpus.ts'
-import { drawnIn, factsOf, stateAt } from './screen-facts.ts'
+import { comparisonOf, drawnIn, factsOf, stateAt } from './screen-facts.ts'
 import { openFile } from './sections.ts'
 
 test.for(corpus('screens'))('the link of $release to $name opens that screen', async (entry) => {
   const state = await stateAt(entry.link)
   expect(factsOf(state), entry.link).toMatchObject(entry.facts)
   if (entry.drawn) expect(findMissing(entry.drawn, drawnIn(state)), entry.link).toEqual([])
+})
+
+test.for(corpus('comparisons'))('the link of $release to $name keeps its runs', async (entry) => {
+  const state = await stateAt(entry.link)
+  const { pane, plots } = entry.facts
+  const kept = state.document.revision > entry.revision ? { pane, plots } : entry.facts
+  expect(comparisonOf(state), entry.link).toMatchObject(kept)
 })
 
 test.for(corpus('course'))(

@@ -9,6 +9,7 @@ import { stepOfPicture } from '../../ui/picture/composition.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import { type Panel, sceneOf } from '../../ui/picture/scene.ts'
+import { withChart } from '../../ui/timeline/still-chart.ts'
 import { cachedPlots, cachedTrial } from '../library/cached-runs.ts'
 import type { Trial } from '../runs/trial.ts'
 
@@ -75,7 +76,8 @@ export class TeacherPictures {
     // Without the story, the other steps reserve no room for their machines.
     const step = stepOfPicture({ ...this.own, story: [] }, picture, model, cursor)
     const run = { model, cursor, step, plots: cachedPlots(this.lesson, step.figures) }
-    return { run, panels: sceneOf([run], undefined, SIZE) }
+    const drawn = picture.tab === 'timeline' ? withChart(run, picture.tab) : run
+    return { run, panels: sceneOf([drawn], undefined, SIZE) }
   }
 
   /** Only the given `fields` are tried, because each costs another picture. */

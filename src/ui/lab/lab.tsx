@@ -11,14 +11,14 @@ import { Sweep } from './sweep.tsx'
 import { useDocuments } from './use-lab.ts'
 import './lab.css'
 
-const VIEWS = [
+export const VIEWS = [
   { view: 'curves', label: 'Plots' },
   { view: 'figures', label: 'Reference values' },
   { view: 'sweep', label: 'Parameter sweep' },
 ] as const
 type View = (typeof VIEWS)[number]['view']
 
-function viewIn(query: string): View {
+export function viewIn(query: string): View {
   const named = new URLSearchParams(query).get('view')
   return VIEWS.find(({ view }) => view === named)?.view ?? 'curves'
 }

@@ -1,10 +1,12 @@
 import { chipText } from '../../../analysis/lesson/figure.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
+import { runTracks } from '../../../analysis/timeline/run-tracks.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { PictureRun } from '../../../ui/picture/moment.ts'
 
 const RECENT_ITEMS = 40
+const RECENT_BARS = 4
 
 /** Patterns that a teacher might type at this instant, by the kind of thing that they name. */
 export function highlightsByKind({ model, cursor }: PictureRun): Record<string, string[]> {
@@ -48,4 +50,18 @@ export function highlightsByKind({ model, cursor }: PictureRun): Record<string, 
     partition: ['partition'],
     collision: ['collision'],
   }
+}
+
+/** The words that the Timeline's latest bars of transactions and groups have had up to this instant. */
+export function barLabels({ model, cursor }: PictureRun): string[] {
+  const prefix = model.trace.prefix(cursor)
+  return runTracks(model)
+    .overview.flatMap(({ spans, lookOf }) =>
+      spans.all
+        .filter(({ at }) => at < prefix)
+        .slice(-RECENT_BARS)
+        .flatMap((span) => lookOf(span, prefix).stages ?? []),
+    )
+    .filter(({ at }) => at < prefix)
+    .flatMap(({ label, whole }) => [label, whole?.label ?? label])
 }

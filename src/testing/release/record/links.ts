@@ -114,8 +114,17 @@ function protocolFaultLinks() {
   })
 }
 
+/** What `help` prints is part of the run. */
+async function helpLink() {
+  const lines = ['help', 'help make', 'ls'].map((line, i) => `${i + 1}s:type:W1:${line}`)
+  const link = linkTo(withFaults(defaultInputs(libraryDocument('whole-system')), lines))
+  const { fingerprint, terminals } = JSON.parse((await command('run', '--link', link)).out)
+  return entryOf('help', link, { fingerprint, terminals })
+}
+
 export async function recordLinks() {
   const links = [
+    await helpLink(),
     ...protocolFaultLinks(),
     ...experimentLinks(),
     ...viewLinks(),

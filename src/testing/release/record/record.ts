@@ -15,7 +15,10 @@ import { argumentNames, nameGroups } from '../names.ts'
 import { pinnedRuns, simulate } from '../pinned-runs.ts'
 import { practiceValues } from '../practice.ts'
 import { openFile } from '../sections.ts'
+import { recordAnchors, recordCoursePages, recordLab } from './addresses.ts'
 import { byHandLinks } from './by-hand.ts'
+import { recordChallenges } from './challenges.ts'
+import { recordComparisons } from './comparisons.ts'
 import { recordEdited } from './edited.ts'
 import { renewEditions } from './editions.ts'
 import { recordKeptSandboxes } from './kept-sandboxes.ts'
@@ -111,6 +114,11 @@ async function commands() {
 export async function record(release: string): Promise<void> {
   const files = {
     work: await recordWork(),
+    anchors: recordAnchors(),
+    lab: recordLab(),
+    'course-pages': recordCoursePages(),
+    challenges: recordChallenges(),
+    comparisons: await recordComparisons(),
     screens: await recordScreens(),
     sandboxes: await recordKeptSandboxes(),
     readings: await recordReadings(),

@@ -20,7 +20,7 @@ import {
   textsOf,
   withFileFields,
 } from '../step-effects.ts'
-import { highlightsByKind } from './highlight-kinds.ts'
+import { barLabels, highlightsByKind } from './highlight-kinds.ts'
 
 const PATTERNS_IN_STEP = 16
 const PATTERNS_IN_FIGURE = 4
@@ -148,6 +148,21 @@ async function* highlightSteps(pictures: TeacherPictures, places: readonly Place
   }
 }
 
+/** Steps on the Timeline that highlight transactions and groups. Only a file can have a comma in a label. */
+async function* barSteps(pictures: TeacherPictures, places: readonly Place[]) {
+  const done = new Set<string>()
+  for (const place of places) {
+    const labels = [...new Set(barLabels(place.shown))].filter((label) => !done.has(label))
+    if (labels.length === 0) continue
+    const step = { ...place.step, text: 'Bars', hidesCards: true, hidesNetwork: true }
+    const inFile = { tab: 'timeline', highlight: labels.slice(-PATTERNS_IN_STEP) } as const
+    const { effects } = await observed(pictures, { step, inFile })
+    for (const label of effects.highlights) done.add(label)
+    if (effects.highlights.length > 0)
+      yield { step, inFile: { ...inFile, highlight: effects.highlights }, effects }
+  }
+}
+
 async function stepsFor(lesson: ScenarioDocument): Promise<RecordedSteps[]> {
   const shownRuns = (await slidesOf(lesson)).flatMap(({ name, runs }) =>
     runs.map((shown) => ({ name, shown })),
@@ -181,7 +196,7 @@ async function stepsFor(lesson: ScenarioDocument): Promise<RecordedSteps[]> {
   }
   // Later pictures have more in them.
   const latestFirst = places.toReversed()
-  for (const source of [figureSteps, highlightSteps])
+  for (const source of [figureSteps, highlightSteps, barSteps])
     for await (const step of source(pictures, latestFirst)) steps.push(step)
   for await (const step of fieldSteps(pictures, places)) steps.push(step)
   const fingerprints = inputs.map((each) => cachedTrial(lesson, each).summary.fingerprint)

@@ -1,0 +1,21 @@
+// Released addresses that hold no run. e2e/text-pages.spec.ts tests the anchors, because it has the built pages.
+import { expect, test } from 'vitest'
+import { planSweep } from '../../lab/sweep.ts'
+import { library, libraryDocument } from '../../registry/catalogue.ts'
+import { OPENINGS } from '../../ui/course/thread.ts'
+import { VIEWS, viewIn } from '../../ui/lab/lab.tsx'
+import { formIn } from '../../ui/lab/sweep-query.ts'
+import { COURSE_END, coursePageIn, labQueryIn } from '../../ui/store/links/plain-links.ts'
+import { corpus } from './corpus.ts'
+
+test.for(corpus('lab'))('$link of $release opens $view', ({ link, view, form }) => {
+  expect(VIEWS).toContainEqual({ view: viewIn(labQueryIn(link)), label: view })
+  if (!form) return
+  expect(formIn(labQueryIn(link), library)).toMatchObject(form)
+  expect(() => planSweep(libraryDocument(form.scenario), form)).not.toThrow()
+})
+
+test.for(corpus('course-pages'))('$link of $release is a page of the course', ({ link, page }) => {
+  expect(coursePageIn(link)).toBe(page)
+  expect(['', ...Object.keys(OPENINGS), COURSE_END]).toContain(page)
+})

@@ -1,0 +1,40 @@
+/** Records the addresses that hold no run: those of the lab, the course and the pages of text. */
+import { readFileSync } from 'node:fs'
+import { library } from '../../../registry/catalogue.ts'
+import { SHORT_COURSE } from '../../../registry/lectures.ts'
+import { formIn, queryOf } from '../../../ui/lab/sweep-query.ts'
+import { COURSE_END, courseLink, labLink } from '../../../ui/store/links/plain-links.ts'
+
+const FILLED_FORM = {
+  scenario: 'andrew-or-nfs',
+  key: 'loadUnits',
+  values: '1,2',
+  seeds: 2,
+  set: { design: 'nfs' },
+}
+
+export function recordLab(): object[] {
+  const formOf = (id: string) => formIn(`scenario=${id}`, library)
+  const forms = [
+    formOf('how-much-of-the-wire'),
+    { ...formOf(FILLED_FORM.scenario), ...FILLED_FORM },
+  ]
+  return [
+    { link: labLink(), view: 'Plots' },
+    { link: labLink('view=figures'), view: 'Reference values' },
+    ...forms.map((form) => ({ link: labLink(queryOf(form)), view: 'Parameter sweep', form })),
+  ]
+}
+
+export const recordCoursePages = (): object[] =>
+  ['', ...SHORT_COURSE.lessons.slice(1), COURSE_END].map((page) => ({
+    link: courseLink(page),
+    page,
+  }))
+
+/** The ids within a picture are no anchors. */
+export const recordAnchors = (): object[] =>
+  ['lessons/', ...library.map(({ id }) => `lessons/${id}/`)].map((path) => {
+    const text = readFileSync(`dist/${path}index.html`, 'utf8').replace(/<svg.*?<\/svg>/gs, '')
+    return { path, anchors: text.match(/(?<= id=")[^"]+/g) }
+  })
