@@ -1,6 +1,6 @@
 import { FAULT_USAGE } from './typed-faults.ts'
 
-/** The shell's commands, for `help` in the simulation and for completion in the page. */
+/** The shell's commands, for `help COMMAND` in the simulation and for completion in the page. */
 export const USAGE: ReadonlyMap<string, string> = new Map([
   ['ls', '[-1aAdFhlRt] [PATH...]: list files'],
   ['cd', '[DIR|-]: change directory'],

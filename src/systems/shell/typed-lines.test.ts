@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../analysis/lesson/build.ts'
 import { run } from '../../cli/run.ts'
@@ -187,7 +188,12 @@ test('clear empties the screen and keeps the history', () => {
   expect([lines.map(({ text }) => text), history]).toEqual([['/src'], ['ls', 'clear; pwd']])
 })
 
-test('help lists exactly the commands that exist', () => {
+test('the manual lists every command', () => {
+  const [table] = readFileSync('docs/shell.md', 'utf8').match(/\| For \| Commands \|.*?\n\n/s)
+  expect(new Set(table.match(/(?<= `)\w+/g))).toEqual(new Set(USAGE.keys()))
+})
+
+test('exactly the commands that exist have a usage', () => {
   expect([...USAGE.keys()].sort()).toEqual(
     [...COMMANDS.keys(), ...BUILTINS.keys(), ...FAULT_USAGE.keys(), 'time'].sort(),
   )

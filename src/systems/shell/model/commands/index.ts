@@ -10,11 +10,19 @@ import { PIPE_COMMANDS } from './pipe-commands.ts'
 import { SYSTEM_COMMANDS } from './system-commands.ts'
 import { TEXT_COMMANDS } from './text-commands.ts'
 
+/** Never change this list: what `help` prints is part of released runs. Completion and the manual also have later commands. */
+const LISTED_BY_HELP = [
+  'ls cd pwd cat echo cp mv rm mkdir rmdir touch grep sort wc head tail uniq fmt cut tr tee seq',
+  'diff find make cc sleep primes true false hostname whoami uname date uptime top time ps fg',
+  'jobs wait kill migrate begin commit abort where lpr crash reboot partition heal history',
+  'clear help',
+].join(' ')
+
 const help: Command = {
   *run(io, [name]) {
     if (name === undefined)
       return io.print(
-        [...USAGE.keys()].join(' '),
+        LISTED_BY_HELP,
         'A > F, A >> F  write, append',
         'A 2> F, 2>&1   redirect errors',
         'A | B          pipeline',
