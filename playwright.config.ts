@@ -33,6 +33,7 @@ export default defineConfig({
   forbidOnly: Boolean(process.env.CI),
   reporter: [
     ['dot'],
+    ['./scripts/lib/browser-journal.mjs'],
     ['json', { outputFile: process.env.ONE_MACHINE_REPORT ?? 'test-results/report.json' }],
   ],
   use: {

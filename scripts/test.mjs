@@ -1,13 +1,15 @@
-// npm test [-- [--shard=i/n] stage … [arguments]], and test:slow, test:full and test:changed [-- branch]: see docs/testing.md.
+// npm test [-- [--failed | --shard=i/n] stage … [arguments]], and test:slow, test:full and test:changed [-- branch]: see docs/testing.md.
 // The last line is always `N passed, N failed`, unit and browser tests together.
 import { spawn } from 'node:child_process'
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join, relative } from 'node:path'
 import { findBrowser, launchProblem } from './lib/browser.mjs'
 import { changedFiles, testsFor } from './lib/changed.mjs'
+import { Journal, journalName } from './lib/journal.mjs'
 import { cache, ensureInstalled, root, toolCommand } from './lib/project.mjs'
 import { browserReport, failureList, timeTable } from './lib/reports.mjs'
+import { GROUPS, runStages } from './lib/stages.mjs'
 import { DEFAULT_RUNS } from './lib/tiers.mjs'
 import { TURN } from './lib/turn.mjs'
 
@@ -17,9 +19,6 @@ const MOST_NAMED_FILES = 300
 const reports = { unit: join(cache, 'unit.json'), browser: join(cache, 'browser.json') }
 /** @type {import('./lib/reports.mjs').Report} */
 const total = { passed: 0, failed: 0, failures: [], times: [] }
-
-/** The stages of a group run side by side. Each kind of test fills the cores, and would only starve the other. */
-const GROUPS = [['types', 'lint', 'build'], ['unit'], ['browser']]
 
 /** @typedef {(name: string, args: string[], env?: object) => Promise<boolean>} Tool */
 /** @type {Record<string, (tool: Tool, args: string[]) => Promise<boolean>>} */
@@ -41,7 +40,14 @@ const stages = {
     const repeated = mode === '--full' ? ['--exclude', DEFAULT_RUNS] : []
     const passed = await tool(
       'vitest',
-      ['run', ...reporters, ...workers, ...repeated, ...args],
+      [
+        'run',
+        ...reporters,
+        ...workers,
+        ...repeated,
+        ...(resumes ? ['--passWithNoTests'] : []),
+        ...args,
+      ],
       env,
     )
     if (existsSync(reports.unit)) addToTotal(readJson(reports.unit))
@@ -56,7 +62,8 @@ const stages = {
       total.failures.push(problem.slice(problem.lastIndexOf('\n') + 1))
       return false
     }
-    const passed = await tool('playwright', ['test', ...args], {
+    const allowsNone = resumes ? ['--pass-with-no-tests'] : []
+    const passed = await tool('playwright', ['test', ...allowsNone, ...args], {
       ...(path ? { CHROMIUM_PATH: path } : {}),
       // Tests that are asked for by name run whether or not they are among a sweep's usual cases.
       ...(args.includes('-g') || args.includes('--grep') ? { ONE_MACHINE_FULL: '1' } : {}),
@@ -76,12 +83,12 @@ const stages = {
 async function runStage(name, runs, isLive) {
   /** @type {Buffer[]} */
   const output = []
-  /** @type {Tool} */
-  const tool = (program, args, env) =>
+  /** @type {(journal: string) => Tool} */
+  const toolWith = (journal) => (program, args, env) =>
     new Promise((resolve, reject) => {
       const child = spawn(...toolCommand(program, args), {
         cwd: root,
-        env: { ...process.env, ...env },
+        env: { ...process.env, ONE_MACHINE_TOTAL: '', ONE_MACHINE_JOURNAL: journal, ...env },
         stdio: isLive ? 'inherit' : ['ignore', 'pipe', 'pipe'],
       })
       for (const stream of [child.stdout, child.stderr])
@@ -89,7 +96,10 @@ async function runStage(name, runs, isLive) {
       child.on('error', reject).on('close', (status) => resolve(status === 0))
     })
   let passed = true
-  for (const args of runs) if (!(await stages[name]?.(tool, args))) passed = false
+  for (const args of runs) {
+    const tool = toolWith(join(journals, journalName([name, ...args])))
+    if (!(await stages[name]?.(tool, args))) passed = false
+  }
   return { passed, output }
 }
 
@@ -183,8 +193,16 @@ function planShard(plan, option) {
 }
 
 const shard = process.argv.findLast((arg) => arg.startsWith('--shard'))
-const args = process.argv.slice(2).filter((arg) => !arg.startsWith('--shard'))
+const args = process.argv.slice(2).filter((arg) => !arg.startsWith('--shard') && arg !== '--failed')
+// Each command has its own journals, so that trying one test does not forget a long run.
+const journals = join(cache, 'journals', journalName([shard, ...args]))
+const asksToResume = process.argv.includes('--failed')
+const resumes = asksToResume && existsSync(journals)
+if (shard && asksToResume)
+  refuse('--failed takes no --shard, because fewer tests would form other shares.')
 const mode = ['--slow', '--full', '--changed'].includes(args[0] ?? '') ? args.shift() : undefined
+const script = mode ? `npm run test:${mode.slice(2)}` : 'npm test'
+const again = args.length > 0 ? 'the same command with --failed' : `“${script} -- --failed”`
 if (mode === '--full') process.env.ONE_MACHINE_FULL = '1'
 if (mode === '--slow' && args.length === 0) args.push('lint', 'build', 'unit', 'browser')
 // A tool's own arguments choose from both tiers, and an update must reach every generated file.
@@ -204,24 +222,27 @@ if (!ensureInstalled()) {
 }
 if (mode !== '--full' && (plan.unit || plan.browser))
   console.log(`The samples are those of turn ${TURN}.`)
-/** @type {string[]} */
-const failed = []
-for (const group of GROUPS) {
-  const names = group.filter((name) => failed.length === 0 && plan[name]?.length)
-  const results = names.map((name, i) => runStage(name, plan[name] ?? [], i === 0))
-  for (const [i, result] of results.entries()) {
-    console.log(`\n— ${names[i]}`)
-    const { passed, output } = await result
-    process.stdout.write(Buffer.concat(output))
-    if (!passed) failed.push(String(names[i]))
-  }
-}
-if (total.times.length > SLOWEST_SHOWN) printTimes()
-if (total.failures.length > 0) console.log(`\n— failed tests\n${failureList(total.failures)}`)
-if (failed.length > 0) {
+if (asksToResume && !resumes) console.log('This command has no unfinished run, so all of it runs.')
+if (!resumes) rmSync(journals, { recursive: true, force: true })
+mkdirSync(journals, { recursive: true })
+const totalFile = process.env.ONE_MACHINE_TOTAL
+const earlierTier = totalFile && readFileSync(totalFile, 'utf8')
+if (earlierTier) addToTotal(JSON.parse(earlierTier))
+const failedStages = await runStages(
+  Object.keys(plan).filter((name) => plan[name]?.length),
+  new Journal(join(journals, 'stages')),
+  (name, isLive) => runStage(name, plan[name] ?? [], isLive),
+  (text) => process.stdout.write(text),
+)
+if (failedStages.length > 0) {
   // A stage that fails without a failed test of its own still is a failure.
   total.failed ||= 1
   process.exitCode = 1
-  console.log(`\n${failed.join(' and ')} failed`)
-}
+  const advice = shard ? [] : [`To repeat only what failed, run ${again}.`]
+  total.failures.push([...failedStages, ...advice].join(' '))
+} else rmSync(journals, { recursive: true, force: true })
+if (totalFile) writeFileSync(totalFile, JSON.stringify(total))
+if (total.times.length > SLOWEST_SHOWN) printTimes()
+if (total.failures.length > 0) console.log(`\n— failures\n${failureList(total.failures)}\n`)
+if (resumes) console.log('This run was partial: it left out what had passed before.')
 console.log(`${total.passed} passed, ${total.failed} failed`)

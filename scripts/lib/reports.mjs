@@ -6,7 +6,7 @@
 /** @typedef {{ file: string, suites?: Suite[], specs: Spec[] }} Suite */
 /** @typedef {{ passed: number, failed: number, failures: string[], times: FileTime[] }} Report */
 
-const MOST_FAILURES = 10
+const FAILURES_IN_DETAIL = 10
 const LINES_OF_A_FAILURE = 14
 
 /** @type {(numbers: number[]) => number} */
@@ -47,13 +47,11 @@ export const browserReport = (report) => ({
  * A log that keeps only its end must still say what failed.
  * @param {string[]} failures
  */
-export function failureList(failures) {
-  const shown = failures
-    .slice(0, MOST_FAILURES)
-    .map((text) => text.split('\n').slice(0, LINES_OF_A_FAILURE).join('\n    '))
-  const rest = failures.length - shown.length
-  return [...shown, ...(rest > 0 ? [`and ${rest} more`] : [])].join('\n\n')
-}
+export const failureList = (failures) =>
+  failures
+    .map((text, i) => text.split('\n', i < FAILURES_IN_DETAIL ? LINES_OF_A_FAILURE : 1))
+    .map((lines) => lines.join('\n    '))
+    .join('\n')
 
 /**
  * One line for each file, with the slowest first.

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import type { TestProjectConfiguration } from 'vitest/config'
 import type { InlineConfig, ProjectConfig } from 'vitest/node'
+import { Journal } from '../lib/journal.mjs'
 import { runsFile } from '../lib/tiers.mjs'
 import { bundledTests, type PageModules } from './bundled-tests.ts'
 import { LibraryFirst } from './test-order.ts'
@@ -37,8 +38,10 @@ function projects(modules: PageModules): TestProjectConfiguration[] {
   const all = readdirSync('src', { recursive: true, encoding: 'utf8' })
     .map((file) => `src/${file.replaceAll('\\', '/')}`)
     .filter((file) => /\.test\.tsx?$/.test(file))
-  const mocking = matching(all.filter(runsFile), MOCKS_MODULES)
-  const bundled = all.filter((file) => runsFile(file) && !mocking.includes(file))
+  const journal = new Journal()
+  const chosen = all.filter((file) => runsFile(file) && !journal.has(file))
+  const mocking = matching(chosen, MOCKS_MODULES)
+  const bundled = chosen.filter((file) => !mocking.includes(file))
   const alone = matching(bundled, NEEDS_ISOLATION)
   const exclude = all.filter((file) => !bundled.includes(file) || alone.includes(file))
   const plugins = [bundledTests(bundled, modules)]
