@@ -61,7 +61,9 @@ function handlersBehind(context: Context, record: RecordIndex): Point[] {
 export function chainTo(context: Context, record: RecordIndex): Point[] {
   const chain: PictureEvent[] = []
   const isAsked = context.subject !== undefined
-  const all = eventsAt(context, record).filter(({ label }) => label || !isAsked)
+  const all = eventsAt(context, record).filter(
+    ({ label }) => !isAsked || (label && !label.endsWith(': ')),
+  )
   const selected = all.filter(({ node }) => node && node.id === context.selected)
   const own = selected.length > 0 ? selected : all
   let event = own.findLast(({ item }) => item) ?? own[0] ?? triggerBehind(context, record)

@@ -9,6 +9,7 @@ import { latest } from '../lesson/sorted.ts'
 import type { Span } from '../timeline/track.ts'
 import { capital } from '../wording/names.ts'
 import { length, moment } from '../wording/numbers.ts'
+import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import { inspect } from './inspect.ts'
 import { type Fact, type Inspection, type Looked, nothing } from './inspection.ts'
 import { machineFacts } from './machine-facts.ts'
@@ -86,11 +87,15 @@ function timesOf({ trace, prefix, time }: Looked, { at, end }: Span): Fact[] {
   if (at >= prefix) return []
   const from = trace.time(at)
   if (end === at) return [{ term: 'at', value: moment(from) }]
-  const to = end < prefix ? trace.time(end) : time
+  if (end >= prefix)
+    return [
+      { term: 'since', value: moment(from) },
+      { term: 'so far', value: length(time - from) },
+    ]
   return [
     { term: 'from', value: moment(from) },
-    { term: 'to', value: end < prefix ? moment(to) : 'still going on' },
-    { term: end < prefix ? 'duration' : 'so far', value: length(to - from) },
+    { term: 'to', value: moment(trace.time(end)) },
+    { term: 'duration', value: length(trace.time(end) - from) },
   ]
 }
 
@@ -103,7 +108,10 @@ function lastMomentOf(now: Looked, { at, end }: Span): Looked {
 
 function ofBar(now: Looked, bar: NonNullable<Selected['bar']>, then: Inspection): Details {
   const asOf = { term: 'as of', value: bar.end === bar.at ? 'this event' : 'the bar’s last moment' }
-  const heading = [{ term: 'about', value: then.title }, ...(bar.end < now.prefix ? [asOf] : [])]
+  const heading = [
+    { term: 'about', value: replaceTransactionIds(now.trace, then.title) },
+    ...(bar.end < now.prefix ? [asOf] : []),
+  ]
   const more = then.facts.length > 0 ? [...heading, ...then.facts] : []
   const facts = timesOf(now, bar)
   return { ...then, title: bar.title, badge: null, note: null, costs: [], facts, more }

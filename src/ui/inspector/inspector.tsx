@@ -70,7 +70,7 @@ export function Inspector({
           <LookInsideAct subject={selection} />
           {hasFaults ? <MenuButton look="line" subject={selection} /> : null}
           <Parts here={here} name={selection.entity} />
-          <MoreFacts details={details} prefix={prefix} />
+          {isWithheld && bar ? null : <MoreFacts details={details} prefix={prefix} />}
           <CostCard costs={details.costs} />
         </>
       ) : null}

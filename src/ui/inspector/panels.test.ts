@@ -83,7 +83,9 @@ test('a machine begins with the buffers on the stage, and folds those of its int
 
 test('a past bar has the facts of its own time', async () => {
   await follow('#s=1p.commit-bill@2!page=savings.numd0t')
-  expect(details(itemOf('P1', 'in doubt'))).toMatch(/^P1: in doubt.*state(prepared|in doubt)/s)
+  expect(details(itemOf('P1', 'in doubt'))).toMatch(
+    /^P1: in doubt.*aboutT1 on P1.*state(prepared|in doubt)/s,
+  )
 })
 
 test('the list of events tells of the votes and the abort, and not of the scheduler', async () => {

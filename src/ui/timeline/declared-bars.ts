@@ -40,10 +40,12 @@ export function drawCommitPoint(
 /** Of the states of one instant, only the last is drawn. */
 function stretchesIn({ moment, range }: Plot, bar: DeclaredBar, span: Span): (Stretch & Span)[] {
   const { trace } = moment.model
-  const begun = (moment.isQuestionOpen ? duringQuestion(bar) : bar.stretches).filter(
-    (stretch) => hasBegun(stretch, moment) && trace.time(stretch.at) <= range.to,
+  const all = moment.isQuestionOpen ? duringQuestion(bar) : bar.stretches
+  // A stretch keeps its true end beyond the range, because its Details tell that.
+  const begun = untilNext(all.filter((stretch) => hasBegun(stretch, moment))).filter(
+    ({ at }) => trace.time(at) <= range.to,
   )
-  return untilNext(begun)
+  return begun
     .filter(
       ({ at, end }, i) =>
         i === begun.length - 1 || trace.time(end) > Math.max(range.from, trace.time(at)),
