@@ -11,6 +11,9 @@ test('every press of an arrow goes on by one event, however fast they come, and 
   await app.page.keyboard.press('e')
   const list = app.page.getByRole('listbox', { name: 'Events' })
   const chosen = list.getByRole('option', { selected: true })
+  await expect(list).toContainText('A: Send().')
+  // The picture has too few events before the first question.
+  await app.page.getByRole('combobox', { name: 'Show' }).selectOption('message')
   await list.getByRole('option').first().dispatchEvent('click')
   await expect(chosen).toHaveCount(1)
   const [, , , fourth = 'none'] = await list.getByRole('option').allTextContents()
