@@ -68,3 +68,11 @@ test.each([
     .filter((type) => type !== 'crash')
   expect(new Set(ends)).toEqual(new Set([kind]))
 })
+
+test('both compared runs have the lanes that the author names', async () => {
+  const runs = pictureRuns(await stateAt('multicast-or-unicast', 'compare'))
+  const settings = { tab: 'timeline', timeRange: null, unfolded: [] } as const
+  const { panels } = timelineScenes()(runs, { ...SIZE, height: 400 }, settings)
+  const lanes = panels.map(({ rows }) => rows.flatMap(({ node }) => node?.name ?? []).join(' '))
+  expect(lanes).toEqual(['A M1 M2 M3 M4', 'A M1 M2 M3 M4'])
+})
