@@ -170,7 +170,9 @@ export function selectionDetails(
   const look = (): Inspection =>
     inspect(bar ? lastMomentOf(now, bar) : now, entity, record) as Inspection
   const inspection = withMessageLabels(model, look)
-  if (bar) return ofBar(now, bar, inspection)
+  // A group's bar names its own members. Those of a job or a view need not be those in the kernels' tables.
+  const isGroup = now.trace.typeOf(now.trace.find(entity)) === EntityType.group
+  if (bar) return ofBar(now, bar, isGroup ? { ...inspection, facts: [] } : inspection)
   if (item) return ofMessage(now, item, inspection)
   // The title is rewritten from the kernel's names.
   return ofEntity(model, now, selected, { ...inspection, title: look().title })
