@@ -51,8 +51,11 @@ export async function untilIdle(page: Page): Promise<void> {
   }
 }
 
-export const write = (page: Page): Promise<number> =>
-  page.getByRole('button', { name: /^Write x/ }).evaluate(async (button: HTMLElement) => {
+export const write = (page: Page): Promise<number> => pressAndWait(page, /^Write x/)
+
+/** The elapsed time until the run with that action has arrived. */
+export const pressAndWait = (page: Page, name: RegExp): Promise<number> =>
+  page.getByRole('button', { name }).evaluate(async (button: HTMLElement) => {
     const start = performance.now()
     button.click()
     do await new Promise(requestAnimationFrame)
