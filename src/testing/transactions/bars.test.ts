@@ -31,17 +31,28 @@ const LESSONS: [id: string, attemptsOf: (model: LessonModel) => Attempt[], reach
   ['optimistic-pages', optimisticAttempts, ['validating', 'aborted', 'committed']],
 ]
 
-/** Compares wherever the expected state or the bar changes. It adds the expected states to `seen`. */
+/** Compares wherever the expected state or the bar changes. Runs are alike up to their faults, so it skips what it has `seen`. */
 function problemsOf(model: LessonModel, attempts: Attempt[], seen = new Set<string>()): string[] {
   const bars = model.bars()
   const strangers = bars.filter(({ name }) => !attempts.some((each) => each.name === name))
   const problems = attempts.flatMap((attempt) => {
     const states = attempt.changes.map((at) => Object.values(attempt.stateAt(at)).join())
-    for (const state of states) seen.add(state)
     const changes = attempt.changes.filter((_, i) => states[i] !== states[i - 1])
-    const claimed =
-      bars.find(({ name }) => name === attempt.name)?.stretches.map(({ at }) => at) ?? []
-    return [...new Set([...changes, ...claimed])].flatMap((at) => barProblems(model, attempt, at))
+    const { stretches = [], commitPoint } = bars.find(({ name }) => name === attempt.name) ?? {}
+    return [...changes, ...stretches.map(({ at }) => at)].flatMap((at) => {
+      const past = stretches.filter((each) => each.at <= at).map((each) => [each.at, each.words[0]])
+      const picture = [
+        attempt.name,
+        bars.length,
+        model.trace.time(at),
+        past,
+        commitPoint <= at,
+        Object.values(attempt.stateAt(at)),
+      ].join()
+      if (seen.has(picture)) return []
+      seen.add(picture)
+      return barProblems(model, attempt, at)
+    })
   })
   return [...problems, ...strangers.map(({ name }) => `${name} is no attempt`)]
 }
