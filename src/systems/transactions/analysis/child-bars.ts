@@ -13,6 +13,8 @@ import {
 
 export interface TopLevel {
   readonly name: string
+  /** NONE while it is open at any site. */
+  end: RecordIndex
   commitPoint?: RecordIndex
   abortPoint?: RecordIndex
 }
@@ -40,7 +42,7 @@ export function childBars(lesson: Lesson, tops: ReadonlyMap<string, TopLevel>): 
   return [...byPath].map(([path, { index, host, label }]): DeclaredBar => {
     const name = named(label)
     const [root = '', ...below] = lineageOf(path)
-    const { commitPoint = NONE, abortPoint = NONE } = tops.get(root) ?? {}
+    const { commitPoint = NONE, abortPoint = NONE, end = NONE } = tops.get(root) ?? {}
     const provisional = endOf(path, 'committed')
     const own = crashes.get(host) ?? []
     const crash = own[countWhile(own, (each) => each.index < index)]?.index ?? NONE
@@ -84,7 +86,8 @@ export function childBars(lesson: Lesson, tops: ReadonlyMap<string, TopLevel>): 
       name,
       parent,
       stretches: outcome.at === NONE ? before : [...before, outcome],
-      end: outcome.at,
+      // The outcome of the top level applies to its children for as long as it spreads.
+      end: outcome.at === commitPoint || outcome.at === abortPoint ? end : outcome.at,
     }
   })
 }

@@ -39,7 +39,6 @@ type LogEntry = LessonRecord<'logForced' | 'logFound'>
 
 interface Transaction extends CommitState, TopLevel {
   readonly stretches: Stretch[]
-  lastChange: RecordIndex
   /** The sites whose COMMIT record is on disk. */
   readonly logged: Set<string>
   /** The phase by which stored steps know it. */
@@ -65,7 +64,7 @@ function aliasesOf(transaction: Transaction): string[] {
 class Reader {
   readonly byId = new Map<string, Transaction>()
   /** Those that a crash or a restart can still affect. */
-  readonly open = new Set<Transaction>()
+  private readonly open = new Set<Transaction>()
   readonly down = new Set<string>()
   readonly termination: Circumstances['termination']
   private readonly lesson: Lesson
@@ -95,7 +94,7 @@ class Reader {
     }
   }
 
-  private begin({ name: id, host, index }: LessonRecord): Transaction {
+  private begin({ name: id, host }: LessonRecord): Transaction {
     const transaction: Transaction = {
       name: replaceTransactionIds(this.lesson.trace, id),
       coordinator: host,
@@ -107,7 +106,7 @@ class Reader {
       logged: new Set(),
       abortedAt: new Set(),
       stretches: [],
-      lastChange: index,
+      end: NONE,
     }
     this.byId.set(id, transaction)
     return transaction
@@ -164,13 +163,14 @@ class Reader {
       ...state,
       aliases: aliasesOf(transaction),
     })
-    if (isNew || this.open.has(transaction)) transaction.lastChange = at
     if (transaction.committedAt) transaction.commitPoint ??= at
     if (hasAborted(transaction)) transaction.abortPoint ??= at
     const hasOutcome = transaction.committedAt
       ? transaction.abortedAt.size === 0
       : hasAborted(transaction)
     const isOver = hasOutcome && sitesIn(transaction, 'active', 'prepared').length === 0
+    if (!isOver) transaction.end = NONE
+    else if (isNew || transaction.end === NONE) transaction.end = at
     this.open[isOver ? 'delete' : 'add'](transaction)
   }
 }
@@ -182,13 +182,13 @@ function commitBars(lesson: Lesson): DeclaredBar[] {
   for (const record of lesson.records(...KINDS))
     if (!local.includes(record.host)) reader.add(record)
   const bars = [...reader.byId.values()].map((transaction): DeclaredBar => {
-    const { name, stretches, commitPoint, lastChange } = transaction
+    const { name, stretches, commitPoint, end } = transaction
     return {
       kind: 'transaction',
       name,
       stretches,
       commitPoint,
-      end: reader.open.has(transaction) ? NONE : lastChange,
+      end,
     }
   })
   return [...bars, ...childBars(lesson, reader.byId)]
