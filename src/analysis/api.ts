@@ -72,6 +72,7 @@ export { lastBefore, pushTo, type Timed } from './lesson/sorted.ts'
 export {
   addStretch,
   formerLabels,
+  isChange,
   revealing,
   underWay,
   whileDown,

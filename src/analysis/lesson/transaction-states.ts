@@ -22,20 +22,22 @@ export const whileDown = (machine: string, state: BarState): BarState => ({
   duringQuestion: underWay('timer', `${machine} is down`),
 })
 
-/** Adds a stretch unless the bar says the same already. Returns whether it has. */
+/** Whether a bar with these stretches does not say that already. */
+export function isChange(
+  stretches: readonly Stretch[],
+  { words, duringQuestion }: BarState,
+): boolean {
+  const last = stretches.at(-1)
+  return last?.words[0] !== words[0] || last?.duringQuestion?.words[0] !== duringQuestion?.words[0]
+}
+
 export function addStretch(
   stretches: Stretch[],
   at: RecordIndex,
   state: Omit<Stretch, 'at'>,
-): boolean {
-  const last = stretches.at(-1)
-  if (
-    last?.words[0] === state.words[0] &&
-    last?.duringQuestion?.words[0] === state.duringQuestion?.words[0]
-  )
-    return false
-  stretches.push({ ...state, at: Math.max(at, last?.at ?? 0) })
-  return true
+): void {
+  if (isChange(stretches, state))
+    stretches.push({ at: Math.max(at, stretches.at(-1)?.at ?? 0), ...state })
 }
 
 /** The labels that a transaction had in these phases up to release 1.7.0, which stored steps may highlight. */

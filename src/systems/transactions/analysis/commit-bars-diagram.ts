@@ -8,9 +8,9 @@ import type {
   Stretch,
 } from '../../../analysis/api.ts'
 import {
-  addStretch,
   formerLabels,
   hostName,
+  isChange,
   listOf,
   NONE,
   pushTo,
@@ -58,6 +58,8 @@ function aliasesOf(transaction: Transaction): string[] {
   const isSplit = committedAt && sitesIn(transaction, 'aborted').length > 0
   const phase = committedAt ? 'committed' : hasAborted(transaction) ? 'aborted' : formerPhase
   const subject = phase === 'active' || others.length === 0 ? name : `${name} at ${listOf(others)}`
+  if (phase === 'voting' && transaction.phase === 'precommitted')
+    return formerLabels(subject, phase, 'deciding')
   return formerLabels(subject, phase, ...(isSplit ? ['inconsistent'] : []))
 }
 
@@ -158,11 +160,10 @@ class Reader {
   }
 
   private update(transaction: Transaction, at: RecordIndex): void {
+    const { stretches } = transaction
     const state = barStateOf(transaction, this)
-    const isNew = addStretch(transaction.stretches, at, {
-      ...state,
-      aliases: aliasesOf(transaction),
-    })
+    const isNew = isChange(stretches, state)
+    if (isNew) stretches.push({ at, aliases: aliasesOf(transaction), ...state })
     if (transaction.committedAt) transaction.commitPoint ??= at
     if (hasAborted(transaction)) transaction.abortPoint ??= at
     const hasOutcome = transaction.committedAt
