@@ -7,6 +7,7 @@ import { NS_PER_MS } from '../../base/time-units.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import { namedInputs } from '../../document/story/pictures.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { parseFault } from '../../search/mutants.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { onlyInFull, spreadSeeds } from '../harness/sweep-size.ts'
 import { cachedTrial } from '../library/cached-runs.ts'
@@ -98,6 +99,17 @@ describe.each(LESSONS)('the bars of %s', (id, attemptsOf, reached) => {
       }
       expect(seen.size).toBeGreaterThan(0)
     })
+})
+
+test('an attempt whose link the block server recovers has committed, without a tick', async () => {
+  const document = libraryDocument('optimistic-pages')
+  const inputs = {
+    ...namedInputs(document, 'apart'),
+    interventions: [parseFault('374ms:reboot:B')],
+  }
+  const model = await loadLessonModel(trial(document, inputs))
+  expect(model.bars()[0].stretches.at(-1).words).toEqual(['committed'])
+  expect(problemsOf(model, optimisticAttempts(model))).toEqual([])
 })
 
 const MUTANTS: [fault: string, mutate: (bar: DeclaredBar) => DeclaredBar[], problem: string][] = [

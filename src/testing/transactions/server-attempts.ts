@@ -102,6 +102,7 @@ export function optimisticAttempts(run: LessonRun): Attempt[] {
   const versionOf = (root: number): number =>
     links.findIndex(({ successor }) => successor === root) + 1
   const packets = packetsOf(run).filter(({ isReply }) => !isReply)
+  const reports = recordsOf(trace, ['treeCommitted'])
   const receipts = recordsOf(trace, ['received'])
   const begins = recordsOf(trace, ['bookingBegun']).filter(({ round }) => round !== 0)
   const firsts = begins.filter(({ attempt }) => attempt === 1)
@@ -131,6 +132,8 @@ export function optimisticAttempts(run: LessonRun): Attempt[] {
           !(each.sent > next?.index),
       )
       .flatMap(({ code, text }) => (code.includes('set') ? Number(text) : []))
+    // Only the file server reports a link that the block server has recovered after a crash.
+    const report = reports.find(({ root }) => roots.includes(root))
     const link = links.find(({ successor }) => roots.includes(successor))
     const stateAt = (at: number): Expected => {
       if (link?.index <= at)
@@ -139,6 +142,7 @@ export function optimisticAttempts(run: LessonRun): Attempt[] {
           details: [`as v${versionOf(link.successor)}`],
           isCommitted: true,
         }
+      if (report?.index <= at) return { says: /^committed$/ }
       if (conflict?.index <= at)
         return { says: /^aborted/, details: [`conflict on p${conflict.pages.split(' ')[0]}`] }
       const isLostBy = (last: number): boolean =>
@@ -157,7 +161,7 @@ export function optimisticAttempts(run: LessonRun): Attempt[] {
       firsts.findLastIndex(({ entity, index }) => entity === clerk && index <= from) + 1
     const changes = changesFrom(
       begin,
-      [created, receipt, conflict, link, end].filter(Boolean),
+      [created, receipt, conflict, link, report, end].filter(Boolean),
       powerOf(trace),
     )
     return { name: withRetry(`${host}’s T${number}`, begin.attempt - 1), changes, stateAt }

@@ -19,6 +19,7 @@ const KINDS = [
   'received',
   'treeConflict',
   'successorSet',
+  'treeCommitted',
   'bookingEnded',
   'crash',
 ] as const
@@ -42,7 +43,6 @@ const unknown = (reason: string): BarState =>
 function enter(attempt: Attempt | undefined, at: RecordIndex, state: BarState): void {
   if (attempt?.end !== NONE) return
   addStretch(attempt.stretches, at, state)
-  if (state.tone === 'reply') attempt.commitPoint = at
   if (state.tone === 'reply' || state.tone === 'loss') attempt.end = at
 }
 
@@ -102,12 +102,13 @@ class Reader {
     } else if (type === 'treeConflict')
       enter(this.committing.get(entity), index, aborted(`conflict on ${pagesOf(record.pages)}`))
     else if (type === 'successorSet') {
+      const attempt = this.byRoot.get(record.successor)
+      if (attempt) attempt.commitPoint ??= index
       const version = this.versions.get(record.successor)
-      enter(
-        this.byRoot.get(record.successor),
-        index,
-        revealing('reply', `committed as ${version}`, 'committed'),
-      )
+      enter(attempt, index, revealing('reply', `committed as ${version}`, 'committed'))
+    } else if (type === 'treeCommitted') {
+      // A block server that crashes while it writes a link may recover it, and then no record has the commit point.
+      enter(this.byRoot.get(record.root), index, revealing('reply', 'committed'))
     } else if (type === 'bookingEnded') this.end(record)
     else
       for (const attempt of this.byClerk.values()) {
@@ -140,8 +141,6 @@ class Reader {
     else if (outcome === 'failed') enter(attempt, index, aborted('a call failed'))
     else if (outcome === 'abandoned')
       enter(attempt, index, revealing('loss', `aborted by ${host}`, 'aborted'))
-    // The block server may have crashed before it could report the link.
-    else if (outcome === 'committed') enter(attempt, index, revealing('reply', 'committed'))
   }
 }
 
