@@ -1,7 +1,9 @@
+import type { DeclaredBar } from '../../../analysis/lesson/declared-bar.ts'
 import { chipText } from '../../../analysis/lesson/figure.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { runTracks } from '../../../analysis/timeline/run-tracks.ts'
+import type { Stage } from '../../../analysis/timeline/track.ts'
 import { networksOf } from '../../../trace/networks.ts'
 import type { PictureRun } from '../../../ui/picture/moment.ts'
 
@@ -52,6 +54,12 @@ export function highlightsByKind({ model, cursor }: PictureRun): Record<string, 
   }
 }
 
+const labelledStretches = ({
+  name,
+  stretches,
+}: DeclaredBar): Pick<Stage, 'at' | 'label' | 'whole'>[] =>
+  stretches.map(({ at, words }) => ({ at, label: `${name} · ${words[0]}` }))
+
 /** The words that the Timeline's latest bars of transactions and groups have had up to this instant. */
 export function barLabels({ model, cursor }: PictureRun): string[] {
   const prefix = model.trace.prefix(cursor)
@@ -60,7 +68,9 @@ export function barLabels({ model, cursor }: PictureRun): string[] {
       spans.all
         .filter(({ at }) => at < prefix)
         .slice(-RECENT_BARS)
-        .flatMap((span) => lookOf(span, prefix).stages ?? []),
+        .flatMap((span) =>
+          span.declared ? labelledStretches(span.declared) : (lookOf(span, prefix).stages ?? []),
+        ),
     )
     .filter(({ at }) => at < prefix)
     .flatMap(({ label, whole }) => [label, whole?.label ?? label])
