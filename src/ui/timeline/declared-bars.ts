@@ -1,4 +1,5 @@
 /** Draws a declared transaction or group: a stretch for each of its states, and a tick at its commit point. */
+
 import {
   type DeclaredBar,
   duringQuestion,
@@ -6,6 +7,7 @@ import {
   type Stretch,
 } from '../../analysis/lesson/declared-bar.ts'
 import { type Span, untilNext } from '../../analysis/timeline/track.ts'
+import { countWhile } from '../../base/search.ts'
 import type { RecordIndex } from '../../trace/record.ts'
 import type { Box } from '../picture/sketch.ts'
 import { TONES } from '../picture/tones.ts'
@@ -41,8 +43,9 @@ export function drawCommitPoint(
 function stretchesIn({ moment, range }: Plot, bar: DeclaredBar, span: Span): (Stretch & Span)[] {
   const { trace } = moment.model
   const all = moment.isQuestionOpen ? duringQuestion(bar) : bar.stretches
+  const first = Math.max(0, countWhile(all, ({ at }) => trace.time(at) < range.from) - 1)
   // A stretch keeps its true end beyond the range, because its Details tell that.
-  const begun = untilNext(all.filter((stretch) => hasBegun(stretch, moment))).filter(
+  const begun = untilNext(all.slice(first).filter((stretch) => hasBegun(stretch, moment))).filter(
     ({ at }) => trace.time(at) <= range.to,
   )
   return begun
@@ -113,11 +116,12 @@ export function drawDeclared(plot: Plot, span: Span, declared: DeclaredBar, plac
   drawCommitPoint(plot, declared.commitPoint, place)
   const isShared = !owner.endsWith(name)
   const groupNames = kind === 'group' && isShared ? [name, name.split(' ', 2).join(' ')] : []
+  const placed = stretches.map((each) => ({ ...each, box: boxOf(each, plot.moment) }))
   let reach = place.left
   layers.during(span, (sketch, now) => {
-    const begun = stretches
+    const begun = placed
       .filter((each) => hasBegun(each, now))
-      .map((each) => ({ ...each, box: boxOf(each, now) }))
+      .map((each) => (each.end < now.prefix ? each : { ...each, box: boxOf(each, now) }))
     const { tone = 'plain', words = [] } = begun.at(-1) ?? {}
     const lastResorts =
       kind === 'group'

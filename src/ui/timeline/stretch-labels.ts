@@ -45,6 +45,7 @@ function between(
   from: number,
   to: number,
 ): Label | undefined {
+  if (to - from <= 2 * PADDING) return undefined
   const text = forms.find((form) => textWidth(form, size) <= to - from - 2 * PADDING)
   return text ? { text, x: from + PADDING, width: textWidth(text, size) } : undefined
 }
