@@ -58,6 +58,7 @@ test('the film server’s lane says for whom its disk reads', async () => {
 
 test.each([
   ['stable-storage', /^StablePut/, 'stablePutClose'],
+  ['byzantine-generals', /^Round 3/, 'generalDecided'],
   ['whole-file-or-pages', /^(?!Rewriting)./, 'sampleRead'],
 ])('in %s, a phase ends with its work', async (lesson, label, kind) => {
   const [{ model }] = pictureRuns(await stateAt(lesson, libraryDocument(lesson).story.at(-1).id))

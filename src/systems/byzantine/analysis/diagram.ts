@@ -18,6 +18,19 @@ function drawCost(lesson: Lesson, rounds: number): void {
   }))
 }
 
+/** Returns the number of rounds. The last ends when every general has decided or crashed. */
+function describeRounds(lesson: Lesson): number {
+  const undecided = new Set<string>()
+  let round = 0
+  for (const record of lesson.records('orderRound', 'generalDecided', 'crash')) {
+    if (record.type === 'orderRound') {
+      undecided.add(record.host)
+      if (record.round > round) lesson.phase(record, `Round ${++round}`)
+    } else if (undecided.delete(record.host) && undecided.size === 0) lesson.phase(record, '')
+  }
+  return round
+}
+
 export function describeLesson(lesson: Lesson): void {
   lesson.work((work) => describeWork(lesson, work))
   lesson.omit('timeouts', 'repeats')
@@ -40,9 +53,7 @@ export function describeLesson(lesson: Lesson): void {
     lesson.role(entity, general === 1 ? 'commander' : 'lieutenant')
     lesson.status(0, entity, loyalty, loyalty === 'traitor' ? 'loss' : 'plain')
   }
-  let round = 0
-  for (const record of lesson.records('orderRound'))
-    if (record.round > round) lesson.phase(record, `Round ${++round}`)
+  const round = describeRounds(lesson)
   for (const record of lesson.records('orderRejected'))
     lesson.mark(record, record.entity, record.reason, 'loss')
   const accepted = lesson.records('orderAccepted').filter(({ path }) => path.split(',').length <= 2)
