@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /**
- * @typedef {{ order?: number, programs?: string[], records?: string[], unless?: Trigger }} Trigger
+ * @typedef {{ order?: number, programs?: string[], records?: string[], evenUnstarted?: boolean, unless?: Trigger }} Trigger
  * @typedef {object} Settings the keys of system.json, all optional
  * @property {number} [order] sort key in lists of programs, checks and metrics; without one a system comes last
  * @property {string[]} dependencies the systems whose models this model may import
@@ -26,8 +26,10 @@ const NAMES = [
 const NUMBER = ['a number', Number.isFinite]
 /** @type {Keys[string]} */
 const OBJECT = ['an object', isObject]
+/** @type {Keys[string]} */
+const BOOLEAN = ['true or false', (value) => typeof value === 'boolean']
 const SYSTEM_KEYS = { order: NUMBER, dependencies: NAMES, lessons: OBJECT }
-const TRIGGER_KEYS = { programs: NAMES, records: NAMES, unless: OBJECT }
+const TRIGGER_KEYS = { programs: NAMES, records: NAMES, evenUnstarted: BOOLEAN, unless: OBJECT }
 
 /** @param {string} folder */
 export const namesIn = (folder) => (existsSync(folder) ? readdirSync(folder).sort() : [])

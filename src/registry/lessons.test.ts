@@ -8,6 +8,6 @@ test.each(['lost-reply', 'andrew-or-nfs', 'paxos'])(
   'the descriptions that are loaded early for %s are those that its run needs',
   (id) => {
     const document = libraryDocument(id)
-    expect(lessonsExpectedFor(document)).toEqual(lessonsFor(trial(document).trace))
+    expect(lessonsExpectedFor(document)).toEqual(lessonsFor(trial(document)))
   },
 )

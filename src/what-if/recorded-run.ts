@@ -30,9 +30,10 @@ export async function recordRun(
       },
     },
   )
-  const modules = await Promise.all(lessonsFor(trace).map(({ load }) => load()))
+  const run = { trace, setup: setups[0] as RunSetup, inputs }
+  const modules = await Promise.all(lessonsFor(run).map(({ load }) => load()))
   const model = buildLessonModel(
-    { trace, setup: setups[0] as RunSetup, inputs },
+    run,
     modules.map(({ describeLesson }) => describeLesson),
   )
   const own = ownInterventions(document, inputs.parameters)

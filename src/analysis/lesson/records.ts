@@ -81,16 +81,21 @@ export const programsOf = cached(
 export interface Trigger {
   readonly records?: readonly RecordName[]
   readonly programs?: readonly string[]
+  /** Its programs count even if a crash keeps them from starting. */
+  readonly evenUnstarted?: boolean
   /** Leaves a run to a system that builds on this one. */
   readonly unless?: Trigger
 }
 
 export function isTriggered(
-  trace: Trace,
-  { records = [], programs = [], unless }: Trigger,
+  run: LessonRun,
+  { records = [], programs = [], evenUnstarted, unless }: Trigger,
 ): boolean {
-  if (unless && isTriggered(trace, unless)) return false
+  if (unless && isTriggered(run, unless)) return false
+  const { trace, setup } = run
   const running = new Set(programsOf(trace).values())
+  if (evenUnstarted)
+    for (const { program } of Object.values(setup.programs ?? {})) running.add(program)
   return (
     records.some((type) => indexesOf(trace, type).length > 0) ||
     programs.some((name) => running.has(name))

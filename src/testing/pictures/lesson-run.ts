@@ -24,7 +24,7 @@ export function outcomeTitle(
 
 /** A figure as a function of the number of records that have happened; all by default. */
 export async function figureOf(run: Trial, name: string): Promise<(prefix?: number) => Figure> {
-  const modules = await Promise.all(lessonsFor(run.trace).map(({ load }) => load()))
+  const modules = await Promise.all(lessonsFor(run).map(({ load }) => load()))
   const descriptions = modules.map(({ describeLesson }) => describeLesson)
   const source = buildLessonModel(run, descriptions).figures.get(name)
   if (!source) throw new Error(`The run has no figure “${name}”.`)

@@ -15,7 +15,7 @@ export async function loadLessonModel(run: LessonRun): Promise<LessonModel> {
     import('../../analysis/lesson/build.ts'),
     import('../../registry/lessons.ts'),
   ])
-  const modules = await Promise.all(lessonsFor(run.trace).map(({ load }) => load()))
+  const modules = await Promise.all(lessonsFor(run).map(({ load }) => load()))
   const known = lessonModelOf(run)
   if (known && (known.since ?? 0) <= (run.since ?? 0)) return known
   const model = buildLessonModel(
