@@ -202,6 +202,23 @@ function hostsByAddress({ setup }: LessonRun): Map<number, EntityId> {
   )
 }
 
+/** An identifier begins with the number of its process's machine, as that machine's address ends with it. */
+const HOST_NUMBERS = 0x10000
+
+/** A frame for a process that has never sent anything, and that nobody takes, is lost only at that process's machine. */
+function atHomeOf(
+  pid: number,
+  all: Arrival<EntityId>[],
+  byAddress: ReadonlyMap<number, EntityId>,
+): Arrival<EntityId>[] {
+  if (all.length < 2 || all.some(({ lost }) => !lost)) return all
+  const [, home] =
+    [...byAddress].find(([address]) => address % HOST_NUMBERS === Math.floor(pid / HOST_NUMBERS)) ??
+    []
+  const own = all.filter(({ to }) => to === home)
+  return own.length > 0 ? own : all
+}
+
 function framePackets(run: LessonRun): Packet[] {
   const { trace, setup } = run
   const byAddress = hostsByAddress(run)
@@ -237,9 +254,10 @@ function framePackets(run: LessonRun): Packet[] {
     const wasReceived = ofKind(trace, entity, Kind.ignored).some(
       (i) => trace.field(i, 'ignored', 'receiver') === hop,
     )
+    const meant = to === NONE && !isMulticast ? atHomeOf(pid, all, byAddress) : all
     const arrivals = isMulticast
       ? all
-      : unicastOutcomes(trace, all, hop, trace.closeOf(queued), wasReceived)
+      : unicastOutcomes(trace, meant, hop, trace.closeOf(queued), wasReceived)
     const identity = [
       trace.parentOf(entity),
       type,
