@@ -90,26 +90,11 @@ function clausesOf(
     : [...ofProcesses(joined, 'joins'), ...ofProcesses(left, 'leaves')]
 }
 
-/** One multicast destroys its receivers within this time, as its signal passes along the cable. */
-const BURST_NS = 10_000
-
-/** The first of the departures that seem to coincide with a change, so that its label names them all. */
-function burstStart(trace: Trace, changes: readonly Change[], last: number): number {
-  const since = trace.time(changes[last]?.at ?? 0) - BURST_NS
-  const isDeparture = (change?: Change): boolean =>
-    change?.joined.length === 0 &&
-    trace.kind(change.at) !== Kind.crash &&
-    trace.time(change.at) >= since
-  let first = last
-  while (isDeparture(changes[first]) && isDeparture(changes[first - 1])) first--
-  return first
-}
-
 function statesOf(trace: Trace, members: readonly GroupMember[]): GroupState[] {
   const unit = members[0]?.name ? 'member' : 'machine'
   return changesOf(trace, members).flatMap((change, i, all) => {
     const { at, names } = change
-    const before = all[burstStart(trace, all, i) - 1]?.names ?? []
+    const before = all[i - 1]?.names ?? []
     if (names.length === 0) return { at, words: [] }
     const lists = [memberList(names), withRanges(names)]
     const lastingWords = [...lists, count(names.length, unit)]

@@ -6,7 +6,7 @@ import type { Highlights } from '../lesson/highlights.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { kernelMembers, membersAt } from '../lesson/process-groups.ts'
 import { groupOf } from '../sent-to.ts'
-import { listOf, memberList, withRanges } from '../wording/member-lists.ts'
+import { clauseAbout, listOf, memberList, withRanges } from '../wording/member-lists.ts'
 import { hostName } from '../wording/names.ts'
 import { declaredTracks } from './declared-tracks.ts'
 import { groupBars } from './group-bars.ts'
@@ -66,8 +66,14 @@ function addresseesOf(
 
 type Arrivals = Item['arrivals']
 
+interface Outcomes {
+  readonly members: Arrivals
+  /** The other machines at which an arrow ends. */
+  readonly others: Arrivals
+}
+
 /** A member that is down is missed too, although its interface records no loss. */
-function outcomesOf(model: LessonModel, item: Item): Arrivals {
+function outcomesOf(model: LessonModel, item: Item): Outcomes {
   const { trace, cards, outages, unfolded } = model.whole ?? model
   // A step may leave out the lanes of some receivers.
   const { arrivals } =
@@ -83,9 +89,17 @@ function outcomesOf(model: LessonModel, item: Item): Arrivals {
       outages.some((outage) => outage.host === host && outage.at < at && at < outage.end) &&
       arrivals.every(({ to }) => to.host !== host),
   )
-  return [...arrivals, ...down.map((to) => ({ to, at, lost: 'host down' }))]
-    .filter(({ to, lost }) => !lost || (lost !== 'ignored' && isMember(to.host)))
-    .sort((a, b) => a.to.host - b.to.host)
+  // A process may join while the frame is on its way.
+  const counts = ({ to, at, lost }: Arrivals[number]): boolean =>
+    isMember(to.host) ||
+    (!lost && !!addresseesOf(model, { ...item, at })?.includes(hostName(trace, to.host)))
+  const heard = arrivals.filter(({ lost }) => lost !== 'ignored')
+  return {
+    members: [...heard, ...down.map((to) => ({ to, at, lost: 'host down' }))]
+      .filter(counts)
+      .sort((a, b) => a.to.host - b.to.host),
+    others: heard.filter((arrival) => !counts(arrival)).sort((a, b) => a.to.host - b.to.host),
+  }
 }
 
 const namesOf = (arrivals: Arrivals, prefix: RecordIndex, isLost: boolean): string[] => [
@@ -101,21 +115,27 @@ function fateOf(arrivals: Arrivals, prefix: RecordIndex, list: typeof listOf): s
 
 function multicastLook(
   { label, arrivals, entity, end }: Item,
-  outcomes: Arrivals,
+  { members: outcomes, others }: Outcomes,
   prefix: RecordIndex,
 ): Look {
   const isVain = outcomes.length === 0 && end < prefix
   const fate = isVain ? 'reaches no member' : fateOf(outcomes, prefix, memberList)
   const missed = withRanges(namesOf(outcomes, prefix, true))
+  const outsiders = [false, true].flatMap((isLost) => namesOf(others, prefix, isLost))
+  const withOthers = (text: string): string =>
+    [text, ...clauseAbout(outsiders, 'is not a member', 'are not members')]
+      .filter(Boolean)
+      .join('; ')
+  const brief = missed ? `misses ${missed}` : `reaches ${namesOf(outcomes, prefix, false).length}`
   return {
-    label: `${label} ${fate}`.trim(),
+    label: `${label} ${withOthers(fate)}`.trim(),
     alias: `${label} ${fateOf(arrivals, prefix, listOf)}`,
     tone: missed ? 'loss' : 'group',
     entity,
+    isPointedAt: true,
     // The arrows name the message, so the bar says only what became of it.
     forms: [
-      fate || 'sent',
-      missed ? `misses ${missed}` : `reaches ${namesOf(outcomes, prefix, false).length}`,
+      ...new Set([withOthers(fate) || 'sent', missed ? withOthers(brief) : fate || 'sent', brief]),
     ],
   }
 }
@@ -137,6 +157,11 @@ export const multicastTrack = cached((model: LessonModel): Track => {
     model.unfolded.all
       .filter((item) => isMulticast(model, item))
       .map((item) => ({ ...item, end: Math.max(...item.arrivals.map(({ at }) => at)) })),
-    (item, prefix) => multicastLook(item, item.isSummary ? item.arrivals : outcomes(item), prefix),
+    (item, prefix) =>
+      multicastLook(
+        item,
+        item.isSummary ? { members: item.arrivals, others: [] } : outcomes(item),
+        prefix,
+      ),
   )
 })

@@ -37,6 +37,8 @@ export interface Look {
   readonly forms?: readonly string[]
   /** A former label, by which stored steps still find it. */
   readonly alias?: string | undefined
+  /** Its neighbours look alike, so a label beside it points at it. */
+  readonly isPointedAt?: boolean
   /** When a running timer will fire, in ns. */
   readonly due?: number
   /** They divide the bar. One that is too narrow for that has the tone of the latest. */

@@ -18,8 +18,6 @@ interface DrawnStretch {
   readonly texts: readonly string[]
 }
 
-/** A label may also name the departures of so short a time before its own. */
-const BURST_NS = 10_000
 const WIDE = { width: 1000, height: 500 }
 const NARROW = { width: 390, height: 400 }
 
@@ -74,9 +72,7 @@ function isTrueOf(
   const { trace } = model
   const [before, after] = [0, 1].map((ns) => trace.firstAt(trace.time(at) + ns))
   const { members, view, gone = [] } = group
-  const former = [before, trace.firstAt(trace.time(at) - BURST_NS)]
-    .flatMap((prefix) => truth(model, prefix))
-    .filter(({ name }) => name === group.name)
+  const former = truth(model, before).filter(({ name }) => name === group.name)
   const hasJoined = (name: string): boolean =>
     members.includes(name) && former.some((each) => !each.members.includes(name))
   const hasGone = (name: string): boolean =>
@@ -175,8 +171,11 @@ function multicastProblems(model: LessonModel, truth: Truth): string[] {
       return record.type === 'lost' && record.receiver >= 0 ? trace.nameOf(record.receiver) : []
     })
     return [label, ...forms].flatMap((text) => {
-      const missed = text.split('misses ').slice(1).flatMap(namesIn)
+      const [missed, outsiders] = [/misses ([^;]+)/, /; ([^;]+) (?:is|are) not/].map(
+        (form) => form.exec(text)?.slice(1).flatMap(namesIn) ?? [],
+      )
       const isTrue =
+        !outsiders.some((name) => members.includes(name)) &&
         missed.every((name) => members.includes(name)) &&
         lost.every((name) => missed.includes(name) || !members.includes(name))
       return isTrue ? [] : `“${text}” at ${trace.time(span.at)} ns, with the members ${members}`

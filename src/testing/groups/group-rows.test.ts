@@ -5,6 +5,7 @@ import { defaultInputs } from '../../document/default-inputs.ts'
 import { library, libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
 import { NONE } from '../../trace/record.ts'
+import { placeCauses } from '../../ui/picture/cause-places.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { sceneOf } from '../../ui/picture/scene.ts'
 import { timelineScenes } from '../../ui/timeline/scene.ts'
@@ -18,7 +19,7 @@ import { groupProblems } from './group-problems.ts'
 import { changesOf, TRUTHS } from './true-groups.ts'
 
 const SIZE = { width: 1000, height: 600 }
-const STATES = { tiers: 4, full: Number.POSITIVE_INFINITY }
+const STATES = { tiers: 3, full: Number.POSITIVE_INFINITY }
 const lessons = Object.keys(TRUTHS).map(libraryDocument)
 
 async function modelOf(id: string, faults: string[] = [], parameters = {}): Promise<LessonModel> {
@@ -182,4 +183,93 @@ test('the second group has no row until the answer founds it', async () => {
     'Another 256',
   )
   expect(rowsOf('answer to partition')).toContain('Another 256')
+})
+
+test.each([
+  ['k-of-n-replies', 'A'],
+  ['multicast-or-unicast', 'A'],
+  ['reply-implosion', 'A'],
+  ['nobody-holds-the-list', 'A'],
+  ['job-as-a-group', 'W1'],
+  ['name-lookup', 'C'],
+  ['host-selection', 'U'],
+])('%s keeps its groups if %s crashes before its program starts', async (id, client) => {
+  const { hosts } = (await modelOf(id)).setup
+  const faults = hosts.flatMap(({ name }) => (name.startsWith(client) ? `1ns:crash:${name}` : []))
+  const model = await modelOf(id, faults)
+  expect(model.outages).not.toEqual([])
+  expect(groupProblems(model, TRUTHS[id])).toEqual([])
+  const cursor = { time: model.trace.simulatedNs, ordinal: -1 }
+  const step = { to: cursor, figures: [...model.figures.keys()] }
+  expect(() => [model.work(), sceneOf([{ model, cursor }], step, SIZE)]).not.toThrow()
+})
+
+async function textsInRow(id: string, page: string, row: string): Promise<string[]> {
+  const { runs } = (await slidesOf(libraryDocument(id))).find(({ name }) => name === page)
+  const [{ rows, sketch }] = timelineScenes()(runs, SIZE, {
+    tab: 'timeline',
+    timeRange: null,
+    unfolded: [],
+  }).panels
+  const { y } = rows.find(({ name }) => name === row)
+  return sketch.shapes
+    .filter(({ at, text }) => at?.[1] === y && text !== row)
+    .map(({ text }) => text)
+}
+
+test('of two departures that seem to coincide, a label does not name only the second', async () => {
+  expect(await textsInRow('job-as-a-group', 'loss', 'Job’s group')).toEqual(['W1, W2, W3', 'W1'])
+})
+
+test('a short stretch leaves a long one its own words', async () => {
+  expect(await textsInRow('token-site', 'new-list', 'Sites')).toContain(
+    'ring 1: R1, R2, R3, R4; R1 is down',
+  )
+})
+
+test('a label between two multicasts points at its own', async () => {
+  const texts = await textsInRow('first-reply', 'half-way', 'Multicast')
+  expect(texts).not.toEqual([])
+  for (const text of texts) expect(text).toMatch(/^← |→$/)
+})
+
+const multicastsOf = (model: LessonModel): string =>
+  timelineOf(model).wordsOf('Multicast').join('|')
+
+test('a unicast that a bystander also loses is not a multicast', async () => {
+  const { unfolded } = await modelOf('ordered-multicast', ['15ms:crash:R1', '900ms:reboot:R1'])
+  const requests = unfolded.all.filter(({ label }) => label.startsWith('REQUEST'))
+  expect(new Set(requests.map(({ arrivals }) => arrivals.length))).toEqual(new Set([1]))
+})
+
+test('a multicast says so if one of its arrows ends outside the group', async () => {
+  expect(multicastsOf(await modelOf('first-reply', ['20ms:crash:S2']))).toContain(
+    'UPDATE #2 reaches S1, S3; misses S4, S5; S2 is not a member',
+  )
+  const parameters = { addressing: 'broadcast', removeAtMs: 30 }
+  expect(multicastsOf(await modelOf('chorus-ports', [], parameters))).toContain(
+    'm5 reaches S2, S3; S1 is not a member',
+  )
+})
+
+test('servers that join no group are not called a process group', async () => {
+  const { runs } = (await slidesOf(libraryDocument('name-lookup'))).find(
+    ({ name }) => name === 'answer to central',
+  )
+  expect(sceneOf(runs, undefined, SIZE)[0].sketch.shapes.map(({ text }) => text)).toContain(
+    'File servers',
+  )
+})
+
+test('the number of a resend stands at its own time, and not at the label of its repeats', async () => {
+  const model = await modelOf('job-as-a-group', ['60ms:crash:W2'])
+  const { at } = model.unfolded.all.find(({ dashed, node }) => dashed && node.name === 'W4')
+  const causes = [{ number: 1, at, records: [at], machine: 'W4', isFault: false }]
+  const { panels, x } = timelineScenes()(
+    [{ model, causes, cursor: { time: 4e8, ordinal: -1 } }],
+    SIZE,
+    { tab: 'timeline', timeRange: { from: 0, to: 2e9 }, unfolded: [] },
+  )
+  const [place] = placeCauses(panels, causes, model)
+  expect(Math.abs((place.instantX ?? place.at[0]) - x(model.trace.time(at)))).toBeLessThan(15)
 })

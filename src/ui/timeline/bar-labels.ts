@@ -136,11 +136,13 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
   // A session's transactions follow each other closely, so a full name would run past the next ones.
   const namesOf = (look: Look): readonly string[] =>
     formsOf(look).slice(model.overview && bar.stages?.length ? 1 : 0)
+  const pointing = (form: string, isLeft: boolean): string =>
+    !bar.isPointedAt ? form : isLeft ? `${form} →` : `← ${form}`
   const obstacles = [...row.map((each) => each.box), ...plot.signs]
   const placesOf = (forms: readonly string[]): Box[] =>
-    [true, false].flatMap((isLeft) =>
+    [!bar.isPointedAt, !!bar.isPointedAt].flatMap((isLeft) =>
       forms.flatMap((form) => {
-        const width = textWidth(form, size)
+        const width = textWidth(pointing(form, isLeft), size)
         const room = beside(width + CLEARANCE, isLeft)
         const isFree = room.x >= plot.left && !obstacles.some((each) => overlap(each, room))
         return (isFree && plot.sketch.firstFree([beside(width, isLeft)])) || []
@@ -152,7 +154,9 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
   if (!place) return false
   plot.layers.during(bar.life, (sketch, now) => {
     const look = bar.lookAt(now.prefix)
-    const text = namesOf(look).find((form) => textWidth(form, size) <= place.width)
+    const text = namesOf(look)
+      .map((form) => pointing(form, place.x < box.x))
+      .find((form) => textWidth(form, size) <= place.width)
     if (!text) return
     const own = beside(textWidth(text, size), place.x < box.x, boxAt(plot, bar, now))
     sketch.rect(growBox(own, 2), { fill: 'surface' })

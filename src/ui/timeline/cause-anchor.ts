@@ -24,5 +24,8 @@ export function anchor(
       each < now.prefix && trace.time(each) >= plot.range.from && trace.time(each) <= plot.range.to,
   )
   const row = node && rowAt(rows, node, at ?? 0)
-  if (!isDrawn && row && at !== undefined) tips.set(at, [plot.xOf(at, now), row.y])
+  // An arrow's target may be the label that it shares with much later ones.
+  const isSending =
+    at !== undefined && !tips.has(at) && targets.some(({ record, path }) => record === at && path)
+  if ((!isDrawn || isSending) && row && at !== undefined) tips.set(at, [plot.xOf(at, now), row.y])
 }

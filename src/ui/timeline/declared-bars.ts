@@ -14,9 +14,11 @@ import { TONES } from '../picture/tones.ts'
 import { addTarget } from './bar-target.ts'
 import { hasBegun, type Now } from './layers.ts'
 import type { Plot } from './plot.ts'
-import { labelStretches, type Room } from './stretch-labels.ts'
+import { labelStretches, type PlacedStretch, type Room } from './stretch-labels.ts'
 
 export const THINNEST = 3
+/** A stretch of this width has room for a label such as “−W3”. */
+const LABELLED = 42
 /** The names of rows by which stored steps know a bar. */
 const FORMER_ROWS = { transaction: ['Transaction', '↳ children'], group: ['Group'] } as const
 
@@ -80,6 +82,12 @@ function matchesOf(
   return [...new Set(rows.flatMap((row) => names.flatMap((name) => highlights.of(name, row))))]
 }
 
+/** After a change that is too brief to label, the next would seem to be the only one. */
+function withoutPartialNews<T extends PlacedStretch>(stretch: T, i: number, all: readonly T[]): T {
+  const isPartial = i > 1 && (all[i - 1]?.box.width ?? 0) < LABELLED
+  return isPartial && stretch.lastingWords ? { ...stretch, words: stretch.lastingWords } : stretch
+}
+
 /** Returns where the bar or its label ends. */
 export function drawDeclared(plot: Plot, span: Span, declared: DeclaredBar, place: Place): number {
   const { layers, xOf } = plot
@@ -116,7 +124,9 @@ export function drawDeclared(plot: Plot, span: Span, declared: DeclaredBar, plac
   drawCommitPoint(plot, declared.commitPoint, place)
   const isShared = !owner.endsWith(name)
   const groupNames = kind === 'group' && isShared ? [name, name.split(' ', 2).join(' ')] : []
-  const placed = stretches.map((each) => ({ ...each, box: boxOf(each, plot.moment) }))
+  const placed = stretches
+    .map((each) => ({ ...each, box: boxOf(each, plot.moment) }))
+    .map(withoutPartialNews)
   let reach = place.left
   layers.during(span, (sketch, now) => {
     const begun = placed

@@ -160,8 +160,8 @@ function chooseNodes(view: View, height: number): LessonNode[] {
   )
   const messages = spansIn(model.trace, messagesOf(model), range, MOST_MESSAGES)
   if (view.unfolded.includes(EVERYTHING) || all.length * GOOD_PITCH <= height) return all
-  // The two runs are compared on the lanes that the author names, also where one leaves them idle.
-  if (view.isCompared && asked && all.length * TIGHT_PITCH + REST_HEIGHT <= height) return all
+  // The two runs are compared on all their lanes if those fit, also where one leaves them idle.
+  if (view.isCompared && all.length * TIGHT_PITCH + REST_HEIGHT <= height) return all
   const marked = new Set([...highlighted.values()].flat().flatMap(nodesOf))
   const talking = new Set(messages.flatMap((item) => [...nodesOf(item), ...(item.via ?? [])]))
   const rankOf = (node: LessonNode): number => {

@@ -127,9 +127,18 @@ export function labelStretches(
   for (const [i, stretch] of stretches.slice(0, -1).entries()) {
     const { box, words, tone } = stretch
     if (box.x < taken) continue
-    // Short stretches share the words that are true of them all.
+    // Short stretches share the words that are true of them all, up to one that has room to say more.
     const different = stretches.find(
-      (each, n) => n > i && (each.words.at(-1) !== words.at(-1) || each.tone !== tone),
+      (each, n) =>
+        n > i &&
+        (each.words.at(-1) !== words.at(-1) ||
+          each.tone !== tone ||
+          between(
+            each.words.slice(0, -1),
+            sizeIn(box),
+            each.box.x,
+            Math.min(limit, endOf(each.box)),
+          )),
     )
     const label =
       between(

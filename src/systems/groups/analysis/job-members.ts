@@ -118,12 +118,13 @@ export function describeMember(lesson: Lesson, member: Member, members: readonly
   drawHistory(lesson, member)
 }
 
-function drawHistory(lesson: Lesson, { host, role, changes }: Member): void {
+function drawHistory(lesson: Lesson, { host, role, changes }: Member, name = role): void {
   for (const [i, { index, state }] of changes.entries()) {
     const end = changes[i + 1]?.index
     if (state === 'suspended' && role === 'worker')
       lesson.span(index, end, host, state, { tone: TONES[state] })
-    if (state === 'destroyed') lesson.mark(index, host, `${role} ends`, 'muted')
+    if (state === 'destroyed')
+      lesson.mark(index, host, `${name} ends`, 'muted', undefined, `${role} ends`)
     if (state === 'orphan' && role === 'worker')
       lesson.span(index, end, host, 'orphaned', { tone: 'loss' })
     if (state === 'suspended orphan')
@@ -166,7 +167,8 @@ export function describeSandboxMembers(lesson: Lesson, members: readonly Member[
   lesson.stage(SANDBOX_STAGE, { overrides: true })
   for (const member of members) {
     const { process, host, changes } = member
-    drawHistory(lesson, member)
+    // Between close rows, “worker ends” could be taken for the neighbour's.
+    drawHistory(lesson, member, host.toLowerCase())
     for (const [i, change] of changes.entries()) {
       const { state } = change
       const tone = TONES[state]

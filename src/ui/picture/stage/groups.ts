@@ -108,8 +108,8 @@ function outlinesOf(layout: StageLayout, members: readonly PlacedMachine[]): Out
 }
 
 /** Returns false if other texts leave it no room. */
-function drawName(sketch: Sketch, { band }: Outline, group: string): boolean {
-  const full = `Process group: ${group}`
+function drawName(sketch: Sketch, { band }: Outline, group: string, isJoined: boolean): boolean {
+  const full = isJoined ? `Process group: ${group}` : group
   const name = textWidth(full, TYPE) + 8 <= band.width && !/group/i.test(group) ? full : group
   const width = textWidth(name, TYPE)
   const slack = Math.max(0, (band.width - width) / 2 - CORNER)
@@ -158,7 +158,7 @@ export function drawGroups(sketch: Sketch, moment: Moment, layout: StageLayout):
     let isNamed = false
     for (const outline of outlines)
       if (!isNamed || textWidth(name, TYPE) <= outline.band.width)
-        isNamed = drawName(sketch, outline, name) || isNamed
+        isNamed = drawName(sketch, outline, name, moment.model.processGroups.length > 0) || isNamed
     sketch.description += ` ${name}: ${members.map(({ node }) => node.name).join(', ')}.`
   }
 }
