@@ -37,7 +37,9 @@ import { recordToExplain } from './record-to-explain.ts'
 
 export function inspect(at: Looked, name: string, record?: RecordIndex): Inspection | null {
   const { trace } = at
-  const entity = trace.find(name)
+  // The jobs of two terminals can have groups of one name, and only the record tells them apart.
+  const own = record !== undefined && record < trace.length ? trace.entity(record) : NONE
+  const entity = own !== NONE && trace.nameOf(own) === name ? own : trace.find(name)
   if (entity === NONE) return null
   const shown = subjectOf(trace, entity)
   const look = LOOKS.get(trace.typeOf(shown)) ?? lookAnything
