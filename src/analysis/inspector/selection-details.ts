@@ -108,10 +108,7 @@ function lastMomentOf(now: Looked, { at, end }: Span): Looked {
 
 function ofBar(now: Looked, bar: NonNullable<Selected['bar']>, then: Inspection): Details {
   const asOf = { term: 'as of', value: bar.end === bar.at ? 'this event' : 'the bar’s last moment' }
-  const heading = [
-    { term: 'about', value: replaceTransactionIds(now.trace, then.title) },
-    ...(bar.end < now.prefix ? [asOf] : []),
-  ]
+  const heading = [{ term: 'about', value: then.title }, ...(bar.end < now.prefix ? [asOf] : [])]
   const more = then.facts.length > 0 ? [...heading, ...then.facts] : []
   const facts = timesOf(now, bar)
   return { ...then, title: bar.title, badge: null, note: null, costs: [], facts, more }
@@ -150,6 +147,20 @@ function ofEntity(
   }
 }
 
+function withTransactionNames(
+  model: LessonModel | null,
+  { trace }: Looked,
+  found: Inspection,
+): Inspection {
+  const named = (text: string): string =>
+    replaceTransactionIds(trace, text).replace(
+      /(?<![\w/])T\d+\b/g,
+      (id) => model?.transactionNames.get(id) ?? id,
+    )
+  const facts = found.facts.map((fact) => ({ ...fact, value: named(fact.value) }))
+  return { ...found, title: named(found.title), facts }
+}
+
 /** Null if the run has no such entity. */
 export function selectionDetails(
   model: LessonModel | null,
@@ -168,7 +179,11 @@ export function selectionDetails(
       ? { ...item, title: `${item.node.name}: ${label}` }
       : selected.bar
   const look = (): Inspection =>
-    inspect(bar ? lastMomentOf(now, bar) : now, entity, record) as Inspection
+    withTransactionNames(
+      model,
+      now,
+      inspect(bar ? lastMomentOf(now, bar) : now, entity, record) as Inspection,
+    )
   const inspection = withMessageLabels(model, look)
   // A group's bar names its own members. Those of a job or a view need not be those in the kernels' tables.
   const isGroup = now.trace.typeOf(now.trace.find(entity)) === EntityType.group

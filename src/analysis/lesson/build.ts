@@ -263,6 +263,7 @@ export function buildLessonModel(
     levels: draft.levels,
     groups: groupsOf(draft, nodes),
     processGroups: draft.processGroups,
+    transactionNames: draft.transactionNames,
     items: items === all ? unfolded : new Intervals(items),
     unfolded,
     decidedMessages: () =>

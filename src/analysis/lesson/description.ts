@@ -192,6 +192,8 @@ export interface Lesson extends LessonRun {
   group(label: string, members: readonly Where[], options?: GroupOptions): void
   /** Declares a group that the lesson is about. Its members decide its bars, its outline and whom a multicast misses. */
   processGroup(group: ProcessGroup): void
+  /** What Details call the transaction with an id, if the system counts them in its own way. */
+  transactionName(id: string, name: string): void
   /** The node's state in a few words; '' clears it. A step may also call it `alias`. */
   status(at: When, where: Where, text: string, tone?: Tone, alias?: string): void
   /**

@@ -49,6 +49,7 @@ export class Draft {
   readonly groups: (GroupOptions &
     Pick<Group, 'label' | 'membership'> & { readonly members: readonly Where[] })[] = []
   readonly processGroups: ProcessGroup[] = []
+  readonly transactionNames = new Map<string, string>()
   readonly occupants = new ChipDraft()
   readonly items: DraftItem[] = []
   readonly summaries: DraftItem[] = []
@@ -169,6 +170,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     },
     phase: (from, text) => draft.phases.push({ at: indexOf(from), text, tone: 'muted' }),
     event: (at, sentence) => draft.events.set(indexOf(at), sentence),
+    transactionName: (id, name) => draft.transactionNames.set(id, name),
     bars: (declare) => draft.bars.push(declare),
     work: (describe) => draft.work.push(describe),
     stage: (plan, { overrides = false } = {}) => {

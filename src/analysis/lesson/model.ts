@@ -158,6 +158,8 @@ export interface LessonModel extends LessonRun {
   readonly lanes: readonly LessonNode[]
   readonly groups: readonly Group[]
   readonly processGroups: readonly ProcessGroup[]
+  /** By id, where the system names its transactions itself. */
+  readonly transactionNames: ReadonlyMap<string, string>
   /** What the sequence diagram draws, with repeats collapsed. */
   readonly items: Intervals<Item>
   readonly unfolded: Intervals<Item>

@@ -248,4 +248,6 @@ function describeTransactions(lesson: Lesson): void {
 export function describeTracks(lesson: Lesson): void {
   describeGroups(lesson)
   describeTransactions(lesson)
+  for (const { ids } of transactionsOf(lesson.trace))
+    for (const id of ids) lesson.transactionName(id, attemptName(lesson.trace, id))
 }
