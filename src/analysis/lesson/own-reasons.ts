@@ -5,7 +5,7 @@ import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Decision, Operation } from '../../trace/work.ts'
 import { servedBy } from '../served.ts'
 import type { LessonModel } from './model.ts'
-import { decisionsBehind, originOf } from './slice.ts'
+import { decisionsBehind, originOf, triggerOf } from './slice.ts'
 import { decisionsAt } from './work.ts'
 
 /** The operation for which a record works. A timer that an ended one has left may join a shared one, such as the next election. */
@@ -45,6 +45,33 @@ export function verdictsOfBar(model: LessonModel, first: RecordIndex, prefix: nu
   return verdictsAt(model, operation?.end ?? NONE)
 }
 
+/** A conclusion explains only its own record, and the marks of its instant. */
+export function isConcludedBefore(
+  { trace, unfolded }: LessonModel,
+  { at, isConclusion }: Decision,
+  record: RecordIndex,
+): boolean {
+  if (!isConclusion || at >= record) return false
+  return (
+    trace.time(at) < trace.time(record) ||
+    !unfolded.all.some((item) => item.at === record && item.type === 'mark')
+  )
+}
+
+/** A program may decide on several messages before its kernel sends the first. The records then lead from each to the last decision. */
+function isLastOfBatch(model: LessonModel, { at, process, rule, act, host }: Decision): boolean {
+  const before = process === undefined ? [] : decisionsBehind(model, triggerOf(model.trace, at))
+  const other = before.find(
+    (each) => each.process === process && each.rule === rule && each.act !== act,
+  )
+  return (
+    !!other &&
+    !model.unfolded.all.some(
+      (item) => item.node.host === host && item.at >= other.at && item.at < at,
+    )
+  )
+}
+
 /** The decisions that an event carries out. The bar of a whole operation also says where its time went. */
 export function reasonsOf(model: LessonModel, record: RecordIndex, prefix: number): Decision[] {
   if (record >= prefix) return []
@@ -54,10 +81,11 @@ export function reasonsOf(model: LessonModel, record: RecordIndex, prefix: numbe
   // What a kernel has decided about one Send is no reason for the next.
   const isOfOtherSend = ({ at, isShared }: Decision): boolean =>
     !!isShared && ![NONE, exchangeOf(at)].includes(exchangeOf(record))
-  return [
-    ...decisionsBehind(model, record).filter((each) => !isOfOtherSend(each)),
-    ...verdictsOfBar(model, record, prefix),
-  ]
+  const isOwn = (each: Decision): boolean =>
+    !isOfOtherSend(each) &&
+    !isConcludedBefore(model, each, record) &&
+    (each.at === record || !isLastOfBatch(model, each))
+  return [...decisionsBehind(model, record).filter(isOwn), ...verdictsOfBar(model, record, prefix)]
 }
 
 const drawnExchanges = cached(

@@ -35,7 +35,10 @@ export interface WorkDraft {
     act: string,
     reason: string,
     options?: Partial<
-      Pick<Decision, 'rule' | 'isShared' | 'isTiming' | 'metric' | 'changesStage' | 'about'>
+      Pick<
+        Decision,
+        'rule' | 'isShared' | 'isTiming' | 'isConclusion' | 'metric' | 'changesStage' | 'about'
+      >
     > &
       Grounds,
   ): void

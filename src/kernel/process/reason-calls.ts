@@ -30,11 +30,17 @@ export const whyNoReply = ({ result }: Pick<Answer, 'result'>, to: Pid): string 
 
 export class BecauseCall extends SystemCall<
   Ground,
-  { words?: Words; grounds: (Ground | undefined)[]; isRefusal?: boolean }
+  { words?: Words; grounds: (Ground | undefined)[]; isRefusal?: boolean; isConclusion?: boolean }
 > {
   /** Names what the decision needs besides the program's latest step, such as the other votes. */
   restsOn(...grounds: readonly (Ground | undefined)[]): this {
     this.args.grounds.push(...grounds)
+    return this
+  }
+
+  /** Says that the decision ends a piece of work, and is no reason for what the program does next. */
+  concludes(): this {
+    this.args.isConclusion = true
     return this
   }
 }
@@ -61,7 +67,7 @@ function state(
   process: Process,
   at: RecordIndex,
   [act, reason, rule]: Words,
-  { grounds, isRefusal }: BecauseCall['args'] = { grounds: [] },
+  { grounds, isRefusal, isConclusion }: BecauseCall['args'] = { grounds: [] },
 ): void {
   if (!work || at === NONE) return
   const nameOf = (entity: EntityId = NONE): string => {
@@ -83,6 +89,7 @@ function state(
     rule: rule ?? act.replace(MACHINES, '').replace(/\d+/g, ''),
     restsOn: grounds.filter((each): each is Ground => each !== undefined && each < at),
     ...(isRefusal && { isRefusal }),
+    ...(isConclusion && { isConclusion }),
   })
 }
 

@@ -15,8 +15,12 @@ interface Props {
 
 export function Reasons({ model, record, prefix }: Props): ReactElement | null {
   if (!model || record === undefined) return null
-  const sentences = reasonsOf(model, record, prefix).map((each) => decisionSentence(model, each))
-  if (sentences.length === 0) return null
+  const { trace } = model
+  const reasons = reasonsOf(model, record, prefix)
+  if (!reasons[0]) return null
+  const sentences = reasons.map((each) => decisionSentence(model, each))
+  // The records show that an event follows from a decision's work, but not that it carries the decision out.
+  if (trace.time(reasons[0].at) < trace.time(record)) sentences.unshift('Preceding decision:')
   return (
     <p className="told reasons">
       <Bold text={sentences.join(' ')} />

@@ -29,7 +29,10 @@ export function afs1Client(server: Connection, cache: DiskCache): DirectoryClien
       cached.has(path) && (yield* cache.get(yield* server.call(Request.testAuth, ROOT, path)))
     const rule = 'AFS-1 asks the server at every open'
     if (copy) {
-      yield* Because('uses its cached copy', `${rule}, and the server reports no change`)
+      yield* Because(
+        'uses its cached copy',
+        `${rule}, and the server reports no change`,
+      ).concludes()
       return copy
     }
     yield* Because(
@@ -47,7 +50,7 @@ export function afs1Client(server: Connection, cache: DiskCache): DirectoryClien
     open: (path, mode) =>
       openWhole(mode, load(path), function* (bytes) {
         yield* cache.put(yield* server.write(Request.storeData, ROOT, path, bytes), bytes)
-        yield* Because('completes its write', 'the server has stored the whole file')
+        yield* Because('completes its write', 'the server has stored the whole file').concludes()
         cached.add(path)
       }),
     *makeDirectory(path) {

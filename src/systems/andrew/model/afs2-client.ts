@@ -133,7 +133,7 @@ export class Afs2Client implements DirectoryClient {
         ? Because(
             'uses its cached copy',
             'it still holds a callback, the server’s promise to report any change',
-          )
+          ).concludes()
         : Because(
             'validates its copy',
             'without a valid callback it must ask the server whether the copy is current',
@@ -168,6 +168,6 @@ export class Afs2Client implements DirectoryClient {
       yield* Because(
         'completes its write',
         'the server has stored the whole file and has tried to break any other callbacks',
-      )
+      ).concludes()
   }
 }

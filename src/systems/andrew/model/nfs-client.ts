@@ -41,14 +41,20 @@ export class NfsClient implements DirectoryClient {
     const file = { ...(found ?? (yield* this.create(Request.createFile, path))) }
     if (file.isDirectory) throw new FileError('isDirectory', path)
     if (found)
-      yield* Because('checks the file’s version', 'an NFS client asks the server at every open')
+      yield* Because(
+        'checks the file’s version',
+        'an NFS client asks the server at every open',
+      ).concludes()
     return {
       size: file.size,
       read: (offset, count) => this.read(path, file, offset, count),
       write: (offset, bytes) => this.write(file, mode, offset, bytes),
       *close() {
         if (mode !== 'read')
-          yield* Because('completes its write', 'the server has written each block to its disk')
+          yield* Because(
+            'completes its write',
+            'the server has written each block to its disk',
+          ).concludes()
       },
     }
   }

@@ -40,7 +40,7 @@ export const MAPPER_ARGS = {
 export class MappingError extends Error {}
 
 function* abandon(outcome: string, reason: string): Step<never> {
-  yield* Because('abandons the access', reason)
+  yield* Because('abandons the access', reason).concludes()
   throw new MappingError(outcome)
 }
 
@@ -124,7 +124,7 @@ export class Mapping {
     this.resident.set(page, copy)
     yield* Compute(1000)
     yield* Emit('mappedLoad', { page, value: copy.bytes[0] ?? 0 })
-    if (held) yield* Because(`uses its copy of page ${page}`, this.whyTrusted)
+    if (held) yield* Because(`uses its copy of page ${page}`, this.whyTrusted).concludes()
     return copy
   }
 

@@ -108,9 +108,12 @@ function* save(state: EditorState, number: number, base: number): Step<boolean> 
   if (isSaved) yield* State(FILE_OBJECT, Field.denotes, version, 0)
   yield* Emit('saveEnded', { save: number, version: isSaved ? version : 0 })
   if (isSaved)
-    yield* Because('completes its save', 'the directory has swapped the name to the new version')
+    yield* Because(
+      'completes its save',
+      'the directory has swapped the name to the new version',
+    ).concludes()
   else if (swapped.why === Refused.changed)
-    yield* Because('cannot save', 'another editor has saved a newer version first')
+    yield* Because('cannot save', 'another editor has saved a newer version first').concludes()
   else yield* givesUp(swapped.isSilent ? IN_DOUBT : 'cannot save', swapped)
   yield* Show('saved', isSaved ? versionName(version) : swapped.isSilent ? 'unknown' : 'no')
   if (isSaved) return true
@@ -168,7 +171,10 @@ export function* nameReader({ directories, stores, length, times }: ReaderOption
     yield* Emit('versionRead', { version, outcome })
     if (got.value === null) yield* givesUp('abandons the read', got)
     else
-      yield* Because('reads one whole version', 'a version never changes once it has been created')
+      yield* Because(
+        'reads one whole version',
+        'a version never changes once it has been created',
+      ).concludes()
     if (got.value !== null) yield* State(FILE_OBJECT, Field.denotes, version, 0)
   }
 }

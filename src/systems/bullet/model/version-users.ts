@@ -84,7 +84,7 @@ export function* versionWriter(writing: Writing): Program {
         overwrites
           ? `${machineOf(writing.servers[0] as Pid)} has overwritten every part of the file`
           : `${machineOf(writing.servers[0] as Pid)} has stored the new version under the file’s name`,
-      )
+      ).concludes()
     yield* Show('saved', version === 0 ? 'no' : versionName(version))
   }
 }
@@ -161,7 +161,7 @@ function* open(reader: Reader, into: Segment, copies: Map<number, Uint8Array>): 
       reader.validates
         ? 'the server reports that the file is unchanged'
         : 'the name still points to the cached version',
-    )
+    ).concludes()
     yield* State(FILE_OBJECT, Field.denotes, version, 0)
     return
   }

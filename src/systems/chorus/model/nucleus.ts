@@ -66,7 +66,7 @@ function* enqueue(port: Port, id: number, migrated: boolean): Program {
 
 export function* drop(id: number, outcome: string, reason: string): Program {
   yield* Emit('portDropped', { message: id, reason: outcome })
-  yield* Because(`gives up on m${id}`, reason)
+  yield* Because(`gives up on m${id}`, reason).concludes()
 }
 
 function* attach(port: Port, ids: readonly number[] = []): Program {

@@ -71,7 +71,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
         service === 'circuit'
           ? `a read of a stream returns whatever has arrived, up to ${readBytes} bytes`
           : 'each read returns exactly one message'
-      work.because(end, host, `needs ${pieces}`, reason, { rule: 'reads' })
+      work.because(end, host, `needs ${pieces}`, reason, { rule: 'reads', isConclusion: true })
       add(last, done(`gets ${bytes}`, `${host} gets ${bytes} in ${pieces}`), end)
     }
   }

@@ -28,7 +28,7 @@ export function* client(args: Arguments<typeof CLIENT_ARGS>): Program {
       else if (args.redirects === 'followed') hint = Math.max(0, Number(reply.text) - 1)
     }
     yield* Emit('ejectUnavailable', { attempts: failures })
-    yield* Because('gives up its invocation', 'none of its attempts has been confirmed')
+    yield* Because('gives up its invocation', 'none of its attempts has been confirmed').concludes()
   }
 
   for (let id = 1; id <= args.deliveries; id++) {

@@ -49,7 +49,7 @@ export function* controlJob(
       if (!(yield* retryByUnicast(order, member)))
         reason = 'it presumes that a process which never answers is dead'
   }
-  yield* Because(`considers ${name} done`, reason)
+  yield* Because(`considers ${name} done`, reason).concludes()
   return kernels.size
 }
 

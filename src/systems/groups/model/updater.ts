@@ -82,7 +82,8 @@ function* zeroReliable({ group, about, incarnation }: UpdaterOptions, n: number)
 function* oneReliable(updating: UpdaterOptions, n: number, offsets: Offsets): Program {
   const first = yield* Send(updating.group, question(updating, n))
   yield* read(updating, first, offsets)
-  if (first.message) yield* Because('reports OK', 'a group Send ends at the first reply')
+  if (first.message)
+    yield* Because('reports OK', 'a group Send ends at the first reply').concludes()
   yield* Show('outcome', first.result === 'replied' ? 'one-heard' : 'no-answer')
 }
 
@@ -169,11 +170,11 @@ function* allReliable(updating: UpdaterOptions, n: number, offsets: Offsets): Pr
     yield* Show('replies', members.length - missing.size)
   }
   yield* missing.size === 0
-    ? Because('reports OK', 'every replica on its list has replied')
+    ? Because('reports OK', 'every replica on its list has replied').concludes()
     : Because(
         'reports failure',
         `it needs every replica’s reply, but has none from ${machineOf(...missing)}`,
-      )
+      ).concludes()
   yield* Show('outcome', missing.size === 0 ? 'all-heard' : 'some-missing')
 }
 

@@ -46,7 +46,10 @@ export const roomCaller = defineProgram({
         })
     }
     yield* Emit('pingFailed', {})
-    yield* Because('gives up the call', `none of its ${ATTEMPTS} attempts has had a reply in time`)
+    yield* Because(
+      'gives up the call',
+      `none of its ${ATTEMPTS} attempts has had a reply in time`,
+    ).concludes()
   },
 })
 

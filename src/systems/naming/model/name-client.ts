@@ -115,7 +115,7 @@ function* open(options: Lookup, name: number, known: Known): Step<boolean> {
     yield* Because(`drops its hint for n${name}`, failure)
   }
   yield* Emit('nameOpened', { entry: name, outcome: 'failed' })
-  yield* Because(`cannot open n${name}`, failure)
+  yield* Because(`cannot open n${name}`, failure).concludes()
   return false
 }
 

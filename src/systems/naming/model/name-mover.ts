@@ -46,7 +46,10 @@ function* handOver({ from, to, names }: Move): Step<boolean> {
     ? [`${machineOf(from)}’s`, `${machineOf(from)} has released its names`]
     : ['the lost', 'no server has the names']
   if (taken.message)
-    yield* Because('completes the move', `${machineOf(to)} has taken over ${whose} names`)
+    yield* Because(
+      'completes the move',
+      `${machineOf(to)} has taken over ${whose} names`,
+    ).concludes()
   else yield* Because('cannot finish the move', `${released}, but ${whyNoReply(taken, to)}`)
   return !!taken.message
 }

@@ -130,7 +130,7 @@ function describeReads(
       isReplicated(model.setup, record.path)
         ? `${found} a majority of the file servers${atSiteOf(model.setup, record.path)}`
         : `${found} its only file server`,
-      { rule: 'reads' },
+      { rule: 'reads', isConclusion: true },
     )
   }
 }

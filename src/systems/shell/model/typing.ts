@@ -106,7 +106,7 @@ function* loginRelay(): Program {
 
 function* consume(supplier: Pid, line: string, reason: string): Program {
   yield* Emit('lineConsumed', { supplier, line })
-  yield* Because('reads the line', reason)
+  yield* Because('reads the line', reason).concludes()
 }
 
 function* askForLines(terminal: Pid, asksAgain: boolean): Program {

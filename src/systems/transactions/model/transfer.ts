@@ -126,7 +126,7 @@ export function* auditor(work: Work): Program {
       yield* Because(
         'completes the audit',
         `the server has read all ${found.length} values from its disk`,
-      )
+      ).concludes()
       return
     }
     yield* Delay(PAUSE_NS)

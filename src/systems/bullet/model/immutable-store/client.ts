@@ -144,7 +144,10 @@ export function* copyVersions(
       })
       yield* copy.value === null
         ? Because('gives up the copy', copy.reason ?? copy.why)
-        : Because('completes the copy', `${machineOf(other)} confirms that it has the new version`)
+        : Because(
+            'completes the copy',
+            `${machineOf(other)} confirms that it has the new version`,
+          ).concludes()
     }
   }
 }

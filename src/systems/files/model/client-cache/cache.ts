@@ -35,7 +35,7 @@ export interface Copy {
 }
 
 function* use({ version }: Copy, reason: string): Step<true> {
-  yield* Because(`uses its cached v${version}`, reason)
+  yield* Because(`uses its cached v${version}`, reason).concludes()
   return true
 }
 
@@ -132,7 +132,7 @@ export class ClientCache {
       const need = before
         ? `it must not use its cached v${before.version} unchecked`
         : 'it has no cached copy'
-      yield* Because('cannot open the file', `${need}, and ${this.whyFailed(answer)}`)
+      yield* Because('cannot open the file', `${need}, and ${this.whyFailed(answer)}`).concludes()
       return null
     }
     const copy = { bytes: buffer.bytes.slice(), version: versionIn(buffer.bytes), asOf }
@@ -155,7 +155,7 @@ export class ClientCache {
       yield* Because(
         'gives up storing the file',
         `it needs the server’s ACK, but ${this.whyFailed(answer)}`,
-      )
+      ).concludes()
       return false
     }
     const version = versionOf(answer.message.value)

@@ -112,7 +112,7 @@ function* call(
     if (result?.[0] !== sequence)
       return yield* reject(packet, result ? 'old result' : 'bad checksum')
     yield* Emit('secureAccepted', { conversation: id, message: resultText(result) })
-    yield* Because('accepts a result', whyAccepted(key))
+    yield* Because('accepts a result', whyAccepted(key)).concludes()
     return 'ok'
   })
 }
@@ -138,7 +138,7 @@ export function* client(args: Arguments<typeof SECURE_CLIENT_ARGS>, self: Pid): 
       : 'no key'
     if (outcome !== 'ok') conversation = null
     yield* Emit('rpcEnded', { call: n, outcome })
-    if (outcome !== 'ok') yield* Because(`abandons call ${n}`, FAILURES[outcome])
+    if (outcome !== 'ok') yield* Because(`abandons call ${n}`, FAILURES[outcome]).concludes()
     yield* idle(self, THINK_NS)
   }
   yield* idle(self, NEVER)

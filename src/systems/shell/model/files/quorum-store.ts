@@ -113,7 +113,7 @@ export class QuorumStore implements Store {
           'repairs a replica',
           `${machineOf(server)} had missed v${newest.version} of ${label}`,
           Rule.repair,
-        )
+        ).concludes()
     }
     return newest
   }

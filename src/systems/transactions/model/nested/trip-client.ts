@@ -189,7 +189,7 @@ export class Attempt {
         `aborts the child ${path}`,
         `that child’s ${name} booking has failed${hasAlternative ? `, but its parent can try another ${name}` : ''}`,
         'aborts a child',
-      )
+      ).concludes()
     return commits
   }
 
