@@ -1,12 +1,13 @@
 /** Answers “Why this event?” with the decisions in the event's backward slice. */
 import { hasFailed, invariantsAt } from '../analysis/invariants.ts'
 import {
+  isConcludedBefore,
   isOfHiddenService,
   operationOf,
   reasonsOf,
   verdictsAt,
 } from '../analysis/lesson/own-reasons.ts'
-import { decisionsBehind, isRequest, originOf, sliceOf } from '../analysis/lesson/slice.ts'
+import { isRequest, originOf, sliceOf } from '../analysis/lesson/slice.ts'
 import { machineName } from '../analysis/lesson/work.ts'
 import { Kind } from '../trace/kinds.ts'
 import type { RecordIndex } from '../trace/record.ts'
@@ -51,16 +52,26 @@ interface Scope {
   readonly operation: Operation | undefined
 }
 
-/** Of the decisions in a slice, those since the operation's start, and the earlier ones on which they say that they rest. */
+/** Of the decisions in a slice, the operation's own, and the earlier ones on which they say that they rest. */
 function ownDecisions(context: Context, latestFirst: Decision[], scope: Scope): Decision[] {
   const { model } = context.run
   const { since, until, operation } = scope
   if (since === undefined) return latestFirst
-  const carriedOut = decisionsBehind(model, until).map(({ at }) => at)
+  const carriedOut = reasonsOf(model, until, until + 1).map(({ at }) => at)
   const named = new Set([...carriedOut, ...(operation?.restsOn ?? [])])
   let first = since
+  const isForeign = (each: Decision): boolean => {
+    const origin = each.about ?? originOf(model, each.at)
+    const isConcurrent =
+      isRequest(model, origin) && origin !== since && origin !== originOf(model, until)
+    return (
+      isConcurrent ||
+      isOfHiddenService(model, each) ||
+      (!operation && isConcludedBefore(model, each, until))
+    )
+  }
   return latestFirst.filter((each) => {
-    if (!named.has(each.at) && (each.at < first || isOfHiddenService(model, each))) return false
+    if (!named.has(each.at) && (each.at < first || isForeign(each))) return false
     for (const ground of each.restsOn) named.add(ground)
     // The account of a recovery, such as a new election, begins with the crash.
     for (const at of operation ? [] : silenceBehind(context, each))
@@ -114,6 +125,19 @@ function pointsBehind(context: Context, scope: Scope): Point[] {
   ].sort((a, b) => a.at - b.at)
 }
 
+/** Where the work for a record began: with its operation, or with its timer if it is background traffic, such as a heartbeat. */
+function startOfWork(context: Context, record: RecordIndex): RecordIndex {
+  const { model } = context.run
+  const { start = 0, end = 0 } = operationOf(model, record) ?? {}
+  let event = triggerOfEvent(context, { type: 'state', at: record, label: '' })
+  while (event && event.at > end) {
+    if (event.type === 'timeout') return event.at
+    const before = triggerBehind(context, event.item?.at ?? event.at)
+    event = before && before.at < event.at ? before : undefined
+  }
+  return start
+}
+
 export function explainEvent(context: Context, subject: RecordIndex): Explanation | null {
   const { model } = context.run
   const failure = invariantsAt(model, subject + 1).find(
@@ -131,7 +155,7 @@ export function explainEvent(context: Context, subject: RecordIndex): Explanatio
     ? `${machineName(model, decision.host)} ${decision.act}`
     : operation?.sentence
   const failed = failure && failureWords(context, failure, failure.kind !== 'liveness')
-  const start = (operation ?? operationOf(model, subject))?.start ?? 0
+  const start = operation?.start ?? startOfWork(context, subject)
   const since = failure || operation?.isWrong ? undefined : start
   const behind = pointsBehind(context, { since, until, operation })
   const hasReason = (stated || (failure && operations.length > 0)) && behind.length > 0
