@@ -18,6 +18,7 @@ export function WhyPane(): ReactElement {
   const isKnown = useApp((s) => s.whyAnswer !== undefined)
   const hasReason = useApp((s) => givesReason(s.whyAnswer))
   const isWithheld = useApp(isAsking)
+  const bar = useApp((s) => s.selectedBar)
   if (!step)
     return (
       <p className="told">{isKnown ? 'There is nothing to explain here yet.' : 'Simulating…'}</p>
@@ -31,12 +32,11 @@ export function WhyPane(): ReactElement {
       </div>
     )
   }
-  const isListed = step.causes.some(
-    ({ sentence }) => sentence.replaceAll('**', '') === `${step.title}.`,
-  )
+  const title = bar?.title ?? step.title
+  const isListed = step.causes.some(({ sentence }) => sentence.replaceAll('**', '') === `${title}.`)
   return (
     <div aria-live="polite">
-      {isListed ? null : <h3>{step.title}</h3>}
+      {isListed ? null : <h3>{title}</h3>}
       <EventList label="Causes" lines={step.causes} countedUntil={Number.POSITIVE_INFINITY} />
       <Prose text={step.text} />
       {hasReason ? null : <p className="told">The run records no earlier cause of this event.</p>}
