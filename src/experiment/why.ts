@@ -1,6 +1,7 @@
 /** Answers “Why this event?” with the decisions in the event's backward slice. */
 import { hasFailed, invariantsAt } from '../analysis/invariants.ts'
 import {
+  batchOf,
   isConcludedBefore,
   isOfHiddenService,
   operationOf,
@@ -60,17 +61,15 @@ function ownDecisions(context: Context, latestFirst: Decision[], scope: Scope): 
   const carriedOut = reasonsOf(model, until, until + 1).map(({ at }) => at)
   const named = new Set([...carriedOut, ...(operation?.restsOn ?? [])])
   let first = since
+  const batch = !operation && latestFirst[0] ? batchOf(model, latestFirst[0]) : []
   const isForeign = (each: Decision): boolean => {
     const origin = each.about ?? originOf(model, each.at)
     const isConcurrent =
       isRequest(model, origin) && origin !== since && origin !== originOf(model, until)
-    return (
-      isConcurrent ||
-      isOfHiddenService(model, each) ||
-      (!operation && isConcludedBefore(model, each, until))
-    )
+    return isConcurrent || isOfHiddenService(model, each) || batch.some(({ at }) => at === each.at)
   }
   return latestFirst.filter((each) => {
+    if (!operation && isConcludedBefore(model, each, until)) first = Math.max(first, each.at + 1)
     if (!named.has(each.at) && (each.at < first || isForeign(each))) return false
     for (const ground of each.restsOn) named.add(ground)
     // The account of a recovery, such as a new election, begins with the crash.

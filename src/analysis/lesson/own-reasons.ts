@@ -58,18 +58,21 @@ export function isConcludedBefore(
   )
 }
 
-/** A program may decide on several messages before its kernel sends the first. The records then lead from each to the last decision. */
-function isLastOfBatch(model: LessonModel, { at, process, rule, act, host }: Decision): boolean {
+/**
+ * A program may decide on two messages before its kernel sends the first, and the records do not tell which is which.
+ * Given the later decision, this returns both, and otherwise nothing.
+ */
+export function batchOf(model: LessonModel, last: Decision): Decision[] {
+  const { at, process, rule, act, host } = last
   const before = process === undefined ? [] : decisionsBehind(model, triggerOf(model.trace, at))
   const other = before.find(
     (each) => each.process === process && each.rule === rule && each.act !== act,
   )
-  return (
-    !!other &&
-    !model.unfolded.all.some(
-      (item) => item.node.host === host && item.at >= other.at && item.at < at,
-    )
-  )
+  if (!other) return []
+  const isDrawnBetween = model.unfolded
+    .overlapping(other.at, at, NONE)
+    .some((item) => item.node.host === host && item.at >= other.at && item.at < at)
+  return isDrawnBetween ? [] : [other, last]
 }
 
 /** The decisions that an event carries out. The bar of a whole operation also says where its time went. */
@@ -84,7 +87,7 @@ export function reasonsOf(model: LessonModel, record: RecordIndex, prefix: numbe
   const isOwn = (each: Decision): boolean =>
     !isOfOtherSend(each) &&
     !isConcludedBefore(model, each, record) &&
-    (each.at === record || !isLastOfBatch(model, each))
+    (each.at === record || batchOf(model, each).length === 0)
   return [...decisionsBehind(model, record).filter(isOwn), ...verdictsOfBar(model, record, prefix)]
 }
 

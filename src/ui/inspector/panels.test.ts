@@ -1,14 +1,17 @@
 // What Details, “Why?”, the list of events and Look inside say at particular pages of the library.
 import { expect, test } from 'vitest'
 import { frameLevel } from '../../analysis/inside/frame.ts'
+import { inspect } from '../../analysis/inspector/inspect.ts'
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
+import { recordsOf } from '../../analysis/lesson/records.ts'
+import { libraryDocument } from '../../registry/catalogue.ts'
 import { pageUser } from '../../testing/page/page-user.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { WhyPane } from '../story/why-pane.tsx'
 import { EventList } from './event-list.tsx'
 import { Inspector } from './inspector.tsx'
 
-const { store, state, act, follow, text } = pageUser()
+const { store, state, act, follow, open, text } = pageUser()
 const model = (): LessonModel => lessonModelOf(state().run)
 
 function itemOf(machine: string, label: string): Item {
@@ -31,6 +34,53 @@ async function why(): Promise<string> {
   await act((s) => s.setPane('why'))
   return text(WhyPane)
 }
+
+async function openAtEnd(id: string): Promise<void> {
+  await open(libraryDocument(id))
+  const { trace } = model()
+  await act((s) => s.seek(trace.cursorAfter(trace.length - 1)))
+}
+
+test.each([
+  ['apollo-store', 'PAGE OUT (v1)', 'uses its copy'],
+  ['nested-transactions', 'BOOK', 'aborts the child'],
+  ['ordered-multicast', 'DATA #5 A3', 'resends #6'],
+  ['token-site', 'TOKEN #13', 'numbers'],
+  ['eventual-consistency', 'CART(tea, eggs + tombstone)', 'adds tea'],
+  ['paxos', 'ACCEPTED(21)', 'P2 proposes'],
+])('in %s, %s is not explained by “%s”', async (id, label, foreign) => {
+  await openAtEnd(id)
+  const messages = model().unfolded.all.filter((item) => item.label === label)
+  expect(messages).not.toEqual([])
+  for (const message of messages.slice(-3)) {
+    expect(details(message)).not.toContain(foreign)
+    expect(await why()).not.toContain(foreign)
+  }
+})
+
+test('a shell’s groups have their own members, and its transactions their names', async () => {
+  await openAtEnd('whole-system')
+  const { trace } = model()
+  const join = recordsOf(trace, ['joined']).find(
+    ({ entity }) => trace.find(trace.nameOf(entity)) !== entity,
+  )
+  const now = { ...state().run, prefix: join.index + 2, time: join.time }
+  expect(inspect(now, trace.nameOf(join.entity), join.index).facts[0]).toEqual({
+    term: 'members',
+    value: '1',
+  })
+  const [vote] = recordsOf(trace, ['voted'])
+  expect(details(trace.nameOf(vote.entity))).toMatch(/^T1 on /)
+})
+
+test('“Why?” on a stretch has the stretch’s title', async () => {
+  await openAtEnd('two-phase-commit')
+  const { at, entity, end } = itemOf('P1', 'in doubt')
+  details({ at, entity })
+  store.setState({ selectedBar: { title: 'T1 · voting', at, end } })
+  expect(await why()).toMatch(/^T1 · voting/)
+  store.setState({ selectedBar: null })
+})
 
 test('the bar of a write says that it has waited for the disk, once it has', async () => {
   await follow('#s=1p.file-server-cache@4!page=warm.bygn0w')
