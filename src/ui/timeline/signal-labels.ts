@@ -66,8 +66,10 @@ function labelBurst(
   const start = x(Math.max(from, past.from))
   const end = x(Math.min(past.to, Math.max(...burst.map(({ to }) => to))))
   const short = formsOf({ label })
+  // Without their count, separate frames to several machines would read as one multicast.
+  const times = burst.length > 1 && receivers.length > 1 ? ` × ${burst.length}` : ''
   const named = short.map(
-    (form) => `${host.name} → ${namesOf(receivers)}: ${form.replace(`${host.name}’s `, '')}`,
+    (form) => `${host.name} → ${namesOf(receivers)}: ${form.replace(`${host.name}’s `, '')}${times}`,
   )
   const lines = [1, -1, 2, -2]
     .map((line) => line * (LABEL_HEIGHT + 1))

@@ -21,11 +21,11 @@ const timelineOf = (state) =>
 test('the Wire names senders and receivers, and leaves hidden traffic unlabelled', async () => {
   const labels = wireLabels(pictureRuns(await stateAt('two-phase-commit', 'aborted')))
   expect(labels.map(({ row, text }) => [row, text])).toEqual([
-    ['C', 'C → P1, P2, P3: PREPARE'],
+    ['C', 'C → P1, P2, P3: PREPARE × 3'],
     ['P1', 'P1 → C: NO'],
     ['P2', 'P2 → C: YES'],
     ['P3', 'P3 → C: YES'],
-    ['C', 'C → P2, P3: ABORT'],
+    ['C', 'C → P2, P3: ABORT × 2'],
   ])
 })
 
