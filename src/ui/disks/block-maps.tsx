@@ -76,7 +76,7 @@ function Drawer(props: MapProps): ReactElement {
     <details className="drawer disks" open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>
         Blocks of the {of}
-        <small>{map.lost ? 'lost' : count(map.blocks, 'block')}</small>
+        <small>{map.lost ? 'lost' : `${count(map.blocks, 'block')} shown`}</small>
         <ComparedRunLabel />
       </summary>
       {open ? (

@@ -1,7 +1,10 @@
 /** A run's metrics and reference values. Both can give away an answer, so they are hidden while a question is open. */
+
 import type { ReactElement } from 'react'
 import { countWords, type FigureRow, figureRows, metricRows } from '../../analysis/metrics-view.ts'
+import { length } from '../../analysis/wording/numbers.ts'
 import { CATEGORIES } from '../../analysis/wording/provenance.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
 import type { ScenarioDocument } from '../../document/document.ts'
 import type { ParameterValue } from '../../trace/run-inputs.ts'
 import { useApp } from '../store/context.ts'
@@ -20,7 +23,7 @@ export function valuesNow(
 }
 
 /** The names of the two runs on screen, or none if there is only one. */
-function useRunNames(): string[] {
+export function useRunNames(): string[] {
   const composed = useComposedRuns()
   if (useApp((s) => s.other !== null)) return ['Run 1', 'Run 2']
   // A step may also compare two parts of one run.
@@ -106,6 +109,7 @@ function MetricTable({ listsAll = false }: { readonly listsAll?: boolean }): Rea
   const metrics = useApp((s) => s.run?.summary?.metrics)
   const second = useApp((s) => secondRunOf(s)?.summary?.metrics)
   const names = useRunNames()
+  const warmUpMs = useApp((s) => s.document?.warmUpMs)
   const isPair = names.length > 0
   const rows = metricRows(metrics ?? {}, named, second).filter(
     (row) => listsAll || named.some(({ name }) => name === row.name),
@@ -113,7 +117,10 @@ function MetricTable({ listsAll = false }: { readonly listsAll?: boolean }): Rea
   if (rows.length === 0) return null
   return (
     <table className="measures run-metrics">
-      <caption>Measured over {isPair ? 'each' : 'this'} whole run</caption>
+      <caption>
+        Measured over {isPair ? 'each' : 'this'} {warmUpMs ? 'run, after its warm-up' : 'whole run'}
+        {warmUpMs && typeof warmUpMs === 'number' ? ` of ${length(warmUpMs * NS_PER_MS)}` : ''}
+      </caption>
       {isPair ? (
         <thead>
           <tr>

@@ -131,7 +131,7 @@ export const nobodyHoldsTheList = scenarioDocument({
     { name: 'left', begins: { kind: 'left' } },
   ],
   metrics: [
-    metric('membershipFrames', 'Probes and answers of later joins and new groups'),
+    metric('membershipFrames', 'Probes and answers (since the first crash, if any)'),
     metric('groupsPerId', 'Groups sharing one identifier'),
     metric('deniedJoins', 'Joins refused to a guest of another user'),
     metric('staleListEntries', 'Stale entries in the founder’s list'),
