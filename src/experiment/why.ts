@@ -10,6 +10,7 @@ import {
 } from '../analysis/lesson/own-reasons.ts'
 import { isRequest, originOf, sliceOf } from '../analysis/lesson/slice.ts'
 import { machineName } from '../analysis/lesson/work.ts'
+import { groupBy } from '../base/group-by.ts'
 import { Kind } from '../trace/kinds.ts'
 import type { RecordIndex } from '../trace/record.ts'
 import type { Decision, Operation } from '../trace/work.ts'
@@ -20,6 +21,7 @@ import { eventsAt, triggerBehind, triggerOfEvent } from './events.ts'
 import { type Explanation, fromSteps } from './explanation.ts'
 import type { Fault } from './faults.ts'
 import { decisionPoints, firstLoss, stoppedBy } from './list.ts'
+import { statesItsWork } from './operations.ts'
 import { pictureFor } from './picture.ts'
 import { chainTo, withEventsBehind } from './plain-account.ts'
 import { decisionPoint, eventPoint, faultPoint, numberPoints, type Point } from './points.ts'
@@ -29,6 +31,8 @@ import { silenceBehind } from './silence.ts'
 /** The decision that a record carries out, or that a mark begins, as the forced write of a commit does. */
 function decisionShownBy(context: Context, record: RecordIndex): Decision | undefined {
   const { model } = context.run
+  // What a system says of a crash is part of that fault's line.
+  if (model.trace.kind(record) === Kind.crash) return undefined
   const mark = eventsAt(context, record).find(({ type }) => type === 'mark' || type === 'span')
   const next = model
     .work()
@@ -79,16 +83,28 @@ function ownDecisions(context: Context, latestFirst: Decision[], scope: Scope): 
   })
 }
 
-/** A fault on one copy of a multicast explains nothing at the other receivers, unless the sender or that receiver reacts. */
-function recordsOfFault({ at, drawn, item }: Fault, decisions: readonly Decision[]): RecordIndex[] {
+/**
+ * A fault on one copy of a multicast explains nothing at the other receivers, unless the sender or that receiver reacts.
+ * Where the code states its reactions, the same holds for a lost message and those that follow it.
+ */
+function recordsOfFault(
+  { at, drawn, item }: Fault,
+  decisions: readonly Decision[],
+  needsReaction: boolean,
+): RecordIndex[] {
   const struck = item?.arrivals.filter((each) => drawn.includes(each.at)) ?? []
   const parties = [item?.node.host, ...struck.map(({ to }) => to.host)]
   const isUnnoticed =
     struck.length > 0 &&
-    struck.length !== item?.arrivals.length &&
+    (struck.length !== item?.arrivals.length ||
+      (needsReaction && struck.every(({ lost }) => lost))) &&
     !decisions.some((each) => each.at > at && parties.includes(each.host))
   return isUnnoticed ? struck.map((each) => each.at) : [at, ...drawn]
 }
+
+/** A kernel's equal decisions stand at the first of them, so that a resend precedes its loss. */
+const areRetries = (own: readonly Decision[]): boolean =>
+  own.every(({ isShared, act }) => isShared && act === own[0]?.act)
 
 /** The faults, stopped messages and decisions in the slice. Of one machine's decisions under one rule, the latest stands for the others. */
 function pointsBehind(context: Context, scope: Scope): Point[] {
@@ -110,16 +126,22 @@ function pointsBehind(context: Context, scope: Scope): Point[] {
   )
   for (const at of latestFirst.flatMap((each) => silenceBehind(context, each))) slice.add(at)
   const matters = (at: RecordIndex): boolean => slice.has(at) || isAttempt(at)
+  const needsReaction =
+    !operation && since !== undefined && !model.setup.protocol && statesItsWork(context)
   const pointsOf = (fault: Fault): Point[] => {
     const stopped = stoppedBy(context, fault).filter(({ at }) => at <= until && matters(at))
-    return stopped.length > 0 || recordsOfFault(fault, latestFirst).some(matters)
+    return stopped.length > 0 || recordsOfFault(fault, latestFirst, needsReaction).some(matters)
       ? [faultPoint(context, fault), ...firstLoss(context, stopped)]
       : []
   }
   const verdicts = operation && since !== undefined ? verdictsAt(model, until) : []
   return [
     ...context.faults.filter(({ at }) => at <= until).flatMap(pointsOf),
-    ...decisionPoints(context, latestFirst, byMachineAndRule).reverse(),
+    ...[...groupBy(latestFirst, byMachineAndRule).values()]
+      .flatMap((own) =>
+        decisionPoints(context, areRetries(own) ? own.toReversed() : own, byMachineAndRule),
+      )
+      .reverse(),
     ...verdicts.map((each) => decisionPoint(context, each)),
   ].sort((a, b) => a.at - b.at)
 }

@@ -32,7 +32,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
         record,
         record.host,
         'has waited for its data',
-        `${count(clients, 'workstation')} ${clients > 1 ? 'queue for' : 'uses'} the servers’ processors and disks`,
+        `a request takes time on a server, and the system has ${count(clients, 'workstation')} to serve`,
       )
       operations.end(record, done('answered', `${record.host}’s request is answered`))
     } else operations.end(record, failed('fails', `${record.host}’s request fails`))
