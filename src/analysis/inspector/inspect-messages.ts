@@ -29,7 +29,9 @@ export const lookFrame: Look = (at, frame) => {
     out === undefined ? undefined : trace.bytes(trace.field(out, 'packetOut', 'contents'))
   const format = bytes ? at.setup.formats[bytes.format] : undefined
   const bits = sentBits(at, frame)
-  const strip = bytes && format ? readStrip(format, bytes.data) : null
+  // The bytes are laid out as on an Ethernet, but a line transmits fewer.
+  const isOnLine = !!bits && networkOfFrame(trace, at.setup, frame).kind === 'line'
+  const strip = bytes && format && !isOnLine ? readStrip(format, bytes.data) : null
   const facts: Fact[] = hostsReached(at, records)
   for (const record of records.map((i) => trace.read(i))) {
     if (record.type === 'messageSent' && record.fields)

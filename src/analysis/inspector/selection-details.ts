@@ -1,6 +1,7 @@
 /** The Details of a selection. They begin with what the picture shows, and the hardware and the kernel follow. */
 import { groupBy } from '../../base/group-by.ts'
 import { EntityType } from '../../trace/entities.ts'
+import { Kind } from '../../trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import { messageName, withDiagramNames } from '../lesson/diagram-names.ts'
 import { withMessageLabels } from '../lesson/message-labels.ts'
@@ -103,11 +104,18 @@ function timesOf({ trace, prefix, time }: Looked, { at, end }: Span): Fact[] {
 function lastMomentOf(now: Looked, { at, end }: Span): Looked {
   if (end >= now.prefix) return now
   const time = now.trace.time(end)
+  // The changes that a mark announces follow its record.
+  if (end === at) return { ...now, time, prefix: Math.min(now.prefix, now.trace.firstAt(time + 1)) }
+  // A frame's last bit belongs to its bar.
+  if (now.trace.kind(end) === Kind.transmitClose) return { ...now, time, prefix: end + 1 }
   return { ...now, time, prefix: Math.max(at + 1, now.trace.firstAt(time)) }
 }
 
 function ofBar(now: Looked, bar: NonNullable<Selected['bar']>, then: Inspection): Details {
-  const asOf = { term: 'as of', value: bar.end === bar.at ? 'this event' : 'the bar’s last moment' }
+  const asOf = {
+    term: 'as of',
+    value: bar.end === bar.at ? 'this instant' : 'the bar’s last moment',
+  }
   const heading = [{ term: 'about', value: then.title }, ...(bar.end < now.prefix ? [asOf] : [])]
   const more = then.facts.length > 0 ? [...heading, ...then.facts] : []
   const facts = timesOf(now, bar)

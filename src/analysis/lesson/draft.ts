@@ -114,12 +114,18 @@ const groupCalls = (draft: Draft): Pick<Lesson, 'group' | 'processGroup'> => ({
   processGroup: (group) => draft.processGroups.push(group),
 })
 
+const transactionCalls = (draft: Draft): Pick<Lesson, 'transactionName' | 'bars'> => ({
+  transactionName: (id, name) => draft.transactionNames.set(id, name),
+  bars: (declare) => draft.bars.push(declare),
+})
+
 export function lessonFor(run: LessonRun, draft: Draft): Lesson {
   const { items } = draft
   return {
     ...run,
     ...chipCalls(draft.occupants),
     ...groupCalls(draft),
+    ...transactionCalls(draft),
     packets: packetsOf(run),
     records: (...types) => recordsOf(run.trace, types),
     processes: (...programs): EntityId[] =>
@@ -170,8 +176,6 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     },
     phase: (from, text) => draft.phases.push({ at: indexOf(from), text, tone: 'muted' }),
     event: (at, sentence) => draft.events.set(indexOf(at), sentence),
-    transactionName: (id, name) => draft.transactionNames.set(id, name),
-    bars: (declare) => draft.bars.push(declare),
     work: (describe) => draft.work.push(describe),
     stage: (plan, { overrides = false } = {}) => {
       draft.stage = overrides ? plan : (run.setup.stage ?? plan)

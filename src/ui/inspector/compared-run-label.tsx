@@ -1,10 +1,18 @@
 /** Of two runs, which one a panel speaks of: in words, with the number that the stage has over each. */
 import type { ReactElement } from 'react'
 import { useComparedRun } from '../store/context.ts'
+import { useRunNames } from '../story/numbers.tsx'
 
 interface Props {
   /** Absent: the one that the selection is in. */
   readonly comparedRun?: 1 | 2
+}
+
+/** Of a step's two runs, the panels speak only of the first. */
+export function FirstRunNote(): ReactElement | null {
+  const [name] = useRunNames()
+  if (useComparedRun() !== null || !name) return null
+  return <p className="inspect-note">This is about the first run, “{name}”.</p>
 }
 
 export function ComparedRunLabel({ comparedRun }: Props): ReactElement | null {

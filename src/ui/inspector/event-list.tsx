@@ -14,6 +14,7 @@ import { useLessonModel } from '../picture/use-lesson-model.ts'
 import { lessonFaults } from '../store/changes/faults.ts'
 import { useApp, useAppStore, useSettledCursor } from '../store/context.ts'
 import { isAsking } from '../store/story/questions.ts'
+import { FirstRunNote } from './compared-run-label.tsx'
 import './inspector.css'
 
 /** The choice above all layers. */
@@ -113,6 +114,7 @@ export function EventList(): ReactElement | null {
   )
   return (
     <>
+      <FirstRunNote />
       <label className="switch">
         Show
         <select

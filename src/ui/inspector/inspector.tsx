@@ -23,7 +23,7 @@ import { stepFocus } from '../store/pictures/step-focus.ts'
 import { isAsking } from '../store/story/questions.ts'
 import { Glyph } from '../theme/glyphs.tsx'
 import { ByteStrip } from './byte-strip.tsx'
-import { ComparedRunLabel } from './compared-run-label.tsx'
+import { ComparedRunLabel, FirstRunNote } from './compared-run-label.tsx'
 import { CostCard } from './cost-card.tsx'
 import { Reasons } from './reasons.tsx'
 import { WhyButton } from './why-button.tsx'
@@ -63,6 +63,7 @@ export function Inspector({
       </header>
       {details ? (
         <>
+          <FirstRunNote />
           <Facts facts={details.facts} prefix={prefix} />
           {details.note ? <p className="inspect-note">{details.note}</p> : null}
           {isWithheld ? null : <Reasons model={model} record={selection.record} prefix={prefix} />}

@@ -2,16 +2,19 @@
 import { expect, test } from 'vitest'
 import { frameLevel } from '../../analysis/inside/frame.ts'
 import { inspect } from '../../analysis/inspector/inspect.ts'
+import { selectionDetails } from '../../analysis/inspector/selection-details.ts'
 import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
+import { signLink } from '../../share/signed.ts'
 import { pageUser } from '../../testing/page/page-user.ts'
 import { lessonModelOf } from '../picture/load-model.ts'
 import { WhyPane } from '../story/why-pane.tsx'
 import { EventList } from './event-list.tsx'
 import { Inspector } from './inspector.tsx'
+import { RunPane } from './run-pane.tsx'
 
-const { store, state, act, follow, open, text } = pageUser()
+const { store, state, act, follow, text } = pageUser()
 const model = (): LessonModel => lessonModelOf(state().run)
 
 function itemOf(machine: string, label: string): Item {
@@ -35,8 +38,10 @@ async function why(): Promise<string> {
   return text(WhyPane)
 }
 
+const visit = (page: string): Promise<void> => follow(signLink(`p.${page}`))
+
 async function openAtEnd(id: string): Promise<void> {
-  await open(libraryDocument(id))
+  await visit(`${id}@${libraryDocument(id).revision}!t=1`)
   const { trace } = model()
   await act((s) => s.seek(trace.cursorAfter(trace.length - 1)))
 }
@@ -80,6 +85,56 @@ test('“Why?” on a stretch has the stretch’s title', async () => {
   store.setState({ selectedBar: { title: 'T1 · voting', at, end } })
   expect(await why()).toMatch(/^T1 · voting/)
   store.setState({ selectedBar: null })
+})
+
+test('a burst’s last line names its last packet, and no packet follows from the loss of another', async () => {
+  await visit('program-load@2!page=selective')
+  expect(text(EventList)).toContain('#4 reaches W. The list leaves out 2 similar events')
+  details(itemOf('F', '#6'))
+  expect(await why()).not.toContain('lost')
+  details(itemOf('F', '#5'))
+  expect(await why()).toContain('lost')
+})
+
+test('the measurements mention their warm-up', async () => {
+  await visit('file-server-cache@4!page=delayed-write')
+  expect(text(RunPane)).toContain('after its warm-up of 3')
+})
+
+test('the title of a crash agrees with its line', async () => {
+  await visit('nobody-holds-the-list@6!page=crash')
+  details('B')
+  await why()
+  const [{ title, causes }] = state().whyAnswer.steps
+  expect(causes.at(-1).sentence.replaceAll('**', '')).toContain(title)
+})
+
+test('a frame on a line has all its bits, and no Ethernet’s layout', async () => {
+  await visit('gateway-firewall@1!page=denied')
+  const { trace, setup } = model()
+  const { index: at, entity } = recordsOf(trace, ['transmitOpen']).find(({ bits }) => bits === 304)
+  const now = { trace, setup, prefix: trace.length, time: trace.simulatedNs }
+  const bar = { title: 'LOCATE', at, end: trace.closeOf(at) }
+  const { more, strip } = selectionDetails(model(), now, { entity: trace.nameOf(entity), bar })
+  expect(more).toContainEqual({ term: 'transmitted', value: '304 of 304 bits' })
+  expect(strip).toBeNull()
+})
+
+test('a mark has the state that it announces', async () => {
+  await visit('causal-multicast@1!page=release')
+  expect(details(itemOf('P3', 'holds reply'))).toMatch(/queue\[[^\]]/)
+})
+
+test('the panels name the first of a step’s two runs', async () => {
+  await visit('commit-bill@2!page=cheap-abort')
+  for (const words of [details('P1'), text(EventList)])
+    expect(words).toContain('first run, “No presumption')
+})
+
+test('a resend is listed before its loss', async () => {
+  await visit('lost-reply@2!do=50ms:crash:S!t=900000000')
+  details('A')
+  expect(await why()).toMatch(/A resends ADD 5.*The resent ADD 5.* does not reach S/s)
 })
 
 test('the bar of a write says that it has waited for the disk, once it has', async () => {
