@@ -39,9 +39,8 @@ export class BecauseCall extends SystemCall<
   }
 
   /** Says that the decision ends a piece of work, and is no reason for what the program does next. */
-  concludes(): this {
-    this.args.isConclusion = true
-    return this
+  concludes(): BecauseCall {
+    return new BecauseCall({ ...this.args, isConclusion: true })
   }
 }
 
