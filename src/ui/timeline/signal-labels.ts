@@ -69,7 +69,8 @@ function labelBurst(
   // Without their count, separate frames to several machines would read as one multicast.
   const times = burst.length > 1 && receivers.length > 1 ? ` × ${burst.length}` : ''
   const named = short.map(
-    (form) => `${host.name} → ${namesOf(receivers)}: ${form.replace(`${host.name}’s `, '')}${times}`,
+    (form) =>
+      `${host.name} → ${namesOf(receivers)}: ${form.replace(`${host.name}’s `, '')}${times}`,
   )
   const lines = [1, -1, 2, -2]
     .map((line) => line * (LABEL_HEIGHT + 1))
