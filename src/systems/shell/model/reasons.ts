@@ -3,12 +3,15 @@
 import type { FileErrorCode } from '../../files/model/file-client.ts'
 import { FAILS, UNREACHABLE } from '../records.ts'
 
+/** A program gets the error `unknown` for an abort that is not yet final. */
+type Cause = FileErrorCode | 'unconfirmed'
+
 export interface Refusals {
-  readonly error: FileErrorCode
+  readonly error: Cause
   readonly detail?: string
 }
 
-const CAUSES: Partial<Record<FileErrorCode, string>> = {
+const CAUSES: Partial<Record<Cause, string>> = {
   noQuorum: 'no quorum',
   recovering: 'a damaged log',
   missing: 'no such file',
@@ -17,17 +20,18 @@ const CAUSES: Partial<Record<FileErrorCode, string>> = {
   conflict: 'a conflict',
   aborted: 'its commit aborts',
   unknown: 'its outcome is unknown',
+  unconfirmed: 'its abort is unconfirmed',
   full: 'the disks are full',
   io: 'a disk error',
 }
 
-export const failureRule = (error: FileErrorCode): string => FAILS + (CAUSES[error] ?? 'refused')
+export const failureRule = (error: Cause): string => FAILS + (CAUSES[error] ?? 'refused')
 
 /** `served` are the machines that accepted the request. */
 export function whyFailed({ error, detail = '' }: Refusals, served: readonly string[]): string {
   const brief = detail.replace(/\/\S*\/(?=\S)/, '')
   const few = served.length === 0 ? 'no file server' : `only ${served.join(' and ')}`
-  const reasons: Partial<Record<FileErrorCode, string>> = {
+  const reasons: Partial<Record<Cause, string>> = {
     noQuorum: `it needs a majority of the file servers, but reaches ${few}`,
     unreachable: 'the only server with the file does not answer',
     recovering: `${detail} serves no files while its log is damaged`,
@@ -36,6 +40,7 @@ export function whyFailed({ error, detail = '' }: Refusals, served: readonly str
     conflict: `${brief || 'a file changed'} after the transaction had read it`,
     aborted: 'every attempt to commit has aborted',
     unknown: 'it cannot learn whether its commit took effect',
+    unconfirmed: 'an abort is final only once a file server logs it, and none has confirmed that',
     fenced: 'its workstation has given the program up, and accepts no commit from it',
     full: 'the file servers have no space left',
   }

@@ -200,7 +200,7 @@ export class QuorumStore implements Store {
     if (outcome?.code === Request.committed) return null
     if (outcome?.code !== Request.aborted) return { error: 'unknown' }
     const { message: confirmed } = yield* Send(coordinator, message(Request.confirmAbort, tid))
-    return { error: confirmed?.code === Request.aborted ? 'aborted' : 'unknown' }
+    return { error: confirmed?.code === Request.aborted ? 'aborted' : 'unconfirmed' }
   }
 
   private *fromQuorum<T>(volume: Volume, query: Query): Step<{ server: Pid; value: T }[]> {
@@ -253,7 +253,7 @@ export class QuorumStore implements Store {
 
 function* backOffOrThrow(failure: Failure, attempt: number, path: string): Step {
   const { error, detail, replies } = failure
-  const limits: Partial<Record<FileErrorCode, number>> = {
+  const limits: Partial<Record<Failure['error'], number>> = {
     locked: LOCKED_ATTEMPTS,
     recovering: LOCKED_ATTEMPTS,
     aborted: 5,
@@ -269,7 +269,7 @@ function* backOffOrThrow(failure: Failure, attempt: number, path: string): Step 
       ),
       failureRule(error),
     )
-    throw new FileError(error, path, detail)
+    throw new FileError(error === 'unconfirmed' ? 'unknown' : error, path, detail)
   }
   yield* Delay((15 * attempt + (yield* Random(15 * attempt))) * NS_PER_MS)
 }
