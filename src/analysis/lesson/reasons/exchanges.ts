@@ -252,13 +252,17 @@ function addFailures(context: ReasonContext): void {
 
 function addGroupSends(context: ReasonContext): void {
   const { lesson, requestOf, packetsIn, isDrawn, name, label, state, silence } = context
-  // A sender that collects further replies decides for itself when it has enough.
+  // A sender that collects further replies decides for itself when it has enough, even if one more reply suffices.
   const collected = new Set<EntityId>(lesson.records('gotReply').map(({ entity }) => entity))
+  const partiesOf = (send: EntityId): string =>
+    `${lesson.trace.parentOf(send)} ${groupOf(lesson.trace, send)}`
+  const collecting = new Set<string>([...collected].map(partiesOf))
   const ends = new Map(lesson.records('sendClose').map(({ entity, index }) => [entity, index]))
   for (const { index, entity, rank, replier } of lesson.records('replyQueued')) {
     const request = rank === 1 && !collected.has(entity) ? requestOf(entity) : undefined
     if (!request || replier < 0 || groupOf(lesson.trace, entity) === NONE) continue
     const isLate = (ends.get(entity) ?? NONE) < index
+    if (!isLate && collecting.has(partiesOf(entity))) continue
     // A lesson hides the replies that only confirm receipt.
     const isAnswer = packetsIn(entity).some((each) => each.isReply && isDrawn(each))
     const member = name(replier) === name(entity) ? 'its own member of the group' : name(replier)
