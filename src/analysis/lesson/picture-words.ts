@@ -2,7 +2,7 @@
 import { EntityType } from '../../trace/entities.ts'
 import { type EntityId, NONE } from '../../trace/record.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { entityTitle } from '../wording/names.ts'
+import { entityTitle, hostName } from '../wording/names.ts'
 import { replaceTransactionIds } from '../wording/transaction-names.ts'
 import type { LessonModel } from './model.ts'
 import { recordsOf } from './records.ts'
@@ -21,6 +21,7 @@ export function inPictureWords(
     const entity = trace.find(path)
     if (entity === NONE) return path
     const type = trace.typeOf(entity)
+    if (type === EntityType.move) return `${hostName(trace, entity)}’s transfer`
     const item =
       (type === EntityType.exchange || type === EntityType.frame) &&
       unfolded.all.find(

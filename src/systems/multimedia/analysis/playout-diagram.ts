@@ -10,7 +10,11 @@ export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables')
   lesson.nameMessages((packet) => {
     if (packet.program.startsWith('bulk')) return null
-    return packet.type === 'DATA' ? `FRAME #${packet.field('sequence')}` : undefined
+    if (packet.type !== 'DATA') return undefined
+    // Under one name, a frame's further packets would read as retransmissions.
+    const frame = `FRAME #${packet.field('sequence')}`
+    const part = Number(packet.field('offset')) + 1
+    return { label: part > 1 ? `${frame} part ${part}` : frame, train: frame, alias: frame }
   })
   for (const record of lesson.records('videoCaptured'))
     lesson.status(record, record.host, `sends #${record.frame}`)
