@@ -104,6 +104,9 @@ export function ConfidenceSign({ badge }: { readonly badge: string }): ReactElem
   )
 }
 
+/** “None” would deny the events that a metric leaves out, such as the reads of an unfinished transfer. */
+const UNMEASURED = 'not measured'
+
 function MetricTable({ listsAll = false }: { readonly listsAll?: boolean }): ReactElement | null {
   const named = useApp((s) => s.document?.metrics) ?? []
   const metrics = useApp((s) => s.run?.summary?.metrics)
@@ -136,8 +139,10 @@ function MetricTable({ listsAll = false }: { readonly listsAll?: boolean }): Rea
         {rows.map((row) => (
           <tr key={row.name}>
             <th scope="row">{row.label}</th>
-            <td className="num">{row.value}</td>
-            {isPair ? <td className="num">{row.other}</td> : null}
+            <td className="num">{metrics?.[row.name] === null ? UNMEASURED : row.value}</td>
+            {isPair ? (
+              <td className="num">{second?.[row.name] === null ? UNMEASURED : row.other}</td>
+            ) : null}
           </tr>
         ))}
       </tbody>
