@@ -11,7 +11,7 @@ test('an untested property says so, and the measurements wait for the answer', a
   )
   expect(text(RunPane)).not.toContain('Measured')
   await act((s) => s.reveal())
-  expect(text(RunPane)).toMatch(/^\s*Measured over this whole run/)
+  expect(text(RunPane)).toMatch(/^\s*Measured by the end of this run/)
 })
 
 test('each of two runs has its measurements under its own title', async () => {

@@ -121,7 +121,8 @@ function MetricTable({ listsAll = false }: { readonly listsAll?: boolean }): Rea
   return (
     <table className="measures run-metrics">
       <caption>
-        Measured over {isPair ? 'each' : 'this'} {warmUpMs ? 'run, after its warm-up' : 'whole run'}
+        Measured by the end of {isPair ? 'each' : 'this'} run
+        {warmUpMs ? ', some only after its warm-up' : ''}
         {warmUpMs && typeof warmUpMs === 'number' ? ` of ${length(warmUpMs * NS_PER_MS)}` : ''}
       </caption>
       {isPair ? (
