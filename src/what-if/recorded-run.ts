@@ -15,13 +15,19 @@ export async function recordRun(
   inputs: RunInputs,
   eventsMax?: number,
   onProgress?: () => void,
+  untilNs?: number,
 ): Promise<ExplainedRun> {
   const trace = new Trace()
   const setups: RunSetup[] = []
   const summary = runScenario(
     document,
     inputs,
-    { level: 'everything', derived: false, ...(eventsMax && { limits: { eventsMax } }) },
+    {
+      level: 'everything',
+      derived: false,
+      ...(eventsMax && { limits: { eventsMax } }),
+      ...(untilNs && { untilNs }),
+    },
     {
       setup: (setup) => void setups.push(setup),
       chunk: (chunk) => {

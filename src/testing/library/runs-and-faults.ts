@@ -44,10 +44,14 @@ function faultsOf(document: ScenarioDocument, { model, inputs }: ExplainedRun): 
   })
 }
 
-/** `faults` says how many of each kind are added to each run. The runs come one at a time, because traces are large. */
+/**
+ * `faults` says how many of each kind are added to each run. The runs come one at a time, because traces are large.
+ * With `aftermathNs`, a run with added faults ends at most that long after its last intervention.
+ */
 export async function* runsAndFaults(
   document: ScenarioDocument,
   faults: { readonly tiers: number; readonly full?: number },
+  aftermathNs?: number,
 ): AsyncGenerator<TriedRun> {
   const sizes = { full: Number.POSITIVE_INFINITY, ...faults }
   for (const [id, inputs] of ownRuns(document)) {
@@ -56,7 +60,10 @@ export async function* runsAndFaults(
     for (const [kind, all] of faultsOf(document, run).entries())
       for (const episode of spreadCases(all, sizes, `${id} ${kind}`)) {
         const name = [document.id, id, ...episode.map(formatIntervention)].join(' ')
-        yield { ...(await recordRun(document, episode.reduce(withFault, inputs))), name }
+        const lastNs = Math.max(...[...run.interventions, ...episode].map(({ time }) => time))
+        const untilNs = aftermathNs && lastNs + aftermathNs
+        const faulty = episode.reduce(withFault, inputs)
+        yield { ...(await recordRun(document, faulty, undefined, undefined, untilNs)), name }
       }
   }
 }
