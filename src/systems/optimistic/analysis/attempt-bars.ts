@@ -10,32 +10,35 @@ import type {
   RecordIndex,
   Stretch,
 } from '../../../analysis/api.ts'
-import { addStretch, NONE, revealing, underWay } from '../../../analysis/api.ts'
+import { addStretch, hostName, NONE, revealing, underWay } from '../../../analysis/api.ts'
 import { withRetry } from '../../../analysis/wording/transaction-names.ts'
+import { type Link, linksOf } from './links.ts'
 
 const KINDS = [
   'bookingBegun',
   'treeCreated',
   'received',
   'treeConflict',
-  'successorSet',
-  'treeCommitted',
+  'treeOvertaken',
   'bookingEnded',
   'crash',
 ] as const
-const REQUESTS: readonly string[] = ['commit tree', 'test-and-set', 'set successor']
+const REQUESTS: readonly string[] = ['commit tree', 'put block', 'test-and-set', 'set successor']
 
 interface Attempt extends DeclaredBar {
   readonly number: number
   readonly clerk: string
   readonly stretches: Stretch[]
   server?: string
+  /** Known once it has been asked to link the version. After a crash, it may recover a half-written link. */
+  blockServer?: string | undefined
   /** How far its COMMIT has come. */
   request?: 'sent' | 'received'
   end: RecordIndex
   commitPoint?: RecordIndex
 }
 
+const COMMITTING = underWay('timer', 'committing')
 const aborted = (reason: string): BarState => revealing('loss', `aborted: ${reason}`, 'aborted')
 const unknown = (reason: string): BarState =>
   revealing('timer', `outcome unknown: ${reason}`, 'outcome unknown')
@@ -52,8 +55,12 @@ function pagesOf(range: string): string {
 }
 
 /** A commit that is under way may succeed without its clerk, and even without its server. */
-function afterCrash({ clerk, server, request }: Attempt, host: string): BarState | undefined {
+function afterCrash(
+  { clerk, server, blockServer, request }: Attempt,
+  host: string,
+): BarState | undefined {
   const reason = `${host} crashed`
+  if (host === blockServer) return unknown(reason)
   if (host === server) return (request === 'received' ? unknown : aborted)(reason)
   return host === clerk && request !== 'received'
     ? (request ? unknown : aborted)(reason)
@@ -68,18 +75,33 @@ class Reader {
   private readonly committing = new Map<EntityId, Attempt | undefined>()
   private readonly byRoot = new Map<number, Attempt | undefined>()
   private readonly versions: ReadonlyMap<number, string>
-  private readonly validating: BarState
+  private readonly validates: boolean
+  private readonly blockServer: string | undefined
 
-  constructor({ setup }: Lesson, versions: ReadonlyMap<number, string>) {
-    const skips = Object.values(setup.programs ?? {}).some(({ args }) => args.validation === 'off')
-    this.validating = underWay('timer', skips ? 'committing' : 'validating')
+  constructor(lesson: Lesson, versions: ReadonlyMap<number, string>) {
+    const { setup, trace } = lesson
+    this.blockServer = lesson.processes('tree-block-server').map((each) => hostName(trace, each))[0]
+    this.validates = !Object.values(setup.programs ?? {}).some(
+      ({ args }) => args.validation === 'off' || args.merge === 'off',
+    )
     this.versions = versions
   }
 
-  send({ code, from, exchange, text }: Packet): void {
-    const attempt = this.byClerk.get(from)
-    if (code !== 'commit tree') this.byRoot.set(Number(text), this.committing.get(from))
-    else if (attempt) {
+  link({ type, index, successor }: Link): void {
+    const attempt = this.byRoot.get(successor)
+    if (attempt && type === 'successorSet') attempt.commitPoint ??= index
+    const version = this.versions.get(successor)
+    enter(attempt, index, revealing('reply', `committed as ${version}`, 'committed'))
+  }
+
+  send({ code, from, exchange, text, sent }: Packet): void {
+    const [attempt, served] = [this.byClerk.get(from), this.committing.get(from)]
+    if (code === 'put block') {
+      if (served?.stretches.at(-1)?.words[0] === 'validating') enter(served, sent, COMMITTING)
+    } else if (code !== 'commit tree') {
+      if (served) served.blockServer = this.blockServer
+      this.byRoot.set(Number(text), served)
+    } else if (attempt) {
       attempt.request ??= 'sent'
       this.committing.set(exchange, attempt)
     }
@@ -98,17 +120,11 @@ class Reader {
       if (attempt?.request !== 'sent') return
       attempt.request = 'received'
       this.committing.set(record.receiver, attempt)
-      enter(attempt, index, this.validating)
+      enter(attempt, index, COMMITTING)
     } else if (type === 'treeConflict')
       enter(this.committing.get(entity), index, aborted(`conflict on ${pagesOf(record.pages)}`))
-    else if (type === 'successorSet') {
-      const attempt = this.byRoot.get(record.successor)
-      if (attempt) attempt.commitPoint ??= index
-      const version = this.versions.get(record.successor)
-      enter(attempt, index, revealing('reply', `committed as ${version}`, 'committed'))
-    } else if (type === 'treeCommitted') {
-      // A block server that crashes while it writes a link may recover it, and then no record has the commit point.
-      enter(this.byRoot.get(record.root), index, revealing('reply', 'committed'))
+    else if (type === 'treeOvertaken') {
+      if (this.validates) enter(this.committing.get(entity), index, underWay('timer', 'validating'))
     } else if (type === 'bookingEnded') this.end(record)
     else
       for (const attempt of this.byClerk.values()) {
@@ -150,8 +166,11 @@ export function attemptBars(lesson: Lesson, versions: ReadonlyMap<number, string
   const requests = lesson.packets
     .filter(({ code, isReply }) => !isReply && REQUESTS.includes(code))
     .map((packet) => ({ index: packet.sent, packet }))
-  for (const event of [...requests, ...lesson.records(...KINDS)].sort((a, b) => a.index - b.index))
+  const links = linksOf(lesson).map((link) => ({ index: link.index, link }))
+  const events = [...requests, ...links, ...lesson.records(...KINDS)]
+  for (const event of events.sort((a, b) => a.index - b.index))
     if ('packet' in event) reader.send(event.packet)
+    else if ('link' in event) reader.link(event.link)
     else reader.add(event)
   return reader.all
 }

@@ -19,6 +19,7 @@ import {
   wrong,
 } from '../../../analysis/api.ts'
 import { BY_HAND } from '../records.ts'
+import { linksOf } from './links.ts'
 
 const NAMES = { label: 'booking', plural: 'bookings' }
 /** By their records, the commits that no serial order explains, with the harm that each does. */
@@ -56,7 +57,7 @@ function harmsOf(lesson: Lesson): Map<RecordIndex, string> {
         harms.set(at, 'write skew')
     }
   const bases = new Set<string>()
-  for (const { index, host, block, successor } of lesson.records('successorSet')) {
+  for (const { index, host, block, successor } of linksOf(lesson)) {
     if (bases.has(`${host} ${block}`))
       harms.set(commits.get(successor)?.at ?? index, 'a lost commit')
     bases.add(`${host} ${block}`)

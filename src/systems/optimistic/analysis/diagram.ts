@@ -4,6 +4,7 @@ import type { Chip, EntityId, Lesson, Now } from '../../../analysis/api.ts'
 import { firstCutOff, hostName, isRunByHand, servedExchanges } from '../../../analysis/api.ts'
 import { attemptBars } from './attempt-bars.ts'
 import { describeWork } from './booking-work.ts'
+import { linksOf } from './links.ts'
 import { describeNewestVersion, describeSets } from './stage-state.ts'
 import { accessSets, advance, pageGrid, type TreeState, treeGraph } from './trees.ts'
 
@@ -83,12 +84,12 @@ function describeChain(lesson: Lesson): Map<number, string> {
   const chains = new Map<number, string[]>([[0, ['v0']]])
   for (const server of lesson.processes('tree-block-server'))
     lesson.row(0, server, 'Chain', ['v0'], { durable: true })
-  for (const record of lesson.records('successorSet')) {
+  for (const record of linksOf(lesson)) {
     const name = `v${names.size}`
     const chain = [...(chains.get(record.block) ?? []), name]
     names.set(record.successor, name)
     chains.set(record.successor, chain)
-    lesson.row(record, record.host, 'Chain', chain, { durable: true })
+    lesson.row(record.index, record.host, 'Chain', chain, { durable: true })
   }
   return names
 }

@@ -1,6 +1,7 @@
 /** What the stage draws: each clerk's read and write sets, and the same pages in the newest version. */
 import type { Chip, EntityId, Lesson, Tone } from '../../../analysis/api.ts'
 import { countWhile, isRunByHand } from '../../../analysis/api.ts'
+import { linksOf } from './links.ts'
 import { firstOf, isLeaf, type TreeState } from './trees.ts'
 
 type Histories = ReadonlyMap<EntityId, readonly TreeState[]>
@@ -55,9 +56,7 @@ export function describeSets(lesson: Lesson, histories: Histories): void {
 /** A version has its clerk's writes, over the contents of the version that it succeeds. */
 export function describeNewestVersion(lesson: Lesson, histories: Histories): void {
   const versions = new Map<number, Contents>([[0, new Map()]])
-  const predecessors = new Map(
-    lesson.records('successorSet').map(({ successor, block }) => [successor, block]),
-  )
+  const predecessors = new Map(linksOf(lesson).map(({ successor, block }) => [successor, block]))
   let newest: Contents = new Map()
   for (const server of lesson.processes('tree-server'))
     lesson.row(0, server, 'Newest', [], ON_STAGE)
