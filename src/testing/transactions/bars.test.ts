@@ -20,6 +20,8 @@ import type { Attempt } from './expected.ts'
 import { intentionsAttempts, journalAttempts, optimisticAttempts } from './server-attempts.ts'
 
 const FULL_SWEEP_MS = 3_600_000
+/** A blocked participant repeats its inquiry for up to an hour. This time after the last fault is well past every timeout. */
+const AFTERMATH_NS = 10_000 * NS_PER_MS
 
 const LESSONS: [id: string, attemptsOf: (model: LessonModel) => Attempt[], reached: string[]][] = [
   ['two-phase-commit', distributedAttempts, ['blocked', 'in doubt', 'aborted']],
@@ -69,7 +71,11 @@ describe.each(LESSONS)('the bars of %s', (id, attemptsOf, reached) => {
     const runs = document.runs.filter((run) => !isLong(run))
     const seen = new Set<string>()
     const failures: string[] = []
-    for await (const { name, model } of runsAndFaults({ ...document, runs }, { tiers: 1 })) {
+    for await (const { name, model } of runsAndFaults(
+      { ...document, runs },
+      { tiers: 1 },
+      attemptsOf === distributedAttempts ? AFTERMATH_NS : undefined,
+    )) {
       const [problem] = problemsOf(model, attemptsOf(model), seen)
       if (problem) failures.push(`${name}: ${problem}`)
     }
@@ -108,8 +114,34 @@ test('an attempt whose link the block server recovers has committed, without a t
     interventions: [parseFault('374ms:reboot:B')],
   }
   const model = await loadLessonModel(trial(document, inputs))
-  expect(model.bars()[0].stretches.at(-1).words).toEqual(['committed'])
+  expect(
+    model
+      .bars()[0]
+      .stretches.slice(-2)
+      .map(({ words }) => words[0]),
+  ).toEqual(['outcome unknown: B crashed', 'committed as v1'])
+  expect(model.bars()[1].stretches.at(-1).words[0]).toBe('committed as v2')
   expect(problemsOf(model, optimisticAttempts(model))).toEqual([])
+})
+
+test.each([
+  [
+    'coordinator-in-doubt',
+    'rules',
+    '200ms:crash:C',
+    'committed at C, which is down; P1, P2, P3 in doubt',
+  ],
+  ['two-phase-commit', 'commit', '52ms:crash:C', 'interrupted by C’s crash'],
+])('in %s, run %s with %s, the bar claims only “%s”', async (id, run, fault, words) => {
+  const [document, crash] = [libraryDocument(id), parseFault(fault)]
+  const model = await loadLessonModel(
+    trial(document, { ...namedInputs(document, run), interventions: [crash] }, 'everything', {
+      untilNs: AFTERMATH_NS,
+    }),
+  )
+  const stretch = model.bars()[0].stretches.findLast(({ at }) => model.trace.time(at) <= crash.time)
+  expect(stretch.words[0]).toBe(words)
+  expect(problemsOf(model, distributedAttempts(model))).toEqual([])
 })
 
 const MUTANTS: [fault: string, mutate: (bar: DeclaredBar) => DeclaredBar[], problem: string][] = [

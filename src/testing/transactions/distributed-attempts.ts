@@ -1,7 +1,9 @@
 /** The states of distributed and nested transactions, according to their sites' logs and power. */
 
 import type { LessonRecord, LessonRun } from '../../analysis/lesson/description.ts'
+import { packetsOf } from '../../analysis/lesson/packets.ts'
 import { recordsOf } from '../../analysis/lesson/records.ts'
+import { hostName } from '../../analysis/wording/names.ts'
 import { replaceTransactionIds } from '../../analysis/wording/transaction-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -25,6 +27,11 @@ interface Entry {
   readonly isOnDisk: boolean
 }
 
+interface Decision extends Pick<Entry, 'index' | 'host' | 'id'> {
+  readonly sent: number
+  readonly isLost: boolean
+}
+
 /** A forced record has one entry when its write begins, and one when it is known to be on the disk. */
 export function logEntries(trace: Trace): Entry[] {
   const ends = recordsOf(trace, ['logWritten', 'crash'])
@@ -44,14 +51,39 @@ export function logEntries(trace: Trace): Entry[] {
   )
 }
 
+/** Each copy of a message with the outcome, from its sending to its arrival or loss at another machine. */
+function decisionsOf(run: LessonRun): Decision[] {
+  const exchanges = groupBy(packetsOf(run), ({ exchange }) => exchange)
+  return [...exchanges.values()].flatMap((packets) =>
+    packets
+      .filter(
+        ({ type, code }) =>
+          type.startsWith('GLOBAL') || ['commit', 'committed', 'abort', 'aborted'].includes(code),
+      )
+      .flatMap(({ type, field, sent, from, arrivals }) =>
+        arrivals
+          .map(({ to, at, lost }) => ({
+            id: `T${type.startsWith('GLOBAL') ? field('data') : packets[0].value}`,
+            host: hostName(run.trace, to),
+            sent,
+            index: at,
+            isLost: !!lost,
+          }))
+          .filter(({ host }) => host !== hostName(run.trace, from)),
+      ),
+  )
+}
+
 const ABORTED = /^aborted/
 
 function stateOf(
   { trace, setup }: LessonRun,
-  records: Branch[],
-  log: Entry[],
+  allRecords: Branch[],
+  wholeLog: Entry[],
+  decisions: Decision[],
   at: number,
 ): Expected {
+  const [records, log] = [upTo(allRecords, at), upTo(wholeLog, at)]
   const vote = records.findLast(({ type }) => type === 'commitBegun')
   const { host: coordinator, index: since } = vote ?? records[0]
   const changes = records.filter((each) => each.type === 'change:branchState')
@@ -67,9 +99,33 @@ function stateOf(
     .map(({ host }) => host)
   const running = sites.filter(({ host }) => !isDown(trace, host, at))
   const args = Object.values(setup.programs).flatMap((each) => Object.values(each.args))
+  const [restart] = recordsOf(trace, ['reboot'], at + 1)
+  const isFreedWithoutRestart = [
+    ...allRecords.filter((each) => 'after' in each && /committed|aborted/.test(each.after)),
+    ...wholeLog.filter(({ word }) => word === 'commit' || word === 'abort'),
+  ].some(({ host, index }) => doubting.includes(host) && index > at && !(index > restart?.index))
+  const hostsIn = (state: string): string[] =>
+    sites.filter(({ after }) => after === state).map(({ host }) => host)
+  const isTold = decisions.some(
+    ({ host, sent, index, isLost }) =>
+      since < sent &&
+      sent <= at &&
+      !(isLost && index <= at) &&
+      doubting.includes(host) &&
+      !isDown(trace, host, at) &&
+      !hasCrashed(trace, host, sent, at),
+  )
+  const isTree = Object.values(setup.programs).some(({ program }) => program === 'recovery-manager')
   const hasWayOut =
+    isTold ||
+    isFreedWithoutRestart ||
     args.includes('three-phase') ||
     args.includes('impatient') ||
+    (isTree &&
+      running.some(
+        ({ host, before, after }) =>
+          knows(host) || after === 'committed' || (before === 'prepared' && after === 'aborted'),
+      )) ||
     (args.includes('cooperative') &&
       running.some(({ host, after }) => after !== 'none' && !doubting.includes(host)))
   const isAway = isDown(trace, coordinator, at)
@@ -89,24 +145,33 @@ function stateOf(
     changes.some(({ after }) => after === 'committed')
   ) {
     if (aborts.length > 0)
-      return { says: /^committed at .*aborted at|^outcomes differ$/, details, isCommitted: true }
+      return {
+        says: /^committed at .*aborted at|^outcomes differ$/,
+        details: [...details, ...hostsIn('committed')],
+        isCommitted: true,
+      }
     const isEverywhere = sites.every(({ after }) => after !== 'prepared')
     return { says: isEverywhere ? /^committed$/ : decided('committed'), details, isCommitted: true }
   }
   if (aborts.length > 0) return { says: names ? decided('aborted') : ABORTED, details }
   if (isBlocked) return { says: /^blocked/, details: [`${coordinator} is down`] }
   const isPrecommitted = log.some(({ word, isOnDisk }) => word === 'precommit' && isOnDisk)
+  const abortedAtSome = new RegExp(`^aborted at ${hostsIn('aborted').join(', ')}`)
+  const isDeciding = log.some(({ host, word }) => host === coordinator && word.endsWith('commit'))
   if (hasCrashed(trace, coordinator, since, at)) {
     const isOpen = sites.some(
       ({ host, after }) => host !== coordinator && /active|prepared/.test(after),
     )
     if (!isOpen && sites.length > 1) return { says: ABORTED }
+    if (!isDeciding && sites.length <= 1) return { says: /^interrupted/ }
+    if (!isDeciding && hostsIn('aborted').length > 0) return { says: abortedAtSome, details }
     const word = isPrecommitted ? 'precommitted' : 'undecided'
     return { says: new RegExp(`^${word}`), details: isAway ? [...details, 'is down'] : details }
   }
   if (isPrecommitted) return { says: /^precommitted$/ }
-  if (log.some(({ host, word }) => host === coordinator && word.endsWith('commit')))
-    return { says: /^deciding$/ }
+  if (isDeciding) return { says: /^deciding$/ }
+  if (!vote && hostsIn('aborted').length > 0)
+    return { says: /^active/, details: [`aborted at ${hostsIn('aborted').join(', ')}`] }
   return { says: vote ? /^voting$/ : /^active$/ }
 }
 
@@ -148,12 +213,14 @@ export function distributedAttempts(run: LessonRun): Attempt[] {
   const { trace } = run
   const logs = groupBy(logEntries(trace), ({ id }) => id)
   const all = groupBy(recordsOf(trace, ['change:branchState', 'commitBegun']), ({ name }) => name)
+  const messages = groupBy(powerOf(trace).length > 0 ? decisionsOf(run) : [], ({ id }) => id)
   return [...all].flatMap(([id, records]) => {
     const log = logs.get(id) ?? []
+    const decisions = messages.get(id) ?? []
     const top: Attempt = {
       name: replaceTransactionIds(trace, id),
-      changes: changesFrom(records[0], records, log, powerOf(trace)),
-      stateAt: (at) => stateOf(run, upTo(records, at), upTo(log, at), at),
+      changes: changesFrom(records[0], records, log, decisions, powerOf(trace)),
+      stateAt: (at) => stateOf(run, records, log, decisions, at),
     }
     return [top, ...childrenOf(run, top, records)]
   })

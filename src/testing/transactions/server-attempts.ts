@@ -21,12 +21,18 @@ type Event = { readonly index: number; readonly host: string }
 interface Course {
   readonly begin: Event
   readonly commit: Event | undefined
+  /** The end of the write that commits, with all its copies. */
+  readonly written: Event | undefined
   readonly redos: readonly Event[]
   /** Without a commit, it is an abort. */
   readonly end: Event | undefined
 }
 
-function recovered(trace: Trace, name: string, { begin, commit, redos, end }: Course): Attempt {
+function recovered(
+  trace: Trace,
+  name: string,
+  { begin, commit, written, redos, end }: Course,
+): Attempt {
   const { host } = begin
   const stateAt = (at: number): Expected => {
     const isOver = end?.index <= at
@@ -40,14 +46,14 @@ function recovered(trace: Trace, name: string, { begin, commit, redos, end }: Co
     })
     if (isOver) return committed('done')
     if (isDown(trace, host, at)) return committed(`${host} is down`)
-    if (!isStruck) return committed('applying')
+    if (!isStruck) return committed(written?.index <= at ? 'applying' : 'committed')
     const isRedoing = upTo(redos, at).some(({ index }) => !hasCrashed(trace, host, index, at))
     return committed(isRedoing ? 'redoing' : 'recovering')
   }
   return {
     name,
     stateAt,
-    changes: changesFrom(begin, [commit, end].filter(Boolean), redos, powerOf(trace)),
+    changes: changesFrom(begin, [commit, written, end].filter(Boolean), redos, powerOf(trace)),
   }
 }
 
@@ -67,6 +73,7 @@ export function intentionsAttempts({ trace }: LessonRun): Attempt[] {
       return recovered(trace, replaceTransactionIds(trace, `T${begin.transaction}`), {
         begin,
         commit,
+        written: recordsOf(trace, ['flagSet'], begin.index, end?.index)[0],
         redos,
         end,
       })
@@ -92,17 +99,27 @@ export function journalAttempts({ trace }: LessonRun): Attempt[] {
     texts.find(({ after }) => after === '1 is aborted') ??
     erasures.find(({ outcome }) => outcome === 'done') ??
     recordsOf(trace, ['mounted'], begin.index)[0]
-  return [recovered(trace, 'T1', { begin, commit, redos: writes, end })]
+  return [recovered(trace, 'T1', { begin, commit, written: commit, redos: writes, end })]
 }
 
 /** An attempt has committed once the block server has linked its root to the chain of versions. */
 export function optimisticAttempts(run: LessonRun): Attempt[] {
   const { trace } = run
-  const links = recordsOf(trace, ['successorSet'])
-  const versionOf = (root: number): number =>
-    links.findIndex(({ successor }) => successor === root) + 1
-  const packets = packetsOf(run).filter(({ isReply }) => !isReply)
-  const reports = recordsOf(trace, ['treeCommitted'])
+  const all = packetsOf(run)
+  const written = recordsOf(trace, ['successorSet'])
+  // Only its replies show a link that the block server has recovered after a crash.
+  const reported = all
+    .filter(
+      ({ code, request, value }) => code === 'ok' && /successor|-set/.test(request) && value > 0,
+    )
+    .map(({ sent, value }) => ({ index: sent, successor: value }))
+  const links = [...written, ...reported].sort((a, b) => a.index - b.index)
+  const chain = [...new Set(links.map(({ successor }) => successor))]
+  const versionOf = (root: number): number => chain.indexOf(root) + 1
+  const packets = all.filter(({ isReply }) => !isReply)
+  const validates = Object.values(run.setup.programs).every(
+    ({ args }) => args.validation !== 'off' && args.merge !== 'off',
+  )
   const receipts = recordsOf(trace, ['received'])
   const begins = recordsOf(trace, ['bookingBegun']).filter(({ round }) => round !== 0)
   const firsts = begins.filter(({ attempt }) => attempt === 1)
@@ -124,44 +141,51 @@ export function optimisticAttempts(run: LessonRun): Attempt[] {
     const next = receipts.find(
       ({ receiver, index }) => receiver === receipt?.receiver && index > receipt.index,
     )
-    const roots = packets
-      .filter(
-        (each) =>
-          each.from === receipt?.receiver &&
-          each.sent > receipt.index &&
-          !(each.sent > next?.index),
-      )
-      .flatMap(({ code, text }) => (code.includes('set') ? Number(text) : []))
-    // Only the file server reports a link that the block server has recovered after a crash.
-    const report = reports.find(({ root }) => roots.includes(root))
+    const requests = packets.filter(
+      (each) =>
+        each.from === receipt?.receiver && each.sent > receipt.index && !(each.sent > next?.index),
+    )
+    const linkRequests = requests.filter(({ code }) => code.includes('set'))
+    const roots = linkRequests.map(({ text }) => Number(text))
+    const takens = recordsOf(trace, ['treeOvertaken'], receipt?.index ?? NONE, next?.index).filter(
+      ({ entity }) => validates && entity === receipt.receiver,
+    )
+    const saves = requests
+      .filter(({ code }) => code === 'put block')
+      .map(({ sent }) => ({ index: sent }))
     const link = links.find(({ successor }) => roots.includes(successor))
     const stateAt = (at: number): Expected => {
       if (link?.index <= at)
         return {
           says: /^committed/,
           details: [`as v${versionOf(link.successor)}`],
-          isCommitted: true,
+          isCommitted: written.some((each) => each === link),
         }
-      if (report?.index <= at) return { says: /^committed$/ }
       if (conflict?.index <= at)
         return { says: /^aborted/, details: [`conflict on p${conflict.pages.split(' ')[0]}`] }
       const isLostBy = (last: number): boolean =>
         !!created && hasCrashed(trace, created.host, created.index, last)
       if (isLostBy(Math.min(at, receipt?.index ?? at))) return { says: /^aborted/ }
+      const taken = upTo(takens, at).at(-1)?.index ?? 0
+      if (
+        linkRequests[0]?.sent < at &&
+        hasCrashed(trace, 'B', Math.max(taken, linkRequests[0].sent), at)
+      )
+        return { says: /^outcome unknown/ }
       if (end?.index <= at && end.outcome !== 'unknown') return { says: /^aborted/ }
       if (isLostBy(at) || end?.index <= at) return { says: /^outcome unknown/ }
-      if (receipt?.index <= at) return { says: /^validating$|^committing$/ }
+      if (taken > upTo(saves, at).at(-1)?.index) return { says: /^validating$/ }
+      if (receipt?.index <= at) return { says: /^committing$/ }
       if (hasCrashed(trace, host, from, at))
         return { says: request ? /^outcome unknown/ : /^aborted/ }
       if (!(created?.index <= at)) return { says: /^starting$/ }
-      const isNamed = created.base === 0 || versionOf(created.base) > 0
-      return { says: /^working/, details: isNamed ? [`on v${versionOf(created.base)}`] : [] }
+      return { says: /^working/, details: [`on v${versionOf(created.base)}`] }
     }
     const number =
       firsts.findLastIndex(({ entity, index }) => entity === clerk && index <= from) + 1
     const changes = changesFrom(
       begin,
-      [created, receipt, conflict, link, report, end].filter(Boolean),
+      [created, receipt, conflict, link, end, ...takens, ...saves].filter(Boolean),
       powerOf(trace),
     )
     return { name: withRetry(`${host}’s T${number}`, begin.attempt - 1), changes, stateAt }

@@ -22,8 +22,10 @@ import {
   type Circumstances,
   type CommitState,
   hasAborted,
+  isStranded,
   sitesIn,
 } from './commit-state.ts'
+import { type DecisionMessage, decisionMessages } from './decision-messages.ts'
 
 const KINDS = [
   'change:branchState',
@@ -45,8 +47,9 @@ interface Transaction extends CommitState, TopLevel {
   formerPhase: string
 }
 
-function terminationOf({ setup }: Lesson): Circumstances['termination'] {
-  const all = Object.values(setup.programs ?? {}).map(({ args }) => args)
+function terminationOf(lesson: Lesson): Circumstances['termination'] {
+  if (lesson.processes('recovery-manager').length > 0) return 'through a tree'
+  const all = Object.values(lesson.setup.programs ?? {}).map(({ args }) => args)
   if (all.some(({ variant, policy }) => variant === 'three-phase' || policy === 'impatient'))
     return 'alone'
   return all.some(({ policy }) => policy === 'cooperative') ? 'by asking peers' : undefined
@@ -96,6 +99,14 @@ class Reader {
     }
   }
 
+  tell({ type, name, host, index }: DecisionMessage): void {
+    const transaction = this.byId.get(name)
+    if (!transaction || !this.open.has(transaction)) return
+    const { told } = transaction
+    told.set(host, Math.max(0, (told.get(host) ?? 0) + (type === 'decisionSent' ? 1 : -1)))
+    this.update(transaction, index)
+  }
+
   private begin({ name: id, host }: LessonRecord): Transaction {
     const transaction: Transaction = {
       name: replaceTransactionIds(this.lesson.trace, id),
@@ -105,6 +116,7 @@ class Reader {
       isInterrupted: false,
       sites: new Map(),
       informed: new Set(),
+      told: new Map(),
       logged: new Set(),
       abortedAt: new Set(),
       stretches: [],
@@ -123,6 +135,7 @@ class Reader {
         phase: 'voting',
         formerPhase: 'voting',
         isInterrupted: false,
+        told: new Map(),
       })
     else {
       const { before, after } = record
@@ -154,6 +167,7 @@ class Reader {
     this.writing.delete(host)
     for (const transaction of this.open) {
       if (host === transaction.coordinator) transaction.isInterrupted = true
+      if (type === 'crash') transaction.told.delete(host)
       if (!transaction.logged.has(host)) transaction.informed.delete(host)
       this.update(transaction, index)
     }
@@ -169,7 +183,9 @@ class Reader {
     const hasOutcome = transaction.committedAt
       ? transaction.abortedAt.size === 0
       : hasAborted(transaction)
-    const isOver = hasOutcome && sitesIn(transaction, 'active', 'prepared').length === 0
+    const isOver =
+      isStranded(transaction) ||
+      (hasOutcome && sitesIn(transaction, 'active', 'prepared').length === 0)
     if (!isOver) transaction.end = NONE
     else if (isNew || transaction.end === NONE) transaction.end = at
     this.open[isOver ? 'delete' : 'add'](transaction)
@@ -180,8 +196,10 @@ function commitBars(lesson: Lesson): DeclaredBar[] {
   const reader = new Reader(lesson)
   // A server with an intentions list declares its own transactions.
   const local = lesson.processes('transaction-server').map((each) => hostName(lesson.trace, each))
-  for (const record of lesson.records(...KINDS))
-    if (!local.includes(record.host)) reader.add(record)
+  const messages = lesson.records('crash').length > 0 ? decisionMessages(lesson) : []
+  for (const event of [...lesson.records(...KINDS), ...messages].sort((a, b) => a.index - b.index))
+    if (!('entity' in event)) reader.tell(event)
+    else if (!local.includes(event.host)) reader.add(event)
   const bars = [...reader.byId.values()].map((transaction): DeclaredBar => {
     const { name, stretches, commitPoint, end } = transaction
     return {

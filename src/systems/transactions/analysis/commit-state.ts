@@ -12,6 +12,8 @@ export interface CommitState {
   readonly sites: Map<string, BranchState>
   /** The sites that know of the commit, although they may still be logging it. */
   readonly informed: Set<string>
+  /** By site: how many messages with the outcome are on their way to it, or have reached it. */
+  readonly told: Map<string, number>
   /** The first site to commit. */
   committedAt?: string
   /** Only the coordinator and prepared sites count. Any other may clean up alone, whatever the outcome. */
@@ -21,7 +23,7 @@ export interface CommitState {
 export interface Circumstances {
   readonly down: ReadonlySet<string>
   /** How participants in doubt can finish without their coordinator, if at all. */
-  readonly termination: 'alone' | 'by asking peers' | undefined
+  readonly termination: 'alone' | 'by asking peers' | 'through a tree' | undefined
 }
 
 export const sitesIn = ({ sites }: CommitState, ...states: BranchState[]): string[] =>
@@ -36,18 +38,31 @@ export function hasAborted(state: CommitState): boolean {
   return abortedAt.has(coordinator) || (isInterrupted && isDeserted)
 }
 
+/** The coordinator has crashed before it could decide, and no participant has joined so far. */
+export const isStranded = (state: CommitState): boolean =>
+  state.isInterrupted && state.sites.size <= 1 && isBeforeDecision(state)
+
+const isBeforeDecision = ({ phase, committedAt, abortedAt }: CommitState): boolean =>
+  (phase === 'active' || phase === 'voting') && !committedAt && abortedAt.size === 0
+
 function isBlocked(
-  { coordinator, sites }: CommitState,
+  { coordinator, sites, told, informed, abortedAt }: CommitState,
   doubting: readonly string[],
   { down, termination }: Circumstances,
 ): boolean {
   if (!down.has(coordinator) || termination === 'alone') return false
+  if (doubting.some((site) => told.get(site) && !down.has(site))) return false
   const running = [...sites].flatMap(([site, state]) =>
     down.has(site) || state === 'none' ? [] : site,
   )
   const canAsk =
     termination === 'by asking peers' && running.some((site) => !doubting.includes(site))
-  return !canAsk && running.some((site) => doubting.includes(site))
+  const isPassedOn =
+    termination === 'through a tree' &&
+    running.some(
+      (site) => informed.has(site) || abortedAt.has(site) || sites.get(site) === 'committed',
+    )
+  return !canAsk && !isPassedOn && running.some((site) => doubting.includes(site))
 }
 
 const clauses = (...all: (string | false)[]): string => all.filter(Boolean).join('; ')
@@ -72,7 +87,8 @@ function wordsFor(state: CommitState, circumstances: Circumstances): BarState {
     )
   }
   if (committedAt && abortedAt.size > 0) {
-    const both = `committed at ${committedAt}; aborted at ${listOf([...abortedAt])}`
+    const committed = new Set([committedAt, ...sitesIn(state, 'committed')])
+    const both = `committed at ${listOf([...committed])}; aborted at ${listOf([...abortedAt])}`
     return revealing('timer', clauses(both, outage, waiting), both, 'outcomes differ')
   }
   if (committedAt)
@@ -93,13 +109,23 @@ function wordsFor(state: CommitState, circumstances: Circumstances): BarState {
       `blocked: ${outage}`,
       'blocked',
     )
+  const aborted = sitesIn(state, 'aborted')
+  if (!state.isInterrupted && phase === 'active' && aborted.length > 0)
+    return {
+      ...underWay('muted', `active; aborted at ${listOf(aborted)}`, 'active'),
+      duringQuestion: underWay('muted', 'active'),
+    }
   if (!state.isInterrupted) return underWay(phase === 'active' ? 'muted' : 'timer', phase)
+  if (aborted.length > 0 && isBeforeDecision(state))
+    return decided('aborted', listOf(aborted), 'loss')
   const word = phase === 'precommitted' ? phase : 'undecided'
   const brief = clauses(word, outage || `${coordinator} has restarted`)
   return revealing('timer', clauses(brief, waiting), brief, word)
 }
 
 export function barStateOf(state: CommitState, circumstances: Circumstances): BarState {
+  if (isStranded(state))
+    return underWay('timer', `interrupted by ${state.coordinator}’s crash`, 'interrupted')
   const words = wordsFor(state, circumstances)
   const isOpen = sitesIn(state, 'active', 'prepared').length > 0
   return isOpen && circumstances.down.has(state.coordinator)

@@ -105,6 +105,7 @@ function serverEvents(lesson: Lesson, flags: readonly FlagState[]): ServerEvent[
   const records = lesson.records(
     'transactionOpen',
     'flagBegun',
+    'flagSet',
     'transactionClose',
     'recoveryClose',
     'processDestroyed',
@@ -112,6 +113,7 @@ function serverEvents(lesson: Lesson, flags: readonly FlagState[]): ServerEvent[
   const events = records.flatMap((record): ServerEvent | [] => {
     const { type, index, host, entity, time } = record
     if (type === 'flagBegun') return { type: 'committing', index, host }
+    if (type === 'flagSet') return { type: 'apply', index, host }
     if (type === 'processDestroyed')
       return servers.includes(entity) && !crashes.has(time) ? { type: 'stop', index, host } : []
     if (type === 'transactionOpen') {
@@ -124,7 +126,7 @@ function serverEvents(lesson: Lesson, flags: readonly FlagState[]): ServerEvent[
   const commits = flags
     .filter(({ isSet }) => isSet)
     .map(({ at, host }): ServerEvent => ({ type: 'commit', index: at, host }))
-  return [...events, ...commits]
+  return [...commits, ...events]
 }
 
 function describePages(lesson: Lesson): void {

@@ -9,6 +9,7 @@ export interface ServerEvent {
     | 'begin'
     | 'committing'
     | 'commit'
+    | 'apply'
     | 'abort'
     | 'crash'
     | 'reboot'
@@ -36,7 +37,7 @@ const ABORTED: Change = [revealing('loss', 'aborted'), ['aborted'], true]
 const beforeCommit = (host: string): Changes => ({
   begin: [underWay('muted', 'active'), ['active']],
   committing: [underWay('timer', 'writing the flag', 'committing'), ['active']],
-  commit: [revealing('reply', 'committed, applying', 'committed'), ['committed']],
+  commit: [revealing('reply', 'committed'), ['committed']],
   abort: ABORTED,
   crash: [
     {
@@ -55,6 +56,7 @@ const beforeCommit = (host: string): Changes => ({
 })
 
 const afterCommit = (host: string): Changes => ({
+  apply: [revealing('reply', 'committed, applying', 'committed'), ['committed']],
   crash: [
     {
       ...revealing('timer', `committed; ${host} is down`, 'committed'),
@@ -64,7 +66,7 @@ const afterCommit = (host: string): Changes => ({
   ],
   reboot: [revealing('timer', `committed; ${host} is recovering`, 'recovering'), ['committed']],
   redo: [revealing('reply', 'committed, redoing', 'redoing'), ['committed', 'redone']],
-  applied: [revealing('reply', 'committed and done', 'committed'), ['committed'], true],
+  applied: [revealing('reply', 'committed and done', 'committed', 'done'), ['committed'], true],
   abort: [revealing('loss', 'discarded: its flag was lost', 'discarded'), ['aborted'], true],
   stop: [revealing('timer', `committed; ${host} cannot go on`, 'committed'), ['committed']],
 })
@@ -73,7 +75,7 @@ export function recoveredBars(lesson: Lesson, own: readonly ServerEvent[]): Decl
   const { trace } = lesson
   // A disk may finish a write as the power fails, so a commit comes first in its instant.
   const placeOf = ({ type, index }: ServerEvent): number =>
-    type === 'commit' ? trace.firstAt(trace.time(index)) - 0.5 : index
+    type === 'commit' || type === 'apply' ? trace.firstAt(trace.time(index)) - 0.5 : index
   const events: ServerEvent[] = [...own, ...lesson.records('crash', 'reboot')]
   const all: Attempt[] = []
   const open = new Set<Attempt>()

@@ -154,7 +154,10 @@ function describeJournal(lesson: Lesson, files: readonly number[], hold: Hold): 
   for (const record of commitsOf(lesson)) {
     const { host, index } = record
     const transaction = 'transaction' in record ? `T${record.transaction}` : undefined
-    events.push({ type: 'commit', index, host, transaction })
+    events.push(
+      { type: 'commit', index, host, transaction },
+      { type: 'apply', index, host, transaction },
+    )
     lesson.mark(record, host, 'journal on disk', 'strong')
     hold(record.index, host, 'Journal', asNew(files.keys()))
     const journal = lesson
