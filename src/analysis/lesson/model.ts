@@ -98,6 +98,8 @@ export interface Item extends Timed, OfPower {
   readonly dashed?: boolean
   /** The Timeline writes nothing beside its arrow. */
   readonly isUnlabelled?: boolean
+  /** It is withheld while a question is open. */
+  readonly isOutcome?: boolean
   readonly train?: string
   /** A former label, by which stored steps still find it. */
   readonly alias?: string

@@ -1,8 +1,10 @@
 /** The bars of transactions on the lessons' own pages, in a teacher's steps, and in the whole system. */
 
 import { expect, test } from 'vitest'
+import type { LessonModel } from '../../analysis/lesson/model.ts'
 import { libraryDocument } from '../../registry/catalogue.ts'
 import { parseFault } from '../../search/mutants.ts'
+import type { ChosenRange } from '../../share/state.ts'
 import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import type { PictureRun } from '../../ui/picture/moment.ts'
 import type { Sketch, Target } from '../../ui/picture/sketch.ts'
@@ -15,14 +17,24 @@ import { slidesOf } from '../library/slides.ts'
 import { testPage } from '../page/page.ts'
 import { trial } from '../runs/trial.ts'
 import { logEntries } from './distributed-attempts.ts'
+import { upTo } from './expected.ts'
 
 const OUTCOME = /· (committed|aborted|blocked|undone|ends)/
 
-const sketchesOf = (runs: readonly PictureRun[], width = 1000): Sketch[] =>
+const FIT_RUN = { from: 0, to: 1, fitsRun: true }
+
+const textsIn = ({ shapes }: Sketch): string[] =>
+  shapes.flatMap((shape) => (shape.type === 'text' ? shape.text : []))
+
+const sketchesOf = (
+  runs: readonly PictureRun[],
+  width = 1000,
+  timeRange: ChosenRange | null = null,
+): Sketch[] =>
   timelineScenes()(
     runs,
     { width, height: 460 },
-    { tab: 'timeline', timeRange: null, unfolded: [] },
+    { tab: 'timeline', timeRange, unfolded: [] },
   ).panels.map(({ sketch }) => sketch)
 
 const stretchesIn = ({ targets }: Sketch): Target[] =>
@@ -69,36 +81,112 @@ test.each([
   ).not.toBeNull()
 })
 
-test('the whole system’s bar follows the logs, if its coordinator crashes during or after the write of COMMIT', async () => {
-  const document = libraryDocument('whole-system')
-  const modelWith = (...faults: string[]) =>
-    loadLessonModel(
-      trial(document, {
-        parameters: document.sessionParameters,
-        interventions: [
-          { time: 39e6, action: 'type', target: 'W1', text: 'echo a > note' },
-          ...faults.map(parseFault),
-        ],
-      }),
-    )
-  const { trace: usual } = await modelWith()
+test.each([
+  ['two-phase-commit', 'answer to restart', 'committed at C; P3 in doubt'],
+  ['intentions-list', 'answer to relative', 'redoing'],
+])('in %s, a long stretch keeps its own words beside short ones', async (id, name, words) => {
+  const { runs } = (await slidesOf(libraryDocument(id))).find((slide) => slide.name === name)
+  expect(textsIn(sketchesOf(runs, 1000, FIT_RUN)[0]).join()).toContain(words)
+})
+
+test('Fit run leaves out the inquiries that are still to come', async () => {
+  const inputs = { interventions: [parseFault('115ms:isolate:P3')] }
+  const model = await loadLessonModel(
+    trial(libraryDocument('two-phase-commit'), inputs, 'everything', { untilNs: 30e9 }),
+  )
+  const runs = [{ model, cursor: { time: 2.5e9, ordinal: -1 } }]
+  const { range } = timelineScenes()(
+    runs,
+    { width: 1000, height: 460 },
+    { tab: 'timeline', timeRange: FIT_RUN, unfolded: [] },
+  )
+  expect(range.to).toBeLessThan(5e9)
+})
+
+test('two compared runs both show their disk accesses, or neither does', async () => {
+  const { runs } = (await slidesOf(libraryDocument('commit-bill'))).find(
+    ({ name }) => name === 'cheap-abort',
+  )
   const seen = new Set<string>()
-  for (const { index } of logEntries(usual).filter(({ host }) => host === 'W1')) {
-    const crash = usual.time(index) + 1000
-    const model = await modelWith(`${crash}ns:crash:W1`)
-    const isCommitted = logEntries(model.trace).some(
-      ({ word, isOnDisk }) => word === 'commit' && isOnDisk,
+  for (let height = 300; height <= 600; height += 20) {
+    const { panels } = timelineScenes()(
+      runs,
+      { width: 1000, height },
+      { tab: 'timeline', timeRange: null, unfolded: [] },
     )
-    const word = isCommitted ? 'committed at W1; F1, F2, F3 in doubt' : 'blocked'
-    seen.add(word)
-    const to = { time: crash + 60e6, ordinal: -1 }
-    for (const width of [1000, 390]) {
-      const stretches = sketchesOf([{ model, cursor: to }], width).flatMap(stretchesIn)
-      expect(new Set(stretches.map(({ bar }) => bar.first)).size, `crash at ${crash} ns`).toBe(1)
-      expect(stretches.at(-1).label).toContain(word)
-    }
-    const [asked] = sketchesOf([{ model, cursor: to, step: { to, isQuestionOpen: true } }])
-    expect(stretchesIn(asked).at(-1).label).toContain('after Reveal')
+    const hasDisks = panels.map(({ rows }) =>
+      rows.some(({ stack }) => stack?.spans?.some(([, , track]) => track !== stack.track)),
+    )
+    seen.add(hasDisks.join())
   }
-  expect(seen.size).toBe(2)
+  expect([...seen]).toEqual(['false,false', 'true,true'])
+})
+
+function sessionWith(...faults: string[]): Promise<LessonModel> {
+  const document = libraryDocument('whole-system')
+  const typed = { time: 39e6, action: 'type', target: 'W1', text: 'echo a > note' } as const
+  const inputs = {
+    parameters: document.sessionParameters,
+    interventions: [typed, ...faults.map(parseFault)],
+  }
+  return loadLessonModel(trial(document, inputs, 'everything', { untilNs: 3e9 }))
+}
+
+test('a short bar of the whole system has a tick, and Look inside withholds its outcome during a question', async () => {
+  const model = await sessionWith()
+  const to = { time: 300e6, ordinal: -1 }
+  const [sketch] = sketchesOf([{ model, cursor: to }], 1000, { from: 0, to: 1e9 })
+  expect(stretchesIn(sketch)).toHaveLength(1)
+  expect(hasTick(sketch)).toBe(true)
+  for (const isQuestionOpen of [true, false]) {
+    const step = { to, isQuestionOpen, show: { inside: 'transaction:W1.echo' } }
+    const { label, bar } = sketchesOf([{ model, cursor: to, step }])
+      .flatMap(stretchesIn)
+      .at(-1)
+    expect(bar.owner).toBe('T1')
+    expect(label).toContain(isQuestionOpen ? 'after Reveal' : 'committed')
+  }
+})
+
+test('the whole system’s bar follows the logs, if a machine crashes during or after any forced write', async () => {
+  const { trace: usual } = await sessionWith()
+  const crashes = logEntries(usual)
+    .filter(({ word }) => word === 'prepared' || word === 'commit')
+    .flatMap(({ index, host }) =>
+      [...new Set(['W1', host])].map((victim) => [victim, usual.time(index) + 1000] as const),
+    )
+  const seen = new Set<string>()
+  for (const [victim, crash] of crashes) {
+    const fault = `${crash}ns:crash:${victim}`
+    const model = await sessionWith(fault)
+    const to = { time: crash + 60e6, ordinal: -1 }
+    const commits = logEntries(model.trace).filter(
+      ({ word, index }) => word === 'commit' && index < model.trace.prefix(to),
+    )
+    const doubtingAt = (at: number): string =>
+      ['F1', 'F2', 'F3']
+        .filter((server) => !upTo(commits, at).some(({ host }) => host === server))
+        .join(', ')
+    const doubting = victim === 'W1' && doubtingAt(model.trace.length)
+    const undecided = victim === 'W1' ? 'blocked' : 'voting'
+    const committed = doubting ? `committed at W1; ${doubting} in doubt` : 'commit'
+    const word = commits.some(({ isOnDisk }) => isOnDisk) ? committed : undecided
+    seen.add(word)
+    for (const width of [1000, 390]) {
+      const [sketch] = sketchesOf([{ model, cursor: to }], width)
+      const stretches = stretchesIn(sketch)
+      expect(new Set(stretches.map(({ bar }) => bar.first)).size, fault).toBe(1)
+      expect(stretches.at(-1).label, fault).toContain(word)
+      expect(textsIn(sketch).join(), fault).not.toMatch(/T1[^,]*✗/)
+    }
+    for (const { at, words } of model.bars()[0].stretches)
+      if (words[0].endsWith('in doubt')) expect(words[0], fault).toContain(`; ${doubtingAt(at)} in`)
+    const [asked] = sketchesOf([{ model, cursor: to, step: { to, isQuestionOpen: true } }])
+    expect(stretchesIn(asked).at(-1).label, fault).toContain(
+      word === 'voting' ? word : 'after Reveal',
+    )
+  }
+  expect([...seen]).toEqual(
+    expect.arrayContaining(['voting', 'blocked', 'commit', 'committed at W1; F1, F2, F3 in doubt']),
+  )
 })

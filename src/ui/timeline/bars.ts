@@ -278,7 +278,10 @@ export function drawStack(plot: Plot, stack: Stack, y: number, height: number): 
       sketch.path(filled.join(''), { fill: TONES[tone].stroke, opacity: hasLevels ? 0.25 : 1 })
     }
   })
-  for (const { at, commitPoint, box } of bars)
-    if (at === commitPoint) drawCommitPoint(plot, at, box)
+  for (const { at, end, life, commitPoint, box } of bars) {
+    // A tick would cover a narrow bar.
+    const isWhole = at === life.at && end === life.end && box.width >= NARROW
+    if (isWhole || at === commitPoint) drawCommitPoint(plot, commitPoint, box)
+  }
   return bars
 }

@@ -2,6 +2,7 @@
 
 import type { Level, LevelKind } from '../../analysis/inside/level.ts'
 import { levelNamed } from '../../analysis/inside/levels.ts'
+import { WITHHELD } from '../../analysis/lesson/transaction-states.ts'
 import { growingFrame } from '../../analysis/timeline/frames.ts'
 import { ownLook, type TimeRange, trackOf } from '../../analysis/timeline/track.ts'
 import { sum } from '../../base/arithmetic.ts'
@@ -19,6 +20,8 @@ const FIRST_NS: Readonly<Record<Exclude<LevelKind, 'command'>, number>> = {
   message: 2 * NS_PER_MS,
   frame: 0.1 * NS_PER_MS,
 }
+
+const WITHHELD_LOOK = { label: WITHHELD.words[0] ?? '', forms: WITHHELD.words, tone: WITHHELD.tone }
 
 export const levelOf = (run: PictureRun | undefined): Level | undefined =>
   run && levelNamed(run.model, run.step?.show?.inside)
@@ -62,7 +65,11 @@ export function levelRows(view: View, top: number, height: number): Row[] {
     const { name } = node
     const bars = unfolded.all
       .filter((item) => item.type === 'span' && item.node === node)
-      .map((item) => ({ ...item, stages: undefined }))
+      .map((item) => ({
+        ...item,
+        stages: undefined,
+        ...(item.isOutcome && view.moment.isQuestionOpen && WITHHELD_LOOK),
+      }))
     const stack = stackOf(view, trackOf(name, bars, ownLook), 1)
     return node.isTrack ? { type: 'track', name, stack } : { type: 'lane', name, node, stack }
   })

@@ -51,6 +51,8 @@ export interface Row {
   /** The transmissions that the row sums up. */
   readonly network?: Track
   readonly stack?: Stack
+  /** The lane has one level, and no disk accesses or timers. */
+  readonly isFlat?: boolean
   /** Present if the row can be unfolded. `id` is what the store holds. */
   readonly fold?: { readonly id: string; readonly isOpen: boolean } | undefined
   /** The height of one level of bars. */
@@ -72,6 +74,8 @@ export interface View {
   readonly outer: TimeRange
   readonly unfolded: readonly string[]
   readonly isCompared: boolean
+  /** The lanes are flat even if there is room. */
+  readonly isFlat?: boolean
   readonly lanesFirst?: readonly string[] | undefined
 }
 
@@ -252,7 +256,7 @@ function laneRows(view: View, nodes: readonly LessonNode[], isFlat: boolean): Un
     const isWhole =
       isFirst && !isOpen && !isFlat && nodes.every((each) => each === node || each.host !== host)
     const stack = stackOf(view, bars, isFlat ? 1 : undefined, isWhole ? extrasOf(view, node) : [])
-    const lane = { type: 'lane', name, node, stack } as const
+    const lane = { type: 'lane', name, node, stack, isFlat } as const
     const states = (): Unplaced[] => rowsOfTracks(view, 'part', variables)
     // Without other machines, the parts are all that there is to see.
     if (nodes.length === 1) return [lane, ...states(), ...partsOf(view, node)]
@@ -310,7 +314,7 @@ export function rowsOf(view: View, top: number, height: number): Row[] {
     height - sum((view.isCompared ? needed : tracks).map(fixedHeight)),
   )
   const rest = restRow(view, nodes.length)
-  const lanes = laneRows(view, nodes, nodes.length > FEW)
+  const lanes = laneRows(view, nodes, view.isFlat || nodes.length > FEW)
   const fits = (rows: readonly Unplaced[], pitch = LEAST_PITCH): boolean =>
     besidesPitch([...rows, ...rest].filter(({ type }) => type !== 'part')) + nodes.length * pitch <=
     height

@@ -91,11 +91,11 @@ export const isSession = ([run, other]: readonly PictureRun[]): boolean =>
   run.model.sections.length > 0 &&
   withSubject(run.model, run.step?.show) === run.model
 
-function framed(run: PictureRun, { timeRange, isLive }: Settings): FramedRun {
+function framed(run: PictureRun, { timeRange, isLive, fitsRun }: Layout): FramedRun {
   const { model, step, title, cursor, isReadOnly = false } = run
   const level = levelOf(run)
   if (level) {
-    const { highlight, reserved, look } = step ?? {}
+    const { highlight, reserved, look, isQuestionOpen } = step ?? {}
     const axis = axisOf(level, step?.show?.grows ? cursor.time : level.to)
     const to: Cursor = { time: Math.min(level.to, (timeRange ?? axis.frame).to), ordinal: -1 }
     return {
@@ -104,7 +104,7 @@ function framed(run: PictureRun, { timeRange, isLive }: Settings): FramedRun {
       isReadOnly,
       ...axis,
       cursor: to,
-      step: { to, highlight, reserved, look, show: { inside: level.name } },
+      step: { to, highlight, reserved, look, isQuestionOpen, show: { inside: level.name } },
     }
   }
   if (step && momentOf(run, { ...step, highlight: step.highlight && [] }).step) {
@@ -114,7 +114,9 @@ function framed(run: PictureRun, { timeRange, isLive }: Settings): FramedRun {
   const topic = step?.show?.topic
   const whole = topic ? rangeOfTopic(model, topic) : frameAt(model, cursor.time)
   const growing = isLive && !topic ? growingFrame(whole, cursor.time) : undefined
-  const frame = growing ?? whole
+  // A blocked run may go on for an hour after the cursor.
+  const soFar = fitsRun ? growingFrame(whole, cursor.time) : undefined
+  const frame = growing ?? (soFar && soFar.to < whole.to ? soFar : whole)
   const to: Cursor = { time: (timeRange ?? padRange(frame, [])).to, ordinal: -1 }
   return {
     model,
@@ -204,26 +206,35 @@ function arrange(
     SHORTEST,
     Math.max(0, ...views.map(({ own }) => own.to - own.from)) || 1e6,
   )
-  const placed = views.map(({ model: whole, title, own, isWire, moment, isReadOnly, isPaged }) => {
-    // A run with an instant of its own is aligned at the start of its step.
-    const offset = isReadOnly || isPaged ? own.from - start : 0
-    const work = { from: start + offset, to: start + offset + duration }
-    const chosen = timeRange && { from: timeRange.from + offset, to: timeRange.to + offset }
-    // What follows the step gets no rows.
-    const known = { from: (chosen ?? work).from, to: Math.min((chosen ?? work).to, moment.time) }
-    const outer = { from: Math.min(known.from, own.from), to: Math.max(known.to, own.to) }
-    const top = (title ? TITLE : 0) + AXIS_HEIGHT
-    const view = {
-      whole,
-      moment,
-      unfolded,
-      lanesFirst,
-      range: known,
-      outer,
-      isCompared: runs.length > 1,
-    }
-    const rows = isWire ? [] : rowsIn(view, top)
-    return { view, moment, rows, offset, work, chosen, title, isWire, top }
+  const separate = views.map(
+    ({ model: whole, title, own, isWire, moment, isReadOnly, isPaged }) => {
+      // A run with an instant of its own is aligned at the start of its step.
+      const offset = isReadOnly || isPaged ? own.from - start : 0
+      const work = { from: start + offset, to: start + offset + duration }
+      const chosen = timeRange && { from: timeRange.from + offset, to: timeRange.to + offset }
+      // What follows the step gets no rows.
+      const known = { from: (chosen ?? work).from, to: Math.min((chosen ?? work).to, moment.time) }
+      const outer = { from: Math.min(known.from, own.from), to: Math.max(known.to, own.to) }
+      const top = (title ? TITLE : 0) + AXIS_HEIGHT
+      const view = {
+        whole,
+        moment,
+        unfolded,
+        lanesFirst,
+        range: known,
+        outer,
+        isCompared: runs.length > 1,
+      }
+      const rows = isWire ? [] : rowsIn(view, top)
+      return { view, moment, rows, offset, work, chosen, title, isWire, top }
+    },
+  )
+  // Disk accesses in only one of two runs would suggest that the other has none.
+  const isFlat = runs.length > 1 && separate.some(({ rows }) => rows.some((row) => row.isFlat))
+  const placed = separate.map((run) => {
+    if (!isFlat || run.isWire) return run
+    const view = { ...run.view, isFlat }
+    return { ...run, view, rows: rowsIn(view, run.top) }
   })
   const isLinear =
     runs[0]?.isGrowing || placed.some((run) => run.chosen || (run.isWire && !fitsRun))

@@ -50,10 +50,20 @@ function between(
   return text ? { text, x: from + PADDING, width: textWidth(text, size) } : undefined
 }
 
+const briefLabel = ({ box, words }: PlacedStretch): Label | undefined =>
+  between(words.slice(-1), sizeIn(box), box.x, endOf(box))
+
+/** Where the last of these stretches that has room for its words has said them. */
+function endOfWords(stretches: readonly PlacedStretch[]): number {
+  const last = stretches.findLast((each) => briefLabel(each))
+  const label = last && briefLabel(last)
+  return label ? label.x + label.width + PADDING : (stretches[0]?.box.x ?? 0)
+}
+
 /** It stands inside its stretch, or after it, or else before it with an arrow. */
 function latestLabel(
   { box, words }: PlacedStretch,
-  isFirst: boolean,
+  earlier: readonly PlacedStretch[],
   { name, lastResorts, room }: Labelling,
 ): Label | undefined {
   const size = sizeIn(box)
@@ -71,13 +81,15 @@ function latestLabel(
     const following = name ? forms : forms.slice(-1)
     const hasRoomAfter = after(forms.slice(0, 1)) !== undefined
     const outside =
-      (hasRoomAfter ? undefined : before(pointers.slice(0, -1), (room.left + box.x) / 2)) ??
+      (hasRoomAfter
+        ? undefined
+        : before(pointers.slice(0, -1), Math.max((room.left + box.x) / 2, endOfWords(earlier)))) ??
       after(following) ??
       after(following, box.x) ??
       before(pointers.slice(-1), room.left)
     return outside && { ...outside, isOutside: true }
   }
-  const pointers = words.map((text) => named(`${isFirst ? '' : 'then '}${text} →`))
+  const pointers = words.map((text) => named(`${earlier.length === 0 ? '' : 'then '}${text} →`))
   return (
     place(words.map(named), pointers) ??
     place(
@@ -112,7 +124,7 @@ export function labelStretches(
 ): number {
   const latest = stretches.at(-1)
   if (!latest || latest.box.height < SMALLEST_TYPE - 1) return 0
-  const last = latestLabel(latest, stretches.length === 1, labelling)
+  const last = latestLabel(latest, stretches.slice(0, -1), labelling)
   const limit = Math.min(latest.box.x, last?.x ?? latest.box.x)
   const { groupNames } = labelling
   const widest = groupNames.some((name) => last?.text.startsWith(name))

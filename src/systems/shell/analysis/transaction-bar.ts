@@ -2,7 +2,7 @@
 
 import type { DeclaredBar, Lesson, Stage, Stretch } from '../../../analysis/api.ts'
 import { listOf, NONE, recordsOf, revealing, underWay } from '../../../analysis/api.ts'
-import { inDoubt, startOf, type Transaction } from './transactions.ts'
+import { heardAt, inDoubt, startOf, type Transaction } from './transactions.ts'
 
 /** If the coordinator crashes before every server knows its decision, the bar goes on until they do. */
 function afterDecision(
@@ -15,8 +15,11 @@ function afterDecision(
   const crash = isOwn && recordsOf(trace, ['crash'], to).find(({ host }) => host === coordinator)
   if (!crash || !phase) return []
   const stretches: Stretch[] = []
-  for (const { index: at } of [crash, ...decisions.filter(({ index }) => index > crash.index)]) {
-    const servers = listOf([...new Set(inDoubt(transaction, at + 1))])
+  const heard = decisions
+    .map((each) => ({ ...each, index: heardAt(trace, to, each) }))
+    .sort((a, b) => a.index - b.index)
+  for (const { index: at } of [crash, ...heard.filter(({ index }) => index > crash.index)]) {
+    const servers = listOf([...new Set(inDoubt({ ...transaction, decisions: heard }, at + 1))])
     if (!servers)
       return at === crash.index ? [] : [...stretches, { ...revealing(tone, phase.word), at, phase }]
     const word = `${phase.word} at ${coordinator}; ${servers} in doubt`
@@ -41,7 +44,9 @@ export function transactionBar(
   const stretches = stages
     .filter(({ at }) => at >= startOf(transaction))
     .map(({ at, tone, phase, text, alias }): Stretch => {
-      const state = (tone === 'timer' ? underWay : revealing)(tone, phase?.word ?? text)
+      // In red, a short bar would get the cross of an abort.
+      const shown = phase?.word === 'blocked' ? 'timer' : tone
+      const state = (tone === 'timer' ? underWay : revealing)(shown, phase?.word ?? text)
       return { ...state, at, phase, aliases: alias ? [alias] : [] }
     })
   const later = stages.slice(-1).flatMap((last) => afterDecision(lesson, transaction, last))

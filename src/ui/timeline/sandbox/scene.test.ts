@@ -37,8 +37,8 @@ async function sandbox(id: string, entries: string[], horizonNs?: number) {
   return {
     document,
     run,
-    timelineAt: (ms: number) =>
-      sandboxScene(runsAt(ms), { width: 1000, height: 300 }, { timeRange: null, unfolded: [] }),
+    timelineAt: (ms: number, { width = 1000 } = {}) =>
+      sandboxScene(runsAt(ms), { width, height: 300 }, { timeRange: null, unfolded: [] }),
     prefixAt: (ms: number) => run.model.trace.prefix(runsAt(ms)[0].cursor),
     stageAt: (ms: number) => sceneOf(runsAt(ms), undefined, { width: 1000, height: 620 })[0].sketch,
     diagramAt: (ms: number, opened?: string[]) =>
@@ -60,9 +60,14 @@ test('a write to Raft has its arrows apart, and is still on the Timeline after h
   expect(x(to) - x(from)).toBeGreaterThan(300)
 })
 
+test('a phone has room for the name of the transactions’ row', async () => {
+  const { timelineAt } = await sandbox('two-phase-commit', COMMIT)
+  expect(textsOf(timelineAt(90, { width: 390 }).panels[0].sketch)).toContain('Transaction')
+})
+
 test('without a constant pace, the Timeline only scrolls, and says that it is not to scale', async () => {
   const { timelineAt } = await sandbox('two-phase-commit', [...COMMIT, '66ms:crash:P1'])
-  const scenes = [64.5, 65, 67, 90].map(timelineAt)
+  const scenes = [64.5, 65, 67, 90].map((ms) => timelineAt(ms))
   const distances = scenes.map(({ x }) => x(64.4e6) - x(64e6))
   for (const distance of distances) expect(distance).toBeCloseTo(distances[0])
   expect(scenes[0].panels[0].sketch.description).toContain('not to scale')

@@ -88,12 +88,11 @@ export function sandboxScene(
       nodes.map(({ name }) => name),
       15,
     )
+  const hasLongNames =
+    groupTracks(model).length > 0 ||
+    model.bars().some(({ stretches: [first] }) => first && first.at < moment.prefix)
   const edges = {
-    from: clamp(
-      names,
-      Math.min(LEAST_NAMES, width / (groupTracks(model).length > 0 ? 4 : 5)),
-      width * 0.27,
-    ),
+    from: clamp(names, Math.min(LEAST_NAMES, width / (hasLongNames ? 4 : 5)), width * 0.27),
     to: width - MARGIN,
   }
   const strip = stripOf(model, sandbox?.paceNs)

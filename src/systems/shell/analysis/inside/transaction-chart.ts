@@ -113,7 +113,7 @@ function phases(
     const bar = barOn(model, lane, [at, Math.min(end, extent[1])], label, isEarly ? 'muted' : tone)
     // With forms, an outcome that is too short for its word has it written beside it.
     const forms = [label, word, ...(tone === 'reply' ? ['✓'] : [])]
-    return { ...bar, alias, ...(end === NONE && { forms }) }
+    return { ...bar, alias, isOutcome: tone !== 'timer', ...(end === NONE && { forms }) }
   })
 }
 
