@@ -124,7 +124,10 @@ function stateOf(
     (isTree &&
       running.some(
         ({ host, before, after }) =>
-          knows(host) || after === 'committed' || (before === 'prepared' && after === 'aborted'),
+          knows(host) ||
+          after === 'none' ||
+          after === 'committed' ||
+          (before === 'prepared' && after === 'aborted'),
       )) ||
     (args.includes('cooperative') &&
       running.some(({ host, after }) => after !== 'none' && !doubting.includes(host)))

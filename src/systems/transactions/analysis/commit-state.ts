@@ -57,10 +57,13 @@ function isBlocked(
   )
   const canAsk =
     termination === 'by asking peers' && running.some((site) => !doubting.includes(site))
+  // A manager that has lost the transaction in a crash answers its subordinates with an abort.
   const isPassedOn =
     termination === 'through a tree' &&
-    running.some(
-      (site) => informed.has(site) || abortedAt.has(site) || sites.get(site) === 'committed',
+    [...sites].some(
+      ([site, state]) =>
+        !down.has(site) &&
+        (informed.has(site) || abortedAt.has(site) || state === 'committed' || state === 'none'),
     )
   return !canAsk && !isPassedOn && running.some((site) => doubting.includes(site))
 }
