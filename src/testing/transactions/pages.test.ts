@@ -160,17 +160,16 @@ test('the whole system’s bar follows the logs, if a machine crashes during or 
     const fault = `${crash}ns:crash:${victim}`
     const model = await sessionWith(fault)
     const to = { time: crash + 60e6, ordinal: -1 }
-    const commits = logEntries(model.trace).filter(
-      ({ word, index }) => word === 'commit' && index < model.trace.prefix(to),
-    )
+    const last = model.trace.prefix(to) - 1
+    const commits = logEntries(model.trace).filter(({ word }) => word === 'commit')
     const doubtingAt = (at: number): string =>
       ['F1', 'F2', 'F3']
         .filter((server) => !upTo(commits, at).some(({ host }) => host === server))
         .join(', ')
-    const doubting = victim === 'W1' && doubtingAt(model.trace.length)
+    const doubting = victim === 'W1' && doubtingAt(last)
     const undecided = victim === 'W1' ? 'blocked' : 'voting'
     const committed = doubting ? `committed at W1; ${doubting} in doubt` : 'commit'
-    const word = commits.some(({ isOnDisk }) => isOnDisk) ? committed : undecided
+    const word = upTo(commits, last).some(({ isOnDisk }) => isOnDisk) ? committed : undecided
     seen.add(word)
     for (const width of [1000, 390]) {
       const [sketch] = sketchesOf([{ model, cursor: to }], width)
