@@ -25,6 +25,10 @@ function pan(store: StoreApi<Store>, distance: number): void {
 export function pick(store: StoreApi<Store>, model: LessonModel, picked: Picked): void {
   const state = store.getState()
   const { type, entity, record, comparedRun, wantsMenu, bar, anchor, isOnLane } = picked
+  if (picked.readOnlyDescription !== undefined)
+    return state.notify({
+      sentence: `${picked.readOnlyDescription.replace(/\.?$/, '.')} Only the first run has Details and menus.`,
+    })
   if (type === 'fold') {
     const others = state.unfolded.filter((name) => name !== entity)
     const unfolded = state.unfolded.includes(entity) ? others : [...others, entity]

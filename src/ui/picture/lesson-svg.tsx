@@ -10,7 +10,7 @@ import type { PictureRun, PictureStep } from './moment.ts'
 import { Passages } from './passages.tsx'
 import { AT_REST, type Panel, type PictureSize, scaleFor, sceneOf, type View } from './scene.ts'
 import { Shapes } from './shapes.tsx'
-import { type Picked, type PictureSelection, Targets } from './targets.tsx'
+import { type Picked, type PictureSelection, ReadOnlyTargets, Targets } from './targets.tsx'
 import { useSliding } from './use-sliding.ts'
 
 export interface PictureProps {
@@ -84,6 +84,9 @@ export function LessonSvg({
               }
         }
       />
+      {onPick && runs[panel.comparedRun - 1]?.isReadOnly ? (
+        <ReadOnlyTargets panel={panel} onPick={onPick} />
+      ) : null}
       <Targets
         isReadOnly={runs[panel.comparedRun - 1]?.isReadOnly}
         panel={panel}

@@ -45,6 +45,8 @@ export interface Picked
   readonly arrival?: number | undefined
   /** The lane under it has opened its menu. A figure's events are chosen all the same. */
   readonly isOnLane?: boolean
+  /** The description of what was clicked, if that is in a run in which nothing can be selected. */
+  readonly readOnlyDescription?: string
 }
 
 interface Props {
@@ -168,6 +170,26 @@ const marksOf = ({ sketch }: Panel): Target[] =>
   sketch.targets.flatMap(({ list, ...mark }) =>
     list ? { ...mark, list: list.map(({ text }) => ({ text })) } : [],
   )
+
+/** Answers a click on what cannot be selected. It adds no tab stop. */
+export function ReadOnlyTargets({ panel, onPick }: Pick<Props, 'panel' | 'onPick'>): ReactElement {
+  const targets = panel.sketch.targets.filter(({ list }) => !list)
+  const onClick = (event: MouseEvent<SVGPathElement>): void => {
+    const point = boxAround(pointIn(event.currentTarget, event), 2, 2)
+    const target = targets.findLast(({ box }) => overlap(box, point))
+    if (!target) return
+    event.preventDefault()
+    onPick?.({
+      ...pickedOf(panel, target, event.currentTarget),
+      readOnlyDescription: target.description,
+    })
+  }
+  const outlines = targets.map(
+    ({ box: { x, y, width, height } }) => `M${x} ${y}h${width}v${height}H${x}Z`,
+  )
+  // biome-ignore lint/a11y/noStaticElementInteractions: it only explains why a click selects nothing
+  return <path d={outlines.join('')} fill="none" pointerEvents="fill" onClick={onClick} />
+}
 
 export function Targets(props: Props): ReactElement {
   const { panel, onPick, isReadOnly } = props
