@@ -85,6 +85,8 @@ export interface Subject {
   readonly machines?: readonly string[]
   readonly lanes?: readonly string[]
   readonly messages?: readonly string[]
+  /** The record from which `messages` applies. Not a field of steps. */
+  readonly messagesFrom?: number
   readonly topic?: string
   readonly rules?: RulePart | undefined
   /** The part of the rules that the user has opened. Not a field of steps. */
@@ -226,7 +228,7 @@ function reduce(model: LessonModel, subject: Subject): LessonModel {
   const background = subject.history?.omitsBackground ? idleBackgroundOf(model) : undefined
   const isNamed = (item: Item): boolean =>
     needed.has(item.at) ||
-    (isListed(item) &&
+    ((item.at < (subject.messagesFrom ?? 0) || isListed(item)) &&
       !background?.has(item.at) &&
       (!topic || isCrash(item) || (model.topics.get(item.at)?.includes(topic) ?? false)))
   const onLanes = among(model.unfolded.all, (node) => withLanes.has(node))
@@ -292,6 +294,7 @@ export function withSubject(model: LessonModel, subject: Subject | undefined): L
     labels,
     additions,
     keepsLanes,
+    subject.messagesFrom,
     subject.history?.entries,
     subject.history?.omitsBackground,
     !!subject.sandbox,

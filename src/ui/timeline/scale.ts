@@ -32,10 +32,14 @@ export interface Drawn {
   readonly moment: Moment
   readonly rows: readonly Row[]
   readonly offset: number
+  readonly fitsRun?: boolean | undefined
 }
 
 /** Messages, work and timers that fire take time that matters. Of a state, only its changes do. */
-function busyTimes({ moment: { model, prefix }, rows, offset }: Drawn, shared: TimeRange): Fold[] {
+function busyTimes(
+  { moment: { model, prefix }, rows, offset, fitsRun }: Drawn,
+  shared: TimeRange,
+): Fold[] {
   const { trace } = model
   const range = { from: shared.from + offset, to: shared.to + offset }
   const timesOf = ({ at, end }: Span, isWork: boolean, isWait = false): Fold[] => {
@@ -67,7 +71,9 @@ function busyTimes({ moment: { model, prefix }, rows, offset }: Drawn, shared: T
         ? []
         : (stack?.spans?.flatMap(([span, , track]) => {
             const { isState, tone, due } = track.lookOf(span, prefix)
-            const isWork = tone !== 'pending' && !surrounds(span)
+            // A wait such as “in doubt” may be a step's subject, but it would squeeze a whole run.
+            const isWaiting = tone === 'pending' || (fitsRun && tone === 'timer')
+            const isWork = !isWaiting && !surrounds(span)
             const isTimer = due !== undefined
             return timesOf(
               span,

@@ -4,13 +4,11 @@ import type { Level } from '../../analysis/inside/level.ts'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { withSubject } from '../../analysis/lesson/subject.ts'
 import { atScale, withoutMargin } from '../../analysis/timeline/detail.ts'
-import { frameAt, growingFrame, rangeOfTopic, roundsOf } from '../../analysis/timeline/frames.ts'
+import { roundsOf } from '../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../analysis/timeline/lane-tracks.ts'
 import { spansIn, type TimeRange } from '../../analysis/timeline/track.ts'
-import { wirePage } from '../../analysis/wire/pages.ts'
 import { clamp } from '../../base/arithmetic.ts'
 import type { ChosenRange } from '../../share/state.ts'
-import type { Cursor } from '../../trace/cursor.ts'
 import { hasMainCable } from '../../trace/networks.ts'
 import { keepLast } from '../picture/last-scene.ts'
 import { forLayout, momentOf, type PictureRun } from '../picture/moment.ts'
@@ -21,9 +19,10 @@ import { SHORTEST } from '../store/pictures/timeline-zoom.ts'
 import { anchor } from './cause-anchor.ts'
 import { drawRows } from './draw-rows.ts'
 import { drawWire } from './draw-wire.ts'
+import { type FramedRun, type Framing, fitted, framed, paged } from './framing.ts'
 import type { Drawing, Now } from './layers.ts'
-import { axisOf, chartOfLevel, commandRows, joinedWaits, levelOf, levelRows } from './level-view.ts'
-import { AXIS_HEIGHT, drawAxis, INDENT, MARGIN, type Plot, plotOf } from './plot.ts'
+import { chartOfLevel, commandRows, joinedWaits, levelOf, levelRows } from './level-view.ts'
+import { AXIS_HEIGHT, drawAxis, INDENT, LABEL_HEIGHT, MARGIN, type Plot, plotOf } from './plot.ts'
 import { rangeOfStep, withWholeRounds } from './range.ts'
 import { EVERYTHING, MOST_MESSAGES, type Row, rowsOf, type View } from './rows.ts'
 import { type Fold, foldsOf, padRange, ROOM_PER_FOLD, type Scale, scaleOf } from './scale.ts'
@@ -33,15 +32,12 @@ import { levelsOfMembers } from './shared-rows.ts'
 const TITLE = 24
 const MANY_MACHINES = 9
 const LEAST_WIRE_HEIGHT = 200
+/** A Wire with few machines needs only this, and a label's height for each. */
+const WIRE_MARGINS = 100
 
-export interface Settings {
-  readonly tab: 'timeline' | 'wire'
-  /** Null for the step's range. */
-  readonly timeRange: ChosenRange | null
+export interface Settings extends Framing {
   readonly unfolded: readonly string[]
   readonly lanesFirst?: View['lanesFirst']
-  /** The user is typing commands, so the axis must not come from the future. */
-  readonly isLive?: boolean
 }
 
 /** After Fit run, the layout finds the range, as it does for a step. */
@@ -72,74 +68,12 @@ export interface TimelineScene {
   readonly playhead?: number
 }
 
-/** A run at the end of its step or command. It is the same wherever the cursor is within that. */
-interface FramedRun extends PictureRun {
-  /** Absent for a step, which has a range of its own. */
-  readonly frame?: TimeRange
-  /** Its command still runs, so no part of the axis is known to be idle. */
-  readonly isGrowing?: boolean
-  /** Its frame is a page of the Wire, which a compared run does not share. */
-  readonly isPaged?: boolean
-  /** Those of its level's waits that have begun. */
-  readonly waits?: readonly TimeRange[]
-}
-
 /** Whether the picture is a whole shell session, and not a step's or a topic's part of it. */
 export const isSession = ([run, other]: readonly PictureRun[]): boolean =>
   !!run &&
   !other &&
   run.model.sections.length > 0 &&
   withSubject(run.model, run.step?.show) === run.model
-
-function framed(run: PictureRun, { timeRange, isLive, fitsRun }: Layout): FramedRun {
-  const { model, step, title, cursor, isReadOnly = false } = run
-  const level = levelOf(run)
-  if (level) {
-    const { highlight, reserved, look, isQuestionOpen } = step ?? {}
-    const axis = axisOf(level, step?.show?.grows ? cursor.time : level.to)
-    const to: Cursor = { time: Math.min(level.to, (timeRange ?? axis.frame).to), ordinal: -1 }
-    return {
-      model,
-      title,
-      isReadOnly,
-      ...axis,
-      cursor: to,
-      step: { to, highlight, reserved, look, isQuestionOpen, show: { inside: level.name } },
-    }
-  }
-  if (step && momentOf(run, { ...step, highlight: step.highlight && [] }).step) {
-    const to = step.until ?? step.to
-    return { model, title, isReadOnly, cursor: to, step: { ...step, to } }
-  }
-  const topic = step?.show?.topic
-  const whole = topic ? rangeOfTopic(model, topic) : frameAt(model, cursor.time)
-  const growing = isLive && !topic ? growingFrame(whole, cursor.time) : undefined
-  // A blocked run may go on for an hour after the cursor.
-  const soFar = fitsRun ? growingFrame(whole, cursor.time) : undefined
-  const frame = growing ?? (soFar && soFar.to < whole.to ? soFar : whole)
-  const to: Cursor = { time: (timeRange ?? padRange(frame, [])).to, ordinal: -1 }
-  return {
-    model,
-    title,
-    isReadOnly,
-    frame,
-    isGrowing: !!growing,
-    cursor: to,
-    step: { to, show: step?.show, isQuestionOpen: step?.isQuestionOpen },
-  }
-}
-
-/** Where frames would be hairlines, the Wire follows the latest ones until its range is over. */
-function paged(run: FramedRun, { tab, timeRange }: Settings, time: number): FramedRun {
-  const { model, step } = run
-  if (tab !== 'wire' || timeRange || !hasMainCable(model.setup) || levelOf(run)?.kind === 'frame')
-    return run
-  const range =
-    run.frame ??
-    rangeOfStep(forLayout(momentOf({ ...run, model: withSubject(model, step?.show) }, step)), step)
-  const frame = wirePage(model, range, time)
-  return frame ? { ...run, frame, waits: [], isPaged: true } : run
-}
 
 interface LaidOut extends View {
   readonly title: string | undefined
@@ -155,10 +89,8 @@ function draw(run: LaidOut, { width, height }: Size, left: number): Plot {
   const { title, whole, moment, rows, messages, range, folds, isWire } = run
   const last = rows.at(-1)
   const top = title ? TITLE : 0
-  const sketch = new Sketch(
-    width,
-    Math.max(height, last ? last.y + last.height / 2 : LEAST_WIRE_HEIGHT),
-  )
+  const least = Math.min(LEAST_WIRE_HEIGHT, WIRE_MARGINS + whole.setup.hosts.length * LABEL_HEIGHT)
+  const sketch = new Sketch(width, Math.max(height, last ? last.y + last.height / 2 : least))
   const plot = plotOf(sketch, moment, range, scaleOf(range, folds, left, width - MARGIN))
   const bottom = last?.type === 'rest' ? last.y - last.height / 2 : sketch.height - 2
   plot.layers.from(0, () => drawAxis(plot, folds, top, bottom, run.level?.from))
@@ -181,27 +113,36 @@ function messagesIn({ moment: { model }, range }: View, isZoomed: boolean): Item
   )
 }
 
-function arrange(
-  runs: readonly FramedRun[],
-  { width, height }: Size,
-  { tab, timeRange, unfolded, lanesFirst, fitsRun }: Layout,
-): LaidOut[] {
+interface RangedRun extends FramedRun, Pick<LaidOut, 'moment' | 'isWire'> {
+  /** The range that it would have if it were alone. */
+  readonly own: TimeRange
+}
+
+function withOwnRange(run: FramedRun, { tab, unfolded, fitsRun }: Layout): RangedRun {
+  const model = withSubject(run.model, run.step?.show)
+  const ofStep = momentOf({ ...run, model }, run.step)
+  const isWire = tab === 'wire' && hasMainCable(model.setup)
+  const given = run.frame ?? rangeOfStep(forLayout(ofStep), run.step)
+  const own = fitsRun || isWire ? given : withWholeRounds(model, given)
+  const moment = unfolded.includes(EVERYTHING) ? momentOf(run, run.step) : ofStep
+  return { ...run, own, isWire, moment }
+}
+
+/** Two Wires of one run share the axis that covers both, so that a frame has one place. */
+const covers = (outer: RangedRun, { model, own }: RangedRun): boolean =>
+  outer.model === model && outer.own.from <= own.from && own.to <= outer.own.to
+
+function arrange(runs: readonly FramedRun[], { width, height }: Size, layout: Layout): LaidOut[] {
+  const { timeRange, unfolded, lanesFirst, fitsRun } = layout
   const rowsIn = (view: View, top: number): Row[] =>
     (isSession(runs) ? sessionRows : rowsOf)(
       { ...view, moment: forLayout(view.moment) },
       top,
       height - top - 2,
     )
-  const views = runs.map((run) => {
-    const model = withSubject(run.model, run.step?.show)
-    const ofStep = momentOf({ ...run, model }, run.step)
-    const isWire = tab === 'wire' && hasMainCable(model.setup)
-    const given = run.frame ?? rangeOfStep(forLayout(ofStep), run.step)
-    const own = fitsRun ? { from: 0, to: given.to } : isWire ? given : withWholeRounds(model, given)
-    const moment = unfolded.includes(EVERYTHING) ? momentOf(run, run.step) : ofStep
-    return { ...run, own, isWire, moment }
-  })
-  const start = views[0]?.own.from ?? 0
+  const views = runs.map((run) => withOwnRange(run, layout))
+  const covering = views.find((view) => view.isWire && views.every((each) => covers(view, each)))
+  const start = (covering ?? views[0])?.own.from ?? 0
   const duration = Math.max(
     SHORTEST,
     Math.max(0, ...views.map(({ own }) => own.to - own.from)) || 1e6,
@@ -209,7 +150,7 @@ function arrange(
   const separate = views.map(
     ({ model: whole, title, own, isWire, moment, isReadOnly, isPaged }) => {
       // A run with an instant of its own is aligned at the start of its step.
-      const offset = isReadOnly || isPaged ? own.from - start : 0
+      const offset = !covering && (isReadOnly || isPaged) ? own.from - start : 0
       const work = { from: start + offset, to: start + offset + duration }
       const chosen = timeRange && { from: timeRange.from + offset, to: timeRange.to + offset }
       // What follows the step gets no rows.
@@ -226,7 +167,7 @@ function arrange(
         isCompared: runs.length > 1,
       }
       const rows = isWire ? [] : rowsIn(view, top)
-      return { view, moment, rows, offset, work, chosen, title, isWire, top }
+      return { view, moment, rows, offset, work, chosen, title, isWire, top, fitsRun }
     },
   )
   // Disk accesses in only one of two runs would suggest that the other has none.
@@ -360,11 +301,15 @@ export function timelineScenes(): (
 ) => TimelineScene {
   const kept = keepLast(layOut)
   return (runs, { width, height }, settings) => {
-    const layout = settings.timeRange?.fitsRun
+    const layout: Layout = settings.timeRange?.fitsRun
       ? { ...settings, timeRange: null, fitsRun: true }
       : settings
     const all = kept(
-      runs.map((run) => paged(framed(run, layout), settings, run.cursor.time)),
+      runs.map((run) =>
+        layout.fitsRun
+          ? fitted(framed(run, layout), run.cursor.time)
+          : paged(framed(run, layout), layout, run.cursor.time),
+      ),
       { width, height: height / runs.length },
       layout,
     )

@@ -4,6 +4,7 @@ import { libraryDocument } from '../../registry/catalogue.ts'
 import { signLink } from '../../share/signed.ts'
 import { wireLabels } from '../../testing/library/wire-labels.ts'
 import { pageUser, userOf } from '../../testing/page/page-user.ts'
+import { pick } from '../act/pick.ts'
 import { linkOf } from '../store/links/link.ts'
 import { pictureRuns } from '../store/pictures/step-focus.ts'
 import { timelineScenes } from './scene.ts'
@@ -13,7 +14,7 @@ const SIZE = { width: 1100, height: 380 }
 const stateAt = async (lesson, step) => (await userOf(lesson, { page: { step } })).state()
 const timelineOf = (state) =>
   timelineScenes()(pictureRuns(state), SIZE, {
-    tab: 'timeline',
+    tab: state.tab === 'wire' ? 'wire' : 'timeline',
     timeRange: state.timeRange,
     unfolded: [],
   })
@@ -40,6 +41,51 @@ test('a link keeps Fit run, which ends with the step, and a released link keeps 
   expect([range.from, range.to / state().cursor.time]).toEqual([0, expect.closeTo(1, 1)])
   expect(panels[0].sketch.description).toContain('The axis skips')
   expect(linkOf(state())).toContain('!fit=run')
+})
+
+const FIT_RUN = '!tab=timeline!range=0-1000!fit=run'
+
+async function userAt(lesson: string, fields: string): Promise<ReturnType<typeof pageUser>> {
+  const user = pageUser({ plays: false })
+  await user.follow(signLink(`p.${lesson}@${libraryDocument(lesson).revision}!${fields}`))
+  return user
+}
+
+test.each([
+  ['job-as-a-group', 'do=60ms:crash:W2!t=400000000'],
+  ['coordinator-in-doubt', 'do=241.5ms:isolate:P1!t=7000000000'],
+])('in an experiment with %s, Fit run gives its width to the past', async (lesson, fields) => {
+  const state = (await userAt(lesson, fields + FIT_RUN)).state()
+  const { x, left, right } = timelineOf(state)
+  const share = (x(state.cursor.time) - left) / (right - left)
+  expect(share).toBeGreaterThan(0.45)
+  expect(share).toBeLessThan(1)
+})
+
+test.each([
+  ['job-as-a-group', 'page=loss', 'BOUND'],
+  ['name-lookup', 'page=moved', 'LOOKUP'],
+  ['whole-system', 'page=caught-up', 'RUN cc'],
+  ['ordered-multicast', 'page=failure!question=survives', 'DATA #1'],
+])('in %s, Fit run has the earlier messages that the step hides', async (lesson, fields, label) => {
+  const [{ sketch }] = timelineOf((await userAt(lesson, fields + FIT_RUN)).state()).panels
+  expect(sketch.targets.flatMap((each) => (each.path ? each.label : [])).join()).toContain(label)
+})
+
+test('two Wires of one run are both in view, on one axis', async () => {
+  const { state } = await userAt('half-done-work', 'page=power!tab=wire')
+  const { height, panels } = timelineOf(state())
+  expect(height).toBe(SIZE.height)
+  expect(panels[1].plot.range).toEqual(panels[0].plot.range)
+})
+
+test('a click in a step’s second run says what is there, and selects nothing in the first', async () => {
+  const { store, state } = await userAt('commit-bill', 'page=cheap-abort')
+  const bar = timelineOf(state()).panels[1].sketch.targets.find(({ label }) => label === 'in doubt')
+  const [{ model }] = pictureRuns(state())
+  pick(store, model, { ...bar, comparedRun: 2, readOnlyDescription: bar.description })
+  expect(state().notice.sentence).toMatch(/^P1: in doubt, at .*s\. Only the first run has Details/)
+  expect(state().selection).toBeNull()
 })
 
 test('all sixteen members are in view, with the replies that are under way', async () => {

@@ -1,0 +1,101 @@
+/** Chooses the part of a run that is laid out. It changes seldom, so that playback can reuse the layout. */
+
+import { withSubject } from '../../analysis/lesson/subject.ts'
+import { frameAt, growingFrame, rangeOfTopic } from '../../analysis/timeline/frames.ts'
+import type { TimeRange } from '../../analysis/timeline/track.ts'
+import { wirePage } from '../../analysis/wire/pages.ts'
+import { NS_PER_MS } from '../../base/time-units.ts'
+import type { ChosenRange } from '../../share/state.ts'
+import type { Cursor } from '../../trace/cursor.ts'
+import { hasMainCable } from '../../trace/networks.ts'
+import { forLayout, momentOf, type PictureRun } from '../picture/moment.ts'
+import { axisOf, levelOf } from './level-view.ts'
+import { rangeOfStep } from './range.ts'
+import { padRange } from './scale.ts'
+
+export interface Framing {
+  readonly tab: 'timeline' | 'wire'
+  /** Null for the step's range. */
+  readonly timeRange: ChosenRange | null
+  /** The user is typing commands, so the axis must not come from the future. */
+  readonly isLive?: boolean
+}
+
+/** A run at the end of its step or command. It is the same wherever the cursor is within that. */
+export interface FramedRun extends PictureRun {
+  /** Absent for a step, which has a range of its own. */
+  readonly frame?: TimeRange
+  /** Its command still runs, so no part of the axis is known to be idle. */
+  readonly isGrowing?: boolean
+  /** Its frame is a page of the Wire, which a compared run does not share. */
+  readonly isPaged?: boolean
+  /** Those of its level's waits that have begun. */
+  readonly waits?: readonly TimeRange[]
+}
+
+export function framed(run: PictureRun, { timeRange, isLive }: Framing): FramedRun {
+  const { model, step, title, cursor, isReadOnly = false } = run
+  const level = levelOf(run)
+  if (level) {
+    const { highlight, reserved, look, isQuestionOpen } = step ?? {}
+    const axis = axisOf(level, step?.show?.grows ? cursor.time : level.to)
+    const to: Cursor = { time: Math.min(level.to, (timeRange ?? axis.frame).to), ordinal: -1 }
+    return {
+      model,
+      title,
+      isReadOnly,
+      ...axis,
+      cursor: to,
+      step: { to, highlight, reserved, look, isQuestionOpen, show: { inside: level.name } },
+    }
+  }
+  if (step && momentOf(run, { ...step, highlight: step.highlight && [] }).step) {
+    const to = step.until ?? step.to
+    return { model, title, isReadOnly, cursor: to, step: { ...step, to } }
+  }
+  const topic = step?.show?.topic
+  const whole = topic ? rangeOfTopic(model, topic) : frameAt(model, cursor.time)
+  const growing = isLive && !topic ? growingFrame(whole, cursor.time) : undefined
+  const frame = growing ?? whole
+  const to: Cursor = { time: (timeRange ?? padRange(frame, [])).to, ordinal: -1 }
+  return {
+    model,
+    title,
+    isReadOnly,
+    frame,
+    isGrowing: !!growing,
+    cursor: to,
+    step: { to, show: step?.show, isQuestionOpen: step?.isQuestionOpen },
+  }
+}
+
+/** Where frames would be hairlines, the Wire follows the latest ones until its range is over. */
+export function paged(run: FramedRun, { tab, timeRange }: Framing, time: number): FramedRun {
+  const { model, step } = run
+  if (tab !== 'wire' || timeRange || !hasMainCable(model.setup) || levelOf(run)?.kind === 'frame')
+    return run
+  const range =
+    run.frame ??
+    rangeOfStep(forLayout(momentOf({ ...run, model: withSubject(model, step?.show) }, step)), step)
+  const frame = wirePage(model, range, time)
+  return frame ? { ...run, frame, waits: [], isPaged: true } : run
+}
+
+/** A step's choice of events would make the earlier steps look idle, and its choice of axis would keep their waits. */
+function withEarlierEvents({ model, step, title }: PictureRun): PictureRun['step'] {
+  if (!step?.show) return step
+  const { messages: _messages, topic: _topic, axis: _axis, lanes, ...rest } = step.show
+  // Compared runs, which have titles, have no room for more lanes.
+  if (!step.isQuestionOpen) return { ...step, show: { ...rest, ...(title && lanes && { lanes }) } }
+  // What a question hides in its own range may be its answer.
+  const messagesFrom = step.first ? model.trace.prefix(step.first) : 0
+  return { ...step, show: { ...step.show, messagesFrom } }
+}
+
+/** The run after Fit run. A step may go on for an hour after `time`, so the axis doubles whenever it is full. */
+export function fitted(run: FramedRun, time: number): FramedRun {
+  if (levelOf(run)) return run
+  let to = run.frame?.to ?? run.cursor.time
+  while (!run.isGrowing && to >= 2 * Math.max(time, NS_PER_MS)) to = Math.ceil(to / 2)
+  return { ...run, step: withEarlierEvents(run), frame: { from: 0, to } }
+}
