@@ -38,6 +38,7 @@ test('by keyboard: zoom, pan, unfold a machine and select its disk access', asyn
   expect(await app.findings()).toEqual([])
 
   await region(page).getByRole('button', { name: 'C', exact: true }).press('Enter')
+  await button(page, 'C kernel').press('Enter')
   await expect(region(page)).toContainText('processor')
   const access = region(page).getByRole('button', { name: /^disk: force COMMIT/ })
   await access.press('Enter')
