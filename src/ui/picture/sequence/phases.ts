@@ -50,17 +50,25 @@ export function reachOfPhases(places: Places, grid: Grid, until: number, right: 
   return x + textWidth(shortName(phase.text), 12) + PADDING - GAP + 1
 }
 
+/** A step can still highlight a phase at the instant at which it ends. */
+function withLastInstant(begun: readonly Status[], moment: Moment): readonly Status[] {
+  const [phase, end] = [begun.at(-2), begun.at(-1)]
+  const endsNow = end?.text === '' && moment.model.trace.time(end.at) === moment.time
+  return endsNow && moment.highlights.of(phase?.text ?? '').length > 0 ? begun.slice(0, -1) : begun
+}
+
 /** The current phase's band ends at `end`, which is the cursor. */
 export function drawPhases(
   sketch: Sketch,
-  { highlights }: Moment,
+  moment: Moment,
   begun: readonly Status[],
   xOf: (record: number) => number,
   [start, end]: readonly [number, number],
 ): void {
   let right = end
-  for (const [i, { at, text }] of begun.slice(-MOST_PHASES).reverse().entries()) {
-    const matches = highlights.of(text)
+  const latestFirst = withLastInstant(begun, moment).slice(-MOST_PHASES).reverse()
+  for (const [i, { at, text }] of latestFirst.entries()) {
+    const matches = moment.highlights.of(text)
     const x = xOf(at)
     const names = [text, shortName(text), ...((sketch.scrolls && text.match(NUMBERED_END)) || [])]
     const label = names.find((each) => fits(each, right - x - PADDING)) ?? ''
