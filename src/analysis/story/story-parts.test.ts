@@ -230,7 +230,7 @@ describe('the inspector', () => {
     const at = { trace, setup, prefix: trace.length, time: trace.simulatedNs }
     const [long] = records(trace, Kind.transmitOpen).filter((i) => trace.a(i) >= 1000)
     const frame = trace.nameOf(trace.parentOf(trace.entity(long as number)))
-    const sent = inspect(at, frame)?.facts.find(({ term }) => term === 'sent')
+    const sent = inspect(at, frame)?.facts.find(({ term }) => term === 'transmitted')
     expect(sent?.value).toMatch(/^(\d,\d{3}) of \1 bits$/)
   })
   test('counts the copies of a reply', () => {
