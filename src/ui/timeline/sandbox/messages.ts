@@ -52,12 +52,16 @@ function raysSoFar(
     const until = hasEnded ? model.trace.time(at) : time
     if (!sender || !receiver || sender === receiver || until < range.from) return []
     const fate = hasEnded ? fateOf(model, item, arrival) : undefined
-    const part = hasEnded ? reachOf(arrival.lost, fate) : progressAt(model, item, arrival, now)
     const side = Math.sign(receiver.y - sender.y)
     const [top, end] = [
       sender.y + (side * sender.edge) / 2,
       receiver.y - (side * receiver.edge) / 2,
     ]
+    // A failed arrow reaches its receiver's row, or it would seem to be meant for a machine in between.
+    const toRow = (receiver.y - (side * receiver.height) / 2 - top) / (end - top)
+    const part = hasEnded
+      ? Math.max(toRow, reachOf(arrival.lost, fate))
+      : progressAt(model, item, arrival, now)
     const from: Point = [x(sent), top]
     const tip: Point = [x(until), top + part * (end - top)]
     const within = (edge: number): Point =>

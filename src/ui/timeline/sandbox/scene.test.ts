@@ -60,6 +60,14 @@ test('a write to Raft has its arrows apart, and is still on the Timeline after h
   expect(x(to) - x(from)).toBeGreaterThan(300)
 })
 
+test('a message that is cut off ends beyond the rows that it passes', async () => {
+  const { timelineAt } = await sandbox('job-as-a-group', ['1ms:isolate:W3', '5ms:call:O:create 3'])
+  const { tips, shapes } = timelineAt(50).panels[0].sketch
+  const [w2, w3] = ['W2', 'W3'].map((name) => shapes.findLast(({ text }) => text === name).at[1])
+  const lowest = Math.max(...[...tips.values()].map(([, y]) => y))
+  expect(lowest).toBeGreaterThanOrEqual((w2 + w3) / 2)
+})
+
 test('a phone has room for the name of the transactions’ row', async () => {
   const { timelineAt } = await sandbox('two-phase-commit', COMMIT)
   expect(textsOf(timelineAt(90, { width: 390 }).panels[0].sketch)).toContain('Transaction')
