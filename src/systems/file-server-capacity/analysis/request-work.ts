@@ -32,7 +32,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
         record,
         record.host,
         'has waited for its data',
-        `a request takes time on a server, and the system has ${count(clients, 'workstation')} to serve`,
+        `a request takes time on a server${clients > 1 ? `, and ${count(clients, 'workstation')} queue whenever it is busy` : ''}`,
       )
       operations.end(record, done('answered', `${record.host}’s request is answered`))
     } else operations.end(record, failed('fails', `${record.host}’s request fails`))
