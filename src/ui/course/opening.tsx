@@ -1,5 +1,5 @@
 /** The page that says why a lesson comes next. */
-import { type ReactElement, useEffect } from 'react'
+import { type ReactElement, useLayoutEffect } from 'react'
 import type { GalleryEntry } from '../../registry/catalogue.ts'
 import { Bold } from '../controls/bold.tsx'
 import { ScenarioLink } from '../gallery/cards.tsx'
@@ -31,7 +31,8 @@ export function Opening({
   readonly previous: GalleryEntry
   readonly words: LessonOpening
 }): ReactElement {
-  useEffect(() => {
+  // The keys must work as soon as the heading has the focus.
+  useLayoutEffect(() => {
     addEventListener('keydown', turnPage)
     return () => removeEventListener('keydown', turnPage)
   }, [])
