@@ -68,6 +68,8 @@ export interface AppActions {
   setTab(tab: Tab): void
   setRate(rate: number): void
   setPane(pane: Pane): void
+  /** Shows the parameters, with the card under this one. It changes no value. */
+  openCard(key: string): void
   listSuggestions(on: boolean): void
   /** Goes to the Lesson, the Sandbox or “What if?”, unless the scenario lacks it or it would give an answer away. */
   visit(place: Place): void

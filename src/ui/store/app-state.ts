@@ -251,6 +251,8 @@ export interface AppState {
   readonly makefile: string | null
   /** What the side panel shows. */
   readonly pane: Pane
+  /** The key of the parameter that was last touched, under which the card is open. */
+  readonly card: string | null
   /** Whether the side panel lists every suggestion of the lesson. */
   readonly listsSuggestions: boolean
   /** What is chosen in the “What if?” map. */

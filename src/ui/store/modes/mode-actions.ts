@@ -29,7 +29,7 @@ import { closeRulesOfRound, skipMotion } from './story.ts'
 type ModeActions = Pick<AppActions, 'storyStep' | 'play' | 'undo' | 'resume' | 'visit'> &
   Pick<AppActions, 'choose' | 'guess' | 'reveal' | 'watchChoice' | 'setPane' | 'listSuggestions'> &
   Pick<AppActions, 'change' | 'intervene' | 'removeIntervention' | 'setParameter'> &
-  Pick<AppActions, 'applySuggestion' | 'typeLine'>
+  Pick<AppActions, 'applySuggestion' | 'typeLine' | 'openCard'>
 
 export function modeActions(store: StoreApi<Store>): ModeActions {
   const get = store.getState
@@ -71,6 +71,10 @@ export function modeActions(store: StoreApi<Store>): ModeActions {
       // The parameters to change are the story's, not those that a question fixed.
       if (pane === 'parameters') leaveAnswer(store)
       store.setState({ pane, dialog: null, playing: false, listsSuggestions: false })
+    },
+    openCard: (card) => {
+      get().setPane('parameters')
+      store.setState({ card })
     },
     listSuggestions: (listsSuggestions) => {
       if (listsSuggestions) leaveTo(store, null)
