@@ -84,7 +84,7 @@ export function explainIdle(context: Context): Explanation | null {
     `Ask for an operation with the buttons above. In the picture, select a machine’s line to act at that point, or an arrow to drop or delay it.${drags}`
   const witness = faults.at(-1)?.at ?? 0
   const figures = context.document.view?.figuresByHand ?? ['sequence']
-  const show = showByHand(context.document, model)
+  const show = { mode: 'experiment', ...showByHand(context.document, model) } as const
   const picture = { to: cursorAfter(context, witness), figures, show }
   return fromSteps([{ kind: 'result', title, text, picture, causes: [] }], witness, 'no effect')
 }

@@ -11,7 +11,8 @@
  * - A **case** is one that the author has written for all faults in a window of the “What if?” map.
  */
 import type { LessonModel } from '../analysis/lesson/model.ts'
-import type { Seating, Subject } from '../analysis/lesson/subject.ts'
+import type { Seating } from '../analysis/lesson/picture-mode.ts'
+import type { Subject } from '../analysis/lesson/subject.ts'
 import type { ScenarioDocument } from '../document/document.ts'
 import type { WrittenCase } from '../document/schema/case-schema.ts'
 import type { Challenge } from '../document/schema/challenge-schema.ts'

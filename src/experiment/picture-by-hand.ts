@@ -13,7 +13,10 @@ export const keyFigures = (document: ScenarioDocument): readonly string[] =>
   figuresOf(document, document.view?.figure ? null : takeawayPicture(document))
 
 /** The user acts on the machines and their lanes, so they stay, unless two figures or many machines need the room. */
-export const showByHand = ({ view }: ScenarioDocument, { cards }: LessonModel): Subject => ({
+export const showByHand = (
+  { view }: ScenarioDocument,
+  { cards }: LessonModel,
+): Pick<Subject, 'cards' | 'seating' | 'keepsLanes'> => ({
   cards: (view?.figuresByHand ?? []).filter((name) => name !== 'sequence').length < 2,
   seating: { fills: false, machines: [], isStandard: true },
   ...(cards.length <= MOST_LANES && { keepsLanes: true }),

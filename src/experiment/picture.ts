@@ -7,7 +7,7 @@ import { type Figure, nowAt } from '../analysis/lesson/figure.ts'
 import { machinesInFigure, messagesInFigure } from '../analysis/lesson/figure-entities.ts'
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import { indexesOf } from '../analysis/lesson/records.ts'
-import { type Subject, withOrigin } from '../analysis/lesson/subject.ts'
+import type { Show, Subject } from '../analysis/lesson/subject.ts'
 import { isCall } from '../trace/calls.ts'
 import type { Cursor } from '../trace/cursor.ts'
 import { EntityType } from '../trace/entities.ts'
@@ -88,7 +88,7 @@ function figuresFor(context: Context, to: Cursor, subject?: Operation): readonly
 }
 
 /** An author's picture cannot foresee which machine the user strikes, and must not hide it. */
-function withFaults(context: Context, show: Subject, figures: readonly string[]): Subject {
+function withFaults(context: Context, show: Show, figures: readonly string[]): Show {
   const struck = context.faults.filter(({ isChange, item }) => isChange && item?.type !== 'message')
   const names = struck.flatMap(({ node }) => node?.name ?? [])
   // A figure alone does not show a restart, so the machines' cards then stay in the picture.
@@ -136,6 +136,7 @@ export function pictureFor(
     ...(model.setup.protocol && { labels: 'values' }),
     ...withFaults(context, outcome?.show ?? {}, figures),
     ...(isMadeByHand(context) && showByHand(context.document, model)),
+    mode: 'experiment',
     additions: points.flatMap(({ additions = [] }) => additions),
     history: {
       entries: struck,
@@ -161,8 +162,9 @@ export function withSeating(context: Context, picture: ExplanationPicture): Expl
   const fills = given.fills && figures?.join() === 'sequence' && picture.show?.cards !== false
   // Another value may change the machines and their networks.
   const origin = parameterChanges(context).length === 0 ? given.origin : undefined
-  const seating = withOrigin({ ...given, fills }, origin)
-  return { ...picture, figures, show: { ...picture.show, seating } }
+  const seating = { ...given, fills, origin }
+  const show: Show = picture.show ?? {}
+  return { ...picture, figures, show: { ...show, mode: 'experiment', seating } }
 }
 
 /** A command's last output is followed by the prompt, without which the command would seem to run still. */

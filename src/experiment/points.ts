@@ -1,8 +1,8 @@
 /** Turns faults, stopped messages and decisions into the points of an explanation, each with what shows it in the diagram. */
 import { isOutage } from '../analysis/lesson/is-outage.ts'
 import type { Item } from '../analysis/lesson/model.ts'
+import type { Addition } from '../analysis/lesson/picture-mode.ts'
 import { decisionsBehind } from '../analysis/lesson/slice.ts'
-import type { Addition } from '../analysis/lesson/subject.ts'
 import { decisionSentence, decisionsAt, machineName } from '../analysis/lesson/work.ts'
 import { countWhile } from '../base/search.ts'
 import { Kind } from '../trace/kinds.ts'

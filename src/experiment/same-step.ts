@@ -1,7 +1,7 @@
 /** A parameter that changes only times and amounts is best seen in the step's own picture, drawn again. */
 
 import { compareCursors } from '../analysis/cursors.ts'
-import { withDecidedMessages } from '../analysis/lesson/subject.ts'
+import { type Show, withDecidedMessages } from '../analysis/lesson/subject.ts'
 import { rangeStart, stepCursors } from '../analysis/story/story-steps.ts'
 import {
   answerPicture,
@@ -59,13 +59,15 @@ export function sameStepOf(context: Context): ExplanationPicture | null {
   if (!to || to.time === 0 || (picture.first && (!first || first.time > to.time))) return null
   // The step's lists of machines know nothing of those that the change adds.
   const { machines: _machines, lanes: _lanes, ...forAll } = picture.show ?? {}
-  const show = run.model.lanes.length === baseline.model.lanes.length ? picture.show : forAll
+  const show: Show | undefined =
+    run.model.lanes.length === baseline.model.lanes.length ? picture.show : forAll
   const figures = picture.figures?.filter((name) => !name.startsWith('plot:'))
   const again = { first, to, figures, show }
   const [content, usual] = [contentOf(run, again), contentOf(baseline, { ...picture, figures })]
   if (content === usual) return null
   if (show?.axis === 'time') return again
-  return { ...again, show: { ...show, history: { entries: [], end: run.model.trace.prefix(to) } } }
+  const history = { entries: [], end: run.model.trace.prefix(to) }
+  return { ...again, show: { ...show, mode: 'experiment', history } }
 }
 
 /** The first stop under a new value. It follows the first message, because empty lanes give the class nothing to predict from. */

@@ -1,130 +1,57 @@
 /** Reduces a run's model to the machines and messages that a step is about. */
 
 import { cached } from '../../base/cached.ts'
-import type { Cursor } from '../../trace/cursor.ts'
 import type { RulePart } from '../../trace/run-rules.ts'
-import type { MachineSet, StagePlan } from '../../trace/stage-plan.ts'
+import type { StagePlan } from '../../trace/stage-plan.ts'
 import { identityMatcher } from '../matching.ts'
 import { sandboxModel } from '../sandbox/drawn-model.ts'
 import { idleBackgroundOf } from '../sandbox/routine.ts'
 import { Highlights } from './highlights.ts'
 import type { Item, LessonModel, LessonNode } from './model.ts'
+import type { Addition, PictureMode } from './picture-mode.ts'
 import { foldRepeats } from './repeats.ts'
 import { byRecord, Intervals } from './sorted.ts'
 
-/** What a counterexample draws of its range. Items are given by their first records. */
-export interface Rounds {
-  readonly needed: readonly number[]
-  /** The rest of the needed items' rounds. Each is drawn if it fits at all. */
-  readonly wanted: readonly (readonly number[])[]
-  /** The first of these are drawn, for as long as the diagram stays legible. */
-  readonly optional: readonly (readonly number[])[]
-}
-
-/** Asks for the complete history of a run, which scrolls if it does not fit. */
-export interface History {
-  /** The first records of the items that the user has struck or asked for. No fold or filter hides them. */
-  readonly entries: readonly number[]
-  /** The record before which playback stops. No fold crosses it, so that each count is exact there. */
-  readonly end: number
-  /** Whether the user can go on beyond `end`. The answer to “Why?” stops at its event. */
-  readonly goesOn?: boolean
-  /** A slide cannot scroll, so it has no buttons, and shows the part with either the first entry or the result. */
-  readonly still?: 'entry' | 'result'
-  /** Heartbeats and their like are left out, as in the Sandbox whose run this is. */
-  readonly omitsBackground?: boolean
-  /** The names of the folds that the user has opened. */
-  readonly opened?: readonly string[]
-}
-
-/** All that decides where the machines stand. It is fixed before the user's first action, so that no action moves them. */
-export interface Seating {
-  /** The stage has the whole picture, and the history is folded away until the user opens it. */
-  readonly fills: boolean
-  /** The machines that stay on the stage even if the run no longer involves them. */
-  readonly machines: readonly string[]
-  /** The picture that the experiment began from. Only `withOrigin` sets it. */
-  readonly origin?: Origin | undefined
-  /** A run by hand has no origin, so its cards have a standard size. */
-  readonly isStandard?: boolean
-}
-
-interface Origin {
-  readonly model: LessonModel
-  readonly cursor: Cursor
-  readonly step: { readonly to: Cursor }
-}
-
-/** The origin holds a whole run. It is not enumerable, so that pictures can still be compared and used as keys of caches. */
-export const withOrigin = (seating: Seating, origin: Origin | undefined): Seating =>
-  Object.defineProperty({ ...seating }, 'origin', { value: origin })
-
-/** Asks for the picture of a sandbox, which is drawn from the past alone. */
-export interface SandboxView {
-  /** The instant at which the user begins. */
-  readonly readyNs: number
-  /** The time that passes in each second, if it is constant. */
-  readonly paceNs?: number | undefined
-  /** The size of the Diagram's labels. */
-  readonly typeSize?: number | undefined
-  /** Patterns for the marks that the Diagram leaves out. */
-  readonly omittedMarks?: readonly string[] | undefined
-  /** What the sandbox changes in the lesson's stage. */
-  readonly stage?: Pick<StagePlan, 'history' | 'share'> & Pick<MachineSet, 'at'>
-}
-
-/** A mark, or with an `end` a bar, that only an explanation draws. */
-export interface Addition extends Pick<Item, 'at' | 'label' | 'tone'> {
-  readonly end?: number
-  readonly host: number
-  readonly process?: number | undefined
-}
-
-/** A step's `show` field; see src/document/schema/story-schema.ts. */
-export interface Subject {
+/** What an author chooses in a step's `show` field; see src/document/schema/story-schema.ts. */
+export interface Show {
   readonly machines?: readonly string[]
   readonly lanes?: readonly string[]
   readonly messages?: readonly string[]
-  /** The record from which `messages` applies. Not a field of steps. */
-  readonly messagesFrom?: number
   readonly topic?: string
   readonly rules?: RulePart | undefined
-  /** The part of the rules that the user has opened. Not a field of steps. */
-  readonly chosenRules?: RulePart | undefined
-  /** Whatever the page highlights at some time. The rules among it stay in view. Not a field of steps. */
-  readonly pageHighlights?: readonly string[] | undefined
-  /** The rules have neither tags nor light. Not a field of steps. */
-  readonly hasPlainRules?: boolean
-  /** The ids of the rules that stand above the picture. Not a field of steps. */
-  readonly quotedRules?: readonly string[] | undefined
-  /** The name of the level that is open. */
-  readonly inside?: string
-  /** The level's chart grows with the cursor, so that it does not tell when the level will end. Not a field of steps. */
-  readonly grows?: boolean
   readonly cards?: boolean
   readonly network?: boolean
   readonly axis?: 'events' | 'time'
-  /** Shortens a label such as `ACCEPT(ballot=11, value=X)` to `ACCEPT 11, X` or `ACCEPT`. Not a field of steps. */
-  readonly labels?: 'values' | 'names'
-  /** Not a field of steps. */
-  readonly rounds?: Rounds
-  /** Not a field of steps. */
-  readonly history?: History
-  /** Not a field of steps. */
-  readonly additions?: readonly Addition[]
-  /** Idle machines have lanes too. Not a field of steps. */
-  readonly keepsLanes?: boolean
   /** The stage's part of the picture, in place of the one that it declares. */
   readonly stageShare?: number
-  /** The page's tabs lie over the picture, just below that part. Not a field of steps. */
-  readonly hasTabsBelow?: boolean
-  /** The figures are state diagrams, which share the history's place. Not a field of steps. */
-  readonly showsStates?: boolean
-  /** Not a field of steps. */
-  readonly seating?: Seating
-  /** Not a field of steps. */
-  readonly sandbox?: SandboxView
 }
+
+/** What the page adds in any mode, for its tab, its rules or its open level. */
+interface PageChoices {
+  /** The record from which `messages` applies. */
+  readonly messagesFrom?: number
+  /** Shortens a label such as `ACCEPT(ballot=11, value=X)` to `ACCEPT 11, X` or `ACCEPT`. */
+  readonly labels?: 'values' | 'names'
+  /** The part of the rules that the user has opened. */
+  readonly chosenRules?: RulePart | undefined
+  /** Whatever the page highlights at some time. The rules among it stay in view. */
+  readonly pageHighlights?: readonly string[] | undefined
+  /** The rules have neither tags nor light. */
+  readonly hasPlainRules?: boolean
+  /** The ids of the rules that stand above the picture. */
+  readonly quotedRules?: readonly string[] | undefined
+  /** The name of the level that is open. */
+  readonly inside?: string
+  /** The level's chart ends at the cursor, so that it does not tell when the level will end. */
+  readonly endsAtCursor?: boolean
+  /** The page's tabs lie over the picture, just below the stage's part. */
+  readonly hasTabsBelow?: boolean
+  /** The figures are state diagrams, which share the history's place. */
+  readonly showsStates?: boolean
+}
+
+/** Everything that decides what a picture draws of its run. */
+export type Subject = Show & PageChoices & PictureMode
 
 const reductionsOf = cached((_: LessonModel) => new Map<string, LessonModel>())
 
@@ -284,7 +211,7 @@ export const withDecidedMessages = cached((model: LessonModel): LessonModel => {
 export function withSubject(model: LessonModel, subject: Subject | undefined): LessonModel {
   const { machines, lanes, messages, topic, labels, additions, keepsLanes } = subject ?? {}
   const isReduced = machines || lanes || messages || topic || labels || additions || keepsLanes
-  if (!subject || !(isReduced || subject.sandbox)) return model
+  if (!subject || !(isReduced || subject.mode === 'sandbox')) return model
   const known = reductionsOf(model)
   const key = JSON.stringify([
     machines,
@@ -297,12 +224,12 @@ export function withSubject(model: LessonModel, subject: Subject | undefined): L
     subject.messagesFrom,
     subject.history?.entries,
     subject.history?.omitsBackground,
-    !!subject.sandbox,
+    subject.mode === 'sandbox',
   ])
   const whole = subject.history ? withDecidedMessages(model) : model
   const found =
     known.get(key) ??
-    reduce(subject.sandbox ? sandboxModel(whole) : withLanesFor(whole, subject), subject)
+    reduce(subject.mode === 'sandbox' ? sandboxModel(whole) : withLanesFor(whole, subject), subject)
   known.set(key, found)
   return found
 }

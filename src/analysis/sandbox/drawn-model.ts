@@ -9,9 +9,9 @@ import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Intervention } from '../../trace/run-inputs.ts'
 import { QUEUED } from '../../trace/work.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
+import type { Addition } from '../lesson/picture-mode.ts'
 import { injectedIn } from '../lesson/records.ts'
 import { byRecord, Intervals } from '../lesson/sorted.ts'
-import type { Addition } from '../lesson/subject.ts'
 import { type Asked, askedIn } from './operation-rows.ts'
 
 type Arrival = Item['arrivals'][number]

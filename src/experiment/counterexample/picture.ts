@@ -1,7 +1,8 @@
 /** The picture of a counterexample: only the messages and the variables that matter. */
 
 import { isOutage } from '../../analysis/lesson/is-outage.ts'
-import type { Addition, Subject } from '../../analysis/lesson/subject.ts'
+import type { Addition } from '../../analysis/lesson/picture-mode.ts'
+import type { Subject } from '../../analysis/lesson/subject.ts'
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import { changesOf, type Handler } from '../../analysis/protocol/handlers.ts'
 import type { Operation } from '../../trace/dependencies.ts'
@@ -71,6 +72,7 @@ export function subjectOf(
     ({ type, at, end }) => type === 'span' && at <= failure.witness && end >= begin,
   )
   return {
+    mode: 'counterexample',
     labels: drawn.length > 4 ? 'names' : 'values',
     additions: [...operations, ...marks],
     rounds: {

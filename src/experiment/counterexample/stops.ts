@@ -1,8 +1,8 @@
 /** Puts the handlers and the faults of a counterexample into words, and says what is drawn for each. */
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import type { Addition } from '../../analysis/lesson/picture-mode.ts'
 import { indexesOf } from '../../analysis/lesson/records.ts'
-import type { Addition } from '../../analysis/lesson/subject.ts'
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
 import type { Write } from '../../analysis/protocol/dependencies.ts'
 import { type Handler, handlerAt, lastRecordOf, timerOf } from '../../analysis/protocol/handlers.ts'

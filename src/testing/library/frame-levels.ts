@@ -16,7 +16,7 @@ export function drawnLevel(
   { grows = false, tab = 'timeline' }: { grows?: boolean; tab?: Settings['tab'] } = {},
 ): TimelineScene {
   const cursor = { time, ordinal: -1 }
-  const step = { to: cursor, show: inside ? { inside, grows } : {} }
+  const step = { to: cursor, show: inside ? { inside, endsAtCursor: grows } : {} }
   return timelineScenes()(
     [{ model, cursor, step }],
     { width: 950, height: 340 },

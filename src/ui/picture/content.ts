@@ -27,13 +27,16 @@ function figureAt(
       figure.type === 'space-time' &&
       step?.time &&
       isRunByHand(model) &&
-      !show.sandbox &&
+      show.mode !== 'sandbox' &&
       !show.history
     )
       return { ...figure, to: Math.min(figure.to, ROOM_AFTER_STEP * until) }
     if (figure.type !== 'events') return figure
     // In a sandbox, an arrow must not give away where its message is going to arrive.
-    return withChosenEvent(show.sandbox ? { ...figure, goals: new Map() } : figure, event)
+    return withChosenEvent(
+      show.mode === 'sandbox' ? { ...figure, goals: new Map() } : figure,
+      event,
+    )
   }
   const figure = ask(prefix, time, Math.max(time, step?.time ?? 0))
   if (!('from' in figure) || (zoom <= 1 && pan === 0)) return figure

@@ -168,7 +168,7 @@ function steadyHeight(run: PictureRun, box: Size): number | undefined {
   if (step?.show?.cards === false && !seating?.isStandard) return undefined
   if (!seating) return stageHeight(run, box)
   const width = box.width / scaleFor(box)
-  const origin = originOf(contentOf(run, undefined, AT_REST, width), width) && seating.origin
+  const origin = originOf(contentOf(run, undefined, AT_REST, width), width) && seating.origin?.run
   if (origin) return stageHeight(origin, box)
   const at = (cursor: Cursor): PictureRun => ({
     ...run,

@@ -4,6 +4,7 @@
  */
 
 import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { isStep } from '../../analysis/lesson/picture-mode.ts'
 import { clamp } from '../../base/arithmetic.ts'
 import { type Content, contentOf } from './content.ts'
 import { withStandardCards } from './machines/other-run.ts'
@@ -30,7 +31,7 @@ export function cardsOf(
   { width, height }: Size,
 ): Section[] {
   if (show.cards === false) return []
-  const pitch = show.rounds || show.history || show.seating ? EXPLAINED_PITCH : LANE_PITCH
+  const pitch = isStep(show) ? LANE_PITCH : EXPLAINED_PITCH
   const forLanes = DIAGRAM_CHROME + pitch * clamp(model.lanes.length, 3, 8)
   const least = Math.max(height * 0.36, model.sections.length > 0 ? SESSION_MACHINES : 0)
   const share = figures.length === 0 ? height : clamp(height - forLanes, least, height * 0.56)
@@ -50,7 +51,7 @@ export function originOf(
   { moment: { show, grows }, figures }: Content,
   width: number,
 ): Content | undefined {
-  const run = show.seating?.origin
+  const run = show.seating?.origin?.run
   if (!run) return undefined
   const origin = origins.get(run) ?? contentOf(run, undefined, { zoom: 1, pan: 0 }, width)
   origins.set(run, origin)
@@ -67,7 +68,7 @@ function sizingOf(content: Content, origin: Content | undefined, { width }: Size
   const { whole = moment.model } = moment.model
   const placed = origin && ((width >= PHONE_WIDTH && origin.placed) || origin.moment.model)
   if (origin && placed && hasAll(placed, whole)) return origin
-  const model = seating?.isStandard ? withStandardCards(whole) : seating?.origin?.model
+  const model = seating?.isStandard ? withStandardCards(whole) : seating?.origin?.run.model
   if (!model || !hasAll(model, whole)) return content
   return {
     ...content,

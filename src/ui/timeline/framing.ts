@@ -38,7 +38,7 @@ export function framed(run: PictureRun, { timeRange, isLive }: Framing): FramedR
   const level = levelOf(run)
   if (level) {
     const { highlight, reserved, look, isQuestionOpen } = step ?? {}
-    const axis = axisOf(level, step?.show?.grows ? cursor.time : level.to)
+    const axis = axisOf(level, step?.show?.endsAtCursor ? cursor.time : level.to)
     const to: Cursor = { time: Math.min(level.to, (timeRange ?? axis.frame).to), ordinal: -1 }
     return {
       model,

@@ -65,6 +65,7 @@ function withMappedLanes(model: LessonModel, whole: LessonModel): LessonModel {
 
 export function momentOfMap(whole: LessonModel, kind: FaultKind): Moment {
   const show: Subject = {
+    mode: 'experiment',
     cards: false,
     history: { entries: [], end: whole.trace.length },
     // A summary stands for several messages, of which each can be lost.

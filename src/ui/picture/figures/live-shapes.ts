@@ -85,7 +85,7 @@ export class LiveShapes {
   /** How much of its way a message in transit has covered, from 0 to 1. */
   progress({ live }: Edge): number | undefined {
     const { moment } = this
-    if (live && moment.show.sandbox && live.arrival.at >= moment.prefix)
+    if (live && moment.show.mode === 'sandbox' && live.arrival.at >= moment.prefix)
       return progressAt(moment.model, live.item, live.arrival, moment)
     return live && (progressOf(moment, live.item.at, live.arrival.at) - 0.3) / 0.7
   }

@@ -154,7 +154,9 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
     rays.set(key, ray)
   })
   const all = [...rays.values()]
-  return moment.show.sandbox && x < grid.left ? all.flatMap((ray) => clipped(ray, grid.left)) : all
+  return moment.show.mode === 'sandbox' && x < grid.left
+    ? all.flatMap((ray) => clipped(ray, grid.left))
+    : all
 }
 
 export const pathOf = ({ line, tip, wait }: Ray): string => pathThrough(line[0], tip, ...wait)

@@ -104,7 +104,7 @@ function drawBreak(sketch: Sketch, { grid }: Frame, x: number, nodes: Lane): voi
 
 /** How many items precede the diagram of a counterexample. A step's own range is its author's choice, and counts none. */
 function countEarlier({ model, show }: Moment, { slots, window, axis }: Layout): number {
-  if (window || axis || !show.rounds) return window?.omitted ?? 0
+  if (window || axis || show.mode !== 'counterexample') return window?.omitted ?? 0
   const drawn = slots.map(({ item }) => item)
   const first = drawn[openingOf(drawn)]?.at ?? 0
   const [all, shown] = [model.unfolded.all, drawn].map((items) =>
@@ -189,7 +189,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number): voi
   const { grid, axis, problem } = layout
   const frame = { ...layout, playhead: layout.playhead ?? playheadOf(moment, layout) }
   const { playhead } = frame
-  sketch.scrolls = !!moment.show.sandbox
+  sketch.scrolls = moment.show.mode === 'sandbox'
   if (problem) sketch.problems.push(problem)
   const first = moment.range?.continuesAbove ? moment.range.first : undefined
   if (first !== undefined && moment.prefix <= first) {

@@ -4,9 +4,9 @@
  * apart from folding it once.
  */
 import type { Item } from '../../../analysis/lesson/model.ts'
+import type { History } from '../../../analysis/lesson/picture-mode.ts'
 import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
 import { byRecord, Intervals } from '../../../analysis/lesson/sorted.ts'
-import type { History } from '../../../analysis/lesson/subject.ts'
 import { countWhile } from '../../../base/search.ts'
 import { NONE, type RecordIndex } from '../../../trace/record.ts'
 import { cacheLayout } from '../layout-cache.ts'

@@ -171,13 +171,14 @@ export function arrangeLanes(
   const most = Math.max(2, Math.floor(pitchOf(2, 0) / LANE_PITCH) + 1)
   const until = range?.prefix ?? NONE
   // In a sandbox the user acts on each machine's lane, so the lanes move closer before any are shared.
-  if (show.sandbox && show.keepsLanes && model.lanes.length > most)
+  if (show.mode === 'sandbox' && show.keepsLanes && model.lanes.length > most)
     return compactLanes(model, model.lanes, top, bottom, until)
   const every = foldLanes(model, model.lanes.length, isWanted, until)
   const idle = every.filter((lane) => !lane.some(isBusy))
   // Under a stage, the lanes keep their places as its machines do.
   const isRoomy =
-    pitchOf(every.length, 0) >= (model.stage && !show.rounds ? LANE_PITCH : GOOD_PITCH * 1.25)
+    pitchOf(every.length, 0) >=
+    (model.stage && show.mode !== 'counterexample' ? LANE_PITCH : GOOD_PITCH * 1.25)
   const least = show.keepsLanes ? LANE_PITCH : GOOD_PITCH
   const keepsIdle =
     isRoomy || (idle.length > 0 && pitchOf(every.length - idle.length + 1, idle.length) >= least)
@@ -185,7 +186,8 @@ export function arrangeLanes(
   const lanes = model.lanes.filter((node) => !dropped.includes(node))
   const all = keepsIdle ? every : foldLanes({ ...model, lanes }, most, isWanted, until)
   // A counterexample gives its height to the lanes that it is about.
-  const isSparse = show.rounds && idle.length > 1 && every.length - idle.length > 1
+  const isSparse =
+    show.mode === 'counterexample' && idle.length > 1 && every.length - idle.length > 1
   const thin = new Set(keepsIdle && (!isRoomy || isSparse) ? idle : [])
   const wide = all.length - thin.size
   const end = pitchOf(wide, thin.size, WIDE_END) >= GOOD_PITCH ? WIDE_END : LANE_END

@@ -77,7 +77,7 @@ function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?: TimeA
   const isNarrow = size.width < NARROW_DIAGRAM
   const isUpright = model.stage !== undefined && size.height > 1.3 * size.width
   // In a sandbox, a role that a machine takes later must not move the lanes.
-  const counted = show.sandbox ? 1 : 24
+  const counted = show.mode === 'sandbox' ? 1 : 24
   const roles =
     isNarrow || lanes.isCompact || show.sandbox?.typeSize
       ? []
@@ -173,11 +173,11 @@ function selectionOf({ model, highlights, show }: Moment, range: Range): Selecti
   const items = range.waits && show.axis !== 'time' ? withWaitsForTimeouts(model, named) : named
   return {
     items,
-    waits: show.rounds ? [] : longWaits(model.trace, items, range),
+    waits: show.mode === 'counterexample' ? [] : longWaits(model.trace, items, range),
     skips: between.some((item) => !before.includes(item)),
     until: range.prefix,
     startTime: Math.min(range.from, ...earlier.map(({ at }) => model.trace.time(at))),
-    endTime: show.rounds ? undefined : range.to,
+    endTime: show.mode === 'counterexample' ? undefined : range.to,
     matchesOf: (item) => {
       if (!matches.has(item)) matches.set(item, highlights.ofItem(item, range.prefix))
       return matches.get(item) ?? []
@@ -298,7 +298,8 @@ function rangeByTime(moment: Moment, size: Size, range: Range): Layout | undefin
 /** `back` is how many items the user has panned into the past. */
 export function layoutOf(moment: Moment, size: Size, back: number): Layout {
   const { range, show, model } = moment
-  if (show.sandbox) return sandboxLayout(moment, size, back, (past) => gridOf(past, size, []))
+  if (show.mode === 'sandbox')
+    return sandboxLayout(moment, size, back, (past) => gridOf(past, size, []))
   if (show.history && show.axis !== 'time')
     return historyLayout(moment, show.history, size, back, (items) =>
       gridOf({ ...moment, range: undefined }, size, items),

@@ -1,8 +1,8 @@
 /** Fills the diagram of a counterexample: what it needs, and then whole rounds for as long as they stay legible. */
 import type { Item } from '../../../analysis/lesson/model.ts'
+import type { Rounds } from '../../../analysis/lesson/picture-mode.ts'
 import { foldRepeats, withWholeBurst } from '../../../analysis/lesson/repeats.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
-import type { Rounds } from '../../../analysis/lesson/subject.ts'
 import { countWhile } from '../../../base/search.ts'
 import type { Moment } from '../moment.ts'
 import { COMPRESSED, type Density, FLOOR, fitsIn, widenGaps } from './fit.ts'

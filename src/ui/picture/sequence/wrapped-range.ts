@@ -103,8 +103,8 @@ export function wrappedRange(whole: Moment, size: Size): Wrapped | undefined {
     !grows ||
     !range ||
     show.history ||
-    show.sandbox ||
-    show.rounds ||
+    show.mode === 'sandbox' ||
+    show.mode === 'counterexample' ||
     (show.axis === 'time' && whole.peer)
   )
     return undefined

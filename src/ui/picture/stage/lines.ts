@@ -67,7 +67,7 @@ export function drawLines(sketch: Sketch, moment: Moment, layout: StageLayout): 
         description: `Heal the partition in ${name}`,
         box,
       })
-    } else if (moment.show.sandbox) {
+    } else if (moment.show.mode === 'sandbox') {
       const ends = attachments.map(({ host }) => moment.model.trace.nameOf(host))
       sketch.targets.push({
         type: 'network',

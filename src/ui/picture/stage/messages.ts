@@ -221,7 +221,7 @@ function tokensOf(
 ): Token[] {
   const { slots, bus } = layout
   const { model, highlights } = moment
-  const isSandbox = !!moment.show.sandbox
+  const isSandbox = moment.show.mode === 'sandbox'
   const ended = flights.filter(({ fate, hasArrived }) => fate || hasArrived)
   const marks = [...marksOf(sketch, layout), ...tipsOf(ended)]
   const obstacles = slots.map(({ body }) => growBox(body, bus ? 0 : -4))

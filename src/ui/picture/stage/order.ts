@@ -33,7 +33,11 @@ export function arrowTexts(
   }
   // An experiment and an explanation have numbers of their own.
   const isAlone =
-    step && !show.history && !show.rounds && figures?.[0] && !figures.includes('sequence')
+    step &&
+    !show.history &&
+    show.mode !== 'counterexample' &&
+    figures?.[0] &&
+    !figures.includes('sequence')
   // In `3. ELECTION 4`, a reader could not tell which number the message carries.
   const carriesNumber = arrows.some(({ item }) => /^\S+ \d+$/.test(item.label))
   const numberOf = (i: number): string =>

@@ -253,8 +253,8 @@ export function drawPartitions(
             sketch,
             layout.pieces ? growBox(box, -6) : box,
             isBreak ? cutOffWords(cluster, smaller) : ONLY_FRAMES_BLOCKED,
-            show.sandbox ? [...taken, ...sketch.signs] : taken,
-            show.sandbox ? crossingsOf(layout, cluster) : [],
+            show.mode === 'sandbox' ? [...taken, ...sketch.signs] : taken,
+            show.mode === 'sandbox' ? crossingsOf(layout, cluster) : [],
           )
         })
     const sides = [smaller, larger].map((side) => side.map(({ node }) => node.name).join(', '))

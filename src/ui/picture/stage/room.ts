@@ -97,7 +97,7 @@ function roomFor(
   const hasRange = finalFigures[0] === null && moment.range !== undefined && !show.history
   if (
     hasRange &&
-    (show.rounds
+    (show.mode === 'counterexample'
       ? isCrowded(moment, history)
       : box.width >= NARROW && layoutOf(moment, history, 0).problem)
   )

@@ -1,11 +1,7 @@
 /** Carries the stage of a step into the experiments that begin there, so that no action moves a machine. */
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import {
-  applySummaries,
-  type Subject,
-  withOrigin,
-  withSubject,
-} from '../../../analysis/lesson/subject.ts'
+import { Origin } from '../../../analysis/lesson/picture-mode.ts'
+import { applySummaries, type Subject, withSubject } from '../../../analysis/lesson/subject.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
 import type { Picture } from '../../../document/story/pictures.ts'
 import type { StartingPicture } from '../../../experiment/explanation.ts'
@@ -47,7 +43,7 @@ export function startingPicture(
   const step = stepOfPicture(document, picture, model, to)
   const run = { model, cursor: to, step }
   const fills = !!model.stage && step.figures?.join() === 'topology' && !picture.compare
-  return { ...step, seating: withOrigin({ fills, machines: guestsOf(run) }, run) }
+  return { ...step, seating: { fills, machines: guestsOf(run), origin: new Origin(run) } }
 }
 
 /** Those machines on the stage that another run might leave out. */

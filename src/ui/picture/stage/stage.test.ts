@@ -82,7 +82,7 @@ test('a loss before the motion of a step is marked only if it is highlighted', a
   expect(steps.map((step) => boxesOf(at(30, step), 'message').length)).toEqual([1, 0, 1])
 })
 
-const EXPERIMENT = { show: { history: { entries: [], end: 1e6 } } }
+const EXPERIMENT = { show: { mode: 'experiment', history: { entries: [], end: 1e6 } } }
 
 test('in an experiment the cross of a loss fades, but a step or a highlight keeps it', async () => {
   const { document } = loadDocument(

@@ -56,7 +56,7 @@ export const mayBeTall = ({
   model,
   show,
 }: Pick<Moment, 'grows' | 'model' | 'show'>): boolean =>
-  !!grows && model.sections.length === 0 && !show.sandbox && !show.seating?.isStandard
+  !!grows && model.sections.length === 0 && show.mode !== 'sandbox' && !show.seating?.isStandard
 
 /** The layout does not depend on the instant, so it is kept while a run plays. */
 export function stageLayout(
@@ -233,7 +233,7 @@ export function drawStage(sketch: Sketch, moment: Moment, layout: StageLayout): 
   sketch.targets.push(...menus)
   const flightsNow = showsRounds
     ? roundFlightsAt
-    : moment.show.sandbox
+    : moment.show.mode === 'sandbox'
       ? sandboxFlightsAt
       : flightsAt
   const flights = hasNetwork ? flightsNow(moment, wired) : []

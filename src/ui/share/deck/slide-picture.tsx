@@ -1,6 +1,6 @@
 /** Draws the picture of a slide. A deck is white, whatever the page's theme is. */
 
-import type { History } from '../../../analysis/lesson/subject.ts'
+import type { History } from '../../../analysis/lesson/picture-mode.ts'
 import { drawsRules } from '../../picture/draws-rules.ts'
 import { LessonSvg } from '../../picture/lesson-svg.tsx'
 import type { PictureRun } from '../../picture/moment.ts'

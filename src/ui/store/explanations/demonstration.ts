@@ -1,6 +1,7 @@
 /** Explains the run of a rule's demonstration: what it begins with, and then the author's words about its result. */
 
 import { BEGIN } from '../../../analysis/cursors.ts'
+import type { Show } from '../../../analysis/lesson/subject.ts'
 import { machineName } from '../../../analysis/lesson/work.ts'
 import {
   adjacentFollowing,
@@ -44,6 +45,7 @@ function pictureOf(
     ...range,
     figures: ['sequence'],
     show: {
+      mode: 'experiment',
       ...(model.setup.protocol && { labels: 'values' }),
       history: { entries: [], end: model.trace.prefix(to), goesOn: true },
     },
@@ -108,7 +110,7 @@ function needPicture(
   const show = {
     ...(!picture.first && pictureOf(run, undefined, first, to).show),
     ...(hasFigure && { cards: false }),
-    ...picture.show,
+    ...(picture.show as Show | undefined),
     quotedRules: affectedRules(document, need),
   }
   const highlight = [...(picture.highlight ?? []), ruleHighlight({ id: need.rule })]

@@ -16,9 +16,9 @@ import { hasTyped, userFaults } from '../changes/faults.ts'
 import { jump } from '../playback/lesson-playback.ts'
 
 function withOpenFolds(picture: PictureStep, { unfolded: opened }: AppState): PictureStep {
-  const history = picture.show?.history
-  return history && opened.length > 0
-    ? { ...picture, show: { ...picture.show, history: { ...history, opened } } }
+  const { show } = picture
+  return show?.history && opened.length > 0
+    ? { ...picture, show: { ...show, history: { ...show.history, opened } } }
     : picture
 }
 
@@ -35,7 +35,7 @@ export function experimentFocus(state: AppState): PictureStep | null {
   const outside = {
     to: cursor,
     figures,
-    show: show?.rounds ? ({ labels: 'names' } as const) : show,
+    show: show?.mode === 'counterexample' ? ({ labels: 'names' } as const) : show,
   }
   return withOpenFolds(isInRange ? picture : outside, state)
 }

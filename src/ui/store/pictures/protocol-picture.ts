@@ -10,7 +10,7 @@ export function inPlaceOfHistory(
   figures: readonly string[],
 ): PictureRun {
   const { model, cursor, step = { to: cursor } as PictureStep } = run
-  const { seating, ...show } = step.show ?? {}
+  const { show = {} } = step
   const own = step.figures?.find(
     (name) => name !== RULES_FIGURE && !figures.includes(name) && model.figures.has(name),
   )
@@ -18,7 +18,7 @@ export function inPlaceOfHistory(
   const hidesStage = show.cards === false && own !== undefined && run.title === undefined
   const hasStage = model.stage !== undefined && !hidesStage
   const figure = hasStage ? undefined : own
-  const fills = step.figures?.join() === 'topology' || seating?.fills
+  const fills = step.figures?.join() === 'topology' || show.seating?.fills
   const stageShare = fills ? document.byHand?.layout?.share : undefined
   return {
     ...run,
@@ -26,9 +26,8 @@ export function inPlaceOfHistory(
       ...step,
       figures: figure ? [figure, ...figures] : figures,
       show: {
-        ...show,
-        // The copy has no origin, whose stage was laid out beside another figure.
-        ...(seating && { seating: { ...seating } }),
+        // The origin's stage was laid out beside another figure.
+        ...(show.seating ? { ...show, seating: { ...show.seating, origin: undefined } } : show),
         ...(stageShare && { stageShare }),
         cards: figure === undefined,
         ...(!figures.includes(RULES_FIGURE) && { showsStates: true }),

@@ -1,6 +1,6 @@
 /** The picture of a sandbox of operations. It follows the cursor, and needs no explanation of the run. */
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import type { Addition } from '../../../analysis/lesson/subject.ts'
+import type { Addition } from '../../../analysis/lesson/picture-mode.ts'
 import { callMarks } from '../../../analysis/sandbox/drawn-model.ts'
 import { NS_PER_MS } from '../../../base/time-units.ts'
 import type { ScenarioDocument } from '../../../document/document.ts'
@@ -36,6 +36,7 @@ export function sandboxStep(
     to: cursor,
     figures: sandboxFigures(document, model),
     show: {
+      mode: 'sandbox',
       ...(model.setup.protocol && { labels: 'values' }),
       ...showByHand(document, model),
       additions,

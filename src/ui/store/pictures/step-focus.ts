@@ -79,7 +79,7 @@ function levelFocus(state: AppState, level: Level): PictureStep {
     to: state.cursor,
     figures: [state.figure ?? 'sequence'],
     placed: [...(placed ?? show?.machines ?? ['*']), ...taking],
-    show: { inside, grows: grows(state, level), ...(topic !== undefined && { topic }) },
+    show: { inside, endsAtCursor: grows(state, level), ...(topic !== undefined && { topic }) },
   }
 }
 

@@ -1,6 +1,6 @@
 /** The window of a sandbox's Timeline, and its axis. */
 import { scaleLinear } from 'd3-scale'
-import type { SandboxView } from '../../../analysis/lesson/subject.ts'
+import type { SandboxView } from '../../../analysis/lesson/picture-mode.ts'
 import type { TimeRange } from '../../../analysis/timeline/track.ts'
 import { moment as timeText } from '../../../analysis/wording/numbers.ts'
 import { cached } from '../../../base/cached.ts'
