@@ -18,6 +18,12 @@ interface DrawnStretch {
   readonly texts: readonly string[]
 }
 
+/** The first and the last instant between two changes. */
+interface State {
+  readonly time: number
+  readonly cursor: number
+}
+
 const WIDE = { width: 1000, height: 500 }
 const NARROW = { width: 390, height: 400 }
 
@@ -187,7 +193,7 @@ function multicastProblems(model: LessonModel, truth: Truth): string[] {
 export function groupProblems(
   model: LessonModel,
   truth: Truth,
-  choose: <T>(all: T[]) => T[] = (all) => all,
+  choose: (all: State[]) => State[] = (all) => all,
 ): string[] {
   const { trace } = model
   const times = [...new Set(changesOf(model).map(({ time }) => time))]

@@ -12,7 +12,7 @@ import { timelineScenes } from '../../ui/timeline/scene.ts'
 import { recordRun } from '../../what-if/recorded-run.ts'
 import { spreadCases, spreadSeeds } from '../harness/sweep-size.ts'
 import { drawCalls } from '../library/random-calls.ts'
-import { runsAndFaults } from '../library/runs-and-faults.ts'
+import { AFTERMATH_NS, runsAndFaults } from '../library/runs-and-faults.ts'
 import { slidesOf } from '../library/slides.ts'
 import { trial } from '../runs/trial.ts'
 import { groupProblems } from './group-problems.ts'
@@ -52,9 +52,15 @@ for (const document of lessons)
   }, async () => {
     const truth = TRUTHS[document.id]
     let withGroups = 0
-    for await (const { name, model } of runsAndFaults(document, { tiers: 1 })) {
+    for await (const { name, model, repeatsUntilNs } of runsAndFaults(
+      document,
+      { tiers: 1 },
+      AFTERMATH_NS,
+    )) {
+      // The state that the fault ends is drawn again, because it might show the fault too early.
+      const isNew = ({ cursor }) => cursor + 1 >= repeatsUntilNs
       expect(
-        groupProblems(model, truth, (all) => spreadCases(all, STATES, name)),
+        groupProblems(model, truth, (all) => spreadCases(all.filter(isNew), STATES, name)),
         name,
       ).toEqual([])
       if (changesOf(model).some(({ index }) => truth(model, index + 1).length > 0)) withGroups++

@@ -20,9 +20,13 @@ import { spreadCases } from '../harness/sweep-size.ts'
 export interface TriedRun extends ExplainedRun {
   /** The lesson, its run and the added faults, as the command line takes them. */
   readonly name: string
+  /** Until this time, it is the same as a run that came earlier. */
+  readonly repeatsUntilNs: number
 }
 
 const OUTAGE_NS = 300 * NS_PER_MS
+/** A machine that waits for a crashed one may repeat its message for an hour. This time after the last fault is well past every timeout. */
+export const AFTERMATH_NS = 10_000 * NS_PER_MS
 
 /** The default run and the named ones, each once. */
 function ownRuns(document: ScenarioDocument): [name: string, inputs: RunInputs][] {
@@ -56,14 +60,15 @@ export async function* runsAndFaults(
   const sizes = { full: Number.POSITIVE_INFINITY, ...faults }
   for (const [id, inputs] of ownRuns(document)) {
     const run = await recordRun(document, inputs)
-    yield { ...run, name: `${document.id} ${id}` }
+    yield { ...run, name: `${document.id} ${id}`, repeatsUntilNs: 0 }
     for (const [kind, all] of faultsOf(document, run).entries())
       for (const episode of spreadCases(all, sizes, `${id} ${kind}`)) {
         const name = [document.id, id, ...episode.map(formatIntervention)].join(' ')
         const lastNs = Math.max(...[...run.interventions, ...episode].map(({ time }) => time))
         const untilNs = aftermathNs && lastNs + aftermathNs
         const faulty = episode.reduce(withFault, inputs)
-        yield { ...(await recordRun(document, faulty, undefined, undefined, untilNs)), name }
+        const tried = await recordRun(document, faulty, undefined, undefined, untilNs)
+        yield { ...tried, name, repeatsUntilNs: episode[0].time }
       }
   }
 }

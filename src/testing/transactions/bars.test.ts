@@ -12,7 +12,7 @@ import { loadLessonModel } from '../../ui/picture/load-model.ts'
 import { onlyInFull, spreadSeeds } from '../harness/sweep-size.ts'
 import { cachedTrial } from '../library/cached-runs.ts'
 import { drawCalls } from '../library/random-calls.ts'
-import { runsAndFaults } from '../library/runs-and-faults.ts'
+import { AFTERMATH_NS, runsAndFaults } from '../library/runs-and-faults.ts'
 import { trial } from '../runs/trial.ts'
 import { barProblems } from './bar-problems.ts'
 import { distributedAttempts } from './distributed-attempts.ts'
@@ -20,8 +20,6 @@ import type { Attempt } from './expected.ts'
 import { intentionsAttempts, journalAttempts, optimisticAttempts } from './server-attempts.ts'
 
 const FULL_SWEEP_MS = 3_600_000
-/** A blocked participant repeats its inquiry for up to an hour. This time after the last fault is well past every timeout. */
-const AFTERMATH_NS = 10_000 * NS_PER_MS
 
 const LESSONS: [id: string, attemptsOf: (model: LessonModel) => Attempt[], reached: string[]][] = [
   ['two-phase-commit', distributedAttempts, ['blocked', 'in doubt', 'aborted']],
